@@ -5,6 +5,8 @@ etcdscope_room(
   apiserverprefixes.h
   assignedfields.cpp
   assignedfields.h
+  lostnamespaces.cpp
+  lostnamespaces.h
   manifest.cpp
   manifest.h
   manifestexport.cpp

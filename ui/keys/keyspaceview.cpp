@@ -398,7 +398,9 @@ void KeySpaceView::selectRenamed()
 void KeySpaceView::showMenu(const QPoint &globalPosition)
 {
     m_actions->setTarget(currentTarget());
-    m_actions->makeMenu(this)->popup(globalPosition);
+    QMenu *const menu = m_actions->makeMenu(this);
+    emit menuMade(menu);
+    menu->popup(globalPosition);
 }
 
 KeyTreeView &KeySpaceView::tree() const

@@ -14,6 +14,7 @@
 #include <vector>
 
 class QAction;
+class QMenu;
 class QVBoxLayout;
 
 namespace etcdscope {
@@ -64,6 +65,7 @@ public:
     void showRun();
     [[nodiscard]] KeyBrowser &browser() const { return *m_browser; }
     [[nodiscard]] const OpenKey &current() const { return *m_openKey; }
+    [[nodiscard]] KeyTarget currentTarget() const;
     [[nodiscard]] KeyTreeView &tree() const;
     [[nodiscard]] Finder &finder() const { return *m_finder; }
     /// Opens the directory with this prefix and all above it; with `children`, also the directories directly
@@ -75,6 +77,8 @@ signals:
     void messageRequested(const QString &text);
     void unlockRequested();
     void signInRequested();
+    /// The context menu of currentTarget() is about to be shown.
+    void menuMade(QMenu *menu);
 
 private:
     void buildLayout(ActionRegistry &registry);
@@ -89,7 +93,6 @@ private:
     [[nodiscard]] StoreFeatures features() const;
     [[nodiscard]] bool isDirectory(const QByteArray &key) const;
     void rightsChanged();
-    [[nodiscard]] KeyTarget currentTarget() const;
     [[nodiscard]] SelectedKeys selection() const;
     void selectionSettled();
     void targetChanged(const KeyTarget &target);

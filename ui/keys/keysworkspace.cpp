@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/keysworkspace.h"
 
+#include "core/objects/apiserverprefixes.h"
+#include "core/objects/lostnamespaces.h"
 #include "core/session/session.h"
 #include "ui/keys/history/timetravelpage.h"
 #include "ui/keys/keybrowser.h"
@@ -10,11 +12,15 @@
 #include "ui/keys/tree/restoredtree.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/pagestack.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/transferrequest.h"
 
 #include <QJsonArray>
+#include <QMenu>
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 namespace etcdscope {
@@ -30,6 +36,14 @@ KeysWorkspace::KeysWorkspace(Session &session, ActionRegistry &registry, QWidget
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_stack);
     addJoined();
+    m_restoreNamespace = registry.add(this, {.id = "keys.restoreNamespace",
+                                             .text = tr("Restore a Namespace…"),
+                                             .group = tr("Keys"),
+                                             .effect = ActionRegistry::Effect::Reads,
+                                             .section = MenuSection::Transfer});
+    connect(m_restoreNamespace, &QAction::triggered, this, &KeysWorkspace::restoreNamespace);
+    connect(this, &Workspace::frontChanged, this, &KeysWorkspace::offerNamespaces);
+    offerNamespaces();
     connect(&session, &Session::linkAdded, this, &KeysWorkspace::addJoined);
 }
 
@@ -186,6 +200,39 @@ KeySpaceView &KeysWorkspace::openView() const
     return *m_views[size_t(std::ranges::find(m_views, m_stack->currentWidget()) - m_views.begin())];
 }
 
+QByteArrayList KeysWorkspace::objectPrefixes() const
+{
+    return openView().link().api() == Api::V3 ? ApiServerPrefixes::of(openView().keys()).prefixes()
+                                              : QByteArrayList();
+}
+
+void KeysWorkspace::offerNamespaces()
+{
+    ActionRegistry::setUnavailable(m_restoreNamespace, objectPrefixes().isEmpty()
+                                                           ? tr("No Kubernetes objects were found here.")
+                                                           : QString());
+}
+
+void KeysWorkspace::extendMenu(QMenu *menu)
+{
+    if (namespaceOfKey(objectPrefixes(), openView().currentTarget().bytes).isEmpty())
+        return;
+    menu->addSeparator();
+    menu->addAction(m_restoreNamespace);
+}
+
+void KeysWorkspace::restoreNamespace()
+{
+    TransferRequest request{TransferRequest::Kind::RestoreNamespace, &openView().keys(),
+                            openView().currentTarget().bytes};
+    if (m_past) {
+        request.prefix = m_past->place().key.isEmpty() ? m_past->folder() : m_past->place().key;
+        request.revision = m_past->revision();
+    }
+    emit itemRequested(
+        {.workspace = "transfer", .item = {}, .transfer = std::make_shared<TransferRequest>(request)});
+}
+
 // --- several ---
 
 KeySpaceView *KeysWorkspace::viewOf(const KeySpace &keys) const
@@ -210,6 +257,10 @@ void KeysWorkspace::add(Link &link)
     connect(added, &KeySpaceView::messageRequested, this, &Workspace::messageRequested);
     connect(added, &KeySpaceView::unlockRequested, this, &Workspace::unlockRequested);
     connect(added, &KeySpaceView::signInRequested, this, &Workspace::signInRequested);
+    connect(added, &KeySpaceView::menuMade, this, &KeysWorkspace::extendMenu);
+    if (link.api() == Api::V3)
+        connect(&ApiServerPrefixes::of(link.keys()), &ApiServerPrefixes::changed, this,
+                &KeysWorkspace::offerNamespaces);
     if (m_views.size() > 1) {
         added->takeLayout(openView());
         makeHeads();

@@ -4,11 +4,14 @@
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/workspacespec.h"
 
+#include <QByteArrayList>
 #include <QList>
 #include <QPointer>
 
 #include <vector>
 
+class QAction;
+class QMenu;
 class QStackedWidget;
 
 namespace etcdscope {
@@ -69,13 +72,18 @@ private:
     void returnToNow();
     void addJoined();
     void makeHeads();
+    [[nodiscard]] QByteArrayList objectPrefixes() const;
+    void offerNamespaces();
+    void extendMenu(QMenu *menu);
+    void restoreNamespace();
     void open(int number, bool takeFocus);
 
     Session &m_session;
     ActionRegistry &m_registry;
     QStackedWidget *m_stack;
-    TimeTravelPage *m_past = nullptr;    // in place of m_stack; null = the present is shown
-    std::vector<KeySpaceView *> m_views; // in the order of their heads
+    QAction *m_restoreNamespace = nullptr; // not a view's, because it also works in the past
+    TimeTravelPage *m_past = nullptr;      // in place of m_stack; null = the present is shown
+    std::vector<KeySpaceView *> m_views;   // in the order of their heads
     QList<QPointer<RestoredTree>> m_restoring;
 };
 

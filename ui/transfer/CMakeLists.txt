@@ -18,6 +18,22 @@ etcdscope_room(
   importoptions.h
   importtext.cpp
   importtext.h
+  namespace/manifestpreview.cpp
+  namespace/manifestpreview.h
+  namespace/manifestsavebar.cpp
+  namespace/manifestsavebar.h
+  namespace/manifestview.cpp
+  namespace/manifestview.h
+  namespace/namespacechoice.cpp
+  namespace/namespacechoice.h
+  namespace/namespacepage.cpp
+  namespace/namespacepage.h
+  namespace/namespacereader.cpp
+  namespace/namespacereader.h
+  namespace/planmodel.cpp
+  namespace/planmodel.h
+  namespace/planview.cpp
+  namespace/planview.h
   openplaces.cpp
   openplaces.h
   pairlist.cpp
@@ -45,6 +61,7 @@ etcdscope_room(
   keys
   query
   edit
+  history
   tables
   transfer
   objects

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/transferworkspace.h"
 
+#include "core/objects/apiserverprefixes.h"
 #include "core/session/session.h"
 #include "ui/transfer/copypage.h"
 #include "ui/transfer/differencespage.h"
 #include "ui/transfer/exportpage.h"
+#include "ui/transfer/namespace/namespacepage.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/workspace/sheet.h"
@@ -26,21 +29,22 @@ TransferWorkspace::TransferWorkspace(Session &session, std::shared_ptr<OpenPlace
     : Workspace(parent)
     , m_session(session)
     , m_places(std::move(places))
+    , m_head(new FrameRow(FrameRow::Kind::Head, this))
     , m_pages(new QButtonGroup(this))
     , m_sheets(new SheetStack(QStringLiteral("transfer"), this))
 {
     setObjectName(QStringLiteral("transferWorkspace"));
-    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
-    head->parts().addLayout(newSegments(*m_pages,
-                                        {{tr("Export"), "transferExport"},
-                                         {tr("Import and Copy"), "transferCopy"},
-                                         {tr("Differences"), "transferDifferences"}},
-                                        this));
-    head->parts().addStretch();
+    m_head->parts().addLayout(newSegments(*m_pages,
+                                          {{tr("Export"), "transferExport"},
+                                           {tr("Import and Copy"), "transferCopy"},
+                                           {tr("Differences"), "transferDifferences"},
+                                           {tr("Restore a Namespace"), "transferNamespace"}},
+                                          this));
+    m_head->parts().addStretch();
     auto *const column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    column->addWidget(head);
+    column->addWidget(m_head);
     column->addWidget(m_sheets, 1);
     connect(m_pages, &QButtonGroup::idClicked, this, [this](int page) { turnTo(Page(page)); });
     connect(m_sheets, &SheetStack::sheetLeft, this, &TransferWorkspace::focusFirst);
@@ -71,7 +75,22 @@ void TransferWorkspace::addPlaces()
         m_places->add({&keys, target, this});
         connect(&keys, &KeySpace::workKept, this, [this, &keys] { lookForCopy(keys); });
         lookForCopy(keys);
+        if (link->api() == Api::V3) {
+            m_objectKeys = &keys;
+            connect(&ApiServerPrefixes::of(keys), &ApiServerPrefixes::changed, this,
+                    &TransferWorkspace::offerNamespacePage);
+        }
     }
+    offerNamespacePage();
+}
+
+void TransferWorkspace::offerNamespacePage()
+{
+    const bool isOffered =
+        m_namespace || (m_objectKeys && !ApiServerPrefixes::of(*m_objectKeys).prefixes().isEmpty());
+    QList<QAbstractButton *> shown = m_pages->buttons();
+    shown.last()->setVisible(isOffered);
+    joinButtons(isOffered ? shown : shown.first(Namespace));
 }
 
 void TransferWorkspace::lookForCopy(KeySpace &keys)
@@ -98,8 +117,12 @@ QWidget *TransferWorkspace::turnTo(Page page)
     } else if (page == Differences && !m_differences) {
         m_differences = new DifferencesPage(*m_places, m_session, this);
         m_differences->present({.keys = &m_session.firstLink()->keys()});
+    } else if (page == Namespace && !m_namespace) {
+        m_namespace = new NamespacePage(*m_objectKeys, *m_places, *m_head, this);
+        connect(m_namespace, &NamespacePage::snapshotRequested, this, &Workspace::snapshotRequested);
+        offerNamespacePage();
     }
-    QWidget *const shown = QList<QWidget *>{m_export, m_copy, m_differences}[page];
+    QWidget *const shown = QList<QWidget *>{m_export, m_copy, m_differences, m_namespace}[page];
     m_pages->button(page)->setChecked(true);
     m_sheets->closeSheet();
     m_sheets->setPage(shown);
@@ -155,13 +178,16 @@ void TransferWorkspace::showItem(const Destination &destination)
 {
     using Kind = TransferRequest::Kind;
     const TransferRequest &request = *destination.transfer;
-    QWidget *const page = turnTo(request.kind == Kind::Export    ? Export
-                                 : request.kind == Kind::Compare ? Differences
-                                                                 : Copy);
+    QWidget *const page = turnTo(request.kind == Kind::Export             ? Export
+                                 : request.kind == Kind::Compare          ? Differences
+                                 : request.kind == Kind::RestoreNamespace ? Namespace
+                                                                          : Copy);
     if (page == m_export)
         m_export->present(request);
     else if (page == m_differences)
         m_differences->present(request);
+    else if (page == m_namespace)
+        m_namespace->present(request);
     else
         m_copy->present(request, (m_session.firstLink()->api() == destination.api ? m_session.firstLink()
                                                                                   : m_session.links().back())

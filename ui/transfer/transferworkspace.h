@@ -13,12 +13,14 @@ namespace etcdscope {
 class CopyPage;
 class DifferencesPage;
 class ExportPage;
+class FrameRow;
 class KeySpace;
+class NamespacePage;
 class OpenPlaces;
 class SheetStack;
 
-/// Keys in and out: export, import and copy, and the differences of two places. The pages are made when they
-/// are first needed.
+/// Keys in and out: export, import and copy, the differences of two places, and the manifests of a Kubernetes
+/// namespace. The pages are made when they are first needed.
 class TransferWorkspace final : public Workspace
 {
     Q_OBJECT
@@ -43,19 +45,23 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    enum Page { Export, Copy, Differences };
+    enum Page { Export, Copy, Differences, Namespace };
 
     void addPlaces();
     void lookForCopy(KeySpace &keys);
+    void offerNamespacePage();
     QWidget *turnTo(Page page);
 
     Session &m_session;
     const std::shared_ptr<OpenPlaces> m_places;
+    FrameRow *m_head;
     QButtonGroup *m_pages;
     SheetStack *m_sheets;
     ExportPage *m_export = nullptr;
     CopyPage *m_copy = nullptr;
     DifferencesPage *m_differences = nullptr;
+    KeySpace *m_objectKeys = nullptr; // those of the v3 API, where Kubernetes objects may be
+    NamespacePage *m_namespace = nullptr;
 };
 
 /// The entry of the rail. Its workspaces can read each other's keys, so make one for each window.

@@ -35,6 +35,7 @@ QHash<QByteArray, QStringList> paletteTerms()
         {"keys.typedTables", list(CommandPalette::tr("slots, txaioetcd"))},
         {"keys.differences", list(CommandPalette::tr("differences, compare clusters"))},
         {"keys.copyManifest", list(CommandPalette::tr("Copy as Manifest, kubectl apply"))},
+        {"keys.restoreNamespace", list(CommandPalette::tr("Kubernetes manifests, undelete a namespace"))},
         {"keys.copyTo", list(CommandPalette::tr("migrate from v2 to v3"))},
         {"session.decrypt", list(CommandPalette::tr("EncryptionConfiguration, encrypted Secrets"))},
         {"file.settings", list(CommandPalette::tr("preferences, language, text size"))},

@@ -20,7 +20,8 @@ struct TransferRequest
         CopyTo,   ///< the user has still to say into which key space
         CopyHere, ///< into the key space of Destination::api
         Compare,
-        Restore, ///< into `keys`, from a snapshot that the user has still to choose
+        Restore,          ///< into `keys`, from a snapshot that the user has still to choose
+        RestoreNamespace, ///< as manifests; `prefix` is any key or folder of it, or of none
     };
 
     Kind kind = Kind::Export;

@@ -3,6 +3,7 @@ etcdscope_tests(
   USES
   base
   net
+  kubernetes
   values
   store
   keys
@@ -42,3 +43,4 @@ etcdscope_test_classes(ui_objects CLASSES apiserverprefixes objectnames LABELS u
 etcdscope_test_classes(ui_objects CLASSES objectcheckwindow LABELS ui)
 etcdscope_test_classes(ui_objects CLASSES coveredsecrets kubernetescare LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_objects CLASSES manifestexport LABELS ui)
+etcdscope_test_classes(ui_objects CLASSES namespacewindow samplecluster LABELS ui)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "app/tour/samplecluster.h"
 #include "core/edit/openkey.h"
 #include "core/profiles/profilestore.h"
 #include "tests/support/etcdserver.h"
@@ -40,9 +41,9 @@ protected:
     void tour(ThemeChoice theme)
     {
         begin(theme);
-        for (const auto step :
-             {&ProgramTour::walkKeys, &ProgramTour::walkEdits, &ProgramTour::walkWorkspaces,
-              &ProgramTour::walkWork, &ProgramTour::walkObjectCheck, &ProgramTour::walkConnections}) {
+        for (const auto step : {&ProgramTour::walkKeys, &ProgramTour::walkEdits, &ProgramTour::walkWorkspaces,
+                                &ProgramTour::walkWork, &ProgramTour::walkObjectCheck,
+                                &ProgramTour::walkNamespace, &ProgramTour::walkConnections}) {
             if (!QTest::currentTestFailed())
                 (this->*step)();
         }
@@ -227,6 +228,34 @@ protected:
         }
         QVERIFY(trigger("cluster.showBoard") && waitFor("objectCheckOffer"));
         look("the offer to check objects");
+        ctl("del --prefix /registry/");
+    }
+
+    void walkNamespace()
+    {
+        Transaction puts;
+        const SampleCluster cluster = sampleCluster();
+        for (size_t i = 0; i + 1 < cluster.keys.size(); ++i) // the last is a second version
+            puts.success.emplace_back(
+                PutStep{cluster.keys[i].key, cluster.keys[i].value, LeaseChoice::detach()});
+        const Call<TransactionResult> writing = m_view->session().firstLink()->keys().store().commit(puts);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            m_view->session().firstLink()->keys().index().find("/registry/namespaces/staging"), 30'000);
+        QVERIFY(open("/registry/namespaces/shop") && trigger("keys.restoreNamespace") &&
+                waitFor("namespaceObjects"));
+        auto *const list = qobject_cast<QAbstractItemView *>(part("namespaceObjects"));
+        const auto choose = [list](const char *name) {
+            list->setCurrentIndex(list->model()
+                                      ->match(list->model()->index(0, 0), Qt::DisplayRole,
+                                              QLatin1String(name), 1, Qt::MatchExactly | Qt::MatchRecursive)
+                                      .value(0));
+        };
+        choose("database");
+        QVERIFY(waitFor("namespaceShowValues") && waitFor("namespaceWarning"));
+        look("restoring a namespace");
+        choose("smtp");
+        QVERIFY(waitFor("namespaceNoManifest"));
+        look("a Secret that cannot be restored");
         ctl("del --prefix /registry/");
     }
 

@@ -34,7 +34,7 @@ private slots:
             "ClusterBoard CommandPalette ComparePage ConflictSheet ConnectionsPage CopyPage DeleteKeySheet "
             "DeleteSheet DifferencesPage EventPanel ExportPage FieldSheet FolderPage FormatDialog FoundKeys "
             "GrantSheet HexView ImportDialog KeyHistoryPage LeasePage LeasePanel LockPage LogPanel "
-            "MeasureSheet UsageBar UsageBreakdown "
+            "ManifestView MeasureSheet NamespacePage PlanView UsageBar UsageBreakdown "
             "MemberPage MemberSheet MergePanel NewKeyPage PermissionSheet PlanSheet ProfileForm PutBackSheet "
             "RenameSheet ReviewPage RevokeSheet RowSheet RunPage RunSheet SaveSheet SecretDialog SettleSheet "
             "ShortcutDialog StartPage TestDialog TimeTravelPage TlsGroup TransactionPage "

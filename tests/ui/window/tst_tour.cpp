@@ -16,6 +16,7 @@
 #include <QAbstractButton>
 #include <QAction>
 #include <QApplication>
+#include <QComboBox>
 #include <QDir>
 #include <QDirIterator>
 #include <QElapsedTimer>
@@ -114,6 +115,18 @@ private slots:
         QVERIFY(m_view->showWorkspace("transfer") && click("transferCopy") && click("copyPreview"));
         const auto *const status = m_view->findChild<QLabel *>(u"copyStatus"_s);
         QTRY_VERIFY_WITH_TIMEOUT(status->text().startsWith(u"1 new · 1 same · 1 changed"), patience);
+        QVERIFY(m_view->showWorkspace("keys"));
+    }
+
+    void theDeletedNamespaceCanBeRestored()
+    {
+        QVERIFY(read("/registry/namespaces/staging").key.isEmpty());
+        QVERIFY(m_view->showWorkspace("transfer") && click("transferNamespace"));
+        auto *const names = m_view->findChild<QComboBox *>(u"namespaceName"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(names->findText(u"staging"_s) >= 0, patience);
+        names->setCurrentText(u"staging"_s);
+        const auto *const warning = m_view->findChild<QLabel *>(u"namespaceWarning"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(warning->text().contains(u"can read its 2 Secret"), patience);
         QVERIFY(m_view->showWorkspace("keys"));
     }
 

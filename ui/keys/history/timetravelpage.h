@@ -40,6 +40,9 @@ public:
     ~TimeTravelPage() override;
 
     [[nodiscard]] PastTree::Place place() const { return m_tree ? m_tree->place() : m_place; }
+    [[nodiscard]] const QByteArray &folder() const { return m_folder; }
+    /// 0 until the history is read.
+    [[nodiscard]] qint64 revision() const { return m_revision; }
 
 signals:
     /// The person wants the present again.

@@ -1,0 +1,283 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/namespace/manifestpreview.h"
+
+#include "core/base/onworker.h"
+#include "core/base/printable.h"
+#include "core/values/encryption.h"
+#include "core/values/secret.h"
+#include "core/values/valuetext.h"
+#include "ui/objectstext/remarktext.h"
+#include "ui/transfer/namespace/manifestview.h"
+#include "ui/values/secretbutton.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/keylabel.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/keytext.h"
+
+#include <QAbstractButton>
+#include <QButtonGroup>
+#include <QLabel>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+struct PreviewedFile
+{
+    PreviewedFile(const NamespacePlan &plan, const QBitArray &ticked, qsizetype uncovered = -1)
+        : file(manifestFile(plan, ticked, SecretValues::Covered, uncovered))
+        , lines(std::make_shared<IndexedLines>(file.text))
+    {
+    }
+
+    ManifestFile file;
+    std::shared_ptr<const IndexedLines> lines;
+};
+
+struct PreviewedObject
+{
+    QByteArrayList dropped = {};
+    bool isSecret = false;
+    std::shared_ptr<const IndexedLines> alone = {};
+    std::shared_ptr<const PreviewedFile> uncoveredFile = {};
+};
+
+namespace {
+
+PreviewedObject previewOfStored(const NamespacePlan &plan, qsizetype index, bool showsValues)
+{
+    const PlannedObject &object = plan.objects[size_t(index)];
+    const Decrypted clear = clearValue(object.value, object.key, plan.encryptionKeys.get());
+    if (clear.problem)
+        return {.alone = std::make_shared<IndexedLines>(QByteArray())};
+    const std::optional<ValueText> covered = coveredText(clear.bytes);
+    // A Secret may be damaged beyond recognition.
+    const bool isSecret = covered || (object.kind == "Secret" && object.group.isEmpty());
+    const QByteArray text = showsValues || !isSecret ? textOfValue(clear.bytes).text
+                            : covered                ? covered->text
+                                                     : QByteArray(secretMask);
+    return {.isSecret = isSecret, .alone = std::make_shared<IndexedLines>(text)};
+}
+
+PreviewedObject previewOfManifest(const NamespacePlan &plan, qsizetype index, bool showsValues,
+                                  const QBitArray &ticked)
+{
+    if (plan.objects[size_t(index)].advice == PlannedObject::Advice::Impossible)
+        return {.alone = std::make_shared<IndexedLines>(QByteArray())};
+    const Manifest manifest = plannedManifest(plan, index);
+    PreviewedObject shown{manifest.dropped, manifest.isSecret};
+    if (!ticked.testBit(index))
+        shown.alone = std::make_shared<IndexedLines>(showsValues ? manifestText(manifest)
+                                                                 : coveredManifestText(manifest));
+    else if (showsValues)
+        shown.uncoveredFile = std::make_shared<PreviewedFile>(plan, ticked, index);
+    return shown;
+}
+
+} // namespace
+
+ManifestPreview::ManifestPreview(QWidget *parent)
+    : QWidget(parent)
+    , m_kind(plainLabel({}, this))
+    , m_name(new KeyLabel(this))
+    , m_showValues(new SecretButton(QStringLiteral("namespace"), this))
+    , m_forms(new QButtonGroup(this))
+    , m_facts(new FactsLabel(this))
+    , m_advice(new NoteLine(Glyph::Warning, QStringLiteral("namespaceAdvice"), this))
+    , m_stack(new QStackedWidget(this))
+    , m_view(new ManifestView(this))
+    , m_nothing(new EmptyView(this))
+    , m_dropped(makeSentences(QStringLiteral("namespaceDropped"), this))
+{
+    buildLayout();
+    connect(m_forms, &QButtonGroup::idClicked, this, &ManifestPreview::refresh);
+    connect(m_showValues, &SecretButton::switched, this, &ManifestPreview::refresh);
+    connect(m_view, &ManifestView::masksCopied, this, &ManifestPreview::masksCopied);
+    connect(m_nothing, &EmptyView::activated, this, &ManifestPreview::encryptionFileRequested);
+    connect(m_facts, &FactsLabel::linkClicked, this, [this](qint64 revision) {
+        if (object())
+            emit revisionRequested(object()->key, revision);
+    });
+    refresh();
+}
+
+ManifestPreview::~ManifestPreview() = default;
+
+void ManifestPreview::buildLayout()
+{
+    m_kind->setForegroundRole(QPalette::PlaceholderText);
+    m_name->setObjectName(QStringLiteral("namespaceObjectName"));
+    m_name->setSeparator('/');
+    m_facts->setObjectName(QStringLiteral("namespaceFacts"));
+    m_nothing->setObjectName(QStringLiteral("namespaceNoManifest"));
+    m_advice->setContentsMargins(16, 4, 12, 4);
+    m_dropped->setForegroundRole(QPalette::PlaceholderText);
+    m_dropped->setContentsMargins(16, 6, 12, 6);
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    head->parts().setSpacing(8);
+    head->parts().addWidget(m_kind);
+    head->parts().addWidget(m_name, 1);
+    head->parts().addStretch();
+    head->parts().addWidget(m_showValues);
+    head->parts().addLayout(newSegments(
+        *m_forms, {{tr("Manifest"), "namespaceManifest"}, {tr("As Stored"), "namespaceStored"}}, this));
+    auto *const second = new FrameRow(FrameRow::Kind::Second, this);
+    second->parts().addWidget(m_facts, 1);
+    m_stack->addWidget(m_view);
+    m_stack->addWidget(m_nothing);
+    auto *const column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    for (QWidget *const part : QList<QWidget *>{head, second, m_stack, newLine(this), m_advice, m_dropped})
+        column->addWidget(part, part == m_stack ? 1 : 0);
+}
+
+void ManifestPreview::setFile(const SharedPlan &plan, const QBitArray &ticked)
+{
+    m_ticked = ticked;
+    if (std::exchange(m_plan, plan) != plan) {
+        m_makingFile.cancel();
+        m_file.reset();
+        m_selected = {};
+        m_showValues->cover();
+    }
+    if (m_plan && !m_makingFile.isActive())
+        makeFile();
+    refresh();
+}
+
+/// One file is made at a time, so that quick ticks do not fill the workers.
+void ManifestPreview::makeFile()
+{
+    m_makingFile = onWorker(
+        this, [plan = m_plan, ticked = m_ticked] { return std::make_shared<PreviewedFile>(*plan, ticked); },
+        [this, ticked = m_ticked](const std::shared_ptr<PreviewedFile> &made) {
+            if (ticked != m_ticked)
+                return makeFile();
+            m_file = made;
+            refresh();
+            emit fileMade(made->file);
+        });
+}
+
+void ManifestPreview::select(PlanRange objects)
+{
+    if (objects.first + objects.count > m_ticked.size() || std::exchange(m_selected, objects) == objects)
+        return;
+    m_showValues->cover();
+    refresh();
+}
+
+const PlannedObject *ManifestPreview::object() const
+{
+    return m_plan && m_selected.count == 1 ? &m_plan->objects[size_t(m_selected.first)] : nullptr;
+}
+
+bool ManifestPreview::showsStored() const
+{
+    return m_forms->checkedId() == 1;
+}
+
+/// Values that were shown go at once. What has to be decoded follows.
+void ManifestPreview::refresh()
+{
+    m_readingObject.cancel();
+    showHead();
+    if (!object()) {
+        m_showValues->hide();
+        m_dropped->setText(m_plan ? tr("Select an object to see what its manifest leaves out.") : QString());
+        if (m_plan && showsStored())
+            return showNothing(tr("No object is selected"),
+                               tr("Open a kind, and select one of its objects."));
+        return showFile(m_file.get());
+    }
+    showFile(showsStored() || !m_ticked.testBit(m_selected.first) ? nullptr : m_file.get());
+    m_readingObject = onWorker(
+        this,
+        [plan = m_plan, index = m_selected.first, ticked = m_ticked, isStored = showsStored(),
+         showsValues = m_showValues->showsValues()] {
+            return isStored ? previewOfStored(*plan, index, showsValues)
+                            : previewOfManifest(*plan, index, showsValues, ticked);
+        },
+        [this](const PreviewedObject &shown) { showObject(shown); });
+}
+
+void ManifestPreview::showHead()
+{
+    const PlannedObject *const one = object();
+    const bool hasSelection = m_plan && m_selected.count > 0;
+    m_kind->setText(hasSelection ? shortName(m_plan->objects[size_t(m_selected.first)].kind) : QString());
+    m_name->setKey(!one                ? QByteArray()
+                   : one->isNamespaced ? QByteArray(m_plan->name + '/' + one->name)
+                                       : one->name);
+    m_name->setVisible(one != nullptr);
+    const bool canRestore = one && one->advice != PlannedObject::Advice::Impossible;
+    m_advice->setText(canRestore || (one && showsStored() && !one->problem) ? remarkAdvice(*one) : QString());
+    QList<Fact> facts;
+    if (one && !m_ticked.testBit(m_selected.first))
+        facts.append({tr("not in the file"), {}});
+    if (one && one->encryptedBy)
+        facts.append(
+            {one->problem ? tr("encrypted with %1") : tr("decrypted with %1"),
+             tr("%1 (%2)").arg(shortName(one->encryptedBy->keyName), shortName(one->encryptedBy->provider))});
+    if (one && one->modified.isValid()) {
+        facts.append(
+            {tr("changed %1"), tr("r %1").arg(formatNumber(one->modified.value)), one->modified.value});
+        facts.append({QStringLiteral("%1"), formatSize(one->value.size())});
+    }
+    if (m_plan && !one)
+        facts.append({tr("as of %1"), tr("r %1").arg(formatNumber(m_plan->at.value))});
+    m_facts->setFacts(facts);
+}
+
+void ManifestPreview::showFile(const PreviewedFile *file)
+{
+    if (file && file->file.objects == 0)
+        return showNothing(tr("The file is empty"), tr("Tick the objects that you want to restore."));
+    qsizetype first = -1;
+    qsizetype end = -1;
+    for (qsizetype i = m_selected.first; file && i < m_selected.first + m_selected.count; ++i) {
+        if (const qsizetype line = file->file.firstLines[size_t(i)]; line >= 0) {
+            first = first < 0 ? line : first;
+            end = line + file->file.lineCounts[size_t(i)];
+        }
+    }
+    m_stack->setCurrentWidget(m_view);
+    m_view->setLines(file ? file->lines : nullptr, first, end - first);
+}
+
+void ManifestPreview::showObject(const PreviewedObject &shown)
+{
+    m_showValues->setVisible(shown.isSecret);
+    m_dropped->setText(
+        shown.dropped.isEmpty()
+            ? QString()
+            : tr("Left out: %1. Kubernetes sets them again.").arg(printable(shown.dropped.join(", "))));
+    if (shown.uncoveredFile) {
+        showFile(shown.uncoveredFile.get());
+    } else if (shown.alone && shown.alone->count() > 0) {
+        m_view->setLines(shown.alone);
+    } else if (shown.alone) {
+        const PlannedObject &one = *object();
+        const bool needsKeys = one.problem && one.problem != DecryptionProblem::Kms;
+        m_advice->setText({});
+        showNothing(remarkText(one), remarkAdvice(one), needsKeys ? tr("Choose a File…") : QString());
+    }
+}
+
+void ManifestPreview::showNothing(const QString &title, const QString &explanation, const QString &button)
+{
+    m_view->setLines(nullptr);
+    m_nothing->setContent(title, explanation, button);
+    m_stack->setCurrentWidget(m_nothing);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/namespace/manifestsavebar.h"
+
+#include "core/base/onworker.h"
+#include "core/base/wholefile.h"
+#include "core/commands/quoting.h"
+#include "core/values/safefilename.h"
+#include "ui/widgets/announce.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+
+#include <QBoxLayout>
+#include <QClipboard>
+#include <QDir>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QGuiApplication>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QStringView>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+QString kubectlApplyCommand(const QString &path, bool isServerSide)
+{
+    // kubectl reads the value of -f as a line of CSV, and expands patterns in it.
+    const bool needsRedirection = path.startsWith(u'-') || std::ranges::any_of(path, [](QChar one) {
+                                      return QStringView(u",\"\n\r*?[").contains(one);
+                                  });
+    return QLatin1String(isServerSide ? "kubectl apply --server-side -f " : "kubectl apply -f ") +
+           QLatin1String(needsRedirection ? "- < " : "") + shellWord(path);
+}
+
+ManifestSaveBar::ManifestSaveBar(MessageBar &message, QWidget *parent)
+    : QWidget(parent)
+    , m_message(message)
+    , m_halves(new QBoxLayout(QBoxLayout::LeftToRight, this))
+    , m_saveParts(new QBoxLayout(QBoxLayout::LeftToRight))
+    , m_howTo(makeSentences(QStringLiteral("namespaceHowTo"), this))
+    , m_command(new QLineEdit(this))
+    , m_copy(new QPushButton(glyphIcon(Glyph::Copy), tr("Copy"), this))
+    , m_warning(new NoteLine(Glyph::Warning, QStringLiteral("namespaceWarning"), this))
+    , m_save(new QPushButton(tr("&Save Manifests…"), this))
+{
+    m_howTo->setForegroundRole(QPalette::PlaceholderText);
+    m_command->setObjectName(QStringLiteral("namespaceCommand"));
+    m_command->setAccessibleName(tr("Command that applies the file"));
+    m_command->setFont(monospaceFont());
+    m_command->setReadOnly(true);
+    m_copy->setObjectName(QStringLiteral("namespaceCopy"));
+    m_save->setObjectName(QStringLiteral("namespaceSave"));
+    setButtonRole(*m_save, ButtonRole::Main);
+    for (QPushButton *const button : {m_copy, m_save})
+        button->setAutoDefault(true); // Enter presses it while it has the focus
+    auto *const command = new QHBoxLayout;
+    command->setSpacing(4);
+    command->addWidget(m_command, 1);
+    command->addWidget(m_copy);
+    auto *const applying = new QVBoxLayout;
+    applying->setSpacing(6);
+    applying->addStretch();
+    applying->addWidget(m_howTo);
+    applying->addLayout(command);
+    m_saveParts->setSpacing(8);
+    m_saveParts->addWidget(m_warning, 1);
+    m_saveParts->addWidget(m_save, 0, Qt::AlignRight | Qt::AlignBottom);
+    m_halves->setContentsMargins(16, 12, 12, 10);
+    m_halves->addLayout(applying, 1);
+    m_halves->addLayout(m_saveParts, 1);
+    connect(m_copy, &QPushButton::clicked, this, [this] {
+        QGuiApplication::clipboard()->setText(m_command->text());
+        announce(*m_copy, tr("The command was copied."));
+    });
+    connect(m_save, &QPushButton::clicked, this, &ManifestSaveBar::askForFile);
+    setNarrow(false);
+    refresh();
+}
+
+ManifestSaveBar::~ManifestSaveBar() = default;
+
+void ManifestSaveBar::setNarrow(bool isNarrow)
+{
+    for (QBoxLayout *const parts : {m_halves, m_saveParts})
+        parts->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    m_halves->setSpacing(isNarrow ? 8 : 32);
+    m_halves->setAlignment(m_saveParts, isNarrow ? Qt::Alignment() : Qt::AlignBottom);
+}
+
+void ManifestSaveBar::setFile(const SharedPlan &plan, const QBitArray &ticked, qsizetype missing)
+{
+    if (std::exchange(m_plan, plan) != plan)
+        describe({});
+    m_ticked = ticked;
+    m_missing = missing;
+    m_savedPath.clear();
+    refresh();
+}
+
+void ManifestSaveBar::describe(const ManifestFile &file)
+{
+    m_secrets = file.secrets;
+    m_hasDefinitions = file.hasDefinitions;
+    m_needsServerSide = file.needsServerSide;
+    refresh();
+}
+
+QString ManifestSaveBar::proposedName() const
+{
+    return safeFileName(m_plan->name, '/') + QLatin1String(".yaml");
+}
+
+QString ManifestSaveBar::missingText(qsizetype missing)
+{
+    return missing == 0 ? QString() : tr("%Ln object(s) cannot be restored.", nullptr, int(missing));
+}
+
+void ManifestSaveBar::refresh()
+{
+    const bool hasObjects = m_plan && m_ticked.count(true) > 0;
+    m_howTo->setText(m_hasDefinitions
+                         ? tr("Nothing is written to a cluster. Save the file, then apply it twice. kubectl "
+                              "finds a newly defined kind only the second time:")
+                         : tr("Nothing is written to a cluster. Save the file, then apply it:"));
+    m_command->setText(hasObjects ? kubectlApplyCommand(m_savedPath.isEmpty() ? proposedName() : m_savedPath,
+                                                        m_needsServerSide)
+                                  : QString());
+    m_copy->setEnabled(hasObjects);
+    const QString secrets =
+        m_secrets == 0 ? QString()
+                       : tr("Anyone who has the file can read its %Ln Secret(s).", nullptr, int(m_secrets));
+    m_warning->setText(QString(secrets + u' ' + missingText(m_missing)).trimmed());
+    // It stays enabled while it saves, so that it keeps the keyboard.
+    m_save->setEnabled(hasObjects);
+    m_save->setToolTip(hasObjects ? QString() : tr("No object is ticked."));
+}
+
+void ManifestSaveBar::askForFile()
+{
+    if (m_saving.isActive())
+        return;
+    auto *const dialog = new QFileDialog(this, tr("Save Manifests"), m_folder);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->selectFile(proposedName());
+    connect(dialog, &QFileDialog::fileSelected, this,
+            [this, plan = m_plan, ticked = m_ticked, missing = m_missing](const QString &path) {
+                save(path, plan, ticked, missing);
+            });
+    dialog->open();
+}
+
+void ManifestSaveBar::save(const QString &path, const SharedPlan &plan, const QBitArray &ticked,
+                           qsizetype missing)
+{
+    const QString shown = QDir::toNativeSeparators(path);
+    m_folder = QFileInfo(path).path();
+    m_message.showMessage(MessageBar::Severity::Information, tr("Saving %1…").arg(shown));
+    const auto write = [path, plan, ticked] {
+        const ManifestFile file = manifestFile(*plan, ticked, SecretValues::Shown);
+        return std::pair(WholeFile(path, WholeFile::Rights::Owner).writeDurably(file.text), file.objects);
+    };
+    m_saving = onWorker(this, write, [=, this](const std::pair<Result<void>, qsizetype> &outcome) {
+        if (!outcome.first)
+            return m_message.showMessage(
+                MessageBar::Severity::Error,
+                tr("%1 was not written. %2").arg(shown, outcome.first.error().detail));
+        const QString saved =
+            tr("Saved %Ln object(s) to %1. Only you can read the file.", nullptr, int(outcome.second))
+                .arg(shown);
+        m_message.showMessage(missing > 0 ? MessageBar::Severity::Warning : MessageBar::Severity::Information,
+                              QString(saved + u' ' + missingText(missing)).trimmed());
+        m_savedPath = plan == m_plan && ticked == m_ticked ? shown : QString();
+        refresh();
+    });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/objects/namespaceplan.h"
+
+#include <QBitArray>
+#include <QString>
+#include <QWidget>
+
+class QBoxLayout;
+class QLabel;
+class QLineEdit;
+class QPushButton;
+
+namespace etcdscope {
+
+class MessageBar;
+class NoteLine;
+
+/// The command that applies a file of manifests, for a POSIX shell.
+[[nodiscard]] QString kubectlApplyCommand(const QString &path, bool isServerSide);
+
+/// The row below the list and the preview: the command for kubectl, what the user must know about the file,
+/// and the button that saves it. The file is made and written on a worker, whole, and only for its owner.
+class ManifestSaveBar final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ManifestSaveBar)
+
+public:
+    /// `message` is borrowed, and gets the outcome of saving.
+    ManifestSaveBar(MessageBar &message, QWidget *parent);
+    ~ManifestSaveBar() override;
+
+    /// Null = there is nothing to save. `missing` objects are needed, but cannot be ticked.
+    void setFile(const SharedPlan &plan, const QBitArray &ticked, qsizetype missing);
+    /// Takes the counts and the needs of that file.
+    void describe(const ManifestFile &file);
+    void setNarrow(bool isNarrow);
+
+private:
+    void askForFile();
+    void save(const QString &path, const SharedPlan &plan, const QBitArray &ticked, qsizetype missing);
+    void refresh();
+    [[nodiscard]] QString proposedName() const;
+    [[nodiscard]] static QString missingText(qsizetype missing);
+
+    MessageBar &m_message;
+    QBoxLayout *m_halves;
+    QBoxLayout *m_saveParts;
+    QLabel *m_howTo;
+    QLineEdit *m_command;
+    QPushButton *m_copy;
+    NoteLine *m_warning;
+    QPushButton *m_save;
+
+    SharedPlan m_plan;
+    QBitArray m_ticked;
+    qsizetype m_missing = 0;
+    qsizetype m_secrets = 0;
+    bool m_hasDefinitions = false;
+    bool m_needsServerSide = false;
+    QString m_savedPath; // empty unless that file has the present ticks
+    QString m_folder;
+    Call<void> m_saving;
+};
+
+} // namespace etcdscope

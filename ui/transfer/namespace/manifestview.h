@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArray>
+#include <QByteArrayView>
+#include <QTableView>
+
+#include <memory>
+#include <vector>
+
+namespace etcdscope {
+
+class ManifestLineModel;
+
+/// A text with the places of its lines. Make it on a worker.
+struct IndexedLines
+{
+    explicit IndexedLines(QByteArray bytes);
+
+    [[nodiscard]] qsizetype count() const { return qsizetype(starts.size()) - 1; }
+    /// With their line ends.
+    [[nodiscard]] QByteArrayView lines(qsizetype first, qsizetype count) const;
+
+    QByteArray text;
+    std::vector<qsizetype> starts; ///< of each line, and then the end of the text
+    qsizetype longest = 0;         ///< in bytes
+};
+
+/// Shows YAML with line numbers and colours. It is a table of lines, so that another million lines can take
+/// their place after each tick. Lines can be selected and copied.
+class ManifestView final : public QTableView
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ManifestView)
+
+public:
+    explicit ManifestView(QWidget *parent);
+
+    /// Marks `count` lines from `first` in the gutter, and scrolls to them. Null = no text.
+    void setLines(const std::shared_ptr<const IndexedLines> &lines, qsizetype first = 0, qsizetype count = 0);
+
+    /// Copies the selected lines. If they have masks, a comment before them says so.
+    void copy();
+
+signals:
+    void masksCopied();
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+    void contextMenuEvent(QContextMenuEvent *event) override;
+
+private:
+    void fitColumn();
+
+    ManifestLineModel *m_model;
+    qsizetype m_firstMarked = 0;
+    qsizetype m_markedCount = 0;
+};
+
+} // namespace etcdscope

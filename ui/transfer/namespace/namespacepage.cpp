@@ -1,0 +1,367 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/namespace/namespacepage.h"
+
+#include "core/edit/keyspace.h"
+#include "core/objects/apiserverprefixes.h"
+#include "core/objects/lostnamespaces.h"
+#include "core/preferences/preferences.h"
+#include "ui/objectstext/remarktext.h"
+#include "ui/transfer/namespace/manifestpreview.h"
+#include "ui/transfer/namespace/manifestsavebar.h"
+#include "ui/transfer/namespace/namespacechoice.h"
+#include "ui/transfer/namespace/namespacereader.h"
+#include "ui/transfer/namespace/planmodel.h"
+#include "ui/transfer/namespace/planview.h"
+#include "ui/transfer/openplaces.h"
+#include "ui/values/encryptionchooser.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/errortext.h"
+#include "ui/workspace/keytext.h"
+
+#include <QApplication>
+#include <QFileDialog>
+#include <QKeyEvent>
+#include <QPushButton>
+#include <QSplitter>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+NamespacePage::NamespacePage(KeySpace &keys, OpenPlaces &places, FrameRow &head, QWidget *parent)
+    : QWidget(parent)
+    , m_keys(keys)
+    , m_places(places)
+    , m_head(head)
+    , m_reader(new NamespaceReader(keys, places, this))
+    , m_model(new PlanModel(this))
+    , m_message(new MessageBar(this))
+    , m_choice(new NamespaceChoice(*m_reader, isLive(), *m_message, this))
+    , m_encryption(new EncryptionChooser(keys.preferences(), this))
+    , m_encryptionRow(new QWidget(this))
+    , m_sides(new QSplitter(this))
+    , m_lists(new QStackedWidget(this))
+    , m_list(new PlanView(*m_model, this))
+    , m_empty(new EmptyView(this))
+    , m_preview(new ManifestPreview(this))
+    , m_saveBar(new ManifestSaveBar(*m_message, this))
+    , m_encryptionKeys(keys.preferences().rules().encryptionKeys())
+{
+    setObjectName(QStringLiteral("namespacePage"));
+    buildLayout();
+    m_progress.setInterval(100);
+    connect(&m_progress, &QTimer::timeout, this, &NamespacePage::explainEmptyList);
+    connect(m_reader, &NamespaceReader::changed, this, &NamespacePage::followReader);
+    connect(m_model, &PlanModel::tickedChanged, this, &NamespacePage::followTicks);
+    connect(m_list, &PlanView::chosen, m_preview, &ManifestPreview::select);
+    connect(m_empty, &EmptyView::activated, this, &NamespacePage::takeNextStep);
+    connect(m_choice, &NamespaceChoice::snapshotWanted, this, &NamespacePage::askForSnapshot);
+    connect(m_preview, &ManifestPreview::fileMade, m_saveBar, &ManifestSaveBar::describe);
+    connect(m_preview, &ManifestPreview::encryptionFileRequested, m_encryption,
+            &EncryptionChooser::chooseFile);
+    connect(m_preview, &ManifestPreview::masksCopied, this, [this] {
+        m_message->showMessage(MessageBar::Severity::Warning,
+                               tr("The copy has masks in place of the values of Secrets. Save the file to "
+                                  "get the values."));
+    });
+    connect(m_preview, &ManifestPreview::revisionRequested, this, [this](const QByteArray &key, qint64 at) {
+        Workspace::lead(this, {.workspace = "keys", .item = key, .revision = at});
+    });
+    connect(&ApiServerPrefixes::of(keys), &ApiServerPrefixes::changed, this, &NamespacePage::takePrefixes);
+    connect(&keys.preferences(), &Preferences::changed, this, &NamespacePage::takeEncryptionKeys);
+    connect(&keys.preferences(), &Preferences::encryptionFileChanged, this, &NamespacePage::arrange);
+    connect(&keys.feed(), &LiveFeed::historyReplaced, this, [this] { present({}); });
+    // Queued, because the workspace of a new tab is still being made.
+    connect(&places, &OpenPlaces::changed, this, &NamespacePage::leadToSnapshot, Qt::QueuedConnection);
+    takePrefixes();
+}
+
+NamespacePage::~NamespacePage()
+{
+    m_reader->disconnect(this); // the field of the revision tells it when it loses the focus
+    delete m_encryption;
+}
+
+bool NamespacePage::isLive() const
+{
+    return m_keys.store().features().changes;
+}
+
+void NamespacePage::buildLayout()
+{
+    m_message->setObjectName(QStringLiteral("namespaceMessage"));
+    m_empty->setObjectName(QStringLiteral("namespaceEmpty"));
+    m_lists->addWidget(m_empty);
+    m_lists->addWidget(m_list);
+    (new QVBoxLayout(m_encryptionRow))->addWidget(m_encryption);
+    m_encryptionRow->layout()->setContentsMargins(16, 6, 8, 0);
+    const auto stack = [](QWidget *owner, const QList<QWidget *> &parts, const QWidget *stretched) {
+        auto *const column = new QVBoxLayout(owner);
+        column->setContentsMargins(0, 0, 0, 0);
+        column->setSpacing(0);
+        for (QWidget *const part : parts)
+            column->addWidget(part, part == stretched ? 1 : 0);
+    };
+    auto *const left = new QWidget(this);
+    stack(left, {m_choice->nameRow(), m_lists}, m_lists);
+    m_sides->setChildrenCollapsible(false);
+    m_sides->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding); // or it could not become narrow
+    m_sides->addWidget(left);
+    m_sides->addWidget(m_preview);
+    m_sides->setSizes({5'100, 4'900});
+    stack(this, {m_message, m_encryptionRow, m_choice->sourceRow(), m_sides, newLine(this), m_saveBar},
+          m_sides);
+    setFirstFocus(*this, m_choice->firstField());
+}
+
+void NamespacePage::arrange()
+{
+    constexpr int leastWide = 1'040; // a window of 1,100 without its rail
+    const bool isNarrow = width() < leastWide;
+    m_sides->setOrientation(isNarrow ? Qt::Vertical : Qt::Horizontal);
+    m_saveBar->setNarrow(isNarrow);
+    // An error takes more lines than the head has.
+    QWidget *const row = isNarrow || m_keys.preferences().encryptionFile().error ? m_encryptionRow : &m_head;
+    QWidget *const focus =
+        m_encryption->isAncestorOf(window()->focusWidget()) ? window()->focusWidget() : nullptr;
+    if (m_encryption->parentWidget() != row) {
+        row->layout()->addWidget(m_encryption);
+        orderTabsByLayout(*m_head.parentWidget());
+    }
+    m_encryptionRow->setVisible(row == m_encryptionRow);
+    m_encryption->setVisible(isVisible());
+    if (focus)
+        focus->setFocus(Qt::OtherFocusReason);
+}
+
+void NamespacePage::present(const TransferRequest &request)
+{
+    m_request = request;
+    takePrefixes();
+}
+
+void NamespacePage::takePrefixes()
+{
+    const QList<QByteArrayList> clusters = clustersOf(ApiServerPrefixes::of(m_keys).prefixes());
+    m_choice->setClusters(clusters);
+    if (clusters.isEmpty() || (!m_request && clusters.contains(m_reader->prefixes())))
+        return followReader();
+    const TransferRequest request = std::exchange(m_request, std::nullopt).value_or(TransferRequest());
+    const auto asked = std::ranges::find_if(clusters, [&request](const QByteArrayList &prefixes) {
+        return std::ranges::any_of(prefixes,
+                                   [&](const QByteArray &one) { return request.prefix.startsWith(one); });
+    });
+    const QByteArrayList &prefixes = asked == clusters.end() ? clusters.first() : *asked;
+    m_reader->start(prefixes, request.revision, namespaceOfKey(prefixes, request.prefix));
+}
+
+void NamespacePage::takeEncryptionKeys()
+{
+    const std::shared_ptr<const EncryptionKeys> &keys = m_keys.preferences().rules().encryptionKeys();
+    if (std::exchange(m_encryptionKeys, keys) != keys && !m_reader->prefixes().isEmpty())
+        m_reader->refresh();
+}
+
+void NamespacePage::followReader()
+{
+    const bool hadFocus = m_lists->isAncestorOf(QApplication::focusWidget());
+    const SharedPlan plan = m_reader->plan();
+    if (m_reader->state() == NamespaceReader::State::Reading && !m_progress.isActive()) {
+        m_message->dismiss();
+        m_progress.start();
+    } else if (m_reader->state() != NamespaceReader::State::Reading) {
+        m_progress.stop();
+    }
+    if (plan != m_model->plan()) {
+        m_model->setPlan(plan, m_reader->existing(), m_reader->clusterName());
+        warnOfPlan();
+    }
+    const bool hasObjects = plan && !plan->objects.empty();
+    if (!hasObjects)
+        explainEmptyList();
+    m_lists->setCurrentWidget(hasObjects ? static_cast<QWidget *>(m_list) : m_empty);
+    if (hadFocus && hasObjects)
+        m_list->setFocus(Qt::OtherFocusReason);
+    else if (hadFocus && m_nextStep != NextStep::None)
+        m_empty->focusButton();
+    else if (hadFocus)
+        setFocus(Qt::OtherFocusReason);
+}
+
+void NamespacePage::followTicks()
+{
+    const SharedPlan &plan = m_model->plan();
+    const QBitArray &ticked = m_model->ticked();
+    qsizetype missing = 0;
+    for (qsizetype i = 0; i < ticked.size(); ++i) {
+        if (plan->objects[size_t(i)].advice == PlannedObject::Advice::Impossible &&
+            !m_reader->existing().testBit(i))
+            ++missing;
+    }
+    m_choice->setCount(ticked.count(true), ticked.size());
+    m_saveBar->setFile(plan, ticked, missing);
+    m_preview->setFile(plan, ticked);
+    m_preview->select(m_model->objectsAt(m_list->currentIndex()));
+}
+
+void NamespacePage::warnOfPlan()
+{
+    const SharedPlan &plan = m_model->plan();
+    if (!plan)
+        return;
+    const auto terminating =
+        std::ranges::find(plan->objects, PlannedObject::Remark::WasTerminating, &PlannedObject::remark);
+    if (terminating != plan->objects.end()) {
+        m_message->showMessage(MessageBar::Severity::Warning, remarkAdvice(*terminating));
+        if (m_keys.store().features().history && plan->at.value > m_reader->history().oldest)
+            connect(m_message->addButton(tr("Go Back Further"), QStringLiteral("namespaceGoBack")),
+                    &QPushButton::clicked, m_reader, &NamespaceReader::goBeforeDeletion,
+                    Qt::QueuedConnection);
+    } else if (const std::optional<Error> &error = m_reader->comparisonError()) {
+        m_message->showMessage(MessageBar::Severity::Warning,
+                               tr("It is not known which objects %1 still has. %2")
+                                   .arg(m_reader->clusterName(), errorSentence(*error)));
+    }
+}
+
+void NamespacePage::explain(const QString &title, const QString &explanation, NextStep step)
+{
+    const QString buttons[] = {{}, tr("Stop"), tr("Read Again"), tr("Open Snapshot…")};
+    m_nextStep = step;
+    m_empty->setContent(title, explanation, buttons[int(step)]);
+}
+
+void NamespacePage::explainEmptyList()
+{
+    using enum NamespaceReader::State;
+    const QString name = shortName(m_reader->name());
+    if (m_reader->prefixes().isEmpty()) {
+        const ApiServerPrefixes &prefixes = ApiServerPrefixes::of(m_keys);
+        explain(prefixes.isKnown() ? tr("No Kubernetes objects were found")
+                                   : tr("Looking for Kubernetes objects…"),
+                prefixes.error() ? errorText(*prefixes.error()) : QString());
+    } else if (m_reader->state() == Reading) {
+        const qint64 objects = m_reader->objectsRead();
+        explain(name.isEmpty() ? tr("Reading the namespaces…") : tr("Reading %1…").arg(name),
+                objects > 0 ? tr("%Ln object(s) so far", nullptr, int(objects)) : QString(), NextStep::Stop);
+    } else if (m_reader->state() == Stopped) {
+        explain(tr("You have stopped the reading"), {}, NextStep::ReadAgain);
+    } else if (m_reader->state() == Failed) {
+        explainFailure();
+    } else if (!name.isEmpty()) {
+        explain(tr("There is no namespace %1 here").arg(name),
+                tr("Choose a revision or a snapshot from before its deletion."), NextStep::OpenSnapshot);
+    } else if (const QByteArrayList lost = m_reader->lostNames(); !lost.isEmpty()) {
+        explain(tr("Choose a namespace"),
+                tr("The history still has %Ln deleted namespace(s), at the top of the list. Save the file "
+                   "soon: an API server compacts the history every five minutes.",
+                   nullptr, int(lost.size())));
+    } else {
+        explain(tr("Choose a namespace"), tr("Its objects become a file of manifests that kubectl applies."));
+    }
+}
+
+void NamespacePage::explainFailure()
+{
+    const HistorySpan history = m_reader->history();
+    const qint64 revision = m_reader->revision();
+    if (history.newest > 0 && revision > history.newest)
+        explain(tr("Revision %1 does not exist yet").arg(formatNumber(revision)),
+                tr("The newest is %1.").arg(formatNumber(history.newest)));
+    else if (revision > 0 && revision < history.oldest)
+        explain(tr("Revision %1 has been compacted").arg(formatNumber(revision)),
+                tr("The oldest that is left is %1. Anything older needs a snapshot.")
+                    .arg(formatNumber(history.oldest)),
+                NextStep::OpenSnapshot);
+    else if (m_reader->error().kind == ErrorKind::Compacted && !m_reader->name().isEmpty() &&
+             m_reader->fateOf(m_reader->name()) == NamespaceReader::Fate::Lost)
+        explain(tr("The history has been compacted"),
+                tr("Choose a revision or a snapshot from before its deletion."), NextStep::OpenSnapshot);
+    else
+        explain(tr("The objects could not be read"), errorText(m_reader->error()), NextStep::ReadAgain);
+}
+
+void NamespacePage::takeNextStep()
+{
+    if (m_nextStep == NextStep::Stop)
+        m_reader->stop();
+    else if (m_nextStep == NextStep::ReadAgain)
+        m_reader->refresh();
+    else
+        askForSnapshot();
+}
+
+void NamespacePage::askForSnapshot()
+{
+    auto *const dialog = new QFileDialog(this, tr("Open a Snapshot"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::ExistingFile);
+    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
+        m_awaitsSnapshot = true;
+        emit snapshotRequested(path);
+    });
+    dialog->open();
+}
+
+/// The snapshot has come to the front in a tab of its own. The user goes on there.
+void NamespacePage::leadToSnapshot()
+{
+    const Place place = m_places.all().value(m_places.all().size() - 1);
+    if (!m_awaitsSnapshot || place.keys == &m_keys || place.keys->store().features().changes)
+        return;
+    m_awaitsSnapshot = false;
+    const TransferRequest request{.kind = TransferRequest::Kind::RestoreNamespace,
+                                  .keys = place.keys,
+                                  .prefix = m_reader->prefixes().value(0) + "namespaces/" + m_reader->name()};
+    OpenPlaces::lead(
+        place, {.workspace = "transfer", .item = {}, .transfer = std::make_shared<TransferRequest>(request)});
+}
+
+void NamespacePage::showEvent(QShowEvent *event)
+{
+    if (event->spontaneous())
+        return;
+    m_awaitsSnapshot = false;
+    arrange();
+    if (m_reader->hasNewClusters())
+        m_reader->refresh();
+}
+
+void NamespacePage::hideEvent(QHideEvent *event)
+{
+    if (m_encryption && !event->spontaneous())
+        m_encryption->hide();
+}
+
+void NamespacePage::resizeEvent(QResizeEvent *)
+{
+    arrange();
+}
+
+void NamespacePage::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape && m_reader->state() == NamespaceReader::State::Reading)
+        m_reader->stop();
+    else if (event->key() == Qt::Key_F5 && !m_reader->prefixes().isEmpty())
+        m_reader->refresh();
+    else
+        QWidget::keyPressEvent(event);
+}
+
+/// Elsewhere, F5 reloads the keys.
+bool NamespacePage::event(QEvent *event)
+{
+    if (event->type() != QEvent::ShortcutOverride || static_cast<QKeyEvent *>(event)->key() != Qt::Key_F5)
+        return QWidget::event(event);
+    event->accept();
+    return true;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/workspace/transferrequest.h"
+
+#include <QPointer>
+#include <QTimer>
+#include <QWidget>
+
+#include <memory>
+#include <optional>
+
+class QSplitter;
+class QStackedWidget;
+
+namespace etcdscope {
+
+class EmptyView;
+class EncryptionChooser;
+class EncryptionKeys;
+class FrameRow;
+class KeySpace;
+class ManifestPreview;
+class ManifestSaveBar;
+class MessageBar;
+class NamespaceChoice;
+class NamespaceReader;
+class OpenPlaces;
+class PlanModel;
+class PlanView;
+
+/// "Restore a Namespace": the objects of one namespace of a snapshot or a revision, as a file of manifests
+/// for kubectl. It writes to no cluster.
+class NamespacePage final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(NamespacePage)
+
+public:
+    /// All are borrowed. While the page is shown and wide, its choice of an EncryptionConfiguration stands at
+    /// the end of `head`.
+    NamespacePage(KeySpace &keys, OpenPlaces &places, FrameRow &head, QWidget *parent);
+    ~NamespacePage() override;
+
+    /// Takes the revision of the request, and the namespace that its prefix belongs to.
+    void present(const TransferRequest &request);
+
+signals:
+    void snapshotRequested(const QString &path);
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+    bool event(QEvent *event) override;
+
+private:
+    void buildLayout();
+    void arrange();
+    void takePrefixes();
+    void takeEncryptionKeys();
+    void followReader();
+    void followTicks();
+    void warnOfPlan();
+    void explainEmptyList();
+    void explainFailure();
+    void takeNextStep();
+    void askForSnapshot();
+    void leadToSnapshot();
+    [[nodiscard]] bool isLive() const;
+
+    enum class NextStep { None, Stop, ReadAgain, OpenSnapshot };
+    void explain(const QString &title, const QString &explanation, NextStep step = NextStep::None);
+
+    KeySpace &m_keys;
+    OpenPlaces &m_places;
+    FrameRow &m_head;
+    NamespaceReader *m_reader;
+    PlanModel *m_model;
+    MessageBar *m_message;
+    NamespaceChoice *m_choice;
+    QPointer<EncryptionChooser> m_encryption;
+    QWidget *m_encryptionRow; // where the head has no room
+    QSplitter *m_sides;
+    QStackedWidget *m_lists;
+    PlanView *m_list;
+    EmptyView *m_empty;
+    ManifestPreview *m_preview;
+    ManifestSaveBar *m_saveBar;
+
+    std::optional<TransferRequest> m_request = TransferRequest(); // waits until the prefixes are known
+    std::shared_ptr<const EncryptionKeys> m_encryptionKeys;       // with which the plan was read
+    NextStep m_nextStep = NextStep::None;
+    bool m_awaitsSnapshot = false;
+    QTimer m_progress;
+};
+
+} // namespace etcdscope

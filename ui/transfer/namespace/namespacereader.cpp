@@ -1,0 +1,316 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/namespace/namespacereader.h"
+
+#include "core/base/chained.h"
+#include "core/base/foreachcall.h"
+#include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
+#include "ui/transfer/openplaces.h"
+
+#include <QThreadPool>
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+Call<void> skippedStep()
+{
+    return answered<void>(Result<void>());
+}
+
+/// The reading goes on without the result of `step` if that fails.
+Call<void> optionalStep(Call<void> step, std::optional<Error> *failure = nullptr)
+{
+    return std::move(step).transform([failure](const Result<void> &outcome) {
+        if (!outcome && failure)
+            *failure = outcome.error();
+        return Result<void>();
+    });
+}
+
+/// Freeing the manifests of a large namespace takes longer than a frame.
+void releaseOnWorker(SharedPlan plan)
+{
+    if (plan)
+        QThreadPool::globalInstance()->start(
+            [last = std::make_shared<SharedPlan>(std::move(plan))] { last->reset(); });
+}
+
+} // namespace
+
+NamespaceReader::NamespaceReader(KeySpace &keys, OpenPlaces &places, QObject *parent)
+    : QObject(parent)
+    , m_keys(keys)
+    , m_places(places)
+{
+}
+
+NamespaceReader::~NamespaceReader() = default;
+
+void NamespaceReader::start(const QByteArrayList &prefixes, qint64 revision, const QByteArray &name)
+{
+    m_prefixes = prefixes;
+    m_name = name;
+    m_names.clear();
+    m_deleted.reset();
+    chooseRevision(revision);
+}
+
+void NamespaceReader::refresh()
+{
+    m_deleted.reset();
+    m_isListed = false;
+    read();
+}
+
+void NamespaceReader::chooseName(const QByteArray &name)
+{
+    m_name = name;
+    if (std::exchange(m_isRevisionFound, false)) {
+        m_revision = 0;
+        m_isListed = false;
+    }
+    const bool isAtRevision = m_revision > 0 && m_isListed && m_names.contains(name);
+    m_seenAt = m_deleted && !isAtRevision ? m_deleted->value(name) : Position();
+    read();
+}
+
+void NamespaceReader::chooseRevision(qint64 revision)
+{
+    m_revision = revision;
+    m_seenAt = {};
+    m_isRevisionFound = m_isListed = false;
+    read();
+}
+
+void NamespaceReader::goBeforeDeletion()
+{
+    if (!plan())
+        return;
+    m_seenAt = m_plan->at;
+    read();
+}
+
+void NamespaceReader::stop()
+{
+    m_reading.cancel();
+    m_state = State::Stopped;
+    emit changed();
+}
+
+void NamespaceReader::read()
+{
+    m_reading.cancel();
+    m_state = State::Reading;
+    m_objectsRead = std::make_shared<std::atomic<qint64>>(0);
+    emit changed();
+    releaseOnWorker(std::exchange(m_plan, nullptr));
+    std::vector<std::function<Call<void>()>> steps;
+    for (const auto step :
+         {&NamespaceReader::findDeleted, &NamespaceReader::findRevision, &NamespaceReader::listNames,
+          &NamespaceReader::findCluster, &NamespaceReader::compareNames, &NamespaceReader::readPlan,
+          &NamespaceReader::compareObjects})
+        steps.emplace_back(std::bind_front(step, this));
+    m_reading = inSequence(this, steps).then(this, [this](const Result<void> &outcome) { finish(outcome); });
+}
+
+void NamespaceReader::finish(const Result<void> &outcome)
+{
+    const auto end = [this](State state) {
+        m_state = state;
+        emit changed();
+    };
+    if (outcome)
+        return end(State::Finished);
+    m_error = outcome.error();
+    m_history = {};
+    if (m_revision == 0 || m_error.mayPass())
+        return end(State::Failed);
+    // The history tells whether the revision is too old or too new.
+    m_reading = readHistory().then(this, [end](const Result<void> &) { end(State::Failed); });
+}
+
+bool NamespaceReader::isLive() const
+{
+    return m_keys.store().features().changes;
+}
+
+ObjectSource NamespaceReader::sourceAt(qint64 revision) const
+{
+    return {m_prefixes, {revision}, m_keys.preferences().rules().encryptionKeys()};
+}
+
+QList<KeySpace *> NamespaceReader::liveClusters() const
+{
+    QList<KeySpace *> clusters;
+    for (const Place &place : m_places.all()) {
+        const KeyStore &store = place.keys->store();
+        if (store.features().changes && store.api() == m_keys.store().api())
+            clusters += place.keys;
+    }
+    return clusters;
+}
+
+bool NamespaceReader::hasNewClusters() const
+{
+    const auto isNew = [this](KeySpace *keys) { return !m_asked.contains(keys); };
+    return !isLive() && m_state == State::Finished && !m_cluster &&
+           std::ranges::any_of(liveClusters(), isNew);
+}
+
+/// What was compared stays on the page. Only a reading that may be using the store has to start again.
+void NamespaceReader::leaveClosingCluster()
+{
+    m_asked.removeAll(sender());
+    m_isListed = m_isListed && sender() != m_cluster;
+    if (m_state != State::Reading)
+        return;
+    m_reading.cancel();
+    QMetaObject::invokeMethod(this, &NamespaceReader::read, Qt::QueuedConnection);
+}
+
+Call<void> NamespaceReader::readHistory()
+{
+    return withoutValue(readHistorySpan(m_keys.store(), KeyRange::prefix(m_prefixes.value(0))),
+                        [this](const HistorySpan &span) { m_history = span; });
+}
+
+Call<void> NamespaceReader::findDeleted()
+{
+    if (m_deleted || !isLive())
+        return skippedStep();
+    const auto find = [this] {
+        return withoutValue(
+            findDeletedNamespaces(m_keys.store(), m_prefixes, {m_history.oldest, m_history.newest}),
+            [this](const QMap<QByteArray, Position> &deleted) { m_deleted = deleted; });
+    };
+    return optionalStep(inSequence(this, {[this] { return readHistory(); }, find}));
+}
+
+Call<void> NamespaceReader::findRevision()
+{
+    if (!m_seenAt.isValid())
+        return skippedStep();
+    const auto find = [this] {
+        return withoutValue(findRevisionBeforeDeletion(m_keys.store(), sourceAt(m_seenAt.value), m_name,
+                                                       {m_history.oldest, m_history.newest}),
+                            [this](const Position &found) {
+                                m_revision = found.value;
+                                m_seenAt = {};
+                                m_isRevisionFound = true;
+                                m_isListed = false;
+                            });
+    };
+    return inSequence(this, {[this] { return readHistory(); }, find});
+}
+
+Call<void> NamespaceReader::listNames()
+{
+    if (m_isListed)
+        return skippedStep();
+    m_cluster = isLive() && m_revision > 0 ? &m_keys : nullptr;
+    m_phases.reset();
+    m_comparisonError.reset();
+    return withoutValue(listNamespaces(m_keys.store(), sourceAt(m_revision)),
+                        [this](const QByteArrayList &names) { m_names = names; });
+}
+
+/// A cluster that does not answer is taken for another one.
+Call<void> NamespaceReader::findCluster()
+{
+    if (m_isListed || isLive())
+        return skippedStep();
+    m_asked = liveClusters();
+    for (const KeySpace *const keys : std::as_const(m_asked))
+        connect(keys, &KeySpace::closing, this, &NamespaceReader::leaveClosingCluster, Qt::UniqueConnection);
+    const auto ask = [this, clusters = m_asked](const Result<QByteArray> &own) {
+        const size_t count = own && !own->isEmpty() ? size_t(clusters.size()) : 0;
+        return forEachCall(count, std::max<size_t>(count, 1), this, [this, clusters, own](size_t index) {
+            KeySpace *const keys = clusters[qsizetype(index)];
+            return optionalStep(withoutValue(readClusterUid(keys->store(), sourceAt(0)),
+                                             [this, keys, own](const QByteArray &uid) {
+                                                 if (uid == *own && !m_cluster)
+                                                     m_cluster = keys;
+                                             }));
+        });
+    };
+    return chained<void>(readClusterUid(m_keys.store(), sourceAt(m_revision)), this, ask);
+}
+
+Call<void> NamespaceReader::compareNames()
+{
+    if (m_isListed)
+        return skippedStep();
+    const std::optional<Place> place = m_places.find(isLive() ? &m_keys : m_cluster.data());
+    m_clusterName = place ? m_places.nameOf(*place) : QString();
+    if (!m_cluster)
+        return skippedStep();
+    return optionalStep(withoutValue(readNamespacePhases(m_cluster->store(), sourceAt(0)),
+                                     [this](const NamespacePhases &phases) { m_phases = phases; }),
+                        &m_comparisonError);
+}
+
+Call<void> NamespaceReader::readPlan()
+{
+    m_isListed = true;
+    const QByteArrayList lost = m_name.isEmpty() && m_phases ? lostNames() : QByteArrayList();
+    if (const auto first = std::ranges::find_first_of(lost, m_names); first != lost.end())
+        m_name = *first;
+    emit changed();
+    if (m_name.isEmpty())
+        return skippedStep();
+    return withoutValue(planNamespace(m_keys.store(), sourceAt(m_revision), m_name, m_objectsRead),
+                        [this](const SharedPlan &plan) {
+                            m_plan = plan;
+                            m_existing = QBitArray(qsizetype(plan->objects.size()));
+                        });
+}
+
+Call<void> NamespaceReader::compareObjects()
+{
+    if (!m_plan || !m_cluster || !m_phases)
+        return skippedStep();
+    m_comparisonError.reset();
+    const auto take = [this](const QBitArray &existing) {
+        m_existing = existing;
+        // A namespace that is being deleted takes its objects along.
+        for (qsizetype i = 0; fateOf(m_name) == Fate::Terminating && i < existing.size(); ++i) {
+            const PlannedObject &object = m_plan->objects[size_t(i)];
+            if (object.isNamespaced || object.kind == "Namespace")
+                m_existing.clearBit(i);
+        }
+    };
+    return optionalStep(withoutValue(findExisting(m_cluster->store(), m_plan), take), &m_comparisonError);
+}
+
+NamespaceReader::Fate NamespaceReader::fateOf(const QByteArray &name) const
+{
+    if (!m_phases)
+        return m_deleted && m_deleted->contains(name) ? Fate::Lost : Fate::Unknown;
+    return m_phases->active.contains(name)        ? Fate::Present
+           : m_phases->terminating.contains(name) ? Fate::Terminating
+                                                  : Fate::Lost;
+}
+
+QByteArrayList NamespaceReader::lostNames() const
+{
+    QByteArrayList names = m_names + (m_deleted ? m_deleted->keys() : QByteArrayList());
+    names.removeIf([this](const QByteArray &name) { return fateOf(name) < Fate::Terminating; });
+    std::ranges::sort(names);
+    names.erase(std::unique(names.begin(), names.end()), names.end());
+    return names;
+}
+
+QByteArrayList NamespaceReader::otherNames() const
+{
+    QByteArrayList names = m_names;
+    names.removeIf([this](const QByteArray &name) { return fateOf(name) >= Fate::Terminating; });
+    return names;
+}
+
+} // namespace etcdscope

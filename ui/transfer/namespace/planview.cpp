@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/transfer/namespace/planview.h"
+
+#include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/listcell.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/textdirection.h"
+
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QPainter>
+#include <QStyledItemDelegate>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+class PlanDelegate final : public QStyledItemDelegate
+{
+public:
+    PlanDelegate(const PlanModel &model, QObject *parent)
+        : QStyledItemDelegate(parent)
+        , m_model(model)
+    {
+    }
+
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const override
+    {
+        return {0, listRowHeight(option.fontMetrics)};
+    }
+
+    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        QStyleOptionViewItem look = option;
+        if (index.column() == PlanModel::NameColumn) {
+            look.state.setFlag(QStyle::State_Enabled, index.flags().testFlag(Qt::ItemIsUserCheckable));
+            return QStyledItemDelegate::paint(painter, look, index);
+        }
+        option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
+        look.displayAlignment = index.column() == PlanModel::CountColumn ? Qt::AlignRight : Qt::AlignLeft;
+        paintListCell(*painter, look, m_model.cell(index));
+    }
+
+private:
+    const PlanModel &m_model;
+};
+
+} // namespace
+
+PlanView::PlanView(PlanModel &model, QWidget *parent)
+    : QTreeView(parent)
+    , m_model(model)
+{
+    setObjectName(QStringLiteral("namespaceObjects"));
+    setAccessibleName(tr("Objects of the namespace"));
+    setModel(&model);
+    setItemDelegate(new PlanDelegate(model, this));
+    setFrameShape(QFrame::NoFrame);
+    setUniformRowHeights(true);
+    setAllColumnsShowFocus(true);
+    setTextElideMode(Qt::ElideMiddle);
+    header()->setSectionsMovable(false);
+    connect(&model, &QAbstractItemModel::modelReset, this, &PlanView::takePlan);
+}
+
+void PlanView::takePlan()
+{
+    fitColumns();
+    const QModelIndex former = m_model.indexOf(m_selectedKey);
+    setCurrentIndex(former.isValid() ? former : m_model.index(1, PlanModel::NameColumn));
+    if (former.isValid())
+        scrollTo(former);
+}
+
+void PlanView::fitColumns()
+{
+    const QString most = formatNumber(std::max<qsizetype>(m_model.ticked().size(), 10));
+    const QString title =
+        m_model.headerData(PlanModel::CountColumn, Qt::Horizontal, Qt::DisplayRole).toString();
+    const int count = std::max(fontMetrics().horizontalAdvance(PlanModel::tr("%1 of %2").arg(most, most)),
+                               fontMetrics().horizontalAdvance(title));
+    setColumnWidth(PlanModel::NameColumn, viewport()->width() * 38 / 100);
+    setColumnWidth(PlanModel::CountColumn, count + 20);
+}
+
+void PlanView::drawRow(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const
+{
+    if (!m_model.isHeading(index))
+        return QTreeView::drawRow(painter, option, index);
+    const QRect row(0, option.rect.top(), viewport()->width(), option.rect.height());
+    painter->save();
+    painter->fillRect(row, palette().alternateBase());
+    painter->fillRect(0, row.bottom(), row.width(), 1, palette().midlight());
+    if (index.row() > 0)
+        painter->fillRect(0, row.top(), row.width(), 1, palette().midlight());
+    QRect rest = row.adjusted(16, 0, 0, 0);
+    for (const int column : {PlanModel::NameColumn, PlanModel::RemarkColumn}) {
+        const bool isTitle = column == PlanModel::NameColumn;
+        const QString text = m_model.cell(index.siblingAtColumn(column)).text;
+        QFont look = font();
+        look.setBold(isTitle);
+        painter->setFont(look);
+        painter->setPen(isTitle ? palette().color(QPalette::Text)
+                                : toneText(palette(), Tone::Muted, QPalette::AlternateBase));
+        drawInOwnDirection(*painter, QStyle::visualRect(layoutDirection(), row, rest),
+                           int(Qt::AlignLeft | Qt::AlignVCenter), text);
+        rest.setLeft(rest.left() + QFontMetrics(look).horizontalAdvance(text) + 8);
+    }
+    painter->restore();
+}
+
+void PlanView::currentChanged(const QModelIndex &current, const QModelIndex &previous)
+{
+    QTreeView::currentChanged(current, previous);
+    const PlanRange objects = m_model.objectsAt(current);
+    if (objects.count == 0)
+        return;
+    m_selectedKey =
+        current.parent().isValid() ? m_model.plan()->objects[size_t(objects.first)].key : QByteArray();
+    emit chosen(objects);
+}
+
+/// Qt would look for each of the rows, which takes long for a kind with thousands of objects.
+void PlanView::dataChanged(const QModelIndex &first, const QModelIndex &last, const QList<int> &roles)
+{
+    if (first == last)
+        QTreeView::dataChanged(first, last, roles);
+    else
+        viewport()->update();
+}
+
+/// Qt ticks only while the first column is the current one.
+void PlanView::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() != Qt::Key_Space)
+        return QTreeView::keyPressEvent(event);
+    const QModelIndex row = currentIndex().siblingAtColumn(PlanModel::NameColumn);
+    const bool isTicked = row.data(Qt::CheckStateRole).toInt() == Qt::Checked;
+    m_model.setData(row, int(isTicked ? Qt::Unchecked : Qt::Checked), Qt::CheckStateRole);
+}
+
+void PlanView::resizeEvent(QResizeEvent *event)
+{
+    if (event->size().width() != event->oldSize().width())
+        fitColumns();
+    QTreeView::resizeEvent(event);
+}
+
+} // namespace etcdscope
