@@ -5,7 +5,6 @@
 #include "core/objects/apiserverprefixes.h"
 #include "core/objects/lostnamespaces.h"
 #include "core/preferences/preferences.h"
-#include "ui/objectstext/remarktext.h"
 #include "ui/transfer/namespace/manifestpreview.h"
 #include "ui/transfer/namespace/manifestsavebar.h"
 #include "ui/transfer/namespace/namespacechoice.h"
@@ -219,7 +218,10 @@ void NamespacePage::warnOfPlan()
     const auto terminating =
         std::ranges::find(plan->objects, PlannedObject::Remark::WasTerminating, &PlannedObject::remark);
     if (terminating != plan->objects.end()) {
-        m_message->showMessage(MessageBar::Severity::Warning, remarkAdvice(*terminating));
+        m_message->showMessage(MessageBar::Severity::Warning,
+                               tr("%1 was already being deleted then, so some of its objects may be missing. "
+                                  "An older revision or snapshot may have more.")
+                                   .arg(shortName(plan->name)));
         if (m_keys.store().features().history && plan->at.value > m_reader->history().oldest)
             connect(m_message->addButton(tr("Go Back Further"), QStringLiteral("namespaceGoBack")),
                     &QPushButton::clicked, m_reader, &NamespaceReader::goBeforeDeletion,
