@@ -22,6 +22,9 @@ QHash<QByteArray, QStringList> paletteTerms()
         {"view.locks", list(CommandPalette::tr("elections"))},
         {"view.log", list(CommandPalette::tr("requests, writes only"))},
         {"maintenance.snapshot", list(CommandPalette::tr("backup"))},
+        {"objects.check",
+         list(CommandPalette::tr(
+             "Kubernetes objects, broken, finalizers, stuck namespace, encryption, key rotation"))},
         {"view.usage", list(CommandPalette::tr("database size, largest keys, quota"))},
         {"changes.transaction",
          list(CommandPalette::tr("txn, compare-and-swap, compare-and-delete, templates"))},
