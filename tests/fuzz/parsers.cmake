@@ -30,7 +30,7 @@ etcdscope_sanitized_sources(
   profiledocument profileimport profilejson shellwords unusedwords)
 etcdscope_sanitized_sources(
   query bareliteral catalogsampler completion exactdecimal fieldcatalog fieldcomparison fieldfinder fieldtree
-  fieldtreejson kubectlcells kubectlcolumns
+  fieldtreejson kubectlcells kubectlcolumns objectfacts
   matchinglines plaintextsearch queriedvalue query querycells querycondition querymatcher querynumber
   queryparser querysyntax querytally querytext querytree textpattern)
 etcdscope_sanitized_sources(rpc gatewayjson status)

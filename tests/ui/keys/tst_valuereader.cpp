@@ -42,7 +42,7 @@ private slots:
         reader.decode("\x93\x01\xc1", {"msgpack"});
         QTRY_VERIFY(reader.error());
         QVERIFY(reader.isReadOnly());
-        note.update(viewerOf(decodedViewer), false, {});
+        note.update(viewerOf(decodedViewer), false, {}, {});
         QCOMPARE(bar.text(), u"Not valid MessagePack (byte 2: unknown type)."_s);
         reader.decode("[1,", {"json"});
         QTRY_COMPARE(reader.bytes(), "[1,");

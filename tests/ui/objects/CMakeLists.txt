@@ -32,6 +32,7 @@ etcdscope_tests(
   preferences
   ui_objects
   ui_cluster
+  testdoubles
   testsupport
   LIBRARIES
   etcdscope_proto

@@ -42,8 +42,8 @@ class TestObjectPage : public QObject, ObjectPageFixture
         QByteArrayList references;
         for (const QByteArray &owner : owners) {
             const QByteArrayList parts = owner.split(' ');
-            references += R"({"apiVersion":")" + parts[0] + R"(","kind":")" + parts[1] + R"(","name":")" +
-                          parts[2] + R"(","uid":")" + parts[3] + R"("})";
+            references += "{\"apiVersion\":\"" + parts[0] + R"(","kind":")" + parts[1] + R"(","name":")" +
+                          parts[2] + R"(","uid":")" + parts[3] + "\"}";
         }
         return R"(,"ownerReferences":[)" + references.join(',') + ']';
     }

@@ -188,8 +188,8 @@ private:
     static QByteArray widget(const QByteArray &site, int size)
     {
         return R"({"apiVersion":"example.com/v1","kind":"Widget","metadata":{"name":"a","uid":"7"},)"
-               R"("spec":{"site":")" +
-               site + R"(","size":)" + QByteArray::number(size) + "}}\n";
+               "\"spec\":{\"site\":\"" +
+               site + "\",\"size\":" + QByteArray::number(size) + "}}\n";
     }
     static QByteArray clearOf(const QByteArray &value)
     {

@@ -60,8 +60,8 @@ private slots:
             "/a", R"({"apiVersion":"a.io/v1","kind":"Gateway","metadata":{"name":"a","uid":"7"},)"
                   R"("spec":{"certificateRefs":[{"kind":"Secret","name":"tls"}]}})"
                   "\n"));
-        QVERIFY(quotesSecret(uR"(put /a "{\"kind\":\"Secret\",\"data\":{)"_s) &&
-                quotesSecret(uR"(put /a "k8s\x00\n\x0c\n\x02v1\x12\x06Secret)"_s) &&
+        QVERIFY(quotesSecret(u"put /a \"{\\\"kind\\\":\\\"Secret\\\",\\\"data\\\":{"_s) &&
+                quotesSecret(u"put /a \"k8s\\x00\\n\\x0c\\n\\x02v1\\x12\\x06Secret"_s) &&
                 quotesSecret(u"put \"/registry/secrets/shop/db\" x"_s) &&
                 !quotesSecret(u"del /registry/secrets/shop/db"_s));
     }
