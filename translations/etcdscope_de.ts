@@ -665,6 +665,13 @@
             <numerusform>Es kam keine Antwort, daher ist das Ergebnis von %Ln Änderungen unbekannt. Es wird geprüft, sobald der Cluster antwortet. Erneutes Anwenden ist sicher.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>values of %Ln Secret(s) not kept on disk</source>
+        <translation>
+            <numerusform>Werte von %Ln Secret nicht auf der Festplatte behalten</numerusform>
+            <numerusform>Werte von %Ln Secrets nicht auf der Festplatte behalten</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ColumnWords</name>
@@ -707,6 +714,22 @@
     <message>
         <source>r %1</source>
         <translation>r %1</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>Namespace</translation>
+    </message>
+    <message>
+        <source>Writer</source>
+        <translation>Schreiber</translation>
     </message>
 </context>
 <context>
@@ -1248,6 +1271,62 @@ Hilfe: &apos;%1 --help&apos;
     </message>
 </context>
 <context>
+    <name>CopiedManifests</name>
+    <message>
+        <source>%1 is not a Kubernetes object.</source>
+        <translation>%1 ist kein Kubernetes-Objekt.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be decoded: %2.</source>
+        <translation>%1 lässt sich nicht dekodieren: %2.</translation>
+    </message>
+    <message>
+        <source>The kind of %1 is not known, so its fields have no names.</source>
+        <translation>Die Art von %1 ist unbekannt, daher haben die Felder keine Namen.</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: the text has more than 32 MiB</source>
+        <translation>Nichts kopiert: Der Text hat mehr als 32 MiB</translation>
+    </message>
+    <message>
+        <source>Nothing was copied. %1</source>
+        <translation>Es wurde nichts kopiert. %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln manifest(s) copied, with the values of Secrets.</source>
+        <translation>
+            <numerusform>%Ln Manifest kopiert, mit den Werten des Secrets.</numerusform>
+            <numerusform>%Ln Manifeste kopiert, mit den Werten von Secrets.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln manifest(s) copied.</source>
+        <translation>
+            <numerusform>%Ln Manifest kopiert.</numerusform>
+            <numerusform>%Ln Manifeste kopiert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) skipped: %1</source>
+        <translation>
+            <numerusform>%Ln Schlüssel übersprungen: %1</numerusform>
+            <numerusform>%Ln Schlüssel übersprungen. Der erste: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not kept as stored: %1.</source>
+        <translation>Nicht wie gespeichert erhalten: %1.</translation>
+    </message>
+    <message>
+        <source>Use kubectl apply --server-side.</source>
+        <translation>Verwenden Sie kubectl apply --server-side.</translation>
+    </message>
+    <message>
+        <source>Left out: %1.</source>
+        <translation>Weggelassen: %1.</translation>
+    </message>
+</context>
+<context>
     <name>CredentialText</name>
     <message numerus="yes">
         <source>%Ln day(s)</source>
@@ -1608,10 +1687,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Byte %1</translation>
     </message>
     <message>
-        <source>This Kubernetes object is %1. Only the API server can read it.</source>
-        <translation>Dieses Kubernetes-Objekt ist %1. Nur der API-Server kann es lesen.</translation>
-    </message>
-    <message>
         <source>The schema cannot be used: %1</source>
         <translation>Das Schema ist nicht verwendbar: %1</translation>
     </message>
@@ -1666,6 +1741,66 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>This Kubernetes object ends with a line feed, such as etcdctl prints after a value. An API server cannot read it.</source>
         <translation>Dieses Kubernetes-Objekt endet mit einem Zeilenumbruch, wie ihn etcdctl nach einem Wert ausgibt. Ein API-Server kann es nicht lesen.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a quantity; write a number such as 2, 0.5, 500m, 128Mi or 1G</source>
+        <translation>„%1“ ist keine Mengenangabe; schreiben Sie eine Zahl wie 2, 0.5, 500m, 128Mi oder 1G</translation>
+    </message>
+    <message>
+        <source>“%1” is not a quantity; write %2 or %3</source>
+        <translation>„%1“ ist keine Mengenangabe; schreiben Sie %2 oder %3</translation>
+    </message>
+    <message>
+        <source>apiVersion or kind is missing</source>
+        <translation>apiVersion oder kind fehlt</translation>
+    </message>
+    <message>
+        <source>“%1” is not a time; write it like 2026-01-31T12:00:00Z</source>
+        <translation>„%1“ ist keine Zeitangabe; schreiben Sie sie wie 2026-01-31T12:00:00Z</translation>
+    </message>
+    <message>
+        <source>the field is stored with another type than it has</source>
+        <translation>das Feld ist mit einem anderen Typ gespeichert, als es hat</translation>
+    </message>
+    <message>
+        <source>the field %1 is known only by its number; change it in the format “Kubernetes Fields”</source>
+        <translation>vom Feld %1 ist nur die Nummer bekannt; ändern Sie es im Format „Kubernetes-Felder“</translation>
+    </message>
+    <message>
+        <source>this field holds bytes, which are written in Base64</source>
+        <translation>dieses Feld enthält Bytes, die in Base64 geschrieben werden</translation>
+    </message>
+    <message>
+        <source>text expected</source>
+        <translation>Text erwartet</translation>
+    </message>
+    <message>
+        <source>list expected</source>
+        <translation>Liste erwartet</translation>
+    </message>
+    <message>
+        <source>names with values expected</source>
+        <translation>Namen mit Werten erwartet</translation>
+    </message>
+    <message>
+        <source>there is no field “%1” here</source>
+        <translation>hier gibt es kein Feld „%1“</translation>
+    </message>
+    <message>
+        <source>“%1” occurs twice</source>
+        <translation>„%1“ kommt zweimal vor</translation>
+    </message>
+    <message>
+        <source>the %1 of a stored object cannot be changed</source>
+        <translation>%1 eines gespeicherten Objekts kann nicht geändert werden</translation>
+    </message>
+    <message>
+        <source>%1 may be read as another type than you mean; write &quot;%1&quot; if it is a text</source>
+        <translation>%1 wird womöglich als anderer Typ gelesen als gemeint; schreiben Sie &quot;%1&quot;, wenn es ein Text ist</translation>
+    </message>
+    <message>
+        <source>%1, byte %2</source>
+        <translation>%1, Byte %2</translation>
     </message>
 </context>
 <context>
@@ -1794,6 +1929,81 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>The API server announces the object as deleted, without waiting for finalizers. Controllers remove what belongs to it, and Undo does not create that again.</source>
         <translation>Der API-Server meldet das Objekt als gelöscht, ohne auf Finalizer zu warten. Controller entfernen, was dazugehört, und „Rückgängig“ legt das nicht wieder an.</translation>
+    </message>
+</context>
+<context>
+    <name>EncryptionText</name>
+    <message>
+        <source>decrypted with %1</source>
+        <translation>entschlüsselt mit %1</translation>
+    </message>
+    <message>
+        <source>This object is encrypted, but damaged: the name of its key is missing.</source>
+        <translation>Dieses Objekt ist verschlüsselt, aber beschädigt: Der Name seines Schlüssels fehlt.</translation>
+    </message>
+    <message>
+        <source>This object is encrypted with %1. Reading it needs the API server&apos;s EncryptionConfiguration.</source>
+        <translation>Dieses Objekt ist mit %1 verschlüsselt. Zum Lesen ist die EncryptionConfiguration des API-Servers nötig.</translation>
+    </message>
+    <message>
+        <source>This object is encrypted with %1. The EncryptionConfiguration has no such key; an older or newer one may have it.</source>
+        <translation>Dieses Objekt ist mit %1 verschlüsselt. Die EncryptionConfiguration enthält diesen Schlüssel nicht; vielleicht steht er in einer älteren oder neueren.</translation>
+    </message>
+    <message>
+        <source>This object is encrypted through the KMS plugin “%1”. Only that key management service can decrypt it.</source>
+        <translation>Dieses Objekt ist über das KMS-Plugin „%1“ verschlüsselt. Nur dieser Dienst kann es entschlüsseln.</translation>
+    </message>
+    <message>
+        <source>The key %1 does not decrypt this object. Another key had the same name, the value is damaged, or it was copied from another place in etcd.</source>
+        <translation>Der Schlüssel %1 entschlüsselt dieses Objekt nicht. Ein anderer Schlüssel hatte denselben Namen, der Wert ist beschädigt, oder er wurde von einer anderen Stelle in etcd kopiert.</translation>
+    </message>
+    <message>
+        <source>The key %1 does not decrypt this object. Another key had the same name, or the value is damaged.</source>
+        <translation>Der Schlüssel %1 entschlüsselt dieses Objekt nicht. Ein anderer Schlüssel hatte denselben Namen, oder der Wert ist beschädigt.</translation>
+    </message>
+    <message>
+        <source>It has far more entries than an EncryptionConfiguration has.</source>
+        <translation>Die Datei hat weit mehr Einträge als eine EncryptionConfiguration.</translation>
+    </message>
+    <message>
+        <source>It is not valid YAML or JSON (line %1: %2).</source>
+        <translation>Die Datei ist kein gültiges YAML oder JSON (Zeile %1: %2).</translation>
+    </message>
+    <message>
+        <source>It does not say “kind: EncryptionConfiguration”. Choose the file that the API server gets with --encryption-provider-config.</source>
+        <translation>In der Datei fehlt „kind: EncryptionConfiguration“. Wählen Sie die Datei, die der API-Server mit --encryption-provider-config erhält.</translation>
+    </message>
+    <message>
+        <source>Its kind is %1, not EncryptionConfiguration. Choose the file that the API server gets with --encryption-provider-config.</source>
+        <translation>Die Datei hat die Art %1, nicht EncryptionConfiguration. Wählen Sie die Datei, die der API-Server mit --encryption-provider-config erhält.</translation>
+    </message>
+    <message>
+        <source>At line %1, a list of providers is expected: aescbc, aesgcm, secretbox, kms or identity.</source>
+        <translation>In Zeile %1 wird eine Liste von Providern erwartet: aescbc, aesgcm, secretbox, kms oder identity.</translation>
+    </message>
+    <message>
+        <source>At line %1, “%2” is missing or has the wrong form.</source>
+        <translation>In Zeile %1 fehlt „%2“ oder hat die falsche Form.</translation>
+    </message>
+    <message>
+        <source>The secret in line %1 is not the Base64 of 32 bytes.</source>
+        <translation>Das Feld „secret“ in Zeile %1 enthält nicht 32 Bytes in Base64.</translation>
+    </message>
+    <message>
+        <source>The secret in line %1 is not the Base64 of 16, 24 or 32 bytes.</source>
+        <translation>Das Feld „secret“ in Zeile %1 enthält nicht 16, 24 oder 32 Bytes in Base64.</translation>
+    </message>
+    <message>
+        <source>It has no key, so an API server with this file encrypts nothing.</source>
+        <translation>Die Datei enthält keinen Schlüssel; ein API-Server verschlüsselt mit ihr also nichts.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be used for decrypting. %2</source>
+        <translation>%1 eignet sich nicht zum Entschlüsseln. %2</translation>
+    </message>
+    <message>
+        <source>Choose EncryptionConfiguration…</source>
+        <translation>EncryptionConfiguration wählen…</translation>
     </message>
 </context>
 <context>
@@ -2258,6 +2468,14 @@ Hilfe: &apos;%1 --help&apos;
 Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>Ohne Quelle gelten die ETCDCTL_-Variablen, sonst 127.0.0.1:2379.
 Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem Fehler.</translation>
+    </message>
+    <message>
+        <source>The EncryptionConfiguration has no key that decrypts those values.</source>
+        <translation>Die EncryptionConfiguration enthält keinen Schlüssel, der diese Werte entschlüsselt.</translation>
+    </message>
+    <message>
+        <source>To search encrypted values, add --encryption-config.</source>
+        <translation>Fügen Sie --encryption-config hinzu, um verschlüsselte Werte zu durchsuchen.</translation>
     </message>
 </context>
 <context>
@@ -2980,6 +3198,10 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <source>The data of a Secret is compared in Base64.</source>
         <translation>Die Daten eines Secrets werden in Base64 verglichen.</translation>
     </message>
+    <message>
+        <source>No built-in kind is called “%1”.</source>
+        <translation>Keine eingebaute Art heißt „%1“.</translation>
+    </message>
 </context>
 <context>
     <name>ImportFaultText</name>
@@ -3371,6 +3593,10 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <source>Measuring the database</source>
         <translation>Datenbank wird gemessen</translation>
     </message>
+    <message>
+        <source>Checking objects</source>
+        <translation>Objekte werden geprüft</translation>
+    </message>
 </context>
 <context>
     <name>KeyText</name>
@@ -3621,6 +3847,11 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>(empty)</source>
         <translation>(leer)</translation>
+    </message>
+    <message>
+        <source>encrypted with %1</source>
+        <comment>a key and its provider</comment>
+        <translation>verschlüsselt mit %1</translation>
     </message>
 </context>
 <context>
@@ -4040,6 +4271,169 @@ Lease %2, dezimal %3</translation>
     </message>
 </context>
 <context>
+    <name>ManifestSentences</name>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>Use kubectl apply --server-side: an object is too large for a plain apply.</source>
+        <translation>Verwenden Sie kubectl apply --server-side: Ein Objekt ist für ein einfaches apply zu groß.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Anyone who has the file can read its %Ln Secret(s).</source>
+        <translation>
+            <numerusform>Wer die Datei hat, kann %Ln Secret darin lesen.</numerusform>
+            <numerusform>Wer die Datei hat, kann ihre %Ln Secrets lesen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Left out: %1 %2 (%3).</source>
+        <comment>a kind, names, the reason</comment>
+        <translation>Ausgelassen: %1 %2 (%3).</translation>
+    </message>
+    <message>
+        <source>%1 %2: %3</source>
+        <comment>a kind, names, advice</comment>
+        <translation>%1 %2: %3</translation>
+    </message>
+    <message>
+        <source>Apply the file twice: kubectl finds a new kind only the second time. Its CustomResourceDefinitions replace those of the whole cluster.</source>
+        <translation>Wenden Sie die Datei zweimal an: kubectl findet eine neue Art erst beim zweiten Mal. Ihre CustomResourceDefinitions ersetzen die des ganzen Clusters.</translation>
+    </message>
+    <message>
+        <source>No manifest for %1 %2: %3</source>
+        <comment>a kind, names, the reason</comment>
+        <translation>Kein Manifest für %1 %2: %3</translation>
+    </message>
+    <message>
+        <source>There is no namespace “%1”, and no other.</source>
+        <translation>Es gibt keinen Namespace „%1“ und auch keinen anderen.</translation>
+    </message>
+    <message>
+        <source>There is no namespace “%1”. These exist: %2.</source>
+        <translation>Es gibt keinen Namespace „%1“. Diese gibt es: %2.</translation>
+    </message>
+    <message>
+        <source>There is no namespace “%1”. Of the %2 that exist, these are the nearest: %3.</source>
+        <translation>Es gibt keinen Namespace „%1“. Von den %2 vorhandenen sind diese am ähnlichsten: %3.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln manifest(s)</source>
+        <translation>
+            <numerusform>%Ln Manifest</numerusform>
+            <numerusform>%Ln Manifeste</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln object(s) that could not be decrypted: %1.</source>
+        <translation>
+            <numerusform>%Ln Objekt ausgelassen, das sich nicht entschlüsseln ließ: %1.</numerusform>
+            <numerusform>%Ln Objekte ausgelassen, die sich nicht entschlüsseln ließen: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) without a readable Kubernetes object: %1.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel ohne lesbares Kubernetes-Objekt ausgelassen: %1.</numerusform>
+            <numerusform>%Ln Schlüssel ohne lesbares Kubernetes-Objekt ausgelassen: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln object(s) lost fields that are not known or not UTF-8: %1.</source>
+        <translation>
+            <numerusform>%Ln Objekt hat Felder verloren, die unbekannt oder kein UTF-8 sind: %1.</numerusform>
+            <numerusform>%Ln Objekte haben Felder verloren, die unbekannt oder kein UTF-8 sind: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apply the file twice: objects may stand before their namespace or their definition.</source>
+        <translation>Wenden Sie die Datei zweimal an: Objekte können vor ihrem Namespace oder ihrer Definition stehen.</translation>
+    </message>
+</context>
+<context>
+    <name>Manifests</name>
+    <message>
+        <source>Manifests need the v3 API.</source>
+        <translation>Manifeste brauchen die v3-API.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Read %Ln object(s)…</source>
+        <translation>
+            <numerusform>%Ln Objekt gelesen…</numerusform>
+            <numerusform>%Ln Objekte gelesen…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No Kubernetes objects were found. If you know their prefix, give it with --prefix.</source>
+        <translation>Es wurden keine Kubernetes-Objekte gefunden. Wenn Sie ihr Präfix kennen, geben Sie es mit --prefix an.</translation>
+    </message>
+    <message>
+        <source>Several clusters keep their objects here: %1. Choose one with --prefix.</source>
+        <translation>Mehrere Cluster speichern hier ihre Objekte: %1. Wählen Sie einen mit --prefix.</translation>
+    </message>
+    <message>
+        <source>A namespace has objects all over %1, but only a part of that may be read.</source>
+        <translation>Ein Namespace hat Objekte überall in %1, aber nur ein Teil davon darf gelesen werden.</translation>
+    </message>
+    <message>
+        <source>If it was deleted, try an older revision with --rev, or an older snapshot.</source>
+        <translation>Falls er gelöscht wurde, versuchen Sie eine ältere Revision mit --rev oder einen älteren Snapshot.</translation>
+    </message>
+    <message>
+        <source>The output cannot be written: %1</source>
+        <translation>Die Ausgabe kann nicht geschrieben werden: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Printed %1 of %Ln object(s) of the namespace “%2”, as at revision %3.</source>
+        <translation>
+            <numerusform>%1 von %Ln Objekt des Namespace „%2“ ausgegeben, wie bei Revision %3.</numerusform>
+            <numerusform>%1 von %Ln Objekten des Namespace „%2“ ausgegeben, wie bei Revision %3.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Give the EncryptionConfiguration with --encryption-config.</source>
+        <translation>Geben Sie die EncryptionConfiguration mit --encryption-config an.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln object(s) have no manifest.</source>
+        <translation>
+            <numerusform>%Ln Objekt hat kein Manifest.</numerusform>
+            <numerusform>%Ln Objekte haben kein Manifest.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Give exactly one namespace, with --namespace NAME.</source>
+        <translation>Geben Sie genau einen Namespace an, mit --namespace NAME.</translation>
+    </message>
+    <message>
+        <source>The namespace whose objects are printed.</source>
+        <translation>Der Namespace, dessen Objekte ausgegeben werden.</translation>
+    </message>
+    <message>
+        <source>Also prints Events, and the objects that Kubernetes makes again.</source>
+        <translation>Gibt auch Events aus und die Objekte, die Kubernetes neu anlegt.</translation>
+    </message>
+    <message>
+        <source>Prints a namespace of Kubernetes for kubectl apply.</source>
+        <translation>Gibt einen Kubernetes-Namespace für kubectl apply aus.</translation>
+    </message>
+    <message>
+        <source>The output has the real values of Secrets. Standard error says what was left out.</source>
+        <translation>Die Ausgabe enthält die echten Werte der Secrets. Die Standardfehlerausgabe sagt, was ausgelassen wurde.</translation>
+    </message>
+    <message>
+        <source>Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379.
+Exit status: 0, or 2 after an error or if an object has no manifest.</source>
+        <translation>Ohne Quelle gelten die ETCDCTL_-Variablen, sonst 127.0.0.1:2379.
+Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.</translation>
+    </message>
+</context>
+<context>
     <name>MemberText</name>
     <message>
         <source>–</source>
@@ -4394,6 +4788,359 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>Folders and &amp;Loading</source>
         <translation>O&amp;rdner und Laden</translation>
+    </message>
+</context>
+<context>
+    <name>ObjectAdvice</name>
+    <message>
+        <source>not encrypted</source>
+        <translation>nicht verschlüsselt</translation>
+    </message>
+    <message>
+        <source>If the API servers use another file, choose that one. Otherwise add %1 at the end of the providers for this resource, on every API server, and restart them.</source>
+        <translation>Nutzen die API-Server eine andere Datei, wählen Sie diese. Andernfalls ergänzen Sie auf jedem API-Server %1 am Ende der Provider für diese Ressource und starten Sie sie neu.</translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <translation>%1 · %2</translation>
+    </message>
+    <message>
+        <source>last written at revision %1</source>
+        <translation>zuletzt geschrieben bei Revision %1</translation>
+    </message>
+    <message>
+        <source>written like this now</source>
+        <translation>wird derzeit so geschrieben</translation>
+    </message>
+    <message>
+        <source>An API server with the chosen file stores this resource like this.</source>
+        <translation>Ein API-Server mit der gewählten Datei speichert diese Ressource so.</translation>
+    </message>
+    <message>
+        <source>to be written again</source>
+        <translation>neu zu schreiben</translation>
+    </message>
+    <message>
+        <source>An API server with the chosen file encrypts this resource with %1. These objects were written before that.</source>
+        <translation>Ein API-Server mit der gewählten Datei verschlüsselt diese Ressource mit %1. Diese Objekte wurden davor geschrieben.</translation>
+    </message>
+    <message>
+        <source>An API server with the chosen file no longer encrypts this resource. These objects were written before that.</source>
+        <translation>Ein API-Server mit der gewählten Datei verschlüsselt diese Ressource nicht mehr. Diese Objekte wurden davor geschrieben.</translation>
+    </message>
+    <message>
+        <source>the file cannot read them</source>
+        <translation>mit der Datei nicht lesbar</translation>
+    </message>
+    <message>
+        <source>An API server with the chosen file cannot read these objects, and its lists of them fail.</source>
+        <translation>Ein API-Server mit der gewählten Datei kann diese Objekte nicht lesen, und ihre Listen schlagen fehl.</translation>
+    </message>
+    <message>
+        <source>This resource is stored in more than one way, so some objects were not written again after a change of keys.</source>
+        <translation>Diese Ressource ist auf mehr als eine Weise gespeichert. Einige Objekte wurden also nach einem Schlüsselwechsel nicht neu geschrieben.</translation>
+    </message>
+    <message>
+        <source>The chosen file does not tell how these objects are written now.</source>
+        <translation>Die gewählte Datei sagt nicht, wie diese Objekte derzeit geschrieben werden.</translation>
+    </message>
+    <message>
+        <source>The EncryptionConfiguration tells which key is written now.</source>
+        <translation>Die EncryptionConfiguration sagt, mit welchem Schlüssel derzeit geschrieben wird.</translation>
+    </message>
+    <message>
+        <source>Anyone who can read etcd or a snapshot can read these objects.</source>
+        <translation>Wer etcd oder einen Snapshot lesen kann, kann diese Objekte lesen.</translation>
+    </message>
+    <message>
+        <source>Only the key management service can decrypt them, so they were not checked.</source>
+        <translation>Nur der Key Management Service kann sie entschlüsseln, daher wurden sie nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>Make sure that all API servers run with the same file. Then write all objects of this resource again, and check again.</source>
+        <translation>Stellen Sie sicher, dass alle API-Server mit derselben Datei laufen. Schreiben Sie dann alle Objekte dieser Ressource neu und prüfen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>Remove a provider or a key from the file only when no object needs it any more.</source>
+        <translation>Entfernen Sie einen Provider oder Schlüssel erst aus der Datei, wenn kein Objekt ihn mehr braucht.</translation>
+    </message>
+    <message>
+        <source>No object needs this key.</source>
+        <translation>Kein Objekt braucht diesen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The chosen file has this key, but no object is encrypted with it, and nothing is written with it.</source>
+        <translation>Die gewählte Datei enthält diesen Schlüssel, aber kein Objekt ist damit verschlüsselt, und nichts wird damit geschrieben.</translation>
+    </message>
+    <message>
+        <source>Check the cluster itself before you remove the key. It may have newer objects.</source>
+        <translation>Prüfen Sie den Cluster selbst, bevor Sie den Schlüssel entfernen. Er kann neuere Objekte haben.</translation>
+    </message>
+    <message>
+        <source>If it is an old key, you can remove it from the file of every API server.</source>
+        <translation>Ist es ein alter Schlüssel, können Sie ihn aus der Datei jedes API-Servers entfernen.</translation>
+    </message>
+    <message>
+        <source>Keep a copy of the key for older snapshots. Objects in another etcd, such as one for events, were not counted.</source>
+        <translation>Bewahren Sie für ältere Snapshots eine Kopie des Schlüssels auf. Objekte in einem anderen etcd, etwa einem für Events, wurden nicht gezählt.</translation>
+    </message>
+    <message>
+        <source>Cannot be decoded</source>
+        <translation>Nicht dekodierbar</translation>
+    </message>
+    <message>
+        <source>Kind and folder disagree</source>
+        <translation>Art und Ordner passen nicht zusammen</translation>
+    </message>
+    <message>
+        <source>Invalid quantity</source>
+        <translation>Ungültige Mengenangabe</translation>
+    </message>
+    <message>
+        <source>Cannot be decrypted</source>
+        <translation>Nicht entschlüsselbar</translation>
+    </message>
+    <message>
+        <source>Name and key disagree</source>
+        <translation>Name und Schlüssel passen nicht zusammen</translation>
+    </message>
+    <message>
+        <source>Stuck in deletion</source>
+        <translation>Hängt beim Löschen</translation>
+    </message>
+    <message>
+        <source>Namespace is gone</source>
+        <translation>Namespace fehlt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 object(s)</source>
+        <translation>
+            <numerusform>%1 Objekt</numerusform>
+            <numerusform>%1 Objekte</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>changed at revision %1</source>
+        <translation>geändert bei Revision %1</translation>
+    </message>
+    <message>
+        <source>encrypted with %1</source>
+        <translation>verschlüsselt mit %1</translation>
+    </message>
+    <message>
+        <source>This is one of the API server&apos;s own records. An API server that cannot read it may fail to start.</source>
+        <translation>Dies ist ein interner Eintrag des API-Servers. Kann ein API-Server ihn nicht lesen, startet er möglicherweise nicht.</translation>
+    </message>
+    <message>
+        <source>An API server cannot read this object. Every list of %1 that includes it fails, for kubectl and for controllers.</source>
+        <translation>Ein API-Server kann dieses Objekt nicht lesen. Jede Liste von %1, die es enthält, schlägt fehl, für kubectl wie für Controller.</translation>
+    </message>
+    <message>
+        <source>A snapshot does not tell when it was taken. The deletion may have been under way then, and have ended since.</source>
+        <translation>Ein Snapshot verrät nicht, wann er erstellt wurde. Das Löschen kann damals im Gang gewesen und inzwischen beendet sein.</translation>
+    </message>
+    <message>
+        <source>A snapshot cannot be changed. If the cluster has this problem too, do the following there.</source>
+        <translation>Ein Snapshot lässt sich nicht ändern. Hat auch der Cluster dieses Problem, gehen Sie dort so vor.</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <comment>a quantity, a field</comment>
+        <translation>%1 in %2</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <comment>a field, its problem</comment>
+        <translation>%1: %2.</translation>
+    </message>
+    <message>
+        <source>Open the key, correct the quantity, and save it. kubectl cannot do that, because the API server must read an object to change it.</source>
+        <translation>Öffnen Sie den Schlüssel, korrigieren Sie die Mengenangabe und speichern Sie. Mit kubectl geht das nicht, weil der API-Server ein Objekt lesen muss, um es zu ändern.</translation>
+    </message>
+    <message>
+        <source>The value is of the kind %1 (%2), but the folder is for %3.</source>
+        <translation>Der Wert ist von der Art %1 (%2), aber der Ordner ist für %3.</translation>
+    </message>
+    <message>
+        <source>The value is not a Kubernetes object, but it is in a folder of objects.</source>
+        <translation>Der Wert ist kein Kubernetes-Objekt, liegt aber in einem Ordner mit Objekten.</translation>
+    </message>
+    <message>
+        <source>Show the history, and restore the newest version that is intact. If there is none, delete the key, and create the object again with kubectl.</source>
+        <translation>Öffnen Sie den Verlauf und holen Sie die neueste intakte Version zurück. Gibt es keine, löschen Sie den Schlüssel und legen Sie das Objekt mit kubectl neu an.</translation>
+    </message>
+    <message>
+        <source>Open the key, and delete it. To keep the value, rename the key to a place outside of the API server&apos;s prefix instead.</source>
+        <translation>Öffnen Sie den Schlüssel und löschen Sie ihn. Um den Wert zu behalten, benennen Sie den Schlüssel stattdessen so um, dass er außerhalb des Präfixes des API-Servers liegt.</translation>
+    </message>
+    <message>
+        <source>Open the key, and save its value to a file. Then delete the key, and create the object again with kubectl.</source>
+        <translation>Öffnen Sie den Schlüssel und speichern Sie seinen Wert in einer Datei. Löschen Sie dann den Schlüssel und legen Sie das Objekt mit kubectl neu an.</translation>
+    </message>
+    <message>
+        <source>This applies if the API servers run with the chosen file.</source>
+        <translation>Das gilt, wenn die API-Server mit der gewählten Datei laufen.</translation>
+    </message>
+    <message>
+        <source>The file does not have %1 for this resource.</source>
+        <comment>an encryption key</comment>
+        <translation>Die Datei enthält %1 für diese Ressource nicht.</translation>
+    </message>
+    <message>
+        <source>The object is not encrypted, and the file lacks the provider identity for this resource.</source>
+        <translation>Das Objekt ist nicht verschlüsselt, und der Datei fehlt für diese Ressource der Provider identity.</translation>
+    </message>
+    <message>
+        <source>%1 decrypts other objects, but not this one. The value is damaged, or it was copied from another etcd key.</source>
+        <translation>%1 entschlüsselt andere Objekte, dieses aber nicht. Der Wert ist beschädigt oder wurde von einem anderen etcd-Schlüssel kopiert.</translation>
+    </message>
+    <message>
+        <source>If the key was renamed, give it its former name back. If it is a copy, delete it. If it is damaged, restore an older version, or delete it and create the object again.</source>
+        <translation>Wurde der Schlüssel umbenannt, geben Sie ihm seinen alten Namen zurück. Ist er eine Kopie, löschen Sie ihn. Ist er beschädigt, holen Sie eine ältere Version zurück, oder löschen Sie ihn und legen Sie das Objekt neu an.</translation>
+    </message>
+    <message>
+        <source>%1 decrypts no object of this resource. The file probably has another key of the same name. Otherwise the value is damaged, or it was copied from another etcd key.</source>
+        <translation>%1 entschlüsselt kein Objekt dieser Ressource. Wahrscheinlich enthält die Datei einen anderen Schlüssel gleichen Namens. Andernfalls ist der Wert beschädigt oder wurde von einem anderen etcd-Schlüssel kopiert.</translation>
+    </message>
+    <message>
+        <source>Choose the EncryptionConfiguration that the object was written with. Delete nothing while the right file may still exist.</source>
+        <translation>Wählen Sie die EncryptionConfiguration, mit der das Objekt geschrieben wurde. Löschen Sie nichts, solange es die richtige Datei noch geben könnte.</translation>
+    </message>
+    <message>
+        <source>The object has no name.</source>
+        <translation>Das Objekt hat keinen Namen.</translation>
+    </message>
+    <message>
+        <source>The object calls itself %1.</source>
+        <translation>Das Objekt nennt sich %1.</translation>
+    </message>
+    <message>
+        <source>An API server believes the name in the object, not the key. Watchers take this key for the object of that name, and deleting it tells them that the other object is gone.</source>
+        <translation>Ein API-Server glaubt dem Namen im Objekt, nicht dem Schlüssel. Beobachter halten diesen Schlüssel für das Objekt dieses Namens, und sein Löschen meldet ihnen das andere Objekt als gelöscht.</translation>
+    </message>
+    <message>
+        <source>Stop the API servers. If %1 exists, this key is a copy: delete it. Otherwise rename it to that key. Then start the API servers again.</source>
+        <translation>Stoppen Sie die API-Server. Wenn %1 existiert, ist dieser Schlüssel eine Kopie: Löschen Sie ihn. Andernfalls geben Sie ihm jenen Namen. Starten Sie dann die API-Server wieder.</translation>
+    </message>
+    <message>
+        <source>Stop the API servers, delete this key, and start them again.</source>
+        <translation>Stoppen Sie die API-Server, löschen Sie diesen Schlüssel und starten Sie sie wieder.</translation>
+    </message>
+    <message>
+        <source>Look at the history first. If an edit has changed the name, restore the version before it instead.</source>
+        <translation>Sehen Sie zuerst in den Verlauf. Hat eine Bearbeitung den Namen geändert, holen Sie stattdessen die Version davor zurück.</translation>
+    </message>
+    <message>
+        <source>No finalizer holds it.</source>
+        <translation>Kein Finalizer hält es fest.</translation>
+    </message>
+    <message>
+        <source>Finalizers hold it: %1</source>
+        <translation>Finalizer halten es fest: %1</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message>
+        <source>Its deletion has been due since %1.</source>
+        <translation>Das Löschen ist seit %1 fällig.</translation>
+    </message>
+    <message>
+        <source>The object is still listed, and its name cannot be used again.</source>
+        <translation>Das Objekt wird weiter aufgelistet, und sein Name lässt sich nicht neu vergeben.</translation>
+    </message>
+    <message>
+        <source>Find out why the controller behind each finalizer does not finish. If that controller is gone for good, remove the finalizers.</source>
+        <translation>Finden Sie heraus, warum der Controller hinter jedem Finalizer nicht fertig wird. Gibt es diesen Controller endgültig nicht mehr, entfernen Sie die Finalizer.</translation>
+    </message>
+    <message>
+        <source>Removing finalizers skips their clean-up. Volumes, load balancers and other things outside of the cluster may be left behind.</source>
+        <translation>Wer Finalizer entfernt, überspringt ihr Aufräumen. Volumes, Load Balancer und anderes außerhalb des Clusters können zurückbleiben.</translation>
+    </message>
+    <message>
+        <source>The node has not confirmed that the Pod has stopped. Bring its kubelet back. If the node is gone for good, force the deletion.</source>
+        <translation>Der Node hat nicht bestätigt, dass der Pod beendet ist. Bringen Sie sein kubelet wieder in Gang. Gibt es den Node endgültig nicht mehr, erzwingen Sie das Löschen.</translation>
+    </message>
+    <message>
+        <source>If the node still runs, the Pod may go on running beside its replacement.</source>
+        <translation>Läuft der Node noch, kann der Pod neben seinem Ersatz weiterlaufen.</translation>
+    </message>
+    <message>
+        <source>Delete it again.</source>
+        <translation>Löschen Sie es noch einmal.</translation>
+    </message>
+    <message>
+        <source>Nothing can be created in the namespace, and its name cannot be used again.</source>
+        <translation>Im Namespace lässt sich nichts anlegen, und sein Name lässt sich nicht neu vergeben.</translation>
+    </message>
+    <message>
+        <source>No object is left in it. “kubectl describe namespace” tells what Kubernetes waits for, usually an API service that does not answer. If that cannot be mended, remove the finalizers.</source>
+        <translation>Er enthält kein Objekt mehr. „kubectl describe namespace“ zeigt, worauf Kubernetes wartet, meist auf einen API-Service, der nicht antwortet. Lässt sich das nicht beheben, entfernen Sie die Finalizer.</translation>
+    </message>
+    <message>
+        <source>Deal with the objects that are left in it first. Those that are stuck have rows of their own. Then the namespace goes by itself. This command tells what Kubernetes waits for.</source>
+        <translation>Kümmern Sie sich zuerst um die verbliebenen Objekte. Die hängenden haben eigene Zeilen. Danach verschwindet der Namespace von selbst. Dieser Befehl zeigt, worauf Kubernetes wartet.</translation>
+    </message>
+    <message>
+        <source>Do not remove the finalizers of the namespace now. Its objects would stay behind.</source>
+        <translation>Entfernen Sie die Finalizer des Namespace jetzt nicht. Seine Objekte blieben zurück.</translation>
+    </message>
+    <message>
+        <source>Left in it: %1</source>
+        <translation>Darin verblieben: %1</translation>
+    </message>
+    <message>
+        <source>Its objects still appear in lists of all namespaces, and controllers may act on them. They cannot be changed.</source>
+        <translation>Seine Objekte erscheinen weiter in Listen über alle Namespaces, und Controller können auf sie reagieren. Ändern lassen sie sich nicht.</translation>
+    </message>
+    <message>
+        <source>The Namespace was removed before its objects were. That happens when its finalizers or its key are removed by hand.</source>
+        <translation>Der Namespace wurde vor seinen Objekten entfernt. Das passiert, wenn seine Finalizer oder sein Schlüssel von Hand entfernt werden.</translation>
+    </message>
+    <message>
+        <source>Create the namespace again. Then you can use its objects, or delete the namespace with all of them.</source>
+        <translation>Legen Sie den Namespace neu an. Dann können Sie seine Objekte nutzen oder den Namespace mit allen löschen.</translation>
+    </message>
+</context>
+<context>
+    <name>ObjectText</name>
+    <message>
+        <source>%1: %2</source>
+        <comment>a place in a value, and what is wrong there</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Decrypted with %1.</source>
+        <translation>Entschlüsselt mit %1.</translation>
+    </message>
+    <message>
+        <source>Kubernetes %1 does not have this kind, so only its metadata has names. The other fields are shown by number.</source>
+        <translation>Kubernetes %1 kennt diese Art nicht, daher haben nur die Metadaten Namen. Die übrigen Felder stehen mit ihrer Nummer da.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln field(s) newer than Kubernetes %1, shown by number: %2</source>
+        <translation>
+            <numerusform>%Ln Feld ist neuer als Kubernetes %1 und steht mit seiner Nummer da: %2</numerusform>
+            <numerusform>%Ln Felder sind neuer als Kubernetes %1 und stehen mit ihrer Nummer da: %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a Kubernetes object, and sentences about it</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>The API server cannot read this object (%1). Listing its kind fails until it is mended or deleted.</source>
+        <translation>Der API-Server kann dieses Objekt nicht lesen (%1). Das Auflisten seiner Art schlägt fehl, bis es repariert oder gelöscht ist.</translation>
+    </message>
+    <message>
+        <source>This edit is refused: the API server could no longer read the object, and listing its kind would fail (%1).</source>
+        <translation>Diese Änderung wird abgelehnt: Der API-Server könnte das Objekt nicht mehr lesen, und das Auflisten seiner Art schlüge fehl (%1).</translation>
+    </message>
+    <message>
+        <source>This write bypasses the Kubernetes API server. Nothing validates it, and controllers act on it. kubectl is the safe way.</source>
+        <translation>Dieser Schreibvorgang umgeht den Kubernetes-API-Server. Nichts prüft ihn, und Controller handeln danach. Der sichere Weg ist kubectl.</translation>
     </message>
 </context>
 <context>
@@ -4998,6 +5745,22 @@ Lease %2, dezimal %3</translation>
         <source>If it belongs to a value, put the value in quotation marks.</source>
         <translation>Gehört sie zu einem Wert, setzen Sie ihn in Anführungszeichen.</translation>
     </message>
+    <message>
+        <source>the object&apos;s kind</source>
+        <translation>die Art des Objekts</translation>
+    </message>
+    <message>
+        <source>the object&apos;s name</source>
+        <translation>der Name des Objekts</translation>
+    </message>
+    <message>
+        <source>the object&apos;s namespace</source>
+        <translation>der Namespace des Objekts</translation>
+    </message>
+    <message>
+        <source>the object&apos;s last writer</source>
+        <translation>der letzte Schreiber des Objekts</translation>
+    </message>
 </context>
 <context>
     <name>RecentFile</name>
@@ -5020,6 +5783,273 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>Folder of keys</source>
         <translation>Ordner mit Schlüsseln</translation>
+    </message>
+</context>
+<context>
+    <name>RemarkText</name>
+    <message>
+        <source>Decrypted with %1</source>
+        <translation>Mit %1 entschlüsselt</translation>
+    </message>
+    <message>
+        <source>Was not encrypted</source>
+        <translation>War nicht verschlüsselt</translation>
+    </message>
+    <message>
+        <source>Its holder makes it again</source>
+        <translation>Der Inhaber legt sie neu an</translation>
+    </message>
+    <message>
+        <source>Kubernetes makes %1 itself</source>
+        <translation>Kubernetes legt %1 selbst an</translation>
+    </message>
+    <message>
+        <source>Only a record of the past</source>
+        <translation>Nur ein Eintrag über Vergangenes</translation>
+    </message>
+    <message>
+        <source>A past run of its CronJob</source>
+        <translation>Ein früherer Lauf seines CronJobs</translation>
+    </message>
+    <message>
+        <source>Its %1 makes it again, perhaps with other values</source>
+        <translation>Wird von %1 neu angelegt, vielleicht mit anderen Werten</translation>
+    </message>
+    <message>
+        <source>Its %1 makes it again</source>
+        <translation>Wird von %1 neu angelegt</translation>
+    </message>
+    <message>
+        <source>Its %1 is not restored</source>
+        <translation>Der Besitzer (%1) wird nicht wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>Made again from its Service</source>
+        <translation>Entsteht neu aus dem Service</translation>
+    </message>
+    <message>
+        <source>Gets a new cluster IP and new node ports</source>
+        <translation>Erhält eine neue Cluster-IP und neue Node-Ports</translation>
+    </message>
+    <message>
+        <source>Gets a new cluster IP</source>
+        <translation>Erhält eine neue Cluster-IP</translation>
+    </message>
+    <message>
+        <source>Brings back the claim, not its data</source>
+        <translation>Holt den Claim zurück, nicht seine Daten</translation>
+    </message>
+    <message>
+        <source>Waits for its retained volume %1</source>
+        <translation>Wartet auf sein erhaltenes Volume %1</translation>
+    </message>
+    <message>
+        <source>Defines custom resources of the namespace</source>
+        <translation>Definiert Custom Resources des Namespace</translation>
+    </message>
+    <message>
+        <source>None of its objects is restored</source>
+        <translation>Keines ihrer Objekte wird wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>Needs its CRD in the cluster</source>
+        <translation>Braucht seine CRD im Cluster</translation>
+    </message>
+    <message>
+        <source>Had finished, and runs again</source>
+        <translation>War beendet und läuft erneut</translation>
+    </message>
+    <message>
+        <source>Gets a new token</source>
+        <translation>Erhält ein neues Token</translation>
+    </message>
+    <message>
+        <source>Was being deleted: objects may be missing</source>
+        <translation>Wurde gerade gelöscht: Objekte können fehlen</translation>
+    </message>
+    <message>
+        <source>Was not stored: comes back without labels</source>
+        <translation>War nicht gespeichert: kommt ohne Labels zurück</translation>
+    </message>
+    <message>
+        <source>Loses %1</source>
+        <translation>Verliert %1</translation>
+    </message>
+    <message>
+        <source>Invalid quantity in %1</source>
+        <translation>Ungültige Mengenangabe in %1</translation>
+    </message>
+    <message>
+        <source>Cannot be decoded</source>
+        <translation>Nicht dekodierbar</translation>
+    </message>
+    <message>
+        <source>The fields of its kind are not known</source>
+        <translation>Die Felder seiner Art sind unbekannt</translation>
+    </message>
+    <message>
+        <source>Calls itself %1</source>
+        <translation>Nennt sich %1</translation>
+    </message>
+    <message>
+        <source>Encrypted with %1</source>
+        <translation>Mit %1 verschlüsselt</translation>
+    </message>
+    <message>
+        <source>Encrypted with %1, which the file lacks</source>
+        <translation>Mit %1 verschlüsselt, der in der Datei fehlt</translation>
+    </message>
+    <message>
+        <source>Encrypted by the KMS plugin %1</source>
+        <translation>Vom KMS-Plugin %1 verschlüsselt</translation>
+    </message>
+    <message>
+        <source>The file&apos;s %1 does not decrypt it</source>
+        <translation>%1 aus der Datei entschlüsselt es nicht</translation>
+    </message>
+    <message>
+        <source>Their holders make them again</source>
+        <translation>Ihre Inhaber legen sie neu an</translation>
+    </message>
+    <message>
+        <source>Kubernetes makes them itself</source>
+        <translation>Kubernetes legt sie selbst an</translation>
+    </message>
+    <message>
+        <source>Past runs of CronJobs</source>
+        <translation>Frühere Läufe von CronJobs</translation>
+    </message>
+    <message>
+        <source>Their controllers make them again</source>
+        <translation>Ihre Controller legen sie neu an</translation>
+    </message>
+    <message>
+        <source>Their controllers are not restored</source>
+        <translation>Ihre Controller werden nicht wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>Made again from the Services</source>
+        <translation>Entstehen neu aus den Services</translation>
+    </message>
+    <message>
+        <source>They get new cluster IPs</source>
+        <translation>Sie erhalten neue Cluster-IPs</translation>
+    </message>
+    <message>
+        <source>Brings back the claims, not their data</source>
+        <translation>Holt die Claims zurück, nicht ihre Daten</translation>
+    </message>
+    <message>
+        <source>They wait for their retained volumes</source>
+        <translation>Sie warten auf ihre erhaltenen Volumes</translation>
+    </message>
+    <message>
+        <source>They define custom resources of the namespace</source>
+        <translation>Sie definieren Custom Resources des Namespace</translation>
+    </message>
+    <message>
+        <source>None of their objects is restored</source>
+        <translation>Keines ihrer Objekte wird wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>They need their CRD in the cluster</source>
+        <translation>Sie brauchen ihre CRD im Cluster</translation>
+    </message>
+    <message>
+        <source>They had finished, and run again</source>
+        <translation>Sie waren beendet und laufen erneut</translation>
+    </message>
+    <message>
+        <source>They get new tokens</source>
+        <translation>Sie erhalten neue Tokens</translation>
+    </message>
+    <message>
+        <source>They lose fields</source>
+        <translation>Sie verlieren Felder</translation>
+    </message>
+    <message>
+        <source>They have invalid quantities</source>
+        <translation>Sie haben ungültige Mengenangaben</translation>
+    </message>
+    <message>
+        <source>The fields of their kind are not known</source>
+        <translation>Die Felder ihrer Art sind unbekannt</translation>
+    </message>
+    <message>
+        <source>Their names do not fit their keys</source>
+        <translation>Ihre Namen passen nicht zu ihren Schlüsseln</translation>
+    </message>
+    <message>
+        <source>They are encrypted</source>
+        <translation>Sie sind verschlüsselt</translation>
+    </message>
+    <message>
+        <source>They cannot be decoded</source>
+        <translation>Sie sind nicht dekodierbar</translation>
+    </message>
+    <message>
+        <source>The claim comes back without its data. Restore them from a backup of the volume.</source>
+        <translation>Der Claim kommt ohne seine Daten zurück. Stellen Sie diese aus einem Backup des Volumes wieder her.</translation>
+    </message>
+    <message>
+        <source>The claim comes back without its data, and waits until the volume %1 exists and is free.</source>
+        <translation>Der Claim kommt ohne seine Daten zurück und wartet, bis das Volume %1 existiert und frei ist.</translation>
+    </message>
+    <message>
+        <source>The volume %1 is retained, so it may still have the data. The claim waits for it. If the volume is Released, remove uid and resourceVersion from its spec.claimRef.</source>
+        <translation>Das Volume %1 bleibt erhalten und hat die Daten vielleicht noch. Der Claim wartet darauf. Ist das Volume Released, entfernen Sie uid und resourceVersion aus seinem spec.claimRef.</translation>
+    </message>
+    <message>
+        <source>It had finished, and runs again when it is applied.</source>
+        <translation>Er war beendet und läuft beim Anwenden erneut.</translation>
+    </message>
+    <message>
+        <source>It gets a new token, because the old one is not valid for the new account.</source>
+        <translation>Es erhält ein neues Token, weil das alte für den neuen ServiceAccount nicht gilt.</translation>
+    </message>
+    <message>
+        <source>It was being deleted, so some of its objects may be gone already. An older revision or snapshot may have more.</source>
+        <translation>Er wurde gerade gelöscht, daher können schon Objekte fehlen. Eine ältere Revision oder ein älterer Snapshot hat vielleicht mehr.</translation>
+    </message>
+    <message>
+        <source>Only its objects are stored. It comes back without its labels and annotations.</source>
+        <translation>Nur seine Objekte sind gespeichert. Er kommt ohne seine Labels und Annotationen zurück.</translation>
+    </message>
+    <message>
+        <source>%1 is no valid quantity. Correct it in the file, or the object is refused.</source>
+        <translation>%1 ist keine gültige Mengenangabe. Korrigieren Sie sie in der Datei, sonst wird das Objekt abgelehnt.</translation>
+    </message>
+    <message>
+        <source>It cannot be decoded. An older revision or snapshot may have it whole.</source>
+        <translation>Es ist nicht dekodierbar. Eine ältere Revision oder ein älterer Snapshot hat es vielleicht unbeschädigt.</translation>
+    </message>
+    <message>
+        <source>It is stored as protobuf, and the names of its fields are not known.</source>
+        <translation>Es ist als Protobuf gespeichert, und die Namen seiner Felder sind unbekannt.</translation>
+    </message>
+    <message>
+        <source>It calls itself %1, unlike its key, and would overwrite that object.</source>
+        <translation>Es nennt sich anders als sein Schlüssel %1 und würde dieses Objekt überschreiben.</translation>
+    </message>
+    <message>
+        <source>These fields are newer than Kubernetes %1 or are not UTF-8, and are not kept as stored: %2.</source>
+        <translation>Diese Felder sind neuer als Kubernetes %1 oder kein UTF-8 und bleiben nicht wie gespeichert: %2.</translation>
+    </message>
+    <message>
+        <source>It is encrypted with %1. That key is in the API server&apos;s EncryptionConfiguration.</source>
+        <translation>Es ist mit %1 verschlüsselt. Dieser Schlüssel steht in der EncryptionConfiguration des API-Servers.</translation>
+    </message>
+    <message>
+        <source>It is encrypted with %1, which this EncryptionConfiguration lacks. One from that time may have it.</source>
+        <translation>Es ist mit %1 verschlüsselt, der in dieser EncryptionConfiguration fehlt. Eine aus jener Zeit hat ihn vielleicht.</translation>
+    </message>
+    <message>
+        <source>It is encrypted by the KMS plugin %1. Only an API server with that plugin can read it.</source>
+        <translation>Es ist vom KMS-Plugin %1 verschlüsselt. Nur ein API-Server mit diesem Plugin kann es lesen.</translation>
+    </message>
+    <message>
+        <source>%1 of this EncryptionConfiguration does not decrypt it. Another key had that name, or the value is damaged or was copied.</source>
+        <translation>%1 aus dieser EncryptionConfiguration entschlüsselt es nicht. Ein anderer Schlüssel hieß so, oder der Wert ist beschädigt oder wurde kopiert.</translation>
     </message>
 </context>
 <context>
@@ -5556,6 +6586,10 @@ Lease %2, dezimal %3</translation>
         <source>The cluster no longer accepts the login. Sign in again.</source>
         <translation>Der Cluster akzeptiert die Anmeldung nicht mehr. Melden Sie sich neu an.</translation>
     </message>
+    <message>
+        <source>Edits of Secrets are not kept on disk. They are lost if Etcdscope or the computer crashes.</source>
+        <translation>Änderungen an Secrets werden nicht auf der Festplatte gesichert. Sie gehen verloren, wenn Etcdscope oder der Rechner abstürzt.</translation>
+    </message>
 </context>
 <context>
     <name>SessionTab</name>
@@ -5663,6 +6697,14 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>%1 cannot be read: %2.</source>
         <translation>%1 ist nicht lesbar: %2.</translation>
+    </message>
+    <message>
+        <source>--encryption-config needs the name of one file.</source>
+        <translation>--encryption-config braucht den Namen genau einer Datei.</translation>
+    </message>
+    <message>
+        <source>Decrypts Kubernetes objects with the keys in this EncryptionConfiguration.</source>
+        <translation>Entschlüsselt Kubernetes-Objekte mit den Schlüsseln in dieser EncryptionConfiguration.</translation>
     </message>
 </context>
 <context>
@@ -6306,26 +7348,6 @@ Arbeitsspeicher oder Plattenplatz frei ist.
 </translation>
     </message>
     <message>
-        <source>More to see in the keys of the tea shop Kettle &amp; Fox:
-  /config     many formats, a certificate and a JWT
-  /binary     an image, and other values that are not text
-  /services   select a folder to see it as a table
-  /metrics    a folder with 5,000 keys
-  /registry   Kubernetes objects, with a Secret
-  /odd        unusual names
-The first rows of the tree are a typed table and its index.
-</source>
-        <translation>Mehr zu sehen in den Schlüsseln des Teeladens Kettle &amp; Fox:
-  /config     viele Formate, ein Zertifikat und ein JWT
-  /binary     ein Bild und andere Werte, die kein Text sind
-  /services   ein gewählter Ordner erscheint als Tabelle
-  /metrics    ein Ordner mit 5.000 Schlüsseln
-  /registry   Kubernetes-Objekte, darunter ein Secret
-  /odd        ungewöhnliche Namen
-Oben im Baum stehen eine typisierte Tabelle und ihr Index.
-</translation>
-    </message>
-    <message>
         <source>Under Differences, compare /config/features/ with
 /staging/features/. Under Import and Copy, a table from
 a spreadsheet waits for you to click Preview.</source>
@@ -6348,6 +7370,40 @@ eine CSV-Tabelle auf Ihren Klick auf „Vorschau“.</translation>
 key it writes, and when the database will be full.</source>
         <translation>Starten Sie unter „Störung auslösen“ einen Dauerschreiber.
 Sehen Sie, was er schreibt und wann die Datenbank voll ist.</translation>
+    </message>
+    <message>
+        <source>Below /registry, follow a Pod of shop to its owners.</source>
+        <translation>Folgen Sie unter /registry einem Pod zu seinen Besitzern.</translation>
+    </message>
+    <message>
+        <source>Check Objects finds a broken Pod and a stuck namespace.</source>
+        <translation>„Objekte prüfen“ findet einen defekten Pod und einen
+hängenden Namespace.</translation>
+    </message>
+    <message>
+        <source>Under Restore a Namespace, get the deleted staging back.</source>
+        <translation>Holen Sie unter „Namespace wiederherstellen“ den
+gelöschten Namespace staging zurück.</translation>
+    </message>
+    <message>
+        <source>More to see in the keys of the tea shop Kettle &amp; Fox:
+  /config     many formats, a certificate and a JWT
+  /binary     an image, and other values that are not text
+  /services   select a folder to see it as a table
+  /metrics    a folder with 5,000 keys
+  /registry   a Kubernetes cluster, with encrypted Secrets
+  /odd        unusual names
+The first rows of the tree are a typed table and its index.
+</source>
+        <translation>Mehr zu sehen in den Schlüsseln des Teeladens Kettle &amp; Fox:
+  /config     viele Formate, ein Zertifikat und ein JWT
+  /binary     ein Bild und andere Werte, die kein Text sind
+  /services   ein gewählter Ordner erscheint als Tabelle
+  /metrics    ein Ordner mit 5.000 Schlüsseln
+  /registry   Kubernetes mit verschlüsselten Secrets
+  /odd        ungewöhnliche Namen
+Oben im Baum stehen eine typisierte Tabelle und ihr Index.
+</translation>
     </message>
 </context>
 <context>
@@ -8517,6 +9573,41 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::AdvicePage</name>
+    <message>
+        <source>What it means</source>
+        <translation>Was es bedeutet</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Ursache</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>Nächster Schritt</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>Befehl</translation>
+    </message>
+    <message>
+        <source>Objects</source>
+        <translation>Objekte</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2</source>
+        <translation>Die ersten %1 von %2</translation>
+    </message>
+    <message>
+        <source>Open Folder</source>
+        <translation>Ordner öffnen</translation>
+    </message>
+    <message>
+        <source>Open Key</source>
+        <translation>Schlüssel öffnen</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::AlarmsPage</name>
     <message>
         <source>Alarm</source>
@@ -9542,6 +10633,13 @@ Nicht verfügbar: %2</translation>
         <source>Tab moves to the next field. After Ctrl+M, Tab inserts a tab. Ctrl+F searches.</source>
         <translation>Tab springt zum nächsten Feld. Nach Strg+M fügt Tab einen Tabulator ein. Strg+F sucht.</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln line(s)</source>
+        <translation>
+            <numerusform>%Ln Zeile</numerusform>
+            <numerusform>%Ln Zeilen</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ColumnCheck</name>
@@ -9675,6 +10773,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>preferences, language, text size</source>
         <translation>Optionen, Sprache, Textgröße</translation>
+    </message>
+    <message>
+        <source>Kubernetes objects, broken, finalizers, stuck namespace, encryption, key rotation</source>
+        <translation>Kubernetes-Objekte, defekt, Finalizer, hängender Namespace, Verschlüsselung, Schlüsselrotation</translation>
+    </message>
+    <message>
+        <source>Copy as Manifest, kubectl apply</source>
+        <translation>Als Manifest kopieren, kubectl apply</translation>
+    </message>
+    <message>
+        <source>Kubernetes manifests, undelete a namespace</source>
+        <translation>Kubernetes-Manifeste, gelöschten Namespace zurückholen</translation>
+    </message>
+    <message>
+        <source>EncryptionConfiguration, encrypted Secrets</source>
+        <translation>EncryptionConfiguration, verschlüsselte Secrets</translation>
     </message>
 </context>
 <context>
@@ -9817,6 +10931,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Tab completes %1</source>
         <translation>Tab ergänzt %1</translation>
+    </message>
+    <message>
+        <source>kind of a Kubernetes object, such as Pod</source>
+        <translation>Art eines Kubernetes-Objekts, etwa Pod</translation>
+    </message>
+    <message>
+        <source>name of a Kubernetes object</source>
+        <translation>Name eines Kubernetes-Objekts</translation>
+    </message>
+    <message>
+        <source>namespace of a Kubernetes object</source>
+        <translation>Namespace eines Kubernetes-Objekts</translation>
+    </message>
+    <message>
+        <source>last writer of a Kubernetes object</source>
+        <translation>letzter Schreiber eines Kubernetes-Objekts</translation>
     </message>
 </context>
 <context>
@@ -10677,6 +11807,25 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::DecryptionAction</name>
+    <message>
+        <source>Decrypt &amp;Kubernetes Objects…</source>
+        <translation>&amp;Kubernetes-Objekte entschlüsseln…</translation>
+    </message>
+    <message>
+        <source>The cluster is not open yet.</source>
+        <translation>Der Cluster ist noch nicht geöffnet.</translation>
+    </message>
+    <message>
+        <source>Stop Decrypting</source>
+        <translation>Nicht mehr entschlüsseln</translation>
+    </message>
+    <message>
+        <source>Encrypted objects are read with %1. Its keys stay in memory until this tab is closed.</source>
+        <translation>Verschlüsselte Objekte werden mit %1 gelesen. Die Schlüssel bleiben im Arbeitsspeicher, bis dieser Tab geschlossen wird.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::DeleteKeySheet</name>
     <message>
         <source>Delete</source>
@@ -11140,6 +12289,45 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Your entry “%1” is kept.</source>
         <translation>Ihre Eingabe „%1“ bleibt erhalten.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::EncryptionChooser</name>
+    <message>
+        <source>Decrypt Secrets with</source>
+        <translation>Secrets entschlüsseln mit</translation>
+    </message>
+    <message>
+        <source>&amp;Choose Another File…</source>
+        <translation>&amp;Andere Datei wählen…</translation>
+    </message>
+    <message>
+        <source>&amp;Read the File Again</source>
+        <translation>Datei &amp;neu lesen</translation>
+    </message>
+    <message>
+        <source>&amp;Stop Decrypting</source>
+        <translation>Nicht mehr &amp;entschlüsseln</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>Datei wählen…</translation>
+    </message>
+    <message>
+        <source>Decrypt Secrets with: %1</source>
+        <translation>Secrets entschlüsseln mit: %1</translation>
+    </message>
+    <message>
+        <source>The file that the API server gets with --encryption-provider-config</source>
+        <translation>Die Datei, die der API-Server mit --encryption-provider-config erhält</translation>
+    </message>
+    <message>
+        <source>Its keys stay in memory until the tab is closed.</source>
+        <translation>Ihre Schlüssel bleiben im Arbeitsspeicher, bis der Tab geschlossen wird.</translation>
+    </message>
+    <message>
+        <source>Choose an EncryptionConfiguration</source>
+        <translation>EncryptionConfiguration wählen</translation>
     </message>
 </context>
 <context>
@@ -11741,6 +12929,14 @@ Nicht verfügbar: %2</translation>
         <source>Count the Keys</source>
         <translation>Schlüssel zählen</translation>
     </message>
+    <message>
+        <source>Kubernetes manifests</source>
+        <translation>Kubernetes-Manifeste</translation>
+    </message>
+    <message>
+        <source>For kubectl apply: each object without what its cluster has assigned. Secrets are written decrypted, with their values. Other keys are left out.</source>
+        <translation>Für kubectl apply: jedes Objekt ohne das, was sein Cluster vergeben hat. Secrets werden entschlüsselt mit ihren Werten geschrieben. Andere Schlüssel werden ausgelassen.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::FieldSheet</name>
@@ -11923,6 +13119,10 @@ Nicht verfügbar: %2</translation>
         <source>%1 is compressed with %2, which Etcdscope does not read. Unpack it, and open what is in it.</source>
         <comment>a file, xz or gzip + gzip</comment>
         <translation>%1 ist mit %2 komprimiert, was Etcdscope nicht liest. Entpacken Sie die Datei und öffnen Sie den Inhalt.</translation>
+    </message>
+    <message>
+        <source>%1 has the keys with which Kubernetes encrypts objects. Open the cluster or the snapshot first, and then this file again.</source>
+        <translation>%1 enthält die Schlüssel, mit denen Kubernetes Objekte verschlüsselt. Öffnen Sie zuerst den Cluster oder den Snapshot und dann erneut diese Datei.</translation>
     </message>
 </context>
 <context>
@@ -12388,6 +13588,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Options</source>
         <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>Also keep the &amp;values of Kubernetes Secrets</source>
+        <translation>Auch die &amp;Werte von Kubernetes-Secrets behalten</translation>
+    </message>
+    <message>
+        <source>Also keep the values of Kubernetes Secrets</source>
+        <translation>Auch die Werte von Kubernetes-Secrets behalten</translation>
+    </message>
+    <message>
+        <source>The files are not encrypted. Without this, edits of a Secret and their undo last until its tab is closed.</source>
+        <translation>Die Dateien sind nicht verschlüsselt. Ohne diese Wahl bleiben Änderungen an einem Secret und ihr Rückgängig-Verlauf, bis der Tab geschlossen wird.</translation>
     </message>
 </context>
 <context>
@@ -13013,10 +14225,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die früheren Werte sind unbekannt</translation>
     </message>
     <message>
-        <source>They were too large to keep, or they were not read.</source>
-        <translation>Sie waren zu groß zum Aufbewahren oder wurden nicht gelesen.</translation>
-    </message>
-    <message>
         <source>No answer came. The transaction may have run.</source>
         <translation>Keine Antwort. Die Transaktion wurde möglicherweise ausgeführt.</translation>
     </message>
@@ -13027,6 +14235,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>None of the keys that you changed matches.</source>
         <translation>Keiner der geänderten Schlüssel passt.</translation>
+    </message>
+    <message>
+        <source>Changes of Secrets are kept until you close this tab.</source>
+        <translation>Änderungen an Secrets bleiben, bis Sie den Tab schließen.</translation>
+    </message>
+    <message>
+        <source>The values of Secrets were not kept on disk.</source>
+        <translation>Die Werte von Secrets wurden nicht auf der Festplatte behalten.</translation>
+    </message>
+    <message>
+        <source>They were too large to keep, were not read, or belong to a Secret.</source>
+        <translation>Sie waren zu groß zum Aufbewahren, wurden nicht gelesen oder gehören zu einem Secret.</translation>
     </message>
 </context>
 <context>
@@ -13311,6 +14531,10 @@ Nicht verfügbar: %2</translation>
         <source>This is only staged. Apply or discard it in Changes.</source>
         <translation>Das ist nur vorgemerkt. In „Änderungen“ anwenden oder verwerfen.</translation>
     </message>
+    <message>
+        <source>&amp;Manifest</source>
+        <translation>&amp;Manifest</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyBrowser</name>
@@ -13535,6 +14759,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Not saved: %1 bytes changed</source>
         <translation>Ungespeichert: %1 Bytes</translation>
+    </message>
+    <message>
+        <source>%1. A Secret is not kept on disk</source>
+        <translation>%1. Ein Secret wird nicht auf der Festplatte behalten</translation>
     </message>
 </context>
 <context>
@@ -14266,6 +15494,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Keys</source>
         <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Restore a Namespace…</source>
+        <translation>Namespace wiederherstellen…</translation>
+    </message>
+    <message>
+        <source>No Kubernetes objects were found here.</source>
+        <translation>Hier wurden keine Kubernetes-Objekte gefunden.</translation>
     </message>
 </context>
 <context>
@@ -16002,6 +17238,156 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::ManifestPreview</name>
+    <message>
+        <source>Manifest</source>
+        <translation>Manifest</translation>
+    </message>
+    <message>
+        <source>As Stored</source>
+        <translation>Wie gespeichert</translation>
+    </message>
+    <message>
+        <source>Select an object to see what its manifest leaves out.</source>
+        <translation>Wählen Sie ein Objekt, um zu sehen, was sein Manifest auslässt.</translation>
+    </message>
+    <message>
+        <source>No object is selected</source>
+        <translation>Kein Objekt ausgewählt</translation>
+    </message>
+    <message>
+        <source>Open a kind, and select one of its objects.</source>
+        <translation>Öffnen Sie eine Art und wählen Sie eines ihrer Objekte.</translation>
+    </message>
+    <message>
+        <source>not in the file</source>
+        <translation>nicht in der Datei</translation>
+    </message>
+    <message>
+        <source>encrypted with %1</source>
+        <translation>verschlüsselt mit %1</translation>
+    </message>
+    <message>
+        <source>decrypted with %1</source>
+        <translation>entschlüsselt mit %1</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>changed %1</source>
+        <translation>geändert %1</translation>
+    </message>
+    <message>
+        <source>r %1</source>
+        <translation>r %1</translation>
+    </message>
+    <message>
+        <source>as of %1</source>
+        <translation>Stand %1</translation>
+    </message>
+    <message>
+        <source>The file is empty</source>
+        <translation>Die Datei ist leer</translation>
+    </message>
+    <message>
+        <source>Tick the objects that you want to restore.</source>
+        <translation>Haken Sie die Objekte an, die Sie wiederherstellen möchten.</translation>
+    </message>
+    <message>
+        <source>Left out: %1. Kubernetes sets them again.</source>
+        <translation>Ausgelassen: %1. Kubernetes setzt sie neu.</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>Datei wählen…</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ManifestSaveBar</name>
+    <message>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
+    </message>
+    <message>
+        <source>&amp;Save Manifests…</source>
+        <translation>Manifeste &amp;speichern…</translation>
+    </message>
+    <message>
+        <source>Command that applies the file</source>
+        <translation>Befehl, der die Datei anwendet</translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>Der Befehl wurde kopiert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln object(s) cannot be restored.</source>
+        <translation>
+            <numerusform>%Ln Objekt lässt sich nicht wiederherstellen.</numerusform>
+            <numerusform>%Ln Objekte lassen sich nicht wiederherstellen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing is written to a cluster. Save the file, then apply it twice. kubectl finds a newly defined kind only the second time:</source>
+        <translation>In einen Cluster wird nichts geschrieben. Speichern Sie die Datei und wenden Sie sie zweimal an. kubectl findet eine neu definierte Art erst beim zweiten Mal:</translation>
+    </message>
+    <message>
+        <source>Nothing is written to a cluster. Save the file, then apply it:</source>
+        <translation>In einen Cluster wird nichts geschrieben. Speichern Sie die Datei und wenden Sie sie an:</translation>
+    </message>
+    <message numerus="yes">
+        <source>Anyone who has the file can read its %Ln Secret(s).</source>
+        <translation>
+            <numerusform>Wer die Datei hat, kann %Ln Secret darin lesen.</numerusform>
+            <numerusform>Wer die Datei hat, kann ihre %Ln Secrets lesen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No object is ticked.</source>
+        <translation>Kein Objekt ist angehakt.</translation>
+    </message>
+    <message>
+        <source>Save Manifests</source>
+        <translation>Manifeste speichern</translation>
+    </message>
+    <message>
+        <source>Saving %1…</source>
+        <translation>%1 wird gespeichert…</translation>
+    </message>
+    <message>
+        <source>%1 was not written. %2</source>
+        <translation>%1 wurde nicht geschrieben. %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Saved %Ln object(s) to %1. Only you can read the file.</source>
+        <translation>
+            <numerusform>%Ln Objekt in %1 gespeichert. Nur Sie können die Datei lesen.</numerusform>
+            <numerusform>%Ln Objekte in %1 gespeichert. Nur Sie können die Datei lesen.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ManifestView</name>
+    <message>
+        <source>Preview of the file</source>
+        <translation>Vorschau der Datei</translation>
+    </message>
+    <message>
+        <source>The dots are masks, not the values of the Secrets.</source>
+        <translation>Die Punkte sind Masken, nicht die Werte der Secrets.</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>&amp;Kopieren</translation>
+    </message>
+    <message>
+        <source>Select &amp;All</source>
+        <translation>&amp;Alles auswählen</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ManualDialog</name>
     <message>
         <source>Manual</source>
@@ -16323,6 +17709,177 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Name kopiert</numerusform>
             <numerusform>%Ln Namen kopiert</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::NamespaceChoice</name>
+    <message>
+        <source>&amp;Prefix</source>
+        <translation>&amp;Präfix</translation>
+    </message>
+    <message>
+        <source>&amp;Revision</source>
+        <translation>&amp;Revision</translation>
+    </message>
+    <message>
+        <source>latest</source>
+        <translation>neueste</translation>
+    </message>
+    <message>
+        <source>A deleted namespace needs an older revision or a snapshot.</source>
+        <translation>Ein gelöschter Namespace braucht eine ältere Revision oder einen Snapshot.</translation>
+    </message>
+    <message>
+        <source>Open Snapshot…</source>
+        <translation>Snapshot öffnen…</translation>
+    </message>
+    <message>
+        <source>&amp;Namespace</source>
+        <translation>&amp;Namespace</translation>
+    </message>
+    <message>
+        <source>Choose one</source>
+        <translation>Bitte wählen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln object(s)</source>
+        <translation>
+            <numerusform>%1 von %Ln Objekt</numerusform>
+            <numerusform>%1 von %Ln Objekten</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Enter the revision as a number, or leave it empty for the latest.</source>
+        <translation>Geben Sie die Revision als Zahl ein, oder lassen Sie das Feld für die neueste leer.</translation>
+    </message>
+    <message>
+        <source>still in %1</source>
+        <translation>noch in %1</translation>
+    </message>
+    <message>
+        <source>is being deleted in %1</source>
+        <translation>wird in %1 gelöscht</translation>
+    </message>
+    <message>
+        <source>no longer in %1</source>
+        <translation>nicht mehr in %1</translation>
+    </message>
+    <message>
+        <source>No longer in %1</source>
+        <translation>Nicht mehr in %1</translation>
+    </message>
+    <message>
+        <source>Other namespaces</source>
+        <translation>Andere Namespaces</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::NamespacePage</name>
+    <message>
+        <source>The copy has masks in place of the values of Secrets. Save the file to get the values.</source>
+        <translation>Die Kopie enthält Masken statt der Werte von Secrets. Speichern Sie die Datei, um die Werte zu erhalten.</translation>
+    </message>
+    <message>
+        <source>%1 was already being deleted then, so some of its objects may be missing. An older revision or snapshot may have more.</source>
+        <translation>%1 wurde da bereits gelöscht, daher können Objekte fehlen. Eine ältere Revision oder ein älterer Snapshot hat vielleicht mehr.</translation>
+    </message>
+    <message>
+        <source>Go Back Further</source>
+        <translation>Weiter zurückgehen</translation>
+    </message>
+    <message>
+        <source>It is not known which objects %1 still has. %2</source>
+        <translation>Es ist nicht bekannt, welche Objekte %1 noch hat. %2</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Anhalten</translation>
+    </message>
+    <message>
+        <source>Read Again</source>
+        <translation>Erneut lesen</translation>
+    </message>
+    <message>
+        <source>Open Snapshot…</source>
+        <translation>Snapshot öffnen…</translation>
+    </message>
+    <message>
+        <source>No Kubernetes objects were found</source>
+        <translation>Keine Kubernetes-Objekte gefunden</translation>
+    </message>
+    <message>
+        <source>Looking for Kubernetes objects…</source>
+        <translation>Kubernetes-Objekte werden gesucht…</translation>
+    </message>
+    <message>
+        <source>Reading the namespaces…</source>
+        <translation>Die Namespaces werden gelesen…</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>Liest %1…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln object(s) so far</source>
+        <translation>
+            <numerusform>Bisher %Ln Objekt</numerusform>
+            <numerusform>Bisher %Ln Objekte</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>You have stopped the reading</source>
+        <translation>Sie haben das Lesen angehalten</translation>
+    </message>
+    <message>
+        <source>There is no namespace %1 here</source>
+        <translation>Hier gibt es keinen Namespace %1</translation>
+    </message>
+    <message>
+        <source>Choose a revision or a snapshot from before its deletion.</source>
+        <translation>Wählen Sie eine Revision oder einen Snapshot aus der Zeit vor dem Löschen.</translation>
+    </message>
+    <message>
+        <source>Choose a namespace</source>
+        <translation>Wählen Sie einen Namespace</translation>
+    </message>
+    <message numerus="yes">
+        <source>The history still has %Ln deleted namespace(s), at the top of the list. Save the file soon: an API server compacts the history every five minutes.</source>
+        <translation>
+            <numerusform>Der Verlauf hat noch %Ln gelöschten Namespace, oben in der Liste. Speichern Sie die Datei bald: Ein API-Server kompaktiert den Verlauf alle fünf Minuten.</numerusform>
+            <numerusform>Der Verlauf hat noch %Ln gelöschte Namespaces, oben in der Liste. Speichern Sie die Datei bald: Ein API-Server kompaktiert den Verlauf alle fünf Minuten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its objects become a file of manifests that kubectl applies.</source>
+        <translation>Aus seinen Objekten wird eine Datei mit Manifesten, die kubectl anwendet.</translation>
+    </message>
+    <message>
+        <source>Revision %1 does not exist yet</source>
+        <translation>Revision %1 gibt es noch nicht</translation>
+    </message>
+    <message>
+        <source>The newest is %1.</source>
+        <translation>Die neueste ist %1.</translation>
+    </message>
+    <message>
+        <source>Revision %1 has been compacted</source>
+        <translation>Revision %1 wurde kompaktiert</translation>
+    </message>
+    <message>
+        <source>The oldest that is left is %1. Anything older needs a snapshot.</source>
+        <translation>Die älteste verbliebene ist %1. Für alles Ältere ist ein Snapshot nötig.</translation>
+    </message>
+    <message>
+        <source>The history has been compacted</source>
+        <translation>Der Verlauf wurde kompaktiert</translation>
+    </message>
+    <message>
+        <source>The objects could not be read</source>
+        <translation>Die Objekte konnten nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>Open a Snapshot</source>
+        <translation>Snapshot öffnen</translation>
     </message>
 </context>
 <context>
@@ -16706,6 +18263,242 @@ Nicht verfügbar: %2</translation>
             <numerusform>%1 und %Ln früheres Ereignis</numerusform>
             <numerusform>%1 und %Ln frühere Ereignisse</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ObjectCheckPage</name>
+    <message>
+        <source>It reads %1 with their values.</source>
+        <comment>37,412 keys</comment>
+        <translation>Sie liest %1 mit ihren Werten.</translation>
+    </message>
+    <message>
+        <source>Up to %1 are transferred.</source>
+        <comment>a size</comment>
+        <translation>Bis zu %1 werden übertragen.</translation>
+    </message>
+    <message>
+        <source>Nothing is changed, but the member has more to do meanwhile. Checking a snapshot spares it.</source>
+        <translation>Nichts wird geändert, aber der Member hat währenddessen mehr zu tun. Die Prüfung eines Snapshots schont ihn.</translation>
+    </message>
+    <message>
+        <source>Check Objects</source>
+        <translation>Objekte prüfen</translation>
+    </message>
+    <message>
+        <source>The check reads every object in the cluster</source>
+        <translation>Die Prüfung liest jedes Objekt im Cluster</translation>
+    </message>
+    <message>
+        <source>Start the Check</source>
+        <translation>Prüfung starten</translation>
+    </message>
+    <message>
+        <source>Checking objects…</source>
+        <translation>Objekte werden geprüft…</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Anhalten</translation>
+    </message>
+    <message>
+        <source>Objects that break or block an API server will be listed here.</source>
+        <translation>Hier erscheinen Objekte, die einen API-Server stören oder blockieren.</translation>
+    </message>
+    <message>
+        <source>Read %1 so far</source>
+        <comment>37,412 keys</comment>
+        <translation>Bisher %1 gelesen</translation>
+    </message>
+    <message>
+        <source>The check has failed</source>
+        <translation>Die Prüfung ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>The check was stopped</source>
+        <translation>Die Prüfung wurde angehalten</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 problem(s) found</source>
+        <translation>
+            <numerusform>%1 Problem gefunden</numerusform>
+            <numerusform>%1 Probleme gefunden</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No object could be checked</source>
+        <translation>Kein Objekt konnte geprüft werden</translation>
+    </message>
+    <message>
+        <source>No problems found</source>
+        <translation>Keine Probleme gefunden</translation>
+    </message>
+    <message>
+        <source>Not all objects could be checked</source>
+        <translation>Nicht alle Objekte konnten geprüft werden</translation>
+    </message>
+    <message>
+        <source>Checked %1 at revision %2</source>
+        <translation>%1 bei Revision %2 geprüft</translation>
+    </message>
+    <message>
+        <source>Check Again</source>
+        <translation>Erneut prüfen</translation>
+    </message>
+    <message>
+        <source>No object breaks or blocks an API server, and none is encrypted.</source>
+        <translation>Kein Objekt stört oder blockiert einen API-Server, und keines ist verschlüsselt.</translation>
+    </message>
+    <message>
+        <source>Nothing is known about the objects that were not checked.</source>
+        <translation>Über die nicht geprüften Objekte ist nichts bekannt.</translation>
+    </message>
+    <message>
+        <source>Check Objects: %1</source>
+        <translation>Objekte prüfen: %1</translation>
+    </message>
+    <message>
+        <source>The connection was closed.</source>
+        <translation>Die Verbindung wurde geschlossen.</translation>
+    </message>
+    <message>
+        <source>The remaining objects were not checked, and the counts are too low.</source>
+        <translation>Die übrigen Objekte wurden nicht geprüft, und die Zahlen sind zu niedrig.</translation>
+    </message>
+    <message>
+        <source>Not checked: keys that this user may not read, or that the connection leaves out. They begin at %1.</source>
+        <translation>Nicht geprüft: Schlüssel, die dieser Benutzer nicht lesen darf oder die die Verbindung auslässt. Sie beginnen bei %1.</translation>
+    </message>
+    <message>
+        <source>Not checked without their EncryptionConfiguration: %1.</source>
+        <translation>Ohne ihre EncryptionConfiguration nicht geprüft: %1.</translation>
+    </message>
+    <message>
+        <source>Not checked, because only the key management service can decrypt them: %1.</source>
+        <translation>Nicht geprüft, weil nur der Key Management Service sie entschlüsseln kann: %1.</translation>
+    </message>
+    <message>
+        <source>Not checked, because they are too large or too deeply nested: %1.</source>
+        <translation>Nicht geprüft, weil zu groß oder zu tief verschachtelt: %1.</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>Datei wählen…</translation>
+    </message>
+    <message>
+        <source>Being deleted, but not yet %1 minutes overdue: %2.</source>
+        <translation>Im Löschen, aber noch keine %1 Minuten überfällig: %2.</translation>
+    </message>
+    <message>
+        <source>The Namespaces could not be read here, so objects in a namespace that is gone were not looked for.</source>
+        <translation>Die Namespaces waren hier nicht lesbar. Daher wurde nicht nach Objekten in fehlenden Namespaces gesucht.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ObjectCheckTool</name>
+    <message>
+        <source>Chec&amp;k Objects</source>
+        <translation>Ob&amp;jekte prüfen</translation>
+    </message>
+    <message>
+        <source>Kubernetes</source>
+        <translation>Kubernetes</translation>
+    </message>
+    <message>
+        <source>It is not known yet whether there are Kubernetes objects.</source>
+        <translation>Noch ist unbekannt, ob es Kubernetes-Objekte gibt.</translation>
+    </message>
+    <message>
+        <source>No Kubernetes objects were found so far. If there are any, open their folder first.</source>
+        <translation>Bisher wurden keine Kubernetes-Objekte gefunden. Falls es welche gibt, öffnen Sie zuerst ihren Ordner.</translation>
+    </message>
+    <message>
+        <source>There are no Kubernetes objects here.</source>
+        <translation>Hier gibt es keine Kubernetes-Objekte.</translation>
+    </message>
+    <message>
+        <source>There are Kubernetes objects here. A check finds those that break an API server, and shows how Secrets are encrypted.</source>
+        <translation>Hier gibt es Kubernetes-Objekte. Eine Prüfung findet die, die einen API-Server stören, und zeigt, wie Secrets verschlüsselt sind.</translation>
+    </message>
+    <message>
+        <source>Check Objects</source>
+        <translation>Objekte prüfen</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ObjectPanel</name>
+    <message>
+        <source>Show What It Owns</source>
+        <translation>Zeigen, was ihm gehört</translation>
+    </message>
+    <message>
+        <source>Searches for the objects that name this one as their owner.</source>
+        <translation>Sucht die Objekte, die dieses als ihren Besitzer nennen.</translation>
+    </message>
+    <message>
+        <source>%1 (its uid cannot be read)</source>
+        <translation>%1 (uid nicht lesbar)</translation>
+    </message>
+    <message>
+        <source>%1, which is gone</source>
+        <translation>%1 (existiert nicht mehr)</translation>
+    </message>
+    <message>
+        <source>%1, which is gone; another one has its name now</source>
+        <translation>%1 (existiert nicht mehr; ein anderes Objekt hat jetzt diesen Namen)</translation>
+    </message>
+    <message>
+        <source>%1, which cannot be looked up here</source>
+        <translation>%1 (hier nicht nachzuschlagen)</translation>
+    </message>
+    <message numerus="yes">
+        <source>Owned by %Ln object(s)</source>
+        <translation>
+            <numerusform>Gehört %Ln Objekt</numerusform>
+            <numerusform>Gehört %Ln Objekten</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln of them gone</source>
+        <translation>
+            <numerusform>%Ln davon existiert nicht mehr</numerusform>
+            <numerusform>%Ln davon existieren nicht mehr</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Owned by %1</source>
+        <translation>Gehört zu %1</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ObjectReportView</name>
+    <message>
+        <source>Copied the command</source>
+        <translation>Befehl kopiert</translation>
+    </message>
+    <message>
+        <source>Open Key</source>
+        <translation>Schlüssel öffnen</translation>
+    </message>
+    <message>
+        <source>Show History</source>
+        <translation>Verlauf zeigen</translation>
+    </message>
+    <message>
+        <source>Copy the Command</source>
+        <translation>Befehl kopieren</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>Befunde</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>und %1 weitere</translation>
+    </message>
+    <message>
+        <source>Encryption</source>
+        <translation>Verschlüsselung</translation>
     </message>
 </context>
 <context>
@@ -17144,6 +18937,49 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::PlanModel</name>
+    <message>
+        <source>To restore</source>
+        <translation>Wiederherzustellen</translation>
+    </message>
+    <message>
+        <source>in the order they are applied</source>
+        <translation>in der Reihenfolge, in der sie angewendet werden</translation>
+    </message>
+    <message>
+        <source>Not needed</source>
+        <translation>Nicht nötig</translation>
+    </message>
+    <message>
+        <source>Events, and what controllers own</source>
+        <translation>Events und was Controllern gehört</translation>
+    </message>
+    <message>
+        <source>Still in %1</source>
+        <translation>Noch in %1</translation>
+    </message>
+    <message>
+        <source>%1 of them: %2</source>
+        <translation>%1 davon: %2</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>Objects</source>
+        <translation>Objekte</translation>
+    </message>
+    <message>
+        <source>Good to know</source>
+        <translation>Gut zu wissen</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::PlanSheet</name>
     <message>
         <source>Compact the history of %1?</source>
@@ -17267,6 +19103,13 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::PlanView</name>
+    <message>
+        <source>Objects of the namespace</source>
+        <translation>Objekte des Namespace</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::PlaygroundLauncher</name>
     <message>
         <source>The playground needs etcd, which is not installed. Install it (on Debian and Ubuntu: the package etcd-server) and try again.</source>
@@ -17302,6 +19145,25 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Prefixes, separated by spaces</source>
         <translation>Präfixe, durch Leerzeichen getrennt</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ProductionOffer</name>
+    <message>
+        <source>This cluster holds Kubernetes objects. As production, it opens read-only and asks more before it writes. Its undo history is then deleted from disk, and lasts only while a tab is open.</source>
+        <translation>Dieser Cluster enthält Kubernetes-Objekte. Als Produktion öffnet er schreibgeschützt und fragt vor dem Schreiben öfter nach. Sein Rückgängig-Verlauf wird dann von der Festplatte gelöscht und bleibt nur, solange ein Tab offen ist.</translation>
+    </message>
+    <message>
+        <source>The address is saved as a connection.</source>
+        <translation>Die Adresse wird als Verbindung gespeichert.</translation>
+    </message>
+    <message>
+        <source>Treat as Production</source>
+        <translation>Als Produktion behandeln</translation>
+    </message>
+    <message>
+        <source>It Is Not Production</source>
+        <translation>Keine Produktion</translation>
     </message>
 </context>
 <context>
@@ -18856,6 +20718,13 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::SecretCover</name>
+    <message>
+        <source>Secret without its values</source>
+        <translation>Secret ohne seine Werte</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::SecretDialog</name>
     <message>
         <source>Password for %1</source>
@@ -19649,6 +21518,10 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
         <source>Sho&amp;w Usage</source>
         <translation>&amp;Belegung anzeigen</translation>
     </message>
+    <message>
+        <source>Back to the Snapshot</source>
+        <translation>Zurück zum Snapshot</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SshDialog</name>
@@ -20193,6 +22066,10 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
     <message>
         <source>Nothing was copied. %1</source>
         <translation>Nichts wurde kopiert. %1</translation>
+    </message>
+    <message>
+        <source>Nothing was staged for row %1. %2</source>
+        <translation>Für Zeile %1 wurde nichts vorgemerkt. %2</translation>
     </message>
 </context>
 <context>
@@ -21214,6 +23091,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>First open the destination cluster in another tab.</source>
         <translation>Öffnen Sie zuerst den Ziel-Cluster in einem anderen Tab.</translation>
+    </message>
+    <message>
+        <source>Restore a Namespace</source>
+        <translation>Namespace wiederherstellen</translation>
     </message>
 </context>
 <context>
@@ -22909,6 +24790,18 @@ Diese Sitzung speichert Änderungen nicht auf der Festplatte. Bearbeiten Sie sie
     <message>
         <source>The old values could not be kept on disk. The change went ahead, but Undo may only work until you close this tab.</source>
         <translation>Die alten Werte ließen sich nicht auf der Festplatte ablegen. Die Änderung lief weiter, aber „Rückgängig“ geht vielleicht nur, bis Sie diesen Tab schließen.</translation>
+    </message>
+    <message>
+        <source>The values of Secrets are not kept on disk. Their staged changes and their undo last until this tab is closed.</source>
+        <translation>Die Werte von Secrets werden nicht auf der Festplatte behalten. Ihre vorgemerkten Änderungen und ihr Rückgängig-Verlauf bleiben, bis Sie diesen Tab schließen.</translation>
+    </message>
+    <message>
+        <source>Earlier work on disk has the values of Secrets. If you remove them, those edits and their undo last until this tab is closed.</source>
+        <translation>Frühere Arbeit auf der Festplatte enthält Werte von Secrets. Wenn Sie sie entfernen, bleiben diese Änderungen und ihr Rückgängig-Verlauf, bis Sie diesen Tab schließen.</translation>
+    </message>
+    <message>
+        <source>Remove from Disk</source>
+        <translation>Von der Festplatte entfernen</translation>
     </message>
 </context>
 <context>

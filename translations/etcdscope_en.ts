@@ -55,6 +55,37 @@
             <numerusform>No answer came, so the outcome of %Ln changes is not known. It is checked as soon as the cluster answers. Applying again is safe.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>values of %Ln Secret(s) not kept on disk</source>
+        <translation>
+            <numerusform>values of %Ln Secret not kept on disk</numerusform>
+            <numerusform>values of %Ln Secrets not kept on disk</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>CopiedManifests</name>
+    <message numerus="yes">
+        <source>%Ln manifest(s) copied, with the values of Secrets.</source>
+        <translation>
+            <numerusform>%Ln manifest copied, with the values of the Secret.</numerusform>
+            <numerusform>%Ln manifests copied, with the values of Secrets.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln manifest(s) copied.</source>
+        <translation>
+            <numerusform>%Ln manifest copied.</numerusform>
+            <numerusform>%Ln manifests copied.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) skipped: %1</source>
+        <translation>
+            <numerusform>%Ln key skipped: %1</numerusform>
+            <numerusform>%Ln keys skipped. The first: %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>CredentialText</name>
@@ -211,6 +242,68 @@
     </message>
 </context>
 <context>
+    <name>ManifestSentences</name>
+    <message numerus="yes">
+        <source>Anyone who has the file can read its %Ln Secret(s).</source>
+        <translation>
+            <numerusform>Anyone who has the file can read its %Ln Secret.</numerusform>
+            <numerusform>Anyone who has the file can read its %Ln Secrets.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln manifest(s)</source>
+        <translation>
+            <numerusform>%Ln manifest</numerusform>
+            <numerusform>%Ln manifests</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln object(s) that could not be decrypted: %1.</source>
+        <translation>
+            <numerusform>Left out %Ln object that could not be decrypted: %1.</numerusform>
+            <numerusform>Left out %Ln objects that could not be decrypted: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) without a readable Kubernetes object: %1.</source>
+        <translation>
+            <numerusform>Left out %Ln key without a readable Kubernetes object: %1.</numerusform>
+            <numerusform>Left out %Ln keys without a readable Kubernetes object: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln object(s) lost fields that are not known or not UTF-8: %1.</source>
+        <translation>
+            <numerusform>%Ln object lost fields that are not known or not UTF-8: %1.</numerusform>
+            <numerusform>%Ln objects lost fields that are not known or not UTF-8: %1.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Manifests</name>
+    <message numerus="yes">
+        <source>Read %Ln object(s)…</source>
+        <translation>
+            <numerusform>Read %Ln object…</numerusform>
+            <numerusform>Read %Ln objects…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Printed %1 of %Ln object(s) of the namespace “%2”, as at revision %3.</source>
+        <translation>
+            <numerusform>Printed %1 of %Ln object of the namespace “%2”, as at revision %3.</numerusform>
+            <numerusform>Printed %1 of %Ln objects of the namespace “%2”, as at revision %3.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln object(s) have no manifest.</source>
+        <translation>
+            <numerusform>%Ln object has no manifest.</numerusform>
+            <numerusform>%Ln objects have no manifest.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>MemberText</name>
     <message numerus="yes">
         <source>%n voter(s), %1 known to run, %2 needed.</source>
@@ -224,6 +317,26 @@
         <translation>
             <numerusform>%1 %n member may fail.</numerusform>
             <numerusform>%1 %n members may fail.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ObjectAdvice</name>
+    <message numerus="yes">
+        <source>%1 object(s)</source>
+        <translation>
+            <numerusform>%1 object</numerusform>
+            <numerusform>%1 objects</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ObjectText</name>
+    <message numerus="yes">
+        <source>%Ln field(s) newer than Kubernetes %1, shown by number: %2</source>
+        <translation>
+            <numerusform>%Ln field is newer than Kubernetes %1 and is shown by number: %2</numerusform>
+            <numerusform>%Ln fields are newer than Kubernetes %1 and are shown by number: %2</numerusform>
         </translation>
     </message>
 </context>
@@ -760,6 +873,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::CodeEditor</name>
+    <message numerus="yes">
+        <source>%Ln line(s)</source>
+        <translation>
+            <numerusform>%Ln line</numerusform>
+            <numerusform>%Ln lines</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ColumnCheck</name>
     <message numerus="yes">
         <source>The field %1 is not in the %Ln result(s) checked for it.</source>
@@ -1099,6 +1222,30 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::ManifestSaveBar</name>
+    <message numerus="yes">
+        <source>%Ln object(s) cannot be restored.</source>
+        <translation>
+            <numerusform>%Ln object cannot be restored.</numerusform>
+            <numerusform>%Ln objects cannot be restored.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Anyone who has the file can read its %Ln Secret(s).</source>
+        <translation>
+            <numerusform>Anyone who has the file can read its %Ln Secret.</numerusform>
+            <numerusform>Anyone who has the file can read its %Ln Secrets.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Saved %Ln object(s) to %1. Only you can read the file.</source>
+        <translation>
+            <numerusform>Saved %Ln object to %1. Only you can read the file.</numerusform>
+            <numerusform>Saved %Ln objects to %1. Only you can read the file.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::NameCopier</name>
     <message numerus="yes">
         <source>Copied %Ln name(s)</source>
@@ -1109,12 +1256,66 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::NamespaceChoice</name>
+    <message numerus="yes">
+        <source>%1 of %Ln object(s)</source>
+        <translation>
+            <numerusform>%1 of %Ln object</numerusform>
+            <numerusform>%1 of %Ln objects</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::NamespacePage</name>
+    <message numerus="yes">
+        <source>%Ln object(s) so far</source>
+        <translation>
+            <numerusform>%Ln object so far</numerusform>
+            <numerusform>%Ln objects so far</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The history still has %Ln deleted namespace(s), at the top of the list. Save the file soon: an API server compacts the history every five minutes.</source>
+        <translation>
+            <numerusform>The history still has %Ln deleted namespace, at the top of the list. Save the file soon: an API server compacts the history every five minutes.</numerusform>
+            <numerusform>The history still has %Ln deleted namespaces, at the top of the list. Save the file soon: an API server compacts the history every five minutes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::Notifier</name>
     <message numerus="yes">
         <source>%1, and %Ln earlier event(s)</source>
         <translation>
             <numerusform>%1, and %Ln earlier event</numerusform>
             <numerusform>%1, and %Ln earlier events</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ObjectCheckPage</name>
+    <message numerus="yes">
+        <source>%1 problem(s) found</source>
+        <translation>
+            <numerusform>%1 problem found</numerusform>
+            <numerusform>%1 problems found</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ObjectPanel</name>
+    <message numerus="yes">
+        <source>Owned by %Ln object(s)</source>
+        <translation>
+            <numerusform>Owned by %Ln object</numerusform>
+            <numerusform>Owned by %Ln objects</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln of them gone</source>
+        <translation>
+            <numerusform>%Ln of them is gone</numerusform>
+            <numerusform>%Ln of them are gone</numerusform>
         </translation>
     </message>
 </context>

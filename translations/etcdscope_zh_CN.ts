@@ -658,6 +658,12 @@
             <numerusform>未收到应答，因此 %Ln 项变更的结果未知。集群恢复应答后将立即核实。再次应用是安全的。</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>values of %Ln Secret(s) not kept on disk</source>
+        <translation>
+            <numerusform>%Ln 个 Secret 的值未保留在磁盘上</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ColumnWords</name>
@@ -700,6 +706,22 @@
     <message>
         <source>r %1</source>
         <translation>r %1</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>命名空间</translation>
+    </message>
+    <message>
+        <source>Writer</source>
+        <translation>写入者</translation>
     </message>
 </context>
 <context>
@@ -1241,6 +1263,59 @@ Try &apos;%1 --help&apos;.
     </message>
 </context>
 <context>
+    <name>CopiedManifests</name>
+    <message>
+        <source>%1 is not a Kubernetes object.</source>
+        <translation>%1 不是 Kubernetes 对象。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be decoded: %2.</source>
+        <translation>无法解码 %1：%2。</translation>
+    </message>
+    <message>
+        <source>The kind of %1 is not known, so its fields have no names.</source>
+        <translation>%1 的类型未知，因此其字段没有名称。</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: the text has more than 32 MiB</source>
+        <translation>未复制：文本超过 32 MiB</translation>
+    </message>
+    <message>
+        <source>Nothing was copied. %1</source>
+        <translation>未复制任何内容。%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln manifest(s) copied, with the values of Secrets.</source>
+        <translation>
+            <numerusform>已复制 %Ln 个清单，包含 Secret 的值。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln manifest(s) copied.</source>
+        <translation>
+            <numerusform>已复制 %Ln 个清单。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) skipped: %1</source>
+        <translation>
+            <numerusform>已跳过 %Ln 个键：%1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not kept as stored: %1.</source>
+        <translation>未能按原样保留：%1。</translation>
+    </message>
+    <message>
+        <source>Use kubectl apply --server-side.</source>
+        <translation>请使用 kubectl apply --server-side。</translation>
+    </message>
+    <message>
+        <source>Left out: %1.</source>
+        <translation>已省略：%1。</translation>
+    </message>
+</context>
+<context>
     <name>CredentialText</name>
     <message numerus="yes">
         <source>%Ln day(s)</source>
@@ -1600,10 +1675,6 @@ Try &apos;%1 --help&apos;.
         <translation>字节 %1</translation>
     </message>
     <message>
-        <source>This Kubernetes object is %1. Only the API server can read it.</source>
-        <translation>此 Kubernetes 对象已%1。只有 API 服务器能读取。</translation>
-    </message>
-    <message>
         <source>The schema cannot be used: %1</source>
         <translation>无法使用该 Schema：%1</translation>
     </message>
@@ -1658,6 +1729,66 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>This Kubernetes object ends with a line feed, such as etcdctl prints after a value. An API server cannot read it.</source>
         <translation>此 Kubernetes 对象以换行符结尾，etcdctl 在值之后会输出这样的换行符。API 服务器无法读取它。</translation>
+    </message>
+    <message>
+        <source>“%1” is not a quantity; write a number such as 2, 0.5, 500m, 128Mi or 1G</source>
+        <translation>“%1”不是有效的数量；请写成 2、0.5、500m、128Mi 或 1G 这样的数</translation>
+    </message>
+    <message>
+        <source>“%1” is not a quantity; write %2 or %3</source>
+        <translation>“%1”不是有效的数量；请写成 %2 或 %3</translation>
+    </message>
+    <message>
+        <source>apiVersion or kind is missing</source>
+        <translation>缺少 apiVersion 或 kind</translation>
+    </message>
+    <message>
+        <source>“%1” is not a time; write it like 2026-01-31T12:00:00Z</source>
+        <translation>“%1”不是时间；请写成 2026-01-31T12:00:00Z 的形式</translation>
+    </message>
+    <message>
+        <source>the field is stored with another type than it has</source>
+        <translation>该字段的存储类型与其应有的类型不符</translation>
+    </message>
+    <message>
+        <source>the field %1 is known only by its number; change it in the format “Kubernetes Fields”</source>
+        <translation>字段 %1 只有编号是已知的；请在“Kubernetes 字段”格式中更改它</translation>
+    </message>
+    <message>
+        <source>this field holds bytes, which are written in Base64</source>
+        <translation>此字段存放字节，须以 Base64 书写</translation>
+    </message>
+    <message>
+        <source>text expected</source>
+        <translation>应为文本</translation>
+    </message>
+    <message>
+        <source>list expected</source>
+        <translation>应为列表</translation>
+    </message>
+    <message>
+        <source>names with values expected</source>
+        <translation>应为名称和值</translation>
+    </message>
+    <message>
+        <source>there is no field “%1” here</source>
+        <translation>此处没有字段“%1”</translation>
+    </message>
+    <message>
+        <source>“%1” occurs twice</source>
+        <translation>“%1”出现了两次</translation>
+    </message>
+    <message>
+        <source>the %1 of a stored object cannot be changed</source>
+        <translation>不能更改已存储对象的 %1</translation>
+    </message>
+    <message>
+        <source>%1 may be read as another type than you mean; write &quot;%1&quot; if it is a text</source>
+        <translation>%1 可能被读成并非您本意的类型；如果它是文本，请写成 &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>%1, byte %2</source>
+        <translation>%1，第 %2 字节</translation>
     </message>
 </context>
 <context>
@@ -1786,6 +1917,81 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>The API server announces the object as deleted, without waiting for finalizers. Controllers remove what belongs to it, and Undo does not create that again.</source>
         <translation>API 服务器会将该对象通告为已删除，且不等待 finalizer。控制器会移除属于它的内容，撤销不会重新创建这些内容。</translation>
+    </message>
+</context>
+<context>
+    <name>EncryptionText</name>
+    <message>
+        <source>decrypted with %1</source>
+        <translation>已用 %1 解密</translation>
+    </message>
+    <message>
+        <source>This object is encrypted, but damaged: the name of its key is missing.</source>
+        <translation>此对象已加密，但已损坏：缺少其密钥的名称。</translation>
+    </message>
+    <message>
+        <source>This object is encrypted with %1. Reading it needs the API server&apos;s EncryptionConfiguration.</source>
+        <translation>此对象已用 %1 加密。读取它需要 API 服务器的 EncryptionConfiguration。</translation>
+    </message>
+    <message>
+        <source>This object is encrypted with %1. The EncryptionConfiguration has no such key; an older or newer one may have it.</source>
+        <translation>此对象已用 %1 加密。EncryptionConfiguration 中没有该密钥；较旧或较新的版本中可能有。</translation>
+    </message>
+    <message>
+        <source>This object is encrypted through the KMS plugin “%1”. Only that key management service can decrypt it.</source>
+        <translation>此对象通过 KMS 插件“%1”加密。只有该密钥管理服务才能解密。</translation>
+    </message>
+    <message>
+        <source>The key %1 does not decrypt this object. Another key had the same name, the value is damaged, or it was copied from another place in etcd.</source>
+        <translation>密钥 %1 无法解密此对象。可能曾有另一个同名密钥，或者值已损坏，或者它是从 etcd 的其他位置复制来的。</translation>
+    </message>
+    <message>
+        <source>The key %1 does not decrypt this object. Another key had the same name, or the value is damaged.</source>
+        <translation>密钥 %1 无法解密此对象。可能曾有另一个同名密钥，或者值已损坏。</translation>
+    </message>
+    <message>
+        <source>It has far more entries than an EncryptionConfiguration has.</source>
+        <translation>其条目远多于 EncryptionConfiguration 应有的数量。</translation>
+    </message>
+    <message>
+        <source>It is not valid YAML or JSON (line %1: %2).</source>
+        <translation>它不是有效的 YAML 或 JSON（第 %1 行：%2）。</translation>
+    </message>
+    <message>
+        <source>It does not say “kind: EncryptionConfiguration”. Choose the file that the API server gets with --encryption-provider-config.</source>
+        <translation>其中没有“kind: EncryptionConfiguration”。请选择通过 --encryption-provider-config 传给 API 服务器的文件。</translation>
+    </message>
+    <message>
+        <source>Its kind is %1, not EncryptionConfiguration. Choose the file that the API server gets with --encryption-provider-config.</source>
+        <translation>其 kind 是 %1，而不是 EncryptionConfiguration。请选择通过 --encryption-provider-config 传给 API 服务器的文件。</translation>
+    </message>
+    <message>
+        <source>At line %1, a list of providers is expected: aescbc, aesgcm, secretbox, kms or identity.</source>
+        <translation>第 %1 行应为提供程序列表：aescbc、aesgcm、secretbox、kms 或 identity。</translation>
+    </message>
+    <message>
+        <source>At line %1, “%2” is missing or has the wrong form.</source>
+        <translation>第 %1 行缺少“%2”，或其形式不正确。</translation>
+    </message>
+    <message>
+        <source>The secret in line %1 is not the Base64 of 32 bytes.</source>
+        <translation>第 %1 行的 secret 不是 32 字节的 Base64。</translation>
+    </message>
+    <message>
+        <source>The secret in line %1 is not the Base64 of 16, 24 or 32 bytes.</source>
+        <translation>第 %1 行的 secret 不是 16、24 或 32 字节的 Base64。</translation>
+    </message>
+    <message>
+        <source>It has no key, so an API server with this file encrypts nothing.</source>
+        <translation>其中没有密钥，因此使用此文件的 API 服务器不会加密任何内容。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be used for decrypting. %2</source>
+        <translation>%1 无法用于解密。%2</translation>
+    </message>
+    <message>
+        <source>Choose EncryptionConfiguration…</source>
+        <translation>选择 EncryptionConfiguration…</translation>
     </message>
 </context>
 <context>
@@ -2247,6 +2453,14 @@ Try &apos;%1 --help&apos;.
 Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>未指定来源时，先使用 ETCDCTL_ 环境变量，其次是 127.0.0.1:2379。
 退出状态：找到键为 0，未找到为 1，出错为 2。</translation>
+    </message>
+    <message>
+        <source>The EncryptionConfiguration has no key that decrypts those values.</source>
+        <translation>EncryptionConfiguration 中没有能解密这些值的密钥。</translation>
+    </message>
+    <message>
+        <source>To search encrypted values, add --encryption-config.</source>
+        <translation>要搜索加密的值，请添加 --encryption-config。</translation>
     </message>
 </context>
 <context>
@@ -2968,6 +3182,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <source>The data of a Secret is compared in Base64.</source>
         <translation>Secret 的数据按 Base64 形式比较。</translation>
     </message>
+    <message>
+        <source>No built-in kind is called “%1”.</source>
+        <translation>没有名为“%1”的内置类型。</translation>
+    </message>
 </context>
 <context>
     <name>ImportFaultText</name>
@@ -3356,6 +3574,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <source>Measuring the database</source>
         <translation>正在测量数据库</translation>
     </message>
+    <message>
+        <source>Checking objects</source>
+        <translation>正在检查对象</translation>
+    </message>
 </context>
 <context>
     <name>KeyText</name>
@@ -3604,6 +3826,11 @@ Lease %2, in decimal %3</source>
     <message>
         <source>(empty)</source>
         <translation>（空）</translation>
+    </message>
+    <message>
+        <source>encrypted with %1</source>
+        <comment>a key and its provider</comment>
+        <translation>用 %1 加密</translation>
     </message>
 </context>
 <context>
@@ -4015,6 +4242,161 @@ Lease %2, in decimal %3</source>
     </message>
 </context>
 <context>
+    <name>ManifestSentences</name>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 及另外 %2 个</translation>
+    </message>
+    <message>
+        <source>Use kubectl apply --server-side: an object is too large for a plain apply.</source>
+        <translation>请使用 kubectl apply --server-side：有对象过大，无法用普通的 apply。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Anyone who has the file can read its %Ln Secret(s).</source>
+        <translation>
+            <numerusform>任何拿到该文件的人都能读取其中的 %Ln 个 Secret。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Left out: %1 %2 (%3).</source>
+        <comment>a kind, names, the reason</comment>
+        <translation>已略过：%1 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>%1 %2: %3</source>
+        <comment>a kind, names, advice</comment>
+        <translation>%1 %2：%3</translation>
+    </message>
+    <message>
+        <source>Apply the file twice: kubectl finds a new kind only the second time. Its CustomResourceDefinitions replace those of the whole cluster.</source>
+        <translation>请应用此文件两次：kubectl 第二次才能找到新的类别。其中的 CustomResourceDefinition 会替换整个集群中的同名定义。</translation>
+    </message>
+    <message>
+        <source>No manifest for %1 %2: %3</source>
+        <comment>a kind, names, the reason</comment>
+        <translation>%1 %2 没有清单：%3</translation>
+    </message>
+    <message>
+        <source>There is no namespace “%1”, and no other.</source>
+        <translation>没有命名空间“%1”，也没有其他命名空间。</translation>
+    </message>
+    <message>
+        <source>There is no namespace “%1”. These exist: %2.</source>
+        <translation>没有命名空间“%1”。现有：%2。</translation>
+    </message>
+    <message>
+        <source>There is no namespace “%1”. Of the %2 that exist, these are the nearest: %3.</source>
+        <translation>没有命名空间“%1”。现有的 %2 个中最接近的是：%3。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln manifest(s)</source>
+        <translation>
+            <numerusform>%Ln 个清单</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln object(s) that could not be decrypted: %1.</source>
+        <translation>
+            <numerusform>已略过 %Ln 个无法解密的对象：%1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) without a readable Kubernetes object: %1.</source>
+        <translation>
+            <numerusform>已略过 %Ln 个不含可读 Kubernetes 对象的键：%1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln object(s) lost fields that are not known or not UTF-8: %1.</source>
+        <translation>
+            <numerusform>%Ln 个对象丢失了未知或非 UTF-8 的字段：%1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apply the file twice: objects may stand before their namespace or their definition.</source>
+        <translation>请应用此文件两次：对象可能排在其命名空间或定义之前。</translation>
+    </message>
+</context>
+<context>
+    <name>Manifests</name>
+    <message>
+        <source>Manifests need the v3 API.</source>
+        <translation>清单需要 v3 API。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Read %Ln object(s)…</source>
+        <translation>
+            <numerusform>已读取 %Ln 个对象…</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No Kubernetes objects were found. If you know their prefix, give it with --prefix.</source>
+        <translation>未找到 Kubernetes 对象。如果知道它们的前缀，请用 --prefix 指定。</translation>
+    </message>
+    <message>
+        <source>Several clusters keep their objects here: %1. Choose one with --prefix.</source>
+        <translation>有多个集群在此存储对象：%1。请用 --prefix 选择一个。</translation>
+    </message>
+    <message>
+        <source>A namespace has objects all over %1, but only a part of that may be read.</source>
+        <translation>命名空间的对象分布在整个 %1 中，但只能读取其中一部分。</translation>
+    </message>
+    <message>
+        <source>If it was deleted, try an older revision with --rev, or an older snapshot.</source>
+        <translation>如果它已被删除，请用 --rev 尝试更早的修订版本，或使用更早的快照。</translation>
+    </message>
+    <message>
+        <source>The output cannot be written: %1</source>
+        <translation>无法写入输出：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Printed %1 of %Ln object(s) of the namespace “%2”, as at revision %3.</source>
+        <translation>
+            <numerusform>已输出命名空间“%2”的 %Ln 个对象中的 %1 个，取自修订版本 %3。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Give the EncryptionConfiguration with --encryption-config.</source>
+        <translation>请用 --encryption-config 指定 EncryptionConfiguration。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln object(s) have no manifest.</source>
+        <translation>
+            <numerusform>%Ln 个对象没有清单。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Give exactly one namespace, with --namespace NAME.</source>
+        <translation>请用 --namespace NAME 指定恰好一个命名空间。</translation>
+    </message>
+    <message>
+        <source>The namespace whose objects are printed.</source>
+        <translation>要输出其对象的命名空间。</translation>
+    </message>
+    <message>
+        <source>Also prints Events, and the objects that Kubernetes makes again.</source>
+        <translation>同时输出 Event 以及 Kubernetes 会重新创建的对象。</translation>
+    </message>
+    <message>
+        <source>Prints a namespace of Kubernetes for kubectl apply.</source>
+        <translation>输出 Kubernetes 的一个命名空间，供 kubectl apply 使用。</translation>
+    </message>
+    <message>
+        <source>The output has the real values of Secrets. Standard error says what was left out.</source>
+        <translation>输出包含 Secret 的真实值。标准错误会说明略过了什么。</translation>
+    </message>
+    <message>
+        <source>Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379.
+Exit status: 0, or 2 after an error or if an object has no manifest.</source>
+        <translation>未指定来源时使用 ETCDCTL_ 变量，其次是 127.0.0.1:2379。
+退出状态：0；出错或有对象没有清单时为 2。</translation>
+    </message>
+</context>
+<context>
     <name>MemberText</name>
     <message>
         <source>–</source>
@@ -4367,6 +4749,357 @@ Lease %2, in decimal %3</source>
     <message>
         <source>Folders and &amp;Loading</source>
         <translation>文件夹与加载(&amp;L)</translation>
+    </message>
+</context>
+<context>
+    <name>ObjectAdvice</name>
+    <message>
+        <source>not encrypted</source>
+        <translation>未加密</translation>
+    </message>
+    <message>
+        <source>If the API servers use another file, choose that one. Otherwise add %1 at the end of the providers for this resource, on every API server, and restart them.</source>
+        <translation>如果 API 服务器使用的是另一个文件，请选择那个文件。否则请在每个 API 服务器上把 %1 添加到此资源的提供程序末尾，然后重启它们。</translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <translation>%1 · %2</translation>
+    </message>
+    <message>
+        <source>last written at revision %1</source>
+        <translation>最后写入于修订版本 %1</translation>
+    </message>
+    <message>
+        <source>written like this now</source>
+        <translation>当前的写入方式</translation>
+    </message>
+    <message>
+        <source>An API server with the chosen file stores this resource like this.</source>
+        <translation>使用所选文件的 API 服务器正是这样存储此资源的。</translation>
+    </message>
+    <message>
+        <source>to be written again</source>
+        <translation>需要重新写入</translation>
+    </message>
+    <message>
+        <source>An API server with the chosen file encrypts this resource with %1. These objects were written before that.</source>
+        <translation>使用所选文件的 API 服务器用 %1 加密此资源。这些对象是在那之前写入的。</translation>
+    </message>
+    <message>
+        <source>An API server with the chosen file no longer encrypts this resource. These objects were written before that.</source>
+        <translation>使用所选文件的 API 服务器不再加密此资源。这些对象是在那之前写入的。</translation>
+    </message>
+    <message>
+        <source>the file cannot read them</source>
+        <translation>该文件无法读取它们</translation>
+    </message>
+    <message>
+        <source>An API server with the chosen file cannot read these objects, and its lists of them fail.</source>
+        <translation>使用所选文件的 API 服务器无法读取这些对象，列出它们的请求会失败。</translation>
+    </message>
+    <message>
+        <source>This resource is stored in more than one way, so some objects were not written again after a change of keys.</source>
+        <translation>此资源有不止一种存储方式，说明更换密钥后有些对象没有重新写入。</translation>
+    </message>
+    <message>
+        <source>The chosen file does not tell how these objects are written now.</source>
+        <translation>所选文件没有说明这些对象当前如何写入。</translation>
+    </message>
+    <message>
+        <source>The EncryptionConfiguration tells which key is written now.</source>
+        <translation>EncryptionConfiguration 会说明当前用哪个密钥写入。</translation>
+    </message>
+    <message>
+        <source>Anyone who can read etcd or a snapshot can read these objects.</source>
+        <translation>任何能读取 etcd 或快照的人都能读取这些对象。</translation>
+    </message>
+    <message>
+        <source>Only the key management service can decrypt them, so they were not checked.</source>
+        <translation>只有密钥管理服务能解密它们，因此未作检查。</translation>
+    </message>
+    <message>
+        <source>Make sure that all API servers run with the same file. Then write all objects of this resource again, and check again.</source>
+        <translation>请确保所有 API 服务器都使用同一个文件运行。然后重新写入此资源的所有对象，并再次检查。</translation>
+    </message>
+    <message>
+        <source>Remove a provider or a key from the file only when no object needs it any more.</source>
+        <translation>只有在不再有对象需要时，才能从文件中移除提供程序或密钥。</translation>
+    </message>
+    <message>
+        <source>No object needs this key.</source>
+        <translation>没有对象需要此密钥。</translation>
+    </message>
+    <message>
+        <source>The chosen file has this key, but no object is encrypted with it, and nothing is written with it.</source>
+        <translation>所选文件包含此密钥，但没有对象用它加密，也不会用它写入。</translation>
+    </message>
+    <message>
+        <source>Check the cluster itself before you remove the key. It may have newer objects.</source>
+        <translation>移除密钥之前请检查集群本身，其中可能有更新的对象。</translation>
+    </message>
+    <message>
+        <source>If it is an old key, you can remove it from the file of every API server.</source>
+        <translation>如果这是旧密钥，可以从每个 API 服务器的文件中移除它。</translation>
+    </message>
+    <message>
+        <source>Keep a copy of the key for older snapshots. Objects in another etcd, such as one for events, were not counted.</source>
+        <translation>请为较旧的快照保留一份密钥副本。其他 etcd（例如专存事件的）中的对象未被统计。</translation>
+    </message>
+    <message>
+        <source>Cannot be decoded</source>
+        <translation>无法解码</translation>
+    </message>
+    <message>
+        <source>Kind and folder disagree</source>
+        <translation>类型与文件夹不符</translation>
+    </message>
+    <message>
+        <source>Invalid quantity</source>
+        <translation>无效的数量</translation>
+    </message>
+    <message>
+        <source>Cannot be decrypted</source>
+        <translation>无法解密</translation>
+    </message>
+    <message>
+        <source>Name and key disagree</source>
+        <translation>名称与键不符</translation>
+    </message>
+    <message>
+        <source>Stuck in deletion</source>
+        <translation>删除卡住</translation>
+    </message>
+    <message>
+        <source>Namespace is gone</source>
+        <translation>命名空间已不存在</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 object(s)</source>
+        <translation>
+            <numerusform>%1 个对象</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>changed at revision %1</source>
+        <translation>在修订版本 %1 修改</translation>
+    </message>
+    <message>
+        <source>encrypted with %1</source>
+        <translation>用 %1 加密</translation>
+    </message>
+    <message>
+        <source>This is one of the API server&apos;s own records. An API server that cannot read it may fail to start.</source>
+        <translation>这是 API 服务器自己的记录。API 服务器若无法读取它，可能无法启动。</translation>
+    </message>
+    <message>
+        <source>An API server cannot read this object. Every list of %1 that includes it fails, for kubectl and for controllers.</source>
+        <translation>API 服务器无法读取此对象。无论对 kubectl 还是控制器，包含它的 %1 列表请求都会失败。</translation>
+    </message>
+    <message>
+        <source>A snapshot does not tell when it was taken. The deletion may have been under way then, and have ended since.</source>
+        <translation>快照不记录其创建时间。删除当时可能正在进行，之后已经完成。</translation>
+    </message>
+    <message>
+        <source>A snapshot cannot be changed. If the cluster has this problem too, do the following there.</source>
+        <translation>快照无法修改。如果集群也有此问题，请在集群中执行以下操作。</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <comment>a quantity, a field</comment>
+        <translation>%2 中的 %1</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <comment>a field, its problem</comment>
+        <translation>%1：%2。</translation>
+    </message>
+    <message>
+        <source>Open the key, correct the quantity, and save it. kubectl cannot do that, because the API server must read an object to change it.</source>
+        <translation>打开该键，更正数量并保存。kubectl 做不到这一点，因为 API 服务器必须先读取对象才能修改它。</translation>
+    </message>
+    <message>
+        <source>The value is of the kind %1 (%2), but the folder is for %3.</source>
+        <translation>该值的类型是 %1（%2），但此文件夹用于 %3。</translation>
+    </message>
+    <message>
+        <source>The value is not a Kubernetes object, but it is in a folder of objects.</source>
+        <translation>该值不是 Kubernetes 对象，却位于存放对象的文件夹中。</translation>
+    </message>
+    <message>
+        <source>Show the history, and restore the newest version that is intact. If there is none, delete the key, and create the object again with kubectl.</source>
+        <translation>显示历史并恢复最新的完好版本。如果没有，请删除该键，再用 kubectl 重新创建对象。</translation>
+    </message>
+    <message>
+        <source>Open the key, and delete it. To keep the value, rename the key to a place outside of the API server&apos;s prefix instead.</source>
+        <translation>打开该键并删除它。若要保留该值，请改为将键重命名到 API 服务器的前缀之外。</translation>
+    </message>
+    <message>
+        <source>Open the key, and save its value to a file. Then delete the key, and create the object again with kubectl.</source>
+        <translation>打开该键，将其值保存到文件。然后删除该键，再用 kubectl 重新创建对象。</translation>
+    </message>
+    <message>
+        <source>This applies if the API servers run with the chosen file.</source>
+        <translation>前提是 API 服务器使用所选文件运行。</translation>
+    </message>
+    <message>
+        <source>The file does not have %1 for this resource.</source>
+        <comment>an encryption key</comment>
+        <translation>文件中没有用于此资源的 %1。</translation>
+    </message>
+    <message>
+        <source>The object is not encrypted, and the file lacks the provider identity for this resource.</source>
+        <translation>该对象未加密，而文件中缺少用于此资源的 identity 提供程序。</translation>
+    </message>
+    <message>
+        <source>%1 decrypts other objects, but not this one. The value is damaged, or it was copied from another etcd key.</source>
+        <translation>%1 能解密其他对象，却不能解密此对象。该值已损坏，或是从另一个 etcd 键复制而来。</translation>
+    </message>
+    <message>
+        <source>If the key was renamed, give it its former name back. If it is a copy, delete it. If it is damaged, restore an older version, or delete it and create the object again.</source>
+        <translation>如果该键被重命名过，请改回原名。如果它是副本，请删除。如果已损坏，请恢复较旧的版本，或删除后重新创建对象。</translation>
+    </message>
+    <message>
+        <source>%1 decrypts no object of this resource. The file probably has another key of the same name. Otherwise the value is damaged, or it was copied from another etcd key.</source>
+        <translation>%1 无法解密此资源的任何对象。文件中很可能是另一个同名密钥。否则就是该值已损坏，或是从另一个 etcd 键复制而来。</translation>
+    </message>
+    <message>
+        <source>Choose the EncryptionConfiguration that the object was written with. Delete nothing while the right file may still exist.</source>
+        <translation>请选择写入该对象时使用的 EncryptionConfiguration。只要正确的文件还可能存在，就不要删除任何内容。</translation>
+    </message>
+    <message>
+        <source>The object has no name.</source>
+        <translation>该对象没有名称。</translation>
+    </message>
+    <message>
+        <source>The object calls itself %1.</source>
+        <translation>该对象自身的名称是 %1。</translation>
+    </message>
+    <message>
+        <source>An API server believes the name in the object, not the key. Watchers take this key for the object of that name, and deleting it tells them that the other object is gone.</source>
+        <translation>API 服务器以对象中的名称为准，而不是键。监听方会把此键当作同名的那个对象，删除此键会让它们以为那个对象已被删除。</translation>
+    </message>
+    <message>
+        <source>Stop the API servers. If %1 exists, this key is a copy: delete it. Otherwise rename it to that key. Then start the API servers again.</source>
+        <translation>停止 API 服务器。如果 %1 存在，此键就是副本，请删除它；否则将它重命名为那个键。然后重新启动 API 服务器。</translation>
+    </message>
+    <message>
+        <source>Stop the API servers, delete this key, and start them again.</source>
+        <translation>停止 API 服务器，删除此键，然后重新启动它们。</translation>
+    </message>
+    <message>
+        <source>Look at the history first. If an edit has changed the name, restore the version before it instead.</source>
+        <translation>请先查看历史。如果名称是被某次编辑改掉的，请改为恢复那之前的版本。</translation>
+    </message>
+    <message>
+        <source>No finalizer holds it.</source>
+        <translation>没有终结器阻止删除。</translation>
+    </message>
+    <message>
+        <source>Finalizers hold it: %1</source>
+        <translation>终结器阻止删除：%1</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>Its deletion has been due since %1.</source>
+        <translation>它本应在 %1 被删除。</translation>
+    </message>
+    <message>
+        <source>The object is still listed, and its name cannot be used again.</source>
+        <translation>该对象仍会被列出，其名称无法再次使用。</translation>
+    </message>
+    <message>
+        <source>Find out why the controller behind each finalizer does not finish. If that controller is gone for good, remove the finalizers.</source>
+        <translation>查明每个终结器对应的控制器为何没有完成。如果该控制器已永久消失，请移除终结器。</translation>
+    </message>
+    <message>
+        <source>Removing finalizers skips their clean-up. Volumes, load balancers and other things outside of the cluster may be left behind.</source>
+        <translation>移除终结器会跳过它们的清理工作。卷、负载均衡器等集群外的资源可能会遗留下来。</translation>
+    </message>
+    <message>
+        <source>The node has not confirmed that the Pod has stopped. Bring its kubelet back. If the node is gone for good, force the deletion.</source>
+        <translation>节点尚未确认 Pod 已停止。请恢复其 kubelet。如果节点已永久消失，请强制删除。</translation>
+    </message>
+    <message>
+        <source>If the node still runs, the Pod may go on running beside its replacement.</source>
+        <translation>如果节点仍在运行，该 Pod 可能会与替代它的 Pod 同时运行。</translation>
+    </message>
+    <message>
+        <source>Delete it again.</source>
+        <translation>请再次删除它。</translation>
+    </message>
+    <message>
+        <source>Nothing can be created in the namespace, and its name cannot be used again.</source>
+        <translation>无法在该命名空间中创建任何内容，其名称也无法再次使用。</translation>
+    </message>
+    <message>
+        <source>No object is left in it. “kubectl describe namespace” tells what Kubernetes waits for, usually an API service that does not answer. If that cannot be mended, remove the finalizers.</source>
+        <translation>其中已没有对象。“kubectl describe namespace”会说明 Kubernetes 在等待什么，通常是某个不响应的 API 服务。如果无法修复，请移除终结器。</translation>
+    </message>
+    <message>
+        <source>Deal with the objects that are left in it first. Those that are stuck have rows of their own. Then the namespace goes by itself. This command tells what Kubernetes waits for.</source>
+        <translation>请先处理其中剩余的对象。卡住的对象各有单独的一行。之后命名空间会自行消失。此命令会说明 Kubernetes 在等待什么。</translation>
+    </message>
+    <message>
+        <source>Do not remove the finalizers of the namespace now. Its objects would stay behind.</source>
+        <translation>现在不要移除命名空间的终结器，否则其中的对象会遗留下来。</translation>
+    </message>
+    <message>
+        <source>Left in it: %1</source>
+        <translation>其中剩余：%1</translation>
+    </message>
+    <message>
+        <source>Its objects still appear in lists of all namespaces, and controllers may act on them. They cannot be changed.</source>
+        <translation>其对象仍会出现在跨命名空间的列表中，控制器也可能处理它们。它们无法被修改。</translation>
+    </message>
+    <message>
+        <source>The Namespace was removed before its objects were. That happens when its finalizers or its key are removed by hand.</source>
+        <translation>命名空间先于其对象被移除。手动移除它的终结器或键时会出现这种情况。</translation>
+    </message>
+    <message>
+        <source>Create the namespace again. Then you can use its objects, or delete the namespace with all of them.</source>
+        <translation>请重新创建该命名空间。之后即可使用其中的对象，或连同所有对象一起删除命名空间。</translation>
+    </message>
+</context>
+<context>
+    <name>ObjectText</name>
+    <message>
+        <source>%1: %2</source>
+        <comment>a place in a value, and what is wrong there</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Decrypted with %1.</source>
+        <translation>已用 %1 解密。</translation>
+    </message>
+    <message>
+        <source>Kubernetes %1 does not have this kind, so only its metadata has names. The other fields are shown by number.</source>
+        <translation>Kubernetes %1 没有此类型，因此只有元数据有名称。其他字段按编号显示。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln field(s) newer than Kubernetes %1, shown by number: %2</source>
+        <translation>
+            <numerusform>%Ln 个字段比 Kubernetes %1 更新，按编号显示：%2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a Kubernetes object, and sentences about it</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>The API server cannot read this object (%1). Listing its kind fails until it is mended or deleted.</source>
+        <translation>API 服务器无法读取此对象（%1）。在修复或删除它之前，无法列出此类型的对象。</translation>
+    </message>
+    <message>
+        <source>This edit is refused: the API server could no longer read the object, and listing its kind would fail (%1).</source>
+        <translation>此编辑被拒绝：API 服务器将无法再读取该对象，也无法列出此类型的对象（%1）。</translation>
+    </message>
+    <message>
+        <source>This write bypasses the Kubernetes API server. Nothing validates it, and controllers act on it. kubectl is the safe way.</source>
+        <translation>此写入会绕过 Kubernetes API 服务器。它不经任何校验，控制器却会据此行动。使用 kubectl 才安全。</translation>
     </message>
 </context>
 <context>
@@ -4964,6 +5697,22 @@ Lease %2, in decimal %3</source>
         <source>If it belongs to a value, put the value in quotation marks.</source>
         <translation>如果它是值的一部分，请给值加上引号。</translation>
     </message>
+    <message>
+        <source>the object&apos;s kind</source>
+        <translation>对象的类型</translation>
+    </message>
+    <message>
+        <source>the object&apos;s name</source>
+        <translation>对象的名称</translation>
+    </message>
+    <message>
+        <source>the object&apos;s namespace</source>
+        <translation>对象的命名空间</translation>
+    </message>
+    <message>
+        <source>the object&apos;s last writer</source>
+        <translation>对象的最后写入者</translation>
+    </message>
 </context>
 <context>
     <name>RecentFile</name>
@@ -4986,6 +5735,273 @@ Lease %2, in decimal %3</source>
     <message>
         <source>Folder of keys</source>
         <translation>包含键的文件夹</translation>
+    </message>
+</context>
+<context>
+    <name>RemarkText</name>
+    <message>
+        <source>Decrypted with %1</source>
+        <translation>已用 %1 解密</translation>
+    </message>
+    <message>
+        <source>Was not encrypted</source>
+        <translation>未曾加密</translation>
+    </message>
+    <message>
+        <source>Its holder makes it again</source>
+        <translation>持有者会重新创建它</translation>
+    </message>
+    <message>
+        <source>Kubernetes makes %1 itself</source>
+        <translation>Kubernetes 会自行创建 %1</translation>
+    </message>
+    <message>
+        <source>Only a record of the past</source>
+        <translation>仅是过去的记录</translation>
+    </message>
+    <message>
+        <source>A past run of its CronJob</source>
+        <translation>其 CronJob 过去的一次运行</translation>
+    </message>
+    <message>
+        <source>Its %1 makes it again, perhaps with other values</source>
+        <translation>其 %1 会重新创建它，值可能不同</translation>
+    </message>
+    <message>
+        <source>Its %1 makes it again</source>
+        <translation>其 %1 会重新创建它</translation>
+    </message>
+    <message>
+        <source>Its %1 is not restored</source>
+        <translation>其 %1 不会被恢复</translation>
+    </message>
+    <message>
+        <source>Made again from its Service</source>
+        <translation>会根据其 Service 重新生成</translation>
+    </message>
+    <message>
+        <source>Gets a new cluster IP and new node ports</source>
+        <translation>将获得新的集群 IP 和节点端口</translation>
+    </message>
+    <message>
+        <source>Gets a new cluster IP</source>
+        <translation>将获得新的集群 IP</translation>
+    </message>
+    <message>
+        <source>Brings back the claim, not its data</source>
+        <translation>只恢复申领，不恢复数据</translation>
+    </message>
+    <message>
+        <source>Waits for its retained volume %1</source>
+        <translation>等待其保留的卷 %1</translation>
+    </message>
+    <message>
+        <source>Defines custom resources of the namespace</source>
+        <translation>定义该命名空间中的自定义资源</translation>
+    </message>
+    <message>
+        <source>None of its objects is restored</source>
+        <translation>它的对象都不会被恢复</translation>
+    </message>
+    <message>
+        <source>Needs its CRD in the cluster</source>
+        <translation>集群中需要有它的 CRD</translation>
+    </message>
+    <message>
+        <source>Had finished, and runs again</source>
+        <translation>已经结束，将再次运行</translation>
+    </message>
+    <message>
+        <source>Gets a new token</source>
+        <translation>将获得新令牌</translation>
+    </message>
+    <message>
+        <source>Was being deleted: objects may be missing</source>
+        <translation>当时正在删除：对象可能不全</translation>
+    </message>
+    <message>
+        <source>Was not stored: comes back without labels</source>
+        <translation>未被存储：恢复后没有标签</translation>
+    </message>
+    <message>
+        <source>Loses %1</source>
+        <translation>将丢失 %1</translation>
+    </message>
+    <message>
+        <source>Invalid quantity in %1</source>
+        <translation>%1 中的数量无效</translation>
+    </message>
+    <message>
+        <source>Cannot be decoded</source>
+        <translation>无法解码</translation>
+    </message>
+    <message>
+        <source>The fields of its kind are not known</source>
+        <translation>其类别的字段未知</translation>
+    </message>
+    <message>
+        <source>Calls itself %1</source>
+        <translation>自称为 %1</translation>
+    </message>
+    <message>
+        <source>Encrypted with %1</source>
+        <translation>已用 %1 加密</translation>
+    </message>
+    <message>
+        <source>Encrypted with %1, which the file lacks</source>
+        <translation>已用 %1 加密，但文件中没有该密钥</translation>
+    </message>
+    <message>
+        <source>Encrypted by the KMS plugin %1</source>
+        <translation>由 KMS 插件 %1 加密</translation>
+    </message>
+    <message>
+        <source>The file&apos;s %1 does not decrypt it</source>
+        <translation>文件中的 %1 无法解密它</translation>
+    </message>
+    <message>
+        <source>Their holders make them again</source>
+        <translation>持有者会重新创建它们</translation>
+    </message>
+    <message>
+        <source>Kubernetes makes them itself</source>
+        <translation>Kubernetes 会自行创建它们</translation>
+    </message>
+    <message>
+        <source>Past runs of CronJobs</source>
+        <translation>CronJob 过去的运行</translation>
+    </message>
+    <message>
+        <source>Their controllers make them again</source>
+        <translation>其控制器会重新创建它们</translation>
+    </message>
+    <message>
+        <source>Their controllers are not restored</source>
+        <translation>其控制器不会被恢复</translation>
+    </message>
+    <message>
+        <source>Made again from the Services</source>
+        <translation>会根据 Service 重新生成</translation>
+    </message>
+    <message>
+        <source>They get new cluster IPs</source>
+        <translation>它们将获得新的集群 IP</translation>
+    </message>
+    <message>
+        <source>Brings back the claims, not their data</source>
+        <translation>只恢复这些申领，不恢复数据</translation>
+    </message>
+    <message>
+        <source>They wait for their retained volumes</source>
+        <translation>它们等待各自保留的卷</translation>
+    </message>
+    <message>
+        <source>They define custom resources of the namespace</source>
+        <translation>它们定义该命名空间中的自定义资源</translation>
+    </message>
+    <message>
+        <source>None of their objects is restored</source>
+        <translation>它们的对象都不会被恢复</translation>
+    </message>
+    <message>
+        <source>They need their CRD in the cluster</source>
+        <translation>集群中需要有它们的 CRD</translation>
+    </message>
+    <message>
+        <source>They had finished, and run again</source>
+        <translation>它们已经结束，将再次运行</translation>
+    </message>
+    <message>
+        <source>They get new tokens</source>
+        <translation>它们将获得新令牌</translation>
+    </message>
+    <message>
+        <source>They lose fields</source>
+        <translation>它们将丢失字段</translation>
+    </message>
+    <message>
+        <source>They have invalid quantities</source>
+        <translation>它们含有无效的数量</translation>
+    </message>
+    <message>
+        <source>The fields of their kind are not known</source>
+        <translation>它们所属类别的字段未知</translation>
+    </message>
+    <message>
+        <source>Their names do not fit their keys</source>
+        <translation>它们的名称与键不符</translation>
+    </message>
+    <message>
+        <source>They are encrypted</source>
+        <translation>它们已加密</translation>
+    </message>
+    <message>
+        <source>They cannot be decoded</source>
+        <translation>它们无法解码</translation>
+    </message>
+    <message>
+        <source>The claim comes back without its data. Restore them from a backup of the volume.</source>
+        <translation>申领恢复后没有数据。请从卷的备份恢复数据。</translation>
+    </message>
+    <message>
+        <source>The claim comes back without its data, and waits until the volume %1 exists and is free.</source>
+        <translation>申领恢复后没有数据，并会等待卷 %1 存在且空闲。</translation>
+    </message>
+    <message>
+        <source>The volume %1 is retained, so it may still have the data. The claim waits for it. If the volume is Released, remove uid and resourceVersion from its spec.claimRef.</source>
+        <translation>卷 %1 会被保留，因此可能仍有数据。申领会等待该卷。如果卷处于 Released 状态，请从其 spec.claimRef 中移除 uid 和 resourceVersion。</translation>
+    </message>
+    <message>
+        <source>It had finished, and runs again when it is applied.</source>
+        <translation>它已经结束，应用后将再次运行。</translation>
+    </message>
+    <message>
+        <source>It gets a new token, because the old one is not valid for the new account.</source>
+        <translation>它将获得新令牌，因为旧令牌对新账号无效。</translation>
+    </message>
+    <message>
+        <source>It was being deleted, so some of its objects may be gone already. An older revision or snapshot may have more.</source>
+        <translation>它当时正在被删除，部分对象可能已不存在。更早的修订版本或快照中可能有更多对象。</translation>
+    </message>
+    <message>
+        <source>Only its objects are stored. It comes back without its labels and annotations.</source>
+        <translation>只存储了它的对象。恢复后它没有原来的标签和注解。</translation>
+    </message>
+    <message>
+        <source>%1 is no valid quantity. Correct it in the file, or the object is refused.</source>
+        <translation>%1 不是有效的数量。请在文件中更正，否则该对象会被拒绝。</translation>
+    </message>
+    <message>
+        <source>It cannot be decoded. An older revision or snapshot may have it whole.</source>
+        <translation>它无法解码。更早的修订版本或快照中可能有完好的版本。</translation>
+    </message>
+    <message>
+        <source>It is stored as protobuf, and the names of its fields are not known.</source>
+        <translation>它以 protobuf 存储，字段名称未知。</translation>
+    </message>
+    <message>
+        <source>It calls itself %1, unlike its key, and would overwrite that object.</source>
+        <translation>它自称为 %1，与其键不符，会覆盖那个对象。</translation>
+    </message>
+    <message>
+        <source>These fields are newer than Kubernetes %1 or are not UTF-8, and are not kept as stored: %2.</source>
+        <translation>这些字段比 Kubernetes %1 更新或不是 UTF-8，无法按原样保留：%2。</translation>
+    </message>
+    <message>
+        <source>It is encrypted with %1. That key is in the API server&apos;s EncryptionConfiguration.</source>
+        <translation>它已用 %1 加密。该密钥在 API 服务器的 EncryptionConfiguration 中。</translation>
+    </message>
+    <message>
+        <source>It is encrypted with %1, which this EncryptionConfiguration lacks. One from that time may have it.</source>
+        <translation>它已用 %1 加密，但此 EncryptionConfiguration 中没有该密钥。当时的配置中可能有。</translation>
+    </message>
+    <message>
+        <source>It is encrypted by the KMS plugin %1. Only an API server with that plugin can read it.</source>
+        <translation>它由 KMS 插件 %1 加密。只有带该插件的 API 服务器才能读取。</translation>
+    </message>
+    <message>
+        <source>%1 of this EncryptionConfiguration does not decrypt it. Another key had that name, or the value is damaged or was copied.</source>
+        <translation>此 EncryptionConfiguration 中的 %1 无法解密它。可能另一个密钥曾用此名称，或者值已损坏或是复制来的。</translation>
     </message>
 </context>
 <context>
@@ -5512,6 +6528,10 @@ Lease %2, in decimal %3</source>
         <source>The cluster no longer accepts the login. Sign in again.</source>
         <translation>集群不再接受此登录。请重新登录。</translation>
     </message>
+    <message>
+        <source>Edits of Secrets are not kept on disk. They are lost if Etcdscope or the computer crashes.</source>
+        <translation>对 Secret 的编辑不会保留在磁盘上。Etcdscope 或计算机崩溃时它们会丢失。</translation>
+    </message>
 </context>
 <context>
     <name>SessionTab</name>
@@ -5619,6 +6639,14 @@ Lease %2, in decimal %3</source>
     <message>
         <source>%1 cannot be read: %2.</source>
         <translation>无法读取 %1：%2。</translation>
+    </message>
+    <message>
+        <source>--encryption-config needs the name of one file.</source>
+        <translation>--encryption-config 需要一个文件名。</translation>
+    </message>
+    <message>
+        <source>Decrypts Kubernetes objects with the keys in this EncryptionConfiguration.</source>
+        <translation>使用此 EncryptionConfiguration 中的密钥解密 Kubernetes 对象。</translation>
     </message>
 </context>
 <context>
@@ -6254,26 +7282,6 @@ little free memory or disk space for three.
 </translation>
     </message>
     <message>
-        <source>More to see in the keys of the tea shop Kettle &amp; Fox:
-  /config     many formats, a certificate and a JWT
-  /binary     an image, and other values that are not text
-  /services   select a folder to see it as a table
-  /metrics    a folder with 5,000 keys
-  /registry   Kubernetes objects, with a Secret
-  /odd        unusual names
-The first rows of the tree are a typed table and its index.
-</source>
-        <translation>茶店 Kettle &amp; Fox 的键里还有更多内容：
-  /config     多种格式、一张证书和一个 JWT
-  /binary     一张图片和其他非文本的值
-  /services   选择文件夹即可按表格查看
-  /metrics    含 5,000 个键的文件夹
-  /registry   Kubernetes 对象，其中有一个 Secret
-  /odd        不寻常的名称
-树的最前几行是一张类型化表及其索引。
-</translation>
-    </message>
-    <message>
         <source>Under Differences, compare /config/features/ with
 /staging/features/. Under Import and Copy, a table from
 a spreadsheet waits for you to click Preview.</source>
@@ -6296,6 +7304,38 @@ a spreadsheet waits for you to click Preview.</source>
 key it writes, and when the database will be full.</source>
         <translation>在“制造故障”中启动失控的写入方，看看它写的是
 哪个键，以及数据库何时写满。</translation>
+    </message>
+    <message>
+        <source>Below /registry, follow a Pod of shop to its owners.</source>
+        <translation>在 /registry 下，从 shop 的一个 Pod 追溯到它的所有者。</translation>
+    </message>
+    <message>
+        <source>Check Objects finds a broken Pod and a stuck namespace.</source>
+        <translation>“检查对象”会找到一个损坏的 Pod 和一个卡住的命名空间。</translation>
+    </message>
+    <message>
+        <source>Under Restore a Namespace, get the deleted staging back.</source>
+        <translation>在“恢复命名空间”中找回已删除的 staging。</translation>
+    </message>
+    <message>
+        <source>More to see in the keys of the tea shop Kettle &amp; Fox:
+  /config     many formats, a certificate and a JWT
+  /binary     an image, and other values that are not text
+  /services   select a folder to see it as a table
+  /metrics    a folder with 5,000 keys
+  /registry   a Kubernetes cluster, with encrypted Secrets
+  /odd        unusual names
+The first rows of the tree are a typed table and its index.
+</source>
+        <translation>茶店 Kettle &amp; Fox 的键里还有更多内容：
+  /config     多种格式、一张证书和一个 JWT
+  /binary     一张图片和其他非文本的值
+  /services   选择文件夹即可按表格查看
+  /metrics    含 5,000 个键的文件夹
+  /registry   一个 Kubernetes 集群，含加密的 Secret
+  /odd        不寻常的名称
+树的最前几行是一张类型化表及其索引。
+</translation>
     </message>
 </context>
 <context>
@@ -8432,6 +9472,41 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::AdvicePage</name>
+    <message>
+        <source>What it means</source>
+        <translation>影响</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>Objects</source>
+        <translation>对象</translation>
+    </message>
+    <message>
+        <source>The first %1 of %2</source>
+        <translation>前 %1 个，共 %2 个</translation>
+    </message>
+    <message>
+        <source>Open Folder</source>
+        <translation>打开文件夹</translation>
+    </message>
+    <message>
+        <source>Open Key</source>
+        <translation>打开键</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::AlarmsPage</name>
     <message>
         <source>Alarm</source>
@@ -9445,6 +10520,12 @@ Not available: %2</source>
         <source>Tab moves to the next field. After Ctrl+M, Tab inserts a tab. Ctrl+F searches.</source>
         <translation>按 Tab 移到下一个输入框。按 Ctrl+M 后，Tab 改为插入制表符。按 Ctrl+F 搜索。</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln line(s)</source>
+        <translation>
+            <numerusform>%Ln 行</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ColumnCheck</name>
@@ -9577,6 +10658,22 @@ Not available: %2</source>
     <message>
         <source>preferences, language, text size</source>
         <translation>首选项, 语言, 文字大小</translation>
+    </message>
+    <message>
+        <source>Kubernetes objects, broken, finalizers, stuck namespace, encryption, key rotation</source>
+        <translation>Kubernetes 对象, 损坏, 终结器, 命名空间卡住, 加密, 密钥轮换</translation>
+    </message>
+    <message>
+        <source>Copy as Manifest, kubectl apply</source>
+        <translation>复制为清单, kubectl apply</translation>
+    </message>
+    <message>
+        <source>Kubernetes manifests, undelete a namespace</source>
+        <translation>Kubernetes 清单, 找回已删除的命名空间</translation>
+    </message>
+    <message>
+        <source>EncryptionConfiguration, encrypted Secrets</source>
+        <translation>EncryptionConfiguration, 加密的 Secret</translation>
     </message>
 </context>
 <context>
@@ -9718,6 +10815,22 @@ Not available: %2</source>
     <message>
         <source>Tab completes %1</source>
         <translation>按 Tab 补全 %1</translation>
+    </message>
+    <message>
+        <source>kind of a Kubernetes object, such as Pod</source>
+        <translation>Kubernetes 对象的类型，如 Pod</translation>
+    </message>
+    <message>
+        <source>name of a Kubernetes object</source>
+        <translation>Kubernetes 对象的名称</translation>
+    </message>
+    <message>
+        <source>namespace of a Kubernetes object</source>
+        <translation>Kubernetes 对象的命名空间</translation>
+    </message>
+    <message>
+        <source>last writer of a Kubernetes object</source>
+        <translation>Kubernetes 对象的最后写入者</translation>
     </message>
 </context>
 <context>
@@ -10569,6 +11682,25 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::DecryptionAction</name>
+    <message>
+        <source>Decrypt &amp;Kubernetes Objects…</source>
+        <translation>解密 Kubernetes 对象(&amp;K)…</translation>
+    </message>
+    <message>
+        <source>The cluster is not open yet.</source>
+        <translation>集群尚未打开。</translation>
+    </message>
+    <message>
+        <source>Stop Decrypting</source>
+        <translation>停止解密</translation>
+    </message>
+    <message>
+        <source>Encrypted objects are read with %1. Its keys stay in memory until this tab is closed.</source>
+        <translation>加密的对象将用 %1 读取。其中的密钥保留在内存中，直到此标签页关闭。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::DeleteKeySheet</name>
     <message>
         <source>Delete</source>
@@ -11032,6 +12164,45 @@ Not available: %2</source>
     <message>
         <source>Your entry “%1” is kept.</source>
         <translation>你输入的“%1”已保留。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::EncryptionChooser</name>
+    <message>
+        <source>Decrypt Secrets with</source>
+        <translation>解密 Secret 所用文件</translation>
+    </message>
+    <message>
+        <source>&amp;Choose Another File…</source>
+        <translation>选择其他文件(&amp;C)…</translation>
+    </message>
+    <message>
+        <source>&amp;Read the File Again</source>
+        <translation>重新读取文件(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Stop Decrypting</source>
+        <translation>停止解密(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>选择文件…</translation>
+    </message>
+    <message>
+        <source>Decrypt Secrets with: %1</source>
+        <translation>解密 Secret 所用文件：%1</translation>
+    </message>
+    <message>
+        <source>The file that the API server gets with --encryption-provider-config</source>
+        <translation>通过 --encryption-provider-config 传给 API 服务器的文件</translation>
+    </message>
+    <message>
+        <source>Its keys stay in memory until the tab is closed.</source>
+        <translation>其中的密钥保留在内存中，直到标签页关闭。</translation>
+    </message>
+    <message>
+        <source>Choose an EncryptionConfiguration</source>
+        <translation>选择 EncryptionConfiguration</translation>
     </message>
 </context>
 <context>
@@ -11629,6 +12800,14 @@ Not available: %2</source>
         <source>Count the Keys</source>
         <translation>统计键数</translation>
     </message>
+    <message>
+        <source>Kubernetes manifests</source>
+        <translation>Kubernetes 清单</translation>
+    </message>
+    <message>
+        <source>For kubectl apply: each object without what its cluster has assigned. Secrets are written decrypted, with their values. Other keys are left out.</source>
+        <translation>供 kubectl apply 使用：每个对象都不含集群分配的内容。Secret 会解密后连同其值写入。其他键会被略过。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::FieldSheet</name>
@@ -11810,6 +12989,10 @@ Not available: %2</source>
         <source>%1 is compressed with %2, which Etcdscope does not read. Unpack it, and open what is in it.</source>
         <comment>a file, xz or gzip + gzip</comment>
         <translation>%1 使用 %2 压缩，Etcdscope 无法读取。请先解压，再打开其中的内容。</translation>
+    </message>
+    <message>
+        <source>%1 has the keys with which Kubernetes encrypts objects. Open the cluster or the snapshot first, and then this file again.</source>
+        <translation>%1 包含 Kubernetes 加密对象所用的密钥。请先打开集群或快照，然后再次打开此文件。</translation>
     </message>
 </context>
 <context>
@@ -12265,6 +13448,18 @@ Not available: %2</source>
     <message>
         <source>Options</source>
         <translation>选项</translation>
+    </message>
+    <message>
+        <source>Also keep the &amp;values of Kubernetes Secrets</source>
+        <translation>同时保留 Kubernetes Secret 的值(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Also keep the values of Kubernetes Secrets</source>
+        <translation>同时保留 Kubernetes Secret 的值</translation>
+    </message>
+    <message>
+        <source>The files are not encrypted. Without this, edits of a Secret and their undo last until its tab is closed.</source>
+        <translation>这些文件未加密。不选此项时，对 Secret 的编辑及其撤销仅保留到标签页关闭。</translation>
     </message>
 </context>
 <context>
@@ -12887,10 +14082,6 @@ Not available: %2</source>
         <translation>旧值未知</translation>
     </message>
     <message>
-        <source>They were too large to keep, or they were not read.</source>
-        <translation>旧值太大未能保留，或未曾读取。</translation>
-    </message>
-    <message>
         <source>No answer came. The transaction may have run.</source>
         <translation>未收到响应。事务可能已执行。</translation>
     </message>
@@ -12901,6 +14092,18 @@ Not available: %2</source>
     <message>
         <source>None of the keys that you changed matches.</source>
         <translation>你修改过的键中没有匹配项。</translation>
+    </message>
+    <message>
+        <source>Changes of Secrets are kept until you close this tab.</source>
+        <translation>对 Secret 的变更仅保留到本标签页关闭。</translation>
+    </message>
+    <message>
+        <source>The values of Secrets were not kept on disk.</source>
+        <translation>Secret 的值未保留在磁盘上。</translation>
+    </message>
+    <message>
+        <source>They were too large to keep, were not read, or belong to a Secret.</source>
+        <translation>旧值太大未能保留、未曾读取，或属于 Secret。</translation>
     </message>
 </context>
 <context>
@@ -13185,6 +14388,10 @@ Not available: %2</source>
         <source>This is only staged. Apply or discard it in Changes.</source>
         <translation>它只是已暂存。请在“变更”中应用或丢弃。</translation>
     </message>
+    <message>
+        <source>&amp;Manifest</source>
+        <translation>清单(&amp;M)</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyBrowser</name>
@@ -13402,6 +14609,10 @@ Not available: %2</source>
     <message>
         <source>Not saved: %1 bytes changed</source>
         <translation>未保存：更改了 %1 字节</translation>
+    </message>
+    <message>
+        <source>%1. A Secret is not kept on disk</source>
+        <translation>%1。Secret 不会保留在磁盘上</translation>
     </message>
 </context>
 <context>
@@ -14132,6 +15343,14 @@ Not available: %2</source>
     <message>
         <source>Keys</source>
         <translation>键</translation>
+    </message>
+    <message>
+        <source>Restore a Namespace…</source>
+        <translation>恢复命名空间…</translation>
+    </message>
+    <message>
+        <source>No Kubernetes objects were found here.</source>
+        <translation>此处未找到 Kubernetes 对象。</translation>
     </message>
 </context>
 <context>
@@ -15864,6 +17083,153 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::ManifestPreview</name>
+    <message>
+        <source>Manifest</source>
+        <translation>清单</translation>
+    </message>
+    <message>
+        <source>As Stored</source>
+        <translation>存储原样</translation>
+    </message>
+    <message>
+        <source>Select an object to see what its manifest leaves out.</source>
+        <translation>选择一个对象，查看其清单省略了什么。</translation>
+    </message>
+    <message>
+        <source>No object is selected</source>
+        <translation>未选择对象</translation>
+    </message>
+    <message>
+        <source>Open a kind, and select one of its objects.</source>
+        <translation>展开一个类型，并选择其中的一个对象。</translation>
+    </message>
+    <message>
+        <source>not in the file</source>
+        <translation>不在文件中</translation>
+    </message>
+    <message>
+        <source>encrypted with %1</source>
+        <translation>用 %1 加密</translation>
+    </message>
+    <message>
+        <source>decrypted with %1</source>
+        <translation>已用 %1 解密</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>changed %1</source>
+        <translation>修改于 %1</translation>
+    </message>
+    <message>
+        <source>r %1</source>
+        <translation>r %1</translation>
+    </message>
+    <message>
+        <source>as of %1</source>
+        <translation>截至 %1</translation>
+    </message>
+    <message>
+        <source>The file is empty</source>
+        <translation>文件为空</translation>
+    </message>
+    <message>
+        <source>Tick the objects that you want to restore.</source>
+        <translation>请勾选要恢复的对象。</translation>
+    </message>
+    <message>
+        <source>Left out: %1. Kubernetes sets them again.</source>
+        <translation>已省略：%1。Kubernetes 会重新设置它们。</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>选择文件…</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ManifestSaveBar</name>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>&amp;Save Manifests…</source>
+        <translation>保存清单(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Command that applies the file</source>
+        <translation>应用该文件的命令</translation>
+    </message>
+    <message>
+        <source>The command was copied.</source>
+        <translation>已复制命令。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln object(s) cannot be restored.</source>
+        <translation>
+            <numerusform>%Ln 个对象无法恢复。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing is written to a cluster. Save the file, then apply it twice. kubectl finds a newly defined kind only the second time:</source>
+        <translation>不会向集群写入任何内容。请保存文件，然后应用两次。kubectl 第二次才能找到新定义的类型：</translation>
+    </message>
+    <message>
+        <source>Nothing is written to a cluster. Save the file, then apply it:</source>
+        <translation>不会向集群写入任何内容。请保存文件，然后应用它：</translation>
+    </message>
+    <message numerus="yes">
+        <source>Anyone who has the file can read its %Ln Secret(s).</source>
+        <translation>
+            <numerusform>任何拿到该文件的人都能读取其中的 %Ln 个 Secret。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No object is ticked.</source>
+        <translation>未勾选任何对象。</translation>
+    </message>
+    <message>
+        <source>Save Manifests</source>
+        <translation>保存清单</translation>
+    </message>
+    <message>
+        <source>Saving %1…</source>
+        <translation>正在保存 %1…</translation>
+    </message>
+    <message>
+        <source>%1 was not written. %2</source>
+        <translation>未写入 %1。%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Saved %Ln object(s) to %1. Only you can read the file.</source>
+        <translation>
+            <numerusform>已将 %Ln 个对象保存到 %1。只有您能读取该文件。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ManifestView</name>
+    <message>
+        <source>Preview of the file</source>
+        <translation>文件预览</translation>
+    </message>
+    <message>
+        <source>The dots are masks, not the values of the Secrets.</source>
+        <translation>这些圆点是掩码，不是 Secret 的值。</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>复制(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Select &amp;All</source>
+        <translation>全选(&amp;A)</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ManualDialog</name>
     <message>
         <source>Manual</source>
@@ -16184,6 +17550,174 @@ Not available: %2</source>
         <translation>
             <numerusform>已复制 %Ln 个名称</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::NamespaceChoice</name>
+    <message>
+        <source>&amp;Prefix</source>
+        <translation>前缀(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Revision</source>
+        <translation>修订版本(&amp;R)</translation>
+    </message>
+    <message>
+        <source>latest</source>
+        <translation>最新</translation>
+    </message>
+    <message>
+        <source>A deleted namespace needs an older revision or a snapshot.</source>
+        <translation>已删除的命名空间需要较早的修订版本或快照。</translation>
+    </message>
+    <message>
+        <source>Open Snapshot…</source>
+        <translation>打开快照…</translation>
+    </message>
+    <message>
+        <source>&amp;Namespace</source>
+        <translation>命名空间(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Choose one</source>
+        <translation>请选择</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %Ln object(s)</source>
+        <translation>
+            <numerusform>%1 / %Ln 个对象</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Enter the revision as a number, or leave it empty for the latest.</source>
+        <translation>请输入数字形式的修订版本，或留空以使用最新版本。</translation>
+    </message>
+    <message>
+        <source>still in %1</source>
+        <translation>仍在 %1 中</translation>
+    </message>
+    <message>
+        <source>is being deleted in %1</source>
+        <translation>正在 %1 中被删除</translation>
+    </message>
+    <message>
+        <source>no longer in %1</source>
+        <translation>已不在 %1 中</translation>
+    </message>
+    <message>
+        <source>No longer in %1</source>
+        <translation>已不在 %1 中</translation>
+    </message>
+    <message>
+        <source>Other namespaces</source>
+        <translation>其他命名空间</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::NamespacePage</name>
+    <message>
+        <source>The copy has masks in place of the values of Secrets. Save the file to get the values.</source>
+        <translation>复制的内容以掩码代替了 Secret 的值。保存文件才能得到这些值。</translation>
+    </message>
+    <message>
+        <source>%1 was already being deleted then, so some of its objects may be missing. An older revision or snapshot may have more.</source>
+        <translation>%1 当时已在删除中，因此可能缺少部分对象。更早的修订版本或快照中可能更全。</translation>
+    </message>
+    <message>
+        <source>Go Back Further</source>
+        <translation>再往前回溯</translation>
+    </message>
+    <message>
+        <source>It is not known which objects %1 still has. %2</source>
+        <translation>无法得知 %1 还有哪些对象。%2</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Read Again</source>
+        <translation>重新读取</translation>
+    </message>
+    <message>
+        <source>Open Snapshot…</source>
+        <translation>打开快照…</translation>
+    </message>
+    <message>
+        <source>No Kubernetes objects were found</source>
+        <translation>未找到 Kubernetes 对象</translation>
+    </message>
+    <message>
+        <source>Looking for Kubernetes objects…</source>
+        <translation>正在查找 Kubernetes 对象…</translation>
+    </message>
+    <message>
+        <source>Reading the namespaces…</source>
+        <translation>正在读取命名空间…</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>正在读取 %1…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln object(s) so far</source>
+        <translation>
+            <numerusform>目前 %Ln 个对象</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>You have stopped the reading</source>
+        <translation>您已停止读取</translation>
+    </message>
+    <message>
+        <source>There is no namespace %1 here</source>
+        <translation>此处没有命名空间 %1</translation>
+    </message>
+    <message>
+        <source>Choose a revision or a snapshot from before its deletion.</source>
+        <translation>请选择删除之前的修订版本或快照。</translation>
+    </message>
+    <message>
+        <source>Choose a namespace</source>
+        <translation>请选择命名空间</translation>
+    </message>
+    <message numerus="yes">
+        <source>The history still has %Ln deleted namespace(s), at the top of the list. Save the file soon: an API server compacts the history every five minutes.</source>
+        <translation>
+            <numerusform>历史中还有 %Ln 个已删除的命名空间，位于列表顶部。请尽快保存文件：API 服务器每五分钟压缩一次历史。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its objects become a file of manifests that kubectl applies.</source>
+        <translation>其中的对象会生成一个可由 kubectl 应用的清单文件。</translation>
+    </message>
+    <message>
+        <source>Revision %1 does not exist yet</source>
+        <translation>修订版本 %1 尚不存在</translation>
+    </message>
+    <message>
+        <source>The newest is %1.</source>
+        <translation>最新的是 %1。</translation>
+    </message>
+    <message>
+        <source>Revision %1 has been compacted</source>
+        <translation>修订版本 %1 已被压缩</translation>
+    </message>
+    <message>
+        <source>The oldest that is left is %1. Anything older needs a snapshot.</source>
+        <translation>现存最早的是 %1。更早的内容需要快照。</translation>
+    </message>
+    <message>
+        <source>The history has been compacted</source>
+        <translation>历史已被压缩</translation>
+    </message>
+    <message>
+        <source>The objects could not be read</source>
+        <translation>无法读取对象</translation>
+    </message>
+    <message>
+        <source>Open a Snapshot</source>
+        <translation>打开快照</translation>
     </message>
 </context>
 <context>
@@ -16566,6 +18100,239 @@ Not available: %2</source>
         <translation>
             <numerusform>%1，此前还有 %Ln 个事件</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ObjectCheckPage</name>
+    <message>
+        <source>It reads %1 with their values.</source>
+        <comment>37,412 keys</comment>
+        <translation>它将读取 %1及其值。</translation>
+    </message>
+    <message>
+        <source>Up to %1 are transferred.</source>
+        <comment>a size</comment>
+        <translation>最多传输 %1。</translation>
+    </message>
+    <message>
+        <source>Nothing is changed, but the member has more to do meanwhile. Checking a snapshot spares it.</source>
+        <translation>不会修改任何内容，但期间成员的负载会增加。改为检查快照可以避免这一点。</translation>
+    </message>
+    <message>
+        <source>Check Objects</source>
+        <translation>检查对象</translation>
+    </message>
+    <message>
+        <source>The check reads every object in the cluster</source>
+        <translation>检查会读取集群中的每个对象</translation>
+    </message>
+    <message>
+        <source>Start the Check</source>
+        <translation>开始检查</translation>
+    </message>
+    <message>
+        <source>Checking objects…</source>
+        <translation>正在检查对象…</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Objects that break or block an API server will be listed here.</source>
+        <translation>会破坏或阻塞 API 服务器的对象将列在这里。</translation>
+    </message>
+    <message>
+        <source>Read %1 so far</source>
+        <comment>37,412 keys</comment>
+        <translation>目前已读取 %1</translation>
+    </message>
+    <message>
+        <source>The check has failed</source>
+        <translation>检查失败</translation>
+    </message>
+    <message>
+        <source>The check was stopped</source>
+        <translation>检查已停止</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 problem(s) found</source>
+        <translation>
+            <numerusform>发现 %1 个问题</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No object could be checked</source>
+        <translation>未能检查任何对象</translation>
+    </message>
+    <message>
+        <source>No problems found</source>
+        <translation>未发现问题</translation>
+    </message>
+    <message>
+        <source>Not all objects could be checked</source>
+        <translation>未能检查所有对象</translation>
+    </message>
+    <message>
+        <source>Checked %1 at revision %2</source>
+        <translation>已在修订版本 %2 检查 %1</translation>
+    </message>
+    <message>
+        <source>Check Again</source>
+        <translation>再次检查</translation>
+    </message>
+    <message>
+        <source>No object breaks or blocks an API server, and none is encrypted.</source>
+        <translation>没有对象会破坏或阻塞 API 服务器，也没有对象被加密。</translation>
+    </message>
+    <message>
+        <source>Nothing is known about the objects that were not checked.</source>
+        <translation>未检查的对象情况未知。</translation>
+    </message>
+    <message>
+        <source>Check Objects: %1</source>
+        <translation>检查对象：%1</translation>
+    </message>
+    <message>
+        <source>The connection was closed.</source>
+        <translation>连接已关闭。</translation>
+    </message>
+    <message>
+        <source>The remaining objects were not checked, and the counts are too low.</source>
+        <translation>其余对象未被检查，计数偏低。</translation>
+    </message>
+    <message>
+        <source>Not checked: keys that this user may not read, or that the connection leaves out. They begin at %1.</source>
+        <translation>未检查：此用户无权读取或被连接排除的键。它们从 %1 开始。</translation>
+    </message>
+    <message>
+        <source>Not checked without their EncryptionConfiguration: %1.</source>
+        <translation>因缺少对应的 EncryptionConfiguration 而未检查：%1。</translation>
+    </message>
+    <message>
+        <source>Not checked, because only the key management service can decrypt them: %1.</source>
+        <translation>因只有密钥管理服务能解密而未检查：%1。</translation>
+    </message>
+    <message>
+        <source>Not checked, because they are too large or too deeply nested: %1.</source>
+        <translation>因过大或嵌套过深而未检查：%1。</translation>
+    </message>
+    <message>
+        <source>Choose a File…</source>
+        <translation>选择文件…</translation>
+    </message>
+    <message>
+        <source>Being deleted, but not yet %1 minutes overdue: %2.</source>
+        <translation>正在删除，但逾期未满 %1 分钟：%2。</translation>
+    </message>
+    <message>
+        <source>The Namespaces could not be read here, so objects in a namespace that is gone were not looked for.</source>
+        <translation>这里无法读取命名空间，因此没有查找位于已消失命名空间中的对象。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ObjectCheckTool</name>
+    <message>
+        <source>Chec&amp;k Objects</source>
+        <translation>检查对象(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Kubernetes</source>
+        <translation>Kubernetes</translation>
+    </message>
+    <message>
+        <source>It is not known yet whether there are Kubernetes objects.</source>
+        <translation>尚不清楚是否存在 Kubernetes 对象。</translation>
+    </message>
+    <message>
+        <source>No Kubernetes objects were found so far. If there are any, open their folder first.</source>
+        <translation>目前尚未发现 Kubernetes 对象。如果存在，请先打开它们所在的文件夹。</translation>
+    </message>
+    <message>
+        <source>There are no Kubernetes objects here.</source>
+        <translation>这里没有 Kubernetes 对象。</translation>
+    </message>
+    <message>
+        <source>There are Kubernetes objects here. A check finds those that break an API server, and shows how Secrets are encrypted.</source>
+        <translation>这里有 Kubernetes 对象。检查可以找出会破坏 API 服务器的对象，并显示 Secret 的加密方式。</translation>
+    </message>
+    <message>
+        <source>Check Objects</source>
+        <translation>检查对象</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ObjectPanel</name>
+    <message>
+        <source>Show What It Owns</source>
+        <translation>显示它拥有的对象</translation>
+    </message>
+    <message>
+        <source>Searches for the objects that name this one as their owner.</source>
+        <translation>搜索以此对象为所有者的对象。</translation>
+    </message>
+    <message>
+        <source>%1 (its uid cannot be read)</source>
+        <translation>%1（无法读取其 uid）</translation>
+    </message>
+    <message>
+        <source>%1, which is gone</source>
+        <translation>%1（已不存在）</translation>
+    </message>
+    <message>
+        <source>%1, which is gone; another one has its name now</source>
+        <translation>%1（已不存在；另一个对象现在使用此名称）</translation>
+    </message>
+    <message>
+        <source>%1, which cannot be looked up here</source>
+        <translation>%1（无法在此查找）</translation>
+    </message>
+    <message numerus="yes">
+        <source>Owned by %Ln object(s)</source>
+        <translation>
+            <numerusform>属于 %Ln 个对象</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln of them gone</source>
+        <translation>
+            <numerusform>其中 %Ln 个已不存在</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Owned by %1</source>
+        <translation>属于 %1</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ObjectReportView</name>
+    <message>
+        <source>Copied the command</source>
+        <translation>已复制命令</translation>
+    </message>
+    <message>
+        <source>Open Key</source>
+        <translation>打开键</translation>
+    </message>
+    <message>
+        <source>Show History</source>
+        <translation>显示历史</translation>
+    </message>
+    <message>
+        <source>Copy the Command</source>
+        <translation>复制命令</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>检查结果</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>另有 %1 个</translation>
+    </message>
+    <message>
+        <source>Encryption</source>
+        <translation>加密</translation>
     </message>
 </context>
 <context>
@@ -17004,6 +18771,49 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::PlanModel</name>
+    <message>
+        <source>To restore</source>
+        <translation>要恢复的</translation>
+    </message>
+    <message>
+        <source>in the order they are applied</source>
+        <translation>按应用顺序排列</translation>
+    </message>
+    <message>
+        <source>Not needed</source>
+        <translation>不需要的</translation>
+    </message>
+    <message>
+        <source>Events, and what controllers own</source>
+        <translation>Event 以及控制器拥有的对象</translation>
+    </message>
+    <message>
+        <source>Still in %1</source>
+        <translation>仍在 %1 中</translation>
+    </message>
+    <message>
+        <source>%1 of them: %2</source>
+        <translation>其中 %1 个：%2</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Objects</source>
+        <translation>对象</translation>
+    </message>
+    <message>
+        <source>Good to know</source>
+        <translation>说明</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::PlanSheet</name>
     <message>
         <source>Compact the history of %1?</source>
@@ -17127,6 +18937,13 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::PlanView</name>
+    <message>
+        <source>Objects of the namespace</source>
+        <translation>命名空间的对象</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::PlaygroundLauncher</name>
     <message>
         <source>The playground needs etcd, which is not installed. Install it (on Debian and Ubuntu: the package etcd-server) and try again.</source>
@@ -17162,6 +18979,25 @@ Not available: %2</source>
     <message>
         <source>Prefixes, separated by spaces</source>
         <translation>前缀，以空格分隔</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ProductionOffer</name>
+    <message>
+        <source>This cluster holds Kubernetes objects. As production, it opens read-only and asks more before it writes. Its undo history is then deleted from disk, and lasts only while a tab is open.</source>
+        <translation>此集群包含 Kubernetes 对象。设为生产环境后，它会以只读方式打开，并在写入前进行更多确认。其撤销历史会从磁盘删除，此后仅在标签页打开期间保留。</translation>
+    </message>
+    <message>
+        <source>The address is saved as a connection.</source>
+        <translation>该地址将保存为连接。</translation>
+    </message>
+    <message>
+        <source>Treat as Production</source>
+        <translation>视为生产环境</translation>
+    </message>
+    <message>
+        <source>It Is Not Production</source>
+        <translation>不是生产环境</translation>
     </message>
 </context>
 <context>
@@ -18706,6 +20542,13 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::SecretCover</name>
+    <message>
+        <source>Secret without its values</source>
+        <translation>不含值的 Secret</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::SecretDialog</name>
     <message>
         <source>Password for %1</source>
@@ -19498,6 +21341,10 @@ To restore it, stop all members. Run the command for each member on its host, an
         <source>Sho&amp;w Usage</source>
         <translation>显示用量(&amp;W)</translation>
     </message>
+    <message>
+        <source>Back to the Snapshot</source>
+        <translation>返回快照</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SshDialog</name>
@@ -20035,6 +21882,10 @@ To restore it, stop all members. Run the command for each member on its host, an
     <message>
         <source>Nothing was copied. %1</source>
         <translation>未复制任何内容。%1</translation>
+    </message>
+    <message>
+        <source>Nothing was staged for row %1. %2</source>
+        <translation>未暂存行 %1 的任何更改。%2</translation>
     </message>
 </context>
 <context>
@@ -21050,6 +22901,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>First open the destination cluster in another tab.</source>
         <translation>请先在另一个标签页中打开目标集群。</translation>
+    </message>
+    <message>
+        <source>Restore a Namespace</source>
+        <translation>恢复命名空间</translation>
     </message>
 </context>
 <context>
@@ -22737,6 +24592,18 @@ This session does not keep edits on disk. Continue editing to save them to the c
     <message>
         <source>The old values could not be kept on disk. The change went ahead, but Undo may only work until you close this tab.</source>
         <translation>旧值无法保留在磁盘上。更改已继续执行，但可能只能在关闭此标签页之前撤销。</translation>
+    </message>
+    <message>
+        <source>The values of Secrets are not kept on disk. Their staged changes and their undo last until this tab is closed.</source>
+        <translation>Secret 的值不会保留在磁盘上。它们的暂存变更和撤销仅保留到本标签页关闭。</translation>
+    </message>
+    <message>
+        <source>Earlier work on disk has the values of Secrets. If you remove them, those edits and their undo last until this tab is closed.</source>
+        <translation>磁盘上先前的工作包含 Secret 的值。如果将其移除，这些编辑及其撤销仅保留到本标签页关闭。</translation>
+    </message>
+    <message>
+        <source>Remove from Disk</source>
+        <translation>从磁盘移除</translation>
     </message>
 </context>
 <context>
