@@ -3,7 +3,6 @@
 
 #include "core/preferences/preferences.h"
 #include "core/values/encryption.h"
-#include "ui/widgets/announce.h"
 #include "ui/widgets/encryptiontext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
@@ -12,7 +11,7 @@
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
-#include <QGridLayout>
+#include <QHBoxLayout>
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
@@ -25,7 +24,6 @@ EncryptionChooser::EncryptionChooser(Preferences &preferences, QWidget *parent)
     , m_preferences(&preferences)
     , m_button(new QPushButton(this))
     , m_menu(new QMenu(this))
-    , m_problem(makeSentences(QStringLiteral("encryptionProblem"), this))
 {
     setObjectName(QStringLiteral("encryptionChooser"));
     QLabel *const label = plainLabel(tr("Decrypt Secrets with"), this);
@@ -46,13 +44,11 @@ EncryptionChooser::EncryptionChooser(Preferences &preferences, QWidget *parent)
     m_menu->addAction(tr("&Stop Decrypting"), this, [choose] { choose(false); })
         ->setObjectName(QStringLiteral("encryptionStop"));
 
-    auto *const layout = new QGridLayout(this);
+    auto *const layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->setHorizontalSpacing(8);
-    layout->setVerticalSpacing(4);
-    layout->addWidget(label, 0, 0, Qt::AlignRight);
-    layout->addWidget(m_button, 0, 1);
-    layout->addWidget(m_problem, 1, 0, 1, 2);
+    layout->setSpacing(8);
+    layout->addWidget(label, 0, Qt::AlignRight);
+    layout->addWidget(m_button);
     connect(&preferences, &Preferences::encryptionFileChanged, this, &EncryptionChooser::refresh);
     refresh();
 }
@@ -86,17 +82,9 @@ void EncryptionChooser::refresh()
             tip += EncryptionText::name(by);
     }
     tip += tr("Its keys stay in memory until the tab is closed.");
-    m_button->setToolTip(plainToolTip(tip.join(u'\n')));
-
     const QString problem = file.error ? EncryptionText::fileError(file.attempt, *file.error) : QString();
-    const QString brief =
-        file.error ? EncryptionText::fileError(QFileInfo(file.attempt).fileName(), *file.error) : QString();
-    m_button->setAccessibleDescription(brief);
-    m_problem->setText(brief);
-    m_problem->setToolTip(plainToolTip(problem));
-    m_problem->setVisible(file.error.has_value());
-    if (isVisible())
-        announce(*this, brief);
+    m_button->setToolTip(plainToolTip(file.error ? problem : tip.join(u'\n')));
+    m_button->setAccessibleDescription(problem);
 }
 
 void askForEncryptionFile(Preferences &preferences, QWidget &parent)

@@ -4,7 +4,6 @@
 #include <QPointer>
 #include <QWidget>
 
-class QLabel;
 class QMenu;
 class QPushButton;
 
@@ -15,7 +14,8 @@ class Preferences;
 enum class DecryptionProblem;
 
 /// "Decrypt Secrets with", and the choice of the EncryptionConfiguration of one key space: a file, another
-/// one, or none. It says by itself why a file cannot be used, in some lines below. The keys arrive in
+/// one, or none. It is one line high, so it only marks a file that cannot be used; its tooltip and the tab's
+/// bar say why. The keys arrive in
 /// FormatRules::encryptionKeys(), and Preferences::changed() announces them.
 class EncryptionChooser final : public QWidget
 {
@@ -36,7 +36,6 @@ private:
     QPointer<Preferences> m_preferences;
     QPushButton *m_button;
     QMenu *m_menu;
-    QLabel *m_problem;
 };
 
 /// Opens a file dialog, and gives the file to Preferences::chooseEncryptionFile(). The tab says if that

@@ -14,11 +14,6 @@ QString EncryptionText::name(const EncryptedBy &by)
     return QStringLiteral("%1 (%2)").arg(printable(by.keyName.left(80)), printable(by.provider.left(20)));
 }
 
-QString EncryptionText::decryptedWith(const EncryptedBy &by)
-{
-    return tr("decrypted with %1").arg(name(by));
-}
-
 QString EncryptionText::problem(DecryptionProblem problem, const EncryptedBy &by)
 {
     if (by.keyName.isEmpty())

@@ -16,8 +16,6 @@ class EncryptionText final
 public:
     /// "key2 (aesgcm)"
     [[nodiscard]] static QString name(const EncryptedBy &by);
-    /// "decrypted with key2 (aesgcm)"
-    [[nodiscard]] static QString decryptedWith(const EncryptedBy &by);
     /// Whole sentences that say why "this object" is not decrypted.
     [[nodiscard]] static QString problem(DecryptionProblem problem, const EncryptedBy &by);
     /// Whole sentences that name the file.

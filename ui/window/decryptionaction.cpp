@@ -40,7 +40,16 @@ DecryptionAction::DecryptionAction(SessionView &view, ActionRegistry &actions)
                                    .text = tr("Decrypt &Kubernetes Objects…"),
                                    .group = SessionView::tr("Session"),
                                    .section = MenuSection::Session}))
+    , m_stop(actions.add(&view, {.id = "session.endDecryption",
+                                 .text = tr("Stop Decrypting"),
+                                 .group = SessionView::tr("Session"),
+                                 .section = MenuSection::Session}))
 {
+    ActionRegistry::setUnavailable(m_stop, tr("No EncryptionConfiguration is chosen."));
+    connect(m_stop, &QAction::triggered, this, [this] {
+        if (Preferences *const preferences = preferencesToDecrypt(m_view.session()))
+            preferences->chooseEncryptionFile({});
+    });
     connect(m_action, &QAction::triggered, this, [this] {
         m_saysSuccess = true;
         if (Preferences *const preferences = preferencesToDecrypt(m_view.session()))
@@ -77,13 +86,12 @@ void DecryptionAction::followLinks()
 void DecryptionAction::tell(Preferences &preferences)
 {
     const Preferences::EncryptionFile &file = preferences.encryptionFile();
+    ActionRegistry::setUnavailableIf(m_stop,
+                                     {{file.path.isEmpty(), tr("No EncryptionConfiguration is chosen.")}});
     m_view.messages().dismiss(encryptionTopic);
     if (!file.attempt.isEmpty() && !file.error)
         return; // it is being read
     const bool saysSuccess = std::exchange(m_saysSuccess, false);
-    const QList<EncryptionChooser *> choosers = m_view.findChildren<EncryptionChooser *>();
-    if (std::ranges::any_of(choosers, &QWidget::isVisible))
-        return;
     const MessageStack::Button stop{.text = tr("Stop Decrypting"),
                                     .objectName = QStringLiteral("session.stopDecrypting"),
                                     .clicked = [&preferences] { preferences.chooseEncryptionFile({}); }};

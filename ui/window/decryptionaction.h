@@ -12,8 +12,8 @@ class ActionRegistry;
 class Preferences;
 class SessionView;
 
-/// "Decrypt Kubernetes Objects…" of one tab, and its messages about the EncryptionConfiguration. It is a
-/// child of the view.
+/// "Decrypt Kubernetes Objects…" and "Stop Decrypting" of one tab, and its messages about the
+/// EncryptionConfiguration. It is a child of the view.
 class DecryptionAction final : public QObject
 {
     Q_OBJECT
@@ -31,6 +31,7 @@ private:
 
     SessionView &m_view;
     QAction *m_action;
+    QAction *m_stop;
     bool m_saysSuccess = false; // the user has asked here, where nothing else may show the effect
 };
 

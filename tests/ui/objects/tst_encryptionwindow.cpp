@@ -112,6 +112,7 @@ private slots:
         QVERIFY(answer(w->window, m_file) && w->select(isPlain ? "valueResults" : "queryResults", "db"));
         QVERIFY(tells("session.messages", "are read with encryption-config.yaml"));
         ETCDSCOPE_SOON(!w->says("queryLineText", "Choose EncryptionConfiguration…"));
+        QVERIFY(w->trigger("session.endDecryption") && tells("queryLineText", "are encrypted"));
     }
 
     void theChooserSaysWhyAFileCannotBeUsed()
@@ -120,21 +121,21 @@ private slots:
         EncryptionChooser chooser(*preferences);
         chooser.show();
         auto *const button = chooser.findChild<QPushButton *>(u"encryptionFile"_s);
-        const auto *const problem = chooser.findChild<QLabel *>(u"encryptionProblem"_s);
+        const auto problem = [button] { return button->accessibleDescription(); };
         QCOMPARE(button->text(), u"Choose a File…");
         button->click();
         QVERIFY(answer(chooser, m_file));
         QTRY_VERIFY(preferences->rules().encryptionKeys());
-        QVERIFY(button->text() == u"encryption-config.yaml" && button->menu() && !problem->isVisible());
+        QVERIFY(button->text() == u"encryption-config.yaml" && button->menu() && problem().isEmpty());
 
         writeEncryptionConfiguration(m_files->path(),
                                      encryptionConfiguration().replace("secret: ", "secret: x"));
         chooser.findChild<QAction *>(u"encryptionReload"_s)->trigger();
-        QTRY_VERIFY(problem->isVisible());
-        QVERIFY(problem->text().endsWith(u"The secret in line 9 is not the Base64 of 16, 24 or 32 bytes."));
+        QTRY_VERIFY(!problem().isEmpty());
+        QVERIFY(problem().endsWith(u"The secret in line 9 is not the Base64 of 16, 24 or 32 bytes."));
         QVERIFY(preferences->rules().encryptionKeys());
         chooser.findChild<QAction *>(u"encryptionStop"_s)->trigger();
-        QVERIFY(!preferences->rules().encryptionKeys() && !problem->isVisible() && !button->menu());
+        QVERIFY(!preferences->rules().encryptionKeys() && problem().isEmpty() && !button->menu());
         preferences.reset();
         button->click();
     }
