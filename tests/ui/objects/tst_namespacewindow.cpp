@@ -143,8 +143,10 @@ private slots:
         settings.name = QStringLiteral("prod");
         files.emplace();
         openTransfer();
-        if (QByteArray(QTest::currentTestFunction()) != "isOfferedOnlyWithObjects")
-            put({m_cluster.keys.begin(), m_cluster.keys.end() - 1});
+        if (QByteArray(QTest::currentTestFunction()) == "isOfferedOnlyWithObjects")
+            return;
+        put({m_cluster.keys.begin(), m_cluster.keys.end() - 1});
+        ETCDSCOPE_SOON(keys().index().find("/registry/namespaces/staging"));
     }
     void cleanup() { end(); }
 
@@ -341,11 +343,11 @@ private slots:
             return QRect(w->part(name)->mapToGlobal(QPoint()), w->part(name)->size());
         };
         QVERIFY(place("namespacePreview").left() > place("namespaceObjects").right());
-        QCOMPARE(textsThatDoNotFit(w->window, {1'280, 800}), QStringList());
+        QTRY_COMPARE(textsThatDoNotFit(w->window, {1'280, 800}).join(u'\n'), QString());
         w->window.resize(900, 800);
         ETCDSCOPE_SOON(place("namespacePreview").top() > place("namespaceObjects").bottom() &&
                        place("namespaceWarning").bottom() < place("namespaceSave").top());
-        QCOMPARE(textsThatDoNotFit(w->window, {900, 800}), QStringList());
+        QTRY_COMPARE(textsThatDoNotFit(w->window, {900, 800}).join(u'\n'), QString());
         QVERIFY(w->part("encryptionFile") && w->click("transferExport") && !w->part("encryptionFile"));
     }
 

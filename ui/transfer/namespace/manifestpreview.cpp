@@ -118,6 +118,8 @@ void ManifestPreview::buildLayout()
     m_name->setSeparator('/');
     m_facts->setObjectName(QStringLiteral("namespaceFacts"));
     m_nothing->setObjectName(QStringLiteral("namespaceNoManifest"));
+    m_nothing->setBackgroundRole(QPalette::Base);
+    m_nothing->setAutoFillBackground(true);
     m_advice->setContentsMargins(16, 4, 12, 4);
     m_dropped->setForegroundRole(QPalette::PlaceholderText);
     m_dropped->setContentsMargins(16, 6, 12, 6);

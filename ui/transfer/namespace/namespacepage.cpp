@@ -97,6 +97,8 @@ void NamespacePage::buildLayout()
 {
     m_message->setObjectName(QStringLiteral("namespaceMessage"));
     m_empty->setObjectName(QStringLiteral("namespaceEmpty"));
+    m_empty->setBackgroundRole(QPalette::Base);
+    m_empty->setAutoFillBackground(true);
     m_lists->addWidget(m_empty);
     m_lists->addWidget(m_list);
     (new QVBoxLayout(m_encryptionRow))->addWidget(m_encryption);
@@ -126,14 +128,16 @@ void NamespacePage::arrange()
     const bool isNarrow = width() < leastWide;
     m_sides->setOrientation(isNarrow ? Qt::Vertical : Qt::Horizontal);
     m_saveBar->setNarrow(isNarrow);
+    const bool hasError = m_keys.preferences().encryptionFile().error.has_value();
     // An error takes more lines than the head has.
-    QWidget *const row = isNarrow || m_keys.preferences().encryptionFile().error ? m_encryptionRow : &m_head;
+    QWidget *const row = isNarrow || hasError ? m_encryptionRow : &m_head;
     QWidget *const focus =
         m_encryption->isAncestorOf(window()->focusWidget()) ? window()->focusWidget() : nullptr;
     if (m_encryption->parentWidget() != row) {
         row->layout()->addWidget(m_encryption);
         orderTabsByLayout(*m_head.parentWidget());
     }
+    m_encryptionRow->layout()->setAlignment(m_encryption, hasError ? Qt::Alignment() : Qt::AlignRight);
     m_encryptionRow->setVisible(row == m_encryptionRow);
     m_encryption->setVisible(isVisible());
     if (focus)

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/namespace/planview.h"
 
+#include "ui/widgets/flatshapes.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/glyphs.h"
 #include "ui/widgets/listcell.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/textdirection.h"
 
+#include <QApplication>
 #include <QHeaderView>
 #include <QKeyEvent>
 #include <QPainter>
@@ -37,7 +40,9 @@ public:
         QStyleOptionViewItem look = option;
         if (index.column() == PlanModel::NameColumn) {
             look.state.setFlag(QStyle::State_Enabled, index.flags().testFlag(Qt::ItemIsUserCheckable));
-            return QStyledItemDelegate::paint(painter, look, index);
+            QStyledItemDelegate::paint(painter, look, index);
+            initStyleOption(&look, index);
+            return paintTick(*painter, look);
         }
         option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
         look.displayAlignment = index.column() == PlanModel::CountColumn ? Qt::AlignRight : Qt::AlignLeft;
@@ -45,6 +50,23 @@ public:
     }
 
 private:
+    /// Covers the style's box, whose "partly" is a grey square that looks disabled.
+    static void paintTick(QPainter &painter, const QStyleOptionViewItem &option)
+    {
+        if (option.checkState == Qt::Unchecked)
+            return;
+        const QRect box = option.widget->style()->subElementRect(QStyle::SE_ItemViewItemCheckIndicator,
+                                                                 &option, option.widget);
+        const QPalette accent = QApplication::palette(); // that of a list has the pale tint
+        const QColor mark = accent.color(QPalette::Active, QPalette::HighlightedText);
+        const QColor fill = accent.color(QPalette::Active, QPalette::Highlight);
+        flat::drawBox(painter, box, fill, fill);
+        if (option.checkState == Qt::Checked)
+            paintGlyph(painter, box.adjusted(1, 1, -1, -1), Glyph::Check, mark);
+        else
+            painter.fillRect(box.left() + 3, box.center().y(), box.width() - 6, 2, mark);
+    }
+
     const PlanModel &m_model;
 };
 
