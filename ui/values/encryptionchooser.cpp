@@ -71,7 +71,7 @@ void EncryptionChooser::refresh()
                                                                     32 * fontMetrics().averageCharWidth());
     m_button->setText(withPlainAmpersands(words));
     m_button->setAccessibleName(tr("Decrypt Secrets with: %1").arg(words));
-    m_button->setIcon(glyphIcon(file.error ? Glyph::Warning : isReading ? Glyph::Clock : Glyph::Keys));
+    m_button->setIcon(glyphIcon(file.error ? Glyph::Warning : isReading ? Glyph::Clock : Glyph::File));
     m_button->setMenu(file.path.isEmpty() ? nullptr : m_menu);
 
     QStringList tip{file.path.isEmpty() ? tr("The file that the API server gets with "
