@@ -123,12 +123,15 @@ bool isFieldSet(QByteArrayView text)
 /// kubectl.
 std::optional<DecodingError> embeddedJsonProblem(QByteArrayView raw)
 {
-    const bool isOtherFormat =
-        raw.isEmpty() || uchar(raw.front()) >= 0x80 || raw.startsWith(kubernetesProtobufMagic);
-    if (isOtherFormat || isFieldSet(raw))
+    if (raw.isEmpty() || isFieldSet(raw) || raw.startsWith(kubernetesProtobufMagic))
         return std::nullopt;
-    std::optional<DecodingError> error = checkJson(QByteArray::fromRawData(raw.data(), raw.size()));
-    return error && error->problem != DecodingProblem::InvalidUtf8 ? error : std::nullopt;
+    if (const auto first = uchar(raw.front()); first >> 5 == 5 || first == 0xd9) // a map or the tag of CBOR
+        return std::nullopt;
+    // An API server takes any byte above 127 inside a string, also where it is not UTF-8.
+    QByteArray text = raw.toByteArray();
+    std::ranges::replace_if(
+        text, [](uchar c) { return c >= 0x80; }, '?');
+    return checkJson(text);
 }
 
 class WireWalk

@@ -292,8 +292,11 @@ private slots:
             const Datum object = apiObject(stored).datum;
             QVERIFY2(shown.isEditable && valueOfText(shown, "# the same\n" + shown.text).bytes == stored,
                      qPrintable(entry.fileName()));
-            QCOMPARE(leavesOf(apiObject(encodeValue({{"kubernetes"}}, object).bytes).datum),
-                     leavesOf(object));
+            QByteArrayList set = leavesOf(object);
+            QByteArrayList anew = leavesOf(apiObject(encodeValue({{"kubernetes"}}, object).bytes).datum);
+            for (QByteArrayList *const leaves : {&set, &anew}) // a new object does not store a null
+                leaves->removeIf([](const QByteArray &leaf) { return leaf.endsWith("=null"); });
+            QCOMPARE(anew, set);
             for (int run = 0; run < 12; ++run) {
                 Datum wanted = object;
                 std::vector<Datum *> scalars;

@@ -119,6 +119,8 @@ private slots:
             "spec.containers[0].image");
         row("managedFields", QByteArray(pod).replace("\"f:spec\":", "\"f:spec\";"), ExpectedColon,
             "metadata.managedFields[0].fieldsV1");
+        row("managedFields, not UTF-8", QByteArray(pod).replace("\"f:spec\":", "\"f:spe\xff\";"),
+            ExpectedColon, "metadata.managedFields[0].fieldsV1");
         row("no kind", objectByNumbers("v1", "", R"({1: {1: "web"}})"), MissingKind, "");
         row("cut JSON", QByteArray(samplePodJson).chopped(30), UnexpectedEnd, "");
         row("JSON without kind", podWith("\"kind\":\"Pod\",", ""), MissingKind, "");
