@@ -161,13 +161,13 @@ private slots:
 
     void anEncryptedSecretCannotMove()
     {
-        store("/k/secrets/shop/db", "k8s:enc:aesgcm:v1:key2:\xff\x01");
+        store("/k/saved/shop/db", "k8s:enc:aesgcm:v1:key2:\xff\x01");
         open();
-        QVERIFY(rename("keys.rename", "/k/secrets/shop/db", "/k/secrets/shop/other"));
+        QVERIFY(rename("keys.rename", "/k/saved/shop/db", "/k/saved/shop/other"));
         QVERIFY(asks("other (encrypted with aesgcm)\nThis is not where") &&
                 asks("prefix.\nThis value can be decrypted only") &&
                 asks("prefix.\nIf the API server can decrypt"));
-        QVERIFY(decline() && saysDeclined("bulkRunMessage") && exists("/k/secrets/shop/db"));
+        QVERIFY(decline() && saysDeclined("bulkRunMessage") && exists("/k/saved/shop/db"));
     }
 
     void theLeaseOfATimeToLiveIsGrantedAfterTheAnswer()
