@@ -149,9 +149,10 @@ QueryText ownedObjectsQuery(const PlacedObject &object)
         return querysyntax::inQuotes(QString::fromUtf8(text));
     };
     QString text = QStringLiteral("metadata.ownerReferences.uid = ") + literal(object.head.uid);
-    if (!object.head.nameSpace.isEmpty() && !object.prefix.isEmpty())
-        text.prepend(QStringLiteral("@namespace = %1 and ").arg(literal(object.head.nameSpace)));
-    else if (!object.prefix.isEmpty())
+    // Not @namespace: the content decides that, so every value of the cluster would be read.
+    if (!object.head.nameSpace.isEmpty())
+        text.prepend(QStringLiteral("@key ~ %1 and ").arg(literal('/' + object.head.nameSpace + '/')));
+    if (!object.prefix.isEmpty())
         text.prepend(QStringLiteral("@key ~ %1 and ").arg(literal(object.prefix)));
     QueryText query;
     query.pattern.text = text;

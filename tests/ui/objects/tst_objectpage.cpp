@@ -181,6 +181,7 @@ private slots:
         const QByteArray replicaSet = "/registry/replicasets/shop/web-c4d6898d8";
         store(podKey, realObject("Pod"));
         store("/registry/pods/shop/edge", realObject("Pod-running"));
+        store("/registry/pods/elsewhere/copy", realObject("Pod"));
         store(replicaSet, realObject("ReplicaSet"));
         open();
         QVERIFY(goTo(podKey) && tells("objectOwnerLink", "Owned by ReplicaSet web-c4d6898d8"));
@@ -193,7 +194,7 @@ private slots:
         QVERIFY(tells("objectOwnerLink", "Owned by Deployment web"));
 
         QVERIFY(w->click("objectOwned") && w->select("queryResults", "web-c4d6898d8-cch2c"));
-        QVERIFY(w->row("queryResults", "edge").isEmpty());
+        QVERIFY(w->row("queryResults", "edge").isEmpty() && w->row("queryResults", "elsewhere").isEmpty());
         picture("owned");
     }
 
