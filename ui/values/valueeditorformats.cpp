@@ -122,7 +122,8 @@ void ValueEditor::setSaved(const QByteArray &value)
 
 void ValueEditor::analyse()
 {
-    m_isOwned = !m_isUnlocked && storedObject(m_saved.value_or(m_value));
+    if (!m_isUnlocked)
+        m_isOwned = storedObject(m_saved.value_or(m_value)).has_value();
     m_analysis->look(m_value, m_saved.value_or(m_value), m_chosen);
     analysed();
 }
@@ -151,6 +152,9 @@ Encoding ValueEditor::readerEncoding() const
 /// A text without a format is tried as JSON, so that the reader says where it fails.
 Encoding ValueEditor::formattedEncoding() const
 {
+    // A manifest in JSON is no stored object, and is edited as the JSON that it is.
+    if (encoding().format == "kubernetes" && m_detection.format == ValueFormat::Json && !m_isOwned)
+        return {"json", encoding().wrappers};
     return (m_chosen.isAutomatic() && hasNoFormat(encoding())) ||
                    (expectedEncoding().isAutomatic() && m_detection.format == ValueFormat::Json)
                ? Encoding{"json"}

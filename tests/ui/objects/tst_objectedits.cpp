@@ -19,7 +19,7 @@ class TestObjectEdits : public QObject, ObjectPageFixture
     Q_OBJECT
 
     const QByteArray widget = customObject("Widget", "a", "u1");
-    const QByteArray brokenWidget = QByteArray(widget).replace("\"generation\":1", "\"generation\":\"x\"");
+    const QByteArray brokenWidget = QByteArray(widget).replace("kind", "kynd");
 
     /// Tries Save and Stage. The edit must stay, and nothing else may change.
     [[nodiscard]] bool isRefused(const QByteArray &cause) const
@@ -52,7 +52,7 @@ private slots:
             QSKIP(noSharedData);
         store(podKey, pod);
         open();
-        QVERIFY(goTo(podKey) && shows("memory: 1Gi"));
+        QVERIFY(goTo(podKey) && shows("sizeLimit: 1Gi"));
         const QByteArray yaml = textOf("valueReader");
         QVERIFY(w->click("noteUnlock") && !reader()->isReadOnly());
         QCOMPARE(textOf("valueReader"), yaml);
@@ -66,7 +66,7 @@ private slots:
         ETCDSCOPE_SOON(w->part("saveCancel")->hasFocus());
         picture("save");
         QVERIFY(w->click("saveConfirm") && isSaved());
-        QCOMPARE(entry(podKey).value, pod.replace("1Gi", "2Gi"));
+        QCOMPARE(entry(podKey).value, pod.replace(pod.indexOf("1Gi"), 3, "2Gi"));
     }
 
     void aQuantityIsRefusedInHexAndAskedAboutElsewhere()
@@ -80,14 +80,15 @@ private slots:
         auto *const hex = w->part<HexView>("valueHex");
         hex->select(pod.indexOf("1Gi") + 2, pod.indexOf("1Gi") + 2);
         QTest::keyClicks(hex, u"42"_s);
-        QVERIFY(isRefused("spec.containers[0].resources.limits.memory: “1GB” is not a quantity"));
+        QVERIFY(isRefused("spec.volumes[1].emptyDir.sizeLimit: “1GB” is not a quantity"));
         picture("refused");
         QVERIFY(w->trigger("keys.revert") && !w->part("keyRefusal"));
 
         // As an import or a copy writes it.
-        keys().writer().start(Write::save(entry(podKey), QByteArray(pod).replace("1Gi", "1GB")));
+        keys().writer().start(
+            Write::save(entry(podKey), QByteArray(pod).replace(pod.indexOf("1Gi"), 3, "1GB")));
         QVERIFY(tells("kubernetesQuestion", "“1GB” is not a quantity") && w->click("kubernetesConfirm"));
-        QVERIFY(tells("objectDefect", "limits.memory") && w->click("valueAsDecoded"));
+        QVERIFY(tells("objectDefect", "emptyDir.sizeLimit") && w->click("valueAsDecoded"));
         QVERIFY(retype("1GB", "1Gi") && w->trigger("keys.save") && w->click("saveConfirm") && isSaved());
         QCOMPARE(entry(podKey).value, pod);
         ETCDSCOPE_SOON(!w->part("objectDefect"));
@@ -100,7 +101,7 @@ private slots:
         QVERIFY(goTo(widgetKey) && w->click("noteUnlock") && w->click("valueAsText") &&
                 retype("\"size\":", "\"size\";", "valueText") && isRefused("colon expected"));
         QVERIFY(textOf("valueText").contains("\"size\";") && w->trigger("keys.revert"));
-        QVERIFY(loadFile(brokenWidget) && isRefused("metadata.generation") && w->trigger("keys.revert"));
+        QVERIFY(loadFile(brokenWidget) && isRefused("kind is missing") && w->trigger("keys.revert"));
 
         const QByteArray other = "/registry/example.com/widgets/shop/b";
         keys().stage().put({Write::create(other, customObject("Widget", "b", "u2"))});
@@ -114,7 +115,7 @@ private slots:
         keys().stage().put({Write::save(entry(widgetKey), brokenWidget)});
         store(widgetKey, QByteArray(widget).replace(":3}", ":4}"));
         QVERIFY(w->trigger("view.changes") && w->click("reviewCompare") && w->click("settleConfirm") &&
-                tells("settleRefusal", "metadata.generation"));
+                tells("settleRefusal", "kind is missing"));
         QCOMPARE(keys().stage().counts().conflicts, 1);
     }
 
@@ -125,8 +126,7 @@ private slots:
         RowStager stager(keys());
         std::optional<RowStager::Refusal> refusal;
         connect(&stager, &RowStager::refused, this, [&](const RowStager::Refusal &said) { refusal = said; });
-        RowStager::Edit edit{
-            .rows = {entry(widgetKey)}, .path = {"metadata", "labels"}, .typed = "red", .isText = true};
+        RowStager::Edit edit{.rows = {entry(widgetKey)}, .path = {"kind"}, .typed = "\"\"", .isText = true};
         edit.layout.rules.set({u"*"_s, {"json"}}); // a format that knows nothing of objects
         stager.stage(edit);
         ETCDSCOPE_SOON(refusal);
