@@ -139,7 +139,7 @@ void ManifestSaveBar::refresh()
     m_warning->setText(QString(secrets + u' ' + missingText(m_missing)).trimmed());
     // It stays enabled while it saves, so that it keeps the keyboard.
     m_save->setEnabled(hasObjects);
-    m_save->setToolTip(hasObjects ? QString() : tr("No object is ticked."));
+    m_save->setToolTip(plainToolTip(hasObjects ? QString() : tr("No object is ticked.")));
 }
 
 void ManifestSaveBar::askForFile()
