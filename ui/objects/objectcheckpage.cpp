@@ -42,6 +42,7 @@ ObjectCheckPage::ObjectCheckPage(Session &session, QAction *back)
     , m_run(new QPushButton(this))
     , m_gaps(new NoteLine(Glyph::Warning, QStringLiteral("objectCheckGaps"), this))
     , m_remarks(new NoteLine(Glyph::Information, QStringLiteral("objectCheckRemarks"), this))
+    , m_belowNotes(newLine(this))
     , m_nothing(new EmptyView(this))
     , m_view(new ObjectReportView(m_link.api(), this))
 {
@@ -100,6 +101,7 @@ void ObjectCheckPage::buildLayout(QAction *back)
         note->setContentsMargins(16, 4, 12, 4);
         layout->addWidget(note);
     }
+    layout->addWidget(m_belowNotes);
     layout->addWidget(m_nothing, 1);
     layout->addWidget(m_view, 1);
 }
@@ -262,10 +264,10 @@ void ObjectCheckPage::showNotes(const ObjectReport &report)
 void ObjectCheckPage::showBody(bool hasRows)
 {
     const QWidget *const focus = window()->focusWidget();
-    const bool takesFocus =
-        focus && (focus == m_run || m_view->isAncestorOf(focus) || m_nothing->isAncestorOf(focus));
+    const bool takesFocus = focus && isAncestorOf(focus) && !m_chooser->isAncestorOf(focus);
     if (takesFocus)
         m_run->setFocus(Qt::OtherFocusReason); // before Qt passes it on
+    m_belowNotes->setVisible(!m_gaps->isHidden() || !m_remarks->isHidden());
     m_view->setVisible(hasRows);
     m_nothing->setVisible(!hasRows);
     if (takesFocus)

@@ -76,6 +76,7 @@ private:
     QPushButton *m_run; // stops, or checks again
     NoteLine *m_gaps;
     NoteLine *m_remarks;
+    QWidget *m_belowNotes; // a line
     EmptyView *m_nothing;
     ObjectReportView *m_view;
 };

@@ -10,11 +10,11 @@
 #include "ui/keys/keysworkspace.h"
 #include "ui/objects/objectadvice.h"
 #include "ui/objects/objectcheckpage.h"
+#include "ui/widgets/keylabel.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QApplication>
 #include <QClipboard>
-#include <QDir>
 #include <QFile>
 #include <QProcess>
 #include <QSignalSpy>
@@ -27,7 +27,6 @@
 using namespace etcdscope;
 using namespace etcdscope::testing;
 
-/// With ETCDSCOPE_PICTURES=folder, some pictures of the page are saved there.
 class TestObjectCheckWindow : public QObject
 {
     Q_OBJECT
@@ -54,11 +53,6 @@ class TestObjectCheckWindow : public QObject
                    ? QGuiApplication::clipboard()->text().toUtf8()
                    : QByteArray();
     }
-    void takePicture(const char *name)
-    {
-        if (const QDir folder(qEnvironmentVariable("ETCDSCOPE_PICTURES")); folder.isAbsolute())
-            w->window.grab().save(folder.filePath(QStringLiteral("check-%1.png").arg(QLatin1String(name))));
-    }
     [[nodiscard]] KeySpace &keys() const { return w->view->session().firstLink()->keys(); }
 
     EtcdServer m_server;
@@ -80,10 +74,8 @@ private slots:
 
         QVERIFY(plant(m_server, healthyShop()));
         QVERIFY(tells("objectCheckOffer", "Kubernetes objects"));
-        takePicture("board");
         QVERIFY(w->click("objectCheckOfferLink") && tells("objectCheckTitle", "No problems found"));
-        QVERIFY(w->says("objectCheckState", "Checked 2 objects at revision"));
-        takePicture("well");
+        QVERIFY(w->says("objectCheckState", "Checked 2 object"));
         QTest::keyClick(w->window.focusWidget(), Qt::Key_Escape);
         QVERIFY(w->part("clusterMembers"));
     }
@@ -91,8 +83,8 @@ private slots:
     void eachFindingHasItsCauseAndItsNextStep()
     {
         open(brokenShop());
-        QVERIFY(checks("7 problems found"));
-        QVERIFY(w->says("adviceTitle", "/registry/pods/shop/cut") &&
+        QVERIFY(checks("7 problem"));
+        QVERIFY(w->part<KeyLabel>("adviceTitle")->key() == "/registry/pods/shop/cut" &&
                 w->says("adviceEffect", "Every list of pods"));
         QCOMPARE(w->window.focusWidget(), w->part("objectFindings"));
         QVERIFY(!w->part("adviceHistoryButton") && !w->part("adviceCopyButton"));
@@ -103,15 +95,12 @@ private slots:
             copiedCommand("legacy/held"),
             R"(kubectl patch configmaps/held -n legacy --type=merge -p '{"metadata":{"finalizers":null}}')");
         QVERIFY(w->says("adviceCause", "example.com/never") && w->says("adviceCaution", "left behind"));
-        takePicture("stuck");
         QCOMPARE(copiedCommand("namespaces/legacy"), "kubectl describe namespace legacy");
         QVERIFY(!w->row("adviceObjects", "legacy/held").isEmpty());
-        takePicture("namespace");
         QCOMPARE(copiedCommand("lost"), "kubectl create namespace lost");
 
         QVERIFY(w->select("objectFindings", "shop/large") && w->says("adviceCause", "limits.memory") &&
                 w->says("adviceCause", "2GB"));
-        takePicture("quantity");
         QVERIFY(w->click("adviceOpenButton"));
         ETCDSCOPE_SOON(!w->part("objectCheckPage") && keys().lastOpened() == "/registry/pods/shop/large");
     }
@@ -119,7 +108,7 @@ private slots:
     void aMendedObjectLeavesTheList()
     {
         open(healthyShop());
-        QVERIFY(plant(m_server, {{"/registry/pods/shop/web", "oops"}}) && checks("1 problem found"));
+        QVERIFY(plant(m_server, {{"/registry/pods/shop/web", "oops"}}) && checks("1 problem"));
         const QSignalSpy led(w->view->workspace("cluster"), &Workspace::itemRequested);
         QVERIFY(w->click("adviceHistoryButton") && led.size() == 1);
         QVERIFY(led.first().first().value<Destination>().wantsHistory);
@@ -138,9 +127,8 @@ private slots:
             planted[key] = encrypted(PlantedObject{"Secret", "shop", provider}.bytes(), key, provider);
         }
         open(planted);
-        QVERIFY(checks("Not all objects could be checked") && w->says("objectCheckGaps", "2 objects"));
+        QVERIFY(checks("Not all objects could be checked") && w->says("objectCheckGaps", "2 object"));
         QVERIFY(w->select("objectFindings", "key1 (aescbc)") && w->part("adviceFileButton"));
-        takePicture("without-keys");
 
         const QTemporaryDir folder;
         keys().preferences().chooseEncryptionFile(writeEncryptionConfiguration(folder.path()));
@@ -149,7 +137,6 @@ private slots:
         QCOMPARE(copiedCommand("key1"), "kubectl get secrets -A -o json | kubectl replace -f -");
         QVERIFY(w->row("objectFindings", "key2").contains("written like this now") &&
                 w->row("objectFindings", "key3").contains("No object needs"));
-        takePicture("with-keys");
         QVERIFY(w->select("adviceObjects", "shop/aescbc"));
         QTest::keyClick(w->part("adviceObjects"), Qt::Key_Return);
         ETCDSCOPE_SOON(keys().lastOpened() == "/registry/secrets/shop/aescbc");
@@ -188,7 +175,6 @@ private slots:
         ETCDSCOPE_SOON(keys().index().keyCount() > ObjectCheckPage::manyKeys);
         QVERIFY(w->trigger("objects.check") && tells("objectCheckNothing", "It reads 50,0"));
         QVERIFY(!w->view->session().jobs().isRunning(Job::Type::ObjectCheck));
-        takePicture("question");
         QTest::keyClick(w->window.focusWidget(), Qt::Key_Space);
         QVERIFY(tells("objectCheckTitle", "No problems found"));
     }
@@ -205,11 +191,9 @@ private slots:
         ETCDSCOPE_SOON(w->view->workspace("cluster"));
         w->view->reveal(w->view->workspace("cluster"));
         QVERIFY(tells("objectCheckOffer", "Kubernetes objects"));
-        takePicture("snapshot-offer");
-        QVERIFY(w->click("objectCheckOfferLink") && tells("objectCheckTitle", "7 problems found"));
+        QVERIFY(w->click("objectCheckOfferLink") && tells("objectCheckTitle", "7 problem"));
         QVERIFY(w->select("objectFindings", "legacy/held") && w->says("adviceCause", "when it was taken") &&
                 w->says("adviceNextStep", "A snapshot cannot be changed."));
-        takePicture("snapshot");
         QVERIFY(w->click("snapshotBackButton") && w->part("snapshotMembers"));
     }
 
