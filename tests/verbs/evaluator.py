@@ -292,7 +292,8 @@ def decode(value):
         tree, formats = decode(gzip.decompress(value))
         return tree, formats + ["gzip"]
     try:
-        return json.loads(value, object_pairs_hook=Map, parse_int=Number, parse_float=Number), ["json"]
+        tree = json.loads(value, object_pairs_hook=Map, parse_int=Number, parse_float=Number)
+        return tree, ["kubernetes" if value.startswith(b'{"apiVersion":"') else "json"]
     except ValueError:
         return value.decode(), ["text"]
 
