@@ -19,8 +19,13 @@ QList<TextRow> coveredRows(const QByteArray &value, const Encoding &encoding)
     constexpr qsizetype maxRows = 2'000;
     QList<TextRow> rows;
     if (const std::optional<ValueText> covered = coveredText(value, encoding)) {
-        for (const QByteArray &line : covered->text.trimmed().split('\n').mid(0, maxRows))
-            rows += TextRow{QString::fromUtf8(line.left(1'000)), {}};
+        bool isFolded = false;
+        for (const QByteArray &line : covered->text.trimmed().split('\n').mid(0, maxRows)) {
+            if (isFolded && (line.startsWith("  - ") || line.startsWith("    ")))
+                continue;
+            isFolded = line == "  managedFields:";
+            rows += TextRow{QString::fromUtf8(isFolded ? QByteArray(line + " …") : line.left(1'000)), {}};
+        }
     }
     return rows;
 }

@@ -16,7 +16,8 @@ namespace etcdscope {
 class FrameRow;
 class SecretButton;
 
-/// The lines of a Secret with masks; none for any other value. Call it on a worker.
+/// The lines of a Secret with masks, and with managedFields folded; none for any other value. Call it on a
+/// worker.
 [[nodiscard]] QList<TextRow> coveredRows(const QByteArray &value, const Encoding &encoding);
 
 /// Shows a Kubernetes Secret with masks in place of its editor, until the user asks for the values. For any

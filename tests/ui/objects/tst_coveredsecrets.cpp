@@ -146,9 +146,14 @@ private:
     {
         QVERIFY(w->trigger("view.leases") && w->select("leasesList", "/registry/") &&
                 w->select("leaseKeys", "password: ••••••••") && !isRevealed());
-        QVERIFY(w->trigger("view.log") && w->select("log.table", "/registry/") && !isRevealed());
+        QVERIFY(w->trigger("view.log"));
+        ETCDSCOPE_SOON(lists("log.table", "/registry/"));
+        QVERIFY(!isRevealed());
+        QVERIFY(goTo(folder));
         w->window.findChild<QAction *>(u"help.palette"_s)->trigger();
-        QVERIFY(w->type("palette.field", "shop/db") && w->select("palette.list", "db") && !isRevealed());
+        QVERIFY(w->type("palette.field", "shop/db"));
+        ETCDSCOPE_SOON(lists("palette.list", "db"));
+        QVERIFY(!isRevealed());
         QTest::keyClick(w->part("palette.field"), Qt::Key_Escape);
 
         // Beside a value that is no Secret, in another tab.
@@ -176,6 +181,12 @@ private:
         if (!isShown)
             qInfo() << view << textOf(view);
         return isShown && !isRevealed();
+    }
+
+    [[nodiscard]] bool lists(const char *name, const char *text) const
+    {
+        const auto *const list = w->part<QAbstractItemView>(name);
+        return list && textsOf(*list->model()).contains(QLatin1String(text));
     }
 
     static QString textsOf(const QAbstractItemModel &model, const QModelIndex &parent = {})
