@@ -50,6 +50,7 @@ inline Profile full()
     profile.autoOpen = true;
     profile.usesToken = true;
     profile.keepWork = false;
+    profile.keepSecrets = true;
     profile.isFromOthers = true;
     return profile;
 }

@@ -302,7 +302,7 @@ void TestProfileStore::exportHoldsNoSecretAndImportsAgain()
 {
     QVERIFY(put(m_path, R"({"format":"etcdscope-profiles","version":1,"profiles":[
         {"id":"11111111-2222-3333-4444-555555555555","name":"a","password":"geheim","folder":["f"],
-         "autoOpen":true,"tls":{"acceptedFingerprint":"a5a5","pass":"geheim"}},
+         "autoOpen":true,"keepSecrets":true,"tls":{"acceptedFingerprint":"a5a5","pass":"geheim"}},
         {"id":"21111111-2222-3333-4444-555555555555","name":"b"}]})"));
     ProfileStore store(m_path);
     store.load();
@@ -328,7 +328,7 @@ void TestProfileStore::exportHoldsNoSecretAndImportsAgain()
     QCOMPARE(clash->notes[0].remark, Remark::NewId);
     const Profile added = *store.profile(clash->added[0]);
     QCOMPARE(added.folder, QStringList({QStringLiteral("imported"), QStringLiteral("f")}));
-    QVERIFY(!added.autoOpen);
+    QVERIFY(!added.autoOpen && !added.keepSecrets);
 
     ProfileStore fresh(m_folder->filePath(QStringLiteral("fresh.json")));
     const auto imported = fresh.import(contentOf(m_path));
