@@ -56,6 +56,7 @@ items:
       metadata: {labels: {app: web}}
       spec: &pod
         serviceAccountName: till
+        tolerations: [{operator: Exists}] # the Node is not ready
         volumes: [{name: settings, configMap: {name: settings}}]
         containers: &containers
         - name: main

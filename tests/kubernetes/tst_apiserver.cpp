@@ -323,7 +323,7 @@ private slots:
         static const QRegularExpression assigned(
             uR"(^\.(status[.=]|metadata\.(uid|resourceVersion|generation|creationTimestamp|managedFields)\b)"
             uR"(|metadata\.annotations\.(kubectl\.kubernetes\.io/last-applied|deployment\.kubernetes\.io/revision))"
-            uR"(|spec\.clusterIPs?(\.0)?=\["10\.)|controller-uid=|kube-api-access-)"_s);
+            uR"(|spec\.clusterIPs?(\.0)?=\[.10\.)|controller-uid=|kube-api-access-)"_s);
         const std::map<QString, QJsonValue> after = byName(m_api.objects(u"shop"_s));
         QStringList differences;
         for (const auto &[name, object] : before)

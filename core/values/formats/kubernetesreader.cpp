@@ -88,6 +88,8 @@ Datum apiMembers(Coding &coding, Datum stored, const MessageType &type)
     for (size_t i = 0; i < stored.items.size(); i += 2) {
         const MessageField &field = fieldOf(&type, fieldNumber(&type, stored.items[i]));
         Datum &value = stored.items[i + 1];
+        if (field.name == "phase" && value.text.empty() && type.name == "v1.PersistentVolumeClaimStatus")
+            value = Datum::ofText("Pending"); // a new claim is stored without it, and read with it
         if (field.omitsEmpty && isZeroValue(value))
             continue;
         if (field.isRepeated) {
