@@ -195,7 +195,8 @@ void TestMainWindow::menusFollowTheTab()
                                         "Restore Sessions at Start|-|Quit"));
     QVERIFY(!menus[4]->isEnabled()); // there is no cluster
     addSession();
-    QCOMPARE(entries(4), QStringLiteral("Reload|-|Update Endpoints from Member List|"
+    QCOMPARE(entries(4), QStringLiteral("Reload|Decrypt Kubernetes Objects…|Stop Decrypting|-|"
+                                        "Update Endpoints from Member List|"
                                         "Save This Connection…|Sign In As…|-|Read-Only|-|Log"));
     QVERIFY(menus[4]->isEnabled());
     m_window->showStartPage();
