@@ -15,6 +15,8 @@ bool WriteEffects::addPut(const QByteArray &key, const QByteArray &before, const
     std::optional<StoredObject> object = storedObject(after);
     if (!former && !object)
         return false;
+    const bool losesEncryption =
+        former && !former->provider.isEmpty() && object && object->provider.isEmpty();
     const ObjectReading reading = read && object && before != after ? read(key, after) : ObjectReading{after};
     if (object && reading.value != after)
         object = storedObject(reading.value).value_or(*object);
@@ -24,6 +26,8 @@ bool WriteEffects::addPut(const QByteArray &key, const QByteArray &before, const
         add(object->isBoundToKey() ? BoundToKey : Encrypted, key, *object);
     else if (object->contradicts(key))
         add(Misnamed, key, *object);
+    else if (losesEncryption)
+        add(Unencrypted, key, *object);
     else if (before != after || expiry == Expiry::Same)
         add(before.isEmpty() ? Created : Changed, key, *object);
     addExpiry(key, object ? *object : *former, expiry);

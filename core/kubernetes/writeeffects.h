@@ -17,6 +17,7 @@ enum class ApiServerEffect {
     BoundToKey,     ///< the value can be decrypted only under the key that it was stored with
     Misnamed,       ///< the object names itself otherwise than its key does
     Encrypted,      ///< the name inside cannot be checked
+    Unencrypted,    ///< an object in the clear takes the place of an encrypted one
     MisnamedGone,   ///< deleting it announces the object that it names as deleted
     EncryptedGone,  ///< the same, if it is a copy that can be decrypted
     Deleted,        ///< without finalizers and without a grace period

@@ -60,6 +60,10 @@ public:
                 "The name inside cannot be checked. Under another name than its own, the API server takes "
                 "this for the original, and deleting it later, also with Undo, announces the original "
                 "as deleted. Without the same encryption key, listing this kind of object fails.");
+        case ApiServerEffect::Unencrypted:
+            return tr("The stored object is encrypted, and the new one is not. Whoever reads etcd or a "
+                      "snapshot can read it. If the API server accepts only encrypted objects of this kind, "
+                      "listing them fails.");
         case ApiServerEffect::MisnamedGone:
             return tr(
                 "The name inside the object differs from the key. The API server announces the original "

@@ -158,6 +158,7 @@ private slots:
         QCOMPARE(put("/r/shop/web", "", web, WriteEffects::Expiry::Set), (Effects{Expires, Created}));
         QCOMPARE(put("/r/s", "", "k8s:enc:aesgcm:v1:k:x"), Effects{BoundToKey});
         QCOMPARE(put("/r/s", "", "k8s:enc:aescbc:v1:k:x"), Effects{Encrypted});
+        QCOMPARE(put("/r/shop/web", "k8s:enc:aescbc:v1:k:x", web), Effects{Unencrypted});
         QCOMPARE(put("/registry/mine", "a", "b", WriteEffects::Expiry::Set), Effects{});
         QCOMPARE(remove("/r/shop/web", web), Effects{Deleted});
         QCOMPARE(remove("/r/shop/web2", web), Effects{MisnamedGone});
