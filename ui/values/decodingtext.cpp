@@ -9,6 +9,15 @@
 
 namespace etcdscope {
 
+namespace {
+
+EncryptedBy encryptionOfError(const DecodingError &error)
+{
+    return {error.detail.section(u':', 0, 0).toUtf8(), error.detail.section(u':', 1).toUtf8()};
+}
+
+} // namespace
+
 QString DecodingText::invalidQuantity(const QString &text)
 {
     static const QRegularExpression sizeWithUnit(
@@ -62,8 +71,7 @@ QString DecodingText::problem(const DecodingError &error)
     case DecodingProblem::NoSchema:
         return error.detail.isEmpty() ? tr("malformed") : error.detail;
     case DecodingProblem::Encrypted:
-        return tr("encrypted at rest: %1, key %2")
-            .arg(error.detail.section(u':', 0, 0), error.detail.section(u':', 1));
+        return tr("encrypted with %1").arg(EncryptionText::name(encryptionOfError(error)));
     case DecodingProblem::CannotStore:
         return tr("%1 cannot store %2 here").arg(formatName(error.step), error.detail);
     case DecodingProblem::OnlyScalars:
@@ -134,8 +142,7 @@ QString DecodingText::notDecoded(const DecodingError &error)
                   "cannot read it.");
     switch (error.problem) {
     case DecodingProblem::Encrypted:
-        return EncryptionText::problem(error.decryption, {error.detail.section(u':', 0, 0).toUtf8(),
-                                                          error.detail.section(u':', 1).toUtf8()});
+        return EncryptionText::problem(error.decryption, encryptionOfError(error));
     case DecodingProblem::NoSchema:
         return tr("The schema cannot be used: %1").arg(error.detail);
     case DecodingProblem::Repetitive:

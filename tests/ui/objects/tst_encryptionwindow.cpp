@@ -67,6 +67,7 @@ private slots:
         const QByteArray typed = "password: " + "hunter3"_qba.toBase64();
         QVERIFY(w->click("keyShowValues") && w->click("noteUnlock") &&
                 retype("password: " + "hunter2"_qba.toBase64(), typed));
+        QVERIFY(tells("keyNote", "Not saved") && !w->says("keyNote", "changed"));
         picture("decrypted");
         const std::weak_ptr<const EncryptionKeys> first = keys().preferences().rules().encryptionKeys();
 

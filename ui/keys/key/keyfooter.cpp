@@ -4,6 +4,7 @@
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
 #include "core/values/difference.h"
+#include "core/values/encryption.h"
 #include "ui/keys/keyactions.h"
 #include "ui/values/valueeditor.h"
 #include "ui/widgets/cutlabel.h"
@@ -136,6 +137,8 @@ QString KeyFooter::noteText()
 
 QString KeyFooter::changedText(const Draft &draft)
 {
+    if (isEncrypted(draft.base.value) || isEncrypted(draft.value))
+        return tr("Not saved"); // any edit changes all of a cipher text
     // Facts change often, and counting takes some ms for 10 MiB.
     if (!m_measuredBase.isSharedWith(draft.base.value) || !m_measured.isSharedWith(draft.value)) {
         m_measuredBase = draft.base.value;
