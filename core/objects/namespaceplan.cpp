@@ -9,7 +9,9 @@
 #include "core/objects/resourcefolders.h"
 #include "core/store/keyrange.h"
 
+#include <QByteArrayView>
 #include <QSet>
+#include <QThreadPool>
 
 #include <algorithm>
 #include <cstddef>
@@ -21,6 +23,17 @@ namespace etcdscope {
 namespace {
 
 constexpr size_t rangesAtOnce = 4;
+
+/// Freeing the objects of a large namespace takes longer than a frame, and any owner may be the last.
+template<class T> std::shared_ptr<T> freedOnWorker(T value)
+{
+    return {new T(std::move(value)), [](T *unused) {
+                if (QThreadPool *const pool = QThreadPool::globalInstance())
+                    pool->start([unused] { delete unused; });
+                else // the application is ending
+                    delete unused;
+            }};
+}
 
 /// What the steps of planNamespace() share. Only one thread at a time touches `entries`.
 struct NamespaceReading
@@ -61,7 +74,7 @@ struct NamespaceReading
         const auto isNamespace = [](const PlanEntry &entry) { return entry.kind() == "Namespace"; };
         if (!entries.empty() && std::ranges::none_of(entries, isNamespace))
             entries.push_back(bareNamespace());
-        return std::make_shared<const NamespacePlan>(
+        return freedOnWorker(
             NamespacePlan{.name = name,
                           .at = source.at,
                           .objects = advisedObjects(std::move(entries), source.encryptionKeys.get()),
@@ -124,11 +137,10 @@ QBitArray NamespacePlan::advised() const
 Call<SharedPlan> planNamespace(KeyStore &store, const ObjectSource &source, const QByteArray &name,
                                std::shared_ptr<std::atomic<qint64>> objectsRead)
 {
-    const auto reading =
-        std::make_shared<NamespaceReading>(NamespaceReading{.source = source,
-                                                            .name = name,
-                                                            .objectsRead = std::move(objectsRead),
-                                                            .relatedPaths = {"namespaces/" + name}});
+    const auto reading = freedOnWorker(NamespaceReading{.source = source,
+                                                        .name = name,
+                                                        .objectsRead = std::move(objectsRead),
+                                                        .relatedPaths = {"namespaces/" + name}});
     const auto ranges = std::make_shared<std::vector<KeyRange>>();
     const auto takeFolders = [reading, ranges](const ListedFolders &folders) {
         reading->source.at = folders.at;
@@ -151,28 +163,37 @@ Call<QBitArray> findExisting(KeyStore &store, const SharedPlan &plan)
 {
     // The objects of one kind stand together, and share a folder.
     std::vector<KeyRange> ranges;
+    QByteArrayView folder;
     for (const PlannedObject &object : plan->objects) {
-        const KeyRange range = object.isNamespaced ? KeyRange::prefix(object.key.chopped(object.name.size()))
-                                                   : KeyRange::single(object.key);
-        if (ranges.empty() || ranges.back() != range)
-            ranges.push_back(range);
+        if (!object.isNamespaced) {
+            ranges.push_back(KeyRange::single(object.key));
+        } else if (folder.isEmpty() || !object.key.startsWith(folder)) {
+            folder = QByteArrayView(object.key).chopped(object.name.size());
+            ranges.push_back(KeyRange::prefix(folder.toByteArray()));
+        }
     }
-    const auto keys = std::make_shared<QSet<QByteArray>>();
-    const auto take = [keys](const EntryBatch &page) {
-        for (qsizetype i = 0; i < page.size(); ++i)
-            keys->insert(page.key(i).toByteArray());
-        return answered<QByteArray>(successorOf(page.key(page.size() - 1).toByteArray()));
+    const auto pages = std::make_shared<std::vector<EntryBatch>>();
+    const auto take = [pages](EntryBatch page) {
+        const QByteArray next = successorOf(page.key(page.size() - 1).toByteArray());
+        pages->push_back(std::move(page));
+        return answered<QByteArray>(next);
+    };
+    const auto compare = [plan, pages] {
+        QSet<QByteArrayView> keys;
+        for (const EntryBatch &page : *pages) {
+            for (qsizetype i = 0; i < page.size(); ++i)
+                keys.insert(page.key(i));
+        }
+        QBitArray bits(qsizetype(plan->objects.size()));
+        for (qsizetype i = 0; i < bits.size(); ++i)
+            bits.setBit(i, keys.contains(plan->objects[size_t(i)].key));
+        return bits;
     };
     Call<void> listed = forEachCall(ranges.size(), rangesAtOnce, &store, [&store, ranges, take](size_t i) {
         return withoutValue(forEachPage(store, {.range = ranges[i], .limit = 2'000, .keysOnly = true}, take));
     });
-    return std::move(listed).transform([plan, keys](const Result<void> &done) -> Result<QBitArray> {
-        if (!done)
-            return done.error();
-        QBitArray bits(qsizetype(plan->objects.size()));
-        for (qsizetype i = 0; i < bits.size(); ++i)
-            bits.setBit(i, keys->contains(plan->objects[size_t(i)].key));
-        return bits;
+    return chained<QBitArray>(std::move(listed), &store, [&store, compare](const Result<void> &done) {
+        return done ? onWorker<QBitArray>(&store, compare) : answered<QBitArray>(done.error());
     });
 }
 

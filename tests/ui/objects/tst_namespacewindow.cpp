@@ -227,6 +227,21 @@ private slots:
         QVERIFY(!w->part("namespaceSave")->isEnabled());
     }
 
+    void theTickOfAnObjectCountsAfterThatOfItsKind()
+    {
+        decrypt();
+        QVERIFY(restoreAt("/registry/secrets/staging/"));
+        tick("Secret", "db-login");
+        tick("Secret");
+        tick("Secret");
+        tick("Secret", "smtp");
+        QSignalSpy resets(list()->model(), &QAbstractItemModel::modelReset);
+        QTest::keyClick(list(), Qt::Key_F5);
+        ETCDSCOPE_SOON(resets.size() == 2 && rowOf("Secret").isValid());
+        QVERIFY(textOfRow(rowOf("Secret", "db-login")).startsWith("[ ]"));
+        QVERIFY(textOfRow(rowOf("Secret", "smtp")).startsWith("[x]"));
+    }
+
     void aSnapshotIsNotComparedWithAnotherCluster()
     {
         saveSnapshot();

@@ -7,8 +7,6 @@
 #include "core/preferences/preferences.h"
 #include "ui/transfer/openplaces.h"
 
-#include <QThreadPool>
-
 #include <algorithm>
 #include <functional>
 #include <utility>
@@ -31,14 +29,6 @@ Call<void> optionalStep(Call<void> step, std::optional<Error> *failure = nullptr
             *failure = outcome.error();
         return Result<void>();
     });
-}
-
-/// Freeing the manifests of a large namespace takes longer than a frame.
-void releaseOnWorker(SharedPlan plan)
-{
-    if (plan)
-        QThreadPool::globalInstance()->start(
-            [last = std::make_shared<SharedPlan>(std::move(plan))] { last->reset(); });
 }
 
 } // namespace
@@ -109,7 +99,7 @@ void NamespaceReader::read()
     m_state = State::Reading;
     m_objectsRead = std::make_shared<std::atomic<qint64>>(0);
     emit changed();
-    releaseOnWorker(std::exchange(m_plan, nullptr));
+    m_plan.reset();
     std::vector<std::function<Call<void>()>> steps;
     for (const auto step :
          {&NamespaceReader::findDeleted, &NamespaceReader::findRevision, &NamespaceReader::listNames,
@@ -278,8 +268,10 @@ Call<void> NamespaceReader::compareObjects()
     m_comparisonError.reset();
     const auto take = [this](const QBitArray &existing) {
         m_existing = existing;
+        if (fateOf(m_name) != Fate::Terminating)
+            return;
         // A namespace that is being deleted takes its objects along.
-        for (qsizetype i = 0; fateOf(m_name) == Fate::Terminating && i < existing.size(); ++i) {
+        for (qsizetype i = 0; i < existing.size(); ++i) {
             const PlannedObject &object = m_plan->objects[size_t(i)];
             if (object.isNamespaced || object.kind == "Namespace")
                 m_existing.clearBit(i);

@@ -8,6 +8,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/keytext.h"
 
+#include <QMap>
 #include <QStringList>
 
 #include <algorithm>
@@ -33,9 +34,6 @@ void PlanModel::setPlan(SharedPlan plan, const QBitArray &existing, const QStrin
     m_existing.resize(m_ticked.size());
     if (m_plan && std::exchange(m_name, m_plan->name) != m_plan->name)
         m_choices.clear();
-    for (qsizetype i = 0; i < m_ticked.size(); ++i)
-        m_ticked.setBit(i, isPossible(i) &&
-                               m_choices.value(object(i).key, m_ticked.testBit(i) && !m_existing.testBit(i)));
     addKinds();
     endResetModel();
     emit tickedChanged();
@@ -50,9 +48,12 @@ void PlanModel::addKinds()
         const PlannedObject &kind = object(first);
         const bool needsGroup = namesakes[kind.kind]++ > 0 && !kind.group.isEmpty();
         TopRow row{shortName(needsGroup ? QByteArray(kind.kind + '.' + kind.group) : kind.kind)};
+        const Choices choices = m_choices.value({kind.kind, kind.group});
         bool isNeeded = false;
         for (; end < m_ticked.size() && object(end).kind == kind.kind && object(end).group == kind.group;
              ++end) {
+            const bool usual = choices.ofAll.value_or(m_ticked.testBit(end) && !m_existing.testBit(end));
+            m_ticked.setBit(end, isPossible(end) && choices.byKey.value(object(end).key, usual));
             isNeeded |= object(end).advice != PlannedObject::Advice::NotNeeded;
             row.possible += isPossible(end) ? 1 : 0;
             row.ticked += m_ticked.testBit(end) ? 1 : 0;
@@ -89,10 +90,17 @@ ListCell PlanModel::remarkOf(qsizetype index) const
 ListCell PlanModel::remarkOf(PlanRange kind) const
 {
     enum Weight { Nothing, Remark, Existing, Attention, Impossible };
-    const auto weightOf = [this](qsizetype i) {
+    QMap<PlannedObject::Remark, bool> warnings; // needsAttention() makes sentences, too slow for each object
+    const auto warns = [&warnings](const PlannedObject &one) {
+        if (!one.manifest.lost.isEmpty())
+            return true;
+        const auto known = warnings.constFind(one.remark);
+        return known != warnings.cend() ? *known : *warnings.insert(one.remark, needsAttention(one));
+    };
+    const auto weightOf = [this, &warns](qsizetype i) {
         return m_existing.testBit(i)                             ? Existing
                : !isPossible(i)                                  ? Impossible
-               : needsAttention(object(i))                       ? Attention
+               : warns(object(i))                                ? Attention
                : object(i).remark != PlannedObject::Remark::None ? Remark
                                                                  : Nothing;
     };
@@ -238,11 +246,16 @@ bool PlanModel::setData(const QModelIndex &index, const QVariant &value, int rol
     TopRow &row = m_rows[size_t(kind.row())];
     const bool ticks = value.toInt() != Qt::Unchecked && (index != kind || row.ticked < row.possible);
     const PlanRange objects = objectsAt(index);
+    const PlannedObject &one = object(objects.first);
+    Choices &choices = m_choices[{one.kind, one.group}];
+    if (index == kind)
+        choices = {.ofAll = ticks};
+    else
+        choices.byKey.insert(one.key, ticks);
     for (qsizetype i = objects.first; i < objects.first + objects.count; ++i) {
         if (!isPossible(i) || m_ticked.testBit(i) == ticks)
             continue;
         m_ticked.setBit(i, ticks);
-        m_choices.insert(object(i).key, ticks);
         row.ticked += ticks ? 1 : -1;
     }
     const auto first = int(objects.first - row.objects.first);

@@ -9,6 +9,8 @@
 #include <QHash>
 #include <QString>
 
+#include <optional>
+#include <utility>
 #include <vector>
 
 namespace etcdscope {
@@ -72,6 +74,13 @@ private:
         qsizetype ticked = 0;
     };
 
+    /// What the user has ticked of one kind. A click on the kind costs no entry for each of its objects.
+    struct Choices
+    {
+        std::optional<bool> ofAll = {};
+        QHash<QByteArray, bool> byKey = {}; // since then
+    };
+
     void addKinds();
     [[nodiscard]] const PlannedObject &object(qsizetype index) const
     {
@@ -86,8 +95,8 @@ private:
     QBitArray m_ticked;
     QString m_cluster;
     std::vector<TopRow> m_rows;
-    QByteArray m_name;                 // of the last plan
-    QHash<QByteArray, bool> m_choices; // the user's, by key
+    QByteArray m_name;                                           // of the last plan
+    QHash<std::pair<QByteArray, QByteArray>, Choices> m_choices; // by kind and group
 };
 
 } // namespace etcdscope
