@@ -21,6 +21,7 @@
 #include <QAbstractButton>
 #include <QButtonGroup>
 #include <QLabel>
+#include <QScrollArea>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
@@ -95,6 +96,7 @@ ManifestPreview::ManifestPreview(QWidget *parent)
     , m_stack(new QStackedWidget(this))
     , m_view(new ManifestView(this))
     , m_nothing(new EmptyView(this))
+    , m_nothingArea(inScrollArea(m_nothing, this))
     , m_dropped(makeSentences(QStringLiteral("namespaceDropped"), this))
 {
     buildLayout();
@@ -134,7 +136,7 @@ void ManifestPreview::buildLayout()
     auto *const second = new FrameRow(FrameRow::Kind::Second, this);
     second->parts().addWidget(m_facts, 1);
     m_stack->addWidget(m_view);
-    m_stack->addWidget(m_nothing);
+    m_stack->addWidget(m_nothingArea);
     auto *const column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
@@ -279,7 +281,7 @@ void ManifestPreview::showNothing(const QString &title, const QString &explanati
 {
     m_view->setLines(nullptr);
     m_nothing->setContent(title, explanation, button);
-    m_stack->setCurrentWidget(m_nothing);
+    m_stack->setCurrentWidget(m_nothingArea);
 }
 
 } // namespace etcdscope

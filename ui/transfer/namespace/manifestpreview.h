@@ -70,6 +70,7 @@ private:
     QStackedWidget *m_stack;
     ManifestView *m_view;
     EmptyView *m_nothing;
+    QWidget *m_nothingArea; // a low window has no room for a long explanation
     QLabel *m_dropped;
 
     SharedPlan m_plan;
