@@ -175,8 +175,10 @@ void ManifestSaveBar::save(const QString &path, const SharedPlan &plan, const QB
         const QString saved =
             tr("Saved %Ln object(s) to %1. Only you can read the file.", nullptr, int(outcome.second))
                 .arg(shown);
-        m_message.showMessage(missing > 0 ? MessageBar::Severity::Warning : MessageBar::Severity::Information,
-                              QString(saved + u' ' + missingText(missing)).trimmed());
+        // Some objects are decoded only for the file, and may fail then.
+        const qsizetype lacking = missing + ticked.count(true) - outcome.second;
+        m_message.showMessage(lacking > 0 ? MessageBar::Severity::Warning : MessageBar::Severity::Information,
+                              QString(saved + u' ' + missingText(lacking)).trimmed());
         m_savedPath = plan == m_plan && ticked == m_ticked ? shown : QString();
         refresh();
     });
