@@ -246,7 +246,7 @@
     <message numerus="yes">
         <source>Anyone who has the file can read its %Ln Secret(s).</source>
         <translation>
-            <numerusform>Anyone who has the file can read its %Ln Secret.</numerusform>
+            <numerusform>Anyone who has the file can read %Ln Secret in it.</numerusform>
             <numerusform>Anyone who has the file can read its %Ln Secrets.</numerusform>
         </translation>
     </message>
@@ -1233,7 +1233,7 @@
     <message numerus="yes">
         <source>Anyone who has the file can read its %Ln Secret(s).</source>
         <translation>
-            <numerusform>Anyone who has the file can read its %Ln Secret.</numerusform>
+            <numerusform>Anyone who has the file can read %Ln Secret in it.</numerusform>
             <numerusform>Anyone who has the file can read its %Ln Secrets.</numerusform>
         </translation>
     </message>

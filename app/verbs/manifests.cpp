@@ -126,11 +126,14 @@ private:
         m_names.then(this, [this](const Result<QByteArrayList> &existing) {
             if (!succeeded(existing))
                 return;
-            m_console.say(unknownNamespaceSentence(m_name, *existing));
-            m_console.fail(
-                m_source.at().isValid()
-                    ? QString()
-                    : tr("If it was deleted, try an older revision with --rev, or an older snapshot."));
+            m_console.say(existing->isEmpty() ? tr("No Kubernetes namespace was found at revision %1.")
+                                                    .arg(formatNumber(m_plan->at.value))
+                                              : unknownNamespaceSentence(m_name, *existing));
+            QStringList hints{tr("Searched below %1. For another prefix, use --prefix.")
+                                  .arg(printable(m_objects.prefixes.join(", ")))};
+            if (!m_source.at().isValid())
+                hints += tr("If it was deleted, try an older revision with --rev, or an older snapshot.");
+            m_console.fail(hints.join(u' '));
         });
     }
 

@@ -111,13 +111,15 @@ struct ObjectReport
         [[nodiscard]] qint64 count() const { return withoutKeys + kms + tooLarge; }
     };
 
+    QByteArrayList prefixes = {};
     Position at = {};
     /// All keys below the prefixes were read. Otherwise every count is a lower bound.
     bool isComplete = false;
     KeyRanges unread = {}; ///< below the prefixes, but not shown by the session: refused, or out of its scope
     qint64 checked = 0;    ///< objects, with or without a fault
     NotChecked notChecked = {};
-    qint64 deleting = 0; ///< objects whose deletion is not overdue yet
+    /// Objects whose deletion is not overdue yet. Their `fault` means nothing.
+    CappedList<ObjectFinding> deleting = {};
     /// Some objects are in namespaces, but no Namespace could be read for them, as in an etcd for events.
     bool lacksNamespaces = false;
     std::array<CappedList<ObjectFinding>, objectFaultCount> faults = {};

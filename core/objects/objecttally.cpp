@@ -116,7 +116,8 @@ void ObjectTally::count(QByteArrayView key, const EntryBatch::Item &item, const 
     default:
         ++m_sums.checked;
     }
-    m_sums.deleting += judged.outcome == Judgement::Outcome::Deleting;
+    if (judged.outcome == Judgement::Outcome::Deleting)
+        m_sums.deleting.add(finding);
     if (isFaulty)
         m_sums.faults.at(size_t(judged.fault)).add(finding);
 }
@@ -150,7 +151,7 @@ void ObjectTally::append(const ObjectTally &later)
     m_sums.notChecked.withoutKeys += sums.notChecked.withoutKeys;
     m_sums.notChecked.kms += sums.notChecked.kms;
     m_sums.notChecked.tooLarge += sums.notChecked.tooLarge;
-    m_sums.deleting += sums.deleting;
+    m_sums.deleting.append(sums.deleting);
     m_sums.lacksNamespaces = m_sums.lacksNamespaces || sums.lacksNamespaces;
     for (size_t fault = 0; fault < objectFaultCount; ++fault)
         m_sums.faults.at(fault).append(sums.faults.at(fault));
@@ -174,6 +175,7 @@ void ObjectTally::append(const ObjectTally &later)
 ObjectReport ObjectTally::report(const CheckContext &context, bool isComplete) const
 {
     ObjectReport report = m_sums;
+    report.prefixes = context.prefixes;
     report.isComplete = isComplete;
     for (const auto &[key, folder] : m_folders) {
         if (folder.facts.isServed || !folder.uses.empty()) {

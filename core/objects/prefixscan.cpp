@@ -9,6 +9,7 @@
 #include "core/kubernetes/storedobject.h"
 #include "core/store/keystore.h"
 #include "core/store/listedpage.h"
+#include "core/values/kubernetesobject.h"
 
 #include <QByteArray>
 #include <QHash>
@@ -48,12 +49,24 @@ QByteArray skippedPart(const QByteArray &key, int level)
     return key.left(end + 1);
 }
 
+/// Whether the value is CBOR of the built-in object that its key names. Unlike JSON, it needs no uid to be
+/// believed, because people do not keep their manifests in CBOR.
+bool isCborAtHome(QByteArrayView key, const QByteArray &value, const QByteArray &prefix)
+{
+    const std::optional<ResourcePath> path = ResourcePath::below(prefix, key);
+    if (!path || !path->builtIn || !value.startsWith("\xd9\xd9\xf7"))
+        return false;
+    const ObjectHead head = examineObject(value);
+    return QByteArrayView(head.kind) == path->kind() && QByteArrayView(head.name) == path->name &&
+           QByteArrayView(head.nameSpace) == path->nameSpace;
+}
+
 /// The prefix of the API server that has stored this value; empty if none has. An encrypted or damaged object
 /// cannot say where it belongs, so it confirms the `candidate`.
 QByteArray prefixShownBy(QByteArrayView key, const QByteArray &value, const QByteArray &candidate)
 {
     const std::optional<StoredObject> object = storedObject(value);
-    if (object && (object->isDamaged || !object->provider.isEmpty()))
+    if (object ? object->isDamaged || !object->provider.isEmpty() : isCborAtHome(key, value, candidate))
         return candidate;
     const std::optional<ResourcePath> path = pathOfObject(key, value);
     return path ? path->prefix.toByteArray() : QByteArray();

@@ -27,26 +27,27 @@ QString ObjectAdvice::missingKeyStep(const std::optional<EncryptedBy> &by)
 ObjectAdvice ObjectAdvice::of(const EncryptionUse &use, const ObjectReport &report, Scope scope)
 {
     const QString count = objectsText(use.keys.count);
-    ObjectAdvice advice{.title = tr("%1 · %2").arg(
-                            shortName(use.resource.isEmpty() ? use.folder : use.resource), keyText(use.by)),
-                        .heading = use.folder,
-                        .key = use.folder,
-                        .facts = {{QStringLiteral("%1"), keyText(use.by)},
-                                  {QStringLiteral("%1"), count},
-                                  {tr("last written at revision %1"), formatNumber(use.newest.value),
-                                   scope.hasHistory ? use.newest.value : 0}},
-                        .objects = use.keys};
+    const bool needsFolder = use.resource.isEmpty() || report.prefixes.size() > 1;
+    ObjectAdvice advice{
+        .title = tr("%1 · %2").arg(shortName(needsFolder ? use.folder : use.resource), keyText(use.by)),
+        .heading = use.folder,
+        .key = use.folder,
+        .facts = {{QStringLiteral("%1"), keyText(use.by)},
+                  {QStringLiteral("%1"), count},
+                  {tr("last written at revision %1"), formatNumber(use.newest.value),
+                   scope.hasHistory ? use.newest.value : 0}},
+        .objects = use.keys};
     QString status;
     QStringList effects;
     bool needsRewriting = false;
     switch (use.status) {
     case EncryptionUse::Status::Current:
-        status = tr("written like this now");
+        status = use.by ? tr("current key") : tr("the file does not encrypt them");
         effects += tr("An API server with the chosen file stores this resource like this.");
         advice.glyph = use.by ? Glyph::Check : Glyph::Information;
         break;
     case EncryptionUse::Status::Outdated:
-        status = tr("to be written again");
+        status = tr("outdated: write them again");
         effects += use.writtenWith
                        ? tr("An API server with the chosen file encrypts this resource with %1. These "
                             "objects were written before that.")

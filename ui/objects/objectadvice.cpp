@@ -2,6 +2,7 @@
 #include "ui/objects/objectadvice.h"
 
 #include "core/commands/quoting.h"
+#include "core/objects/objectcheck.h"
 #include "ui/values/decodingtext.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/keytext.h"
@@ -104,6 +105,21 @@ ObjectAdvice ObjectAdvice::of(const ObjectFinding &finding, const ObjectReport &
             tr("A snapshot cannot be changed. If the cluster has this problem too, do the following there.") +
             u'\n');
     return advice;
+}
+
+ObjectAdvice ObjectAdvice::ofDeletion(const ObjectFinding &finding)
+{
+    ObjectAdvice stuck;
+    stuck.explainStuck(finding);
+    return {.title = shortName(finding.key),
+            .summary = stuck.summary,
+            .glyph = Glyph::Information,
+            .heading = finding.key,
+            .key = finding.key,
+            .effect = stuck.effect,
+            .cause = stuck.summary,
+            .nextStep = tr("Check again later. A deletion counts as stuck when it is %1 minutes overdue.")
+                            .arg(ObjectCheck::stuckAfterSeconds / 60)};
 }
 
 void ObjectAdvice::explainUnreadable(const ObjectFinding &finding)

@@ -32,6 +32,8 @@ public:
     [[nodiscard]] static ObjectAdvice of(const ObjectFinding &finding, const ObjectReport &report,
                                          Scope scope);
     [[nodiscard]] static ObjectAdvice of(const EncryptionUse &use, const ObjectReport &report, Scope scope);
+    /// For one of ObjectReport::deleting.
+    [[nodiscard]] static ObjectAdvice ofDeletion(const ObjectFinding &finding);
     [[nodiscard]] static ObjectAdvice ofUnusedKey(const EncryptedBy &key, Scope scope);
 
     /// The head of a group: "Stuck in deletion".

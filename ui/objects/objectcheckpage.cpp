@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/objects/objectcheckpage.h"
 
+#include "core/base/printable.h"
 #include "core/objects/apiserverprefixes.h"
 #include "core/objects/objectcheck.h"
 #include "core/preferences/preferences.h"
@@ -56,6 +57,10 @@ ObjectCheckPage::ObjectCheckPage(Session &session, QAction *back)
     connect(m_view, &ObjectReportView::fileRequested, m_chooser, &EncryptionChooser::chooseFile);
     connect(m_view, &ObjectReportView::messageRequested, this, &ObjectCheckPage::messageRequested);
     connect(&m_link.keys().preferences(), &Preferences::changed, this, &ObjectCheckPage::followKeys);
+    connect(&m_link.keys().preferences(), &Preferences::encryptionFileChanged, this, [this] {
+        if (m_check && !m_check->isActive())
+            showNotes(m_check->report());
+    });
     connect(&session, &Session::refreshed, this, [this] {
         if (isVisible())
             check();
@@ -207,9 +212,10 @@ void ObjectCheckPage::showOutcome()
     const ObjectReport &report = m_check->report();
     const QString checked = ObjectAdvice::objectsText(report.checked);
     m_title->setText(verdict(report));
-    m_state->setText(report.at.isValid()
-                         ? tr("Checked %1 at revision %2").arg(checked, formatNumber(report.at.value))
-                         : QString());
+    m_state->setText(report.at.isValid() ? tr("Checked %1 at revision %2, below %3")
+                                               .arg(checked, formatNumber(report.at.value),
+                                                    printable(report.prefixes.join(", ")))
+                                         : QString());
     m_run->setText(tr("Check Again"));
     showNotes(report);
     m_view->setReport(report, {.isSnapshot = m_session.snapshot() != nullptr,
@@ -247,13 +253,12 @@ void ObjectCheckPage::showNotes(const ObjectReport &report)
            tr("Not checked, because only the key management service can decrypt them: %1."));
     addGap(report.notChecked.tooLarge,
            tr("Not checked, because they are too large or too deeply nested: %1."));
-    m_gaps->setText(gaps.join(u'\n'), report.notChecked.withoutKeys > 0 ? tr("Choose a File…") : QString());
+    // After an error, the bar of the tab has such a button.
+    const bool offersFile =
+        report.notChecked.withoutKeys > 0 && !m_link.keys().preferences().encryptionFile().error;
+    m_gaps->setText(gaps.join(u'\n'), offersFile ? tr("Choose a File…") : QString());
 
     QStringList remarks;
-    if (report.deleting > 0)
-        remarks += tr("Being deleted, but not yet %1 minutes overdue: %2.")
-                       .arg(ObjectCheck::stuckAfterSeconds / 60)
-                       .arg(ObjectAdvice::objectsText(report.deleting));
     if (report.lacksNamespaces)
         remarks +=
             tr("The Namespaces could not be read here, so objects in a namespace that is gone were not "

@@ -110,6 +110,10 @@ void ObjectReportView::setReport(const ObjectReport &report, ObjectAdvice::Scope
                    [this, &finding, scope] { return ObjectAdvice::of(finding, m_report, scope); });
         noteRest(findings.count);
     }
+    groups.push_back({.title = tr("Being deleted")});
+    for (const ObjectFinding &finding : std::as_const(m_report.deleting.listed))
+        addRow("finding " + finding.key, [&finding] { return ObjectAdvice::ofDeletion(finding); });
+    noteRest(m_report.deleting.count);
     groups.push_back({.title = tr("Encryption")});
     for (const EncryptionUse &use : m_report.encryption) {
         if (qsizetype(groups.back().rows.size()) == CappedList<EncryptionUse>::maxListed)

@@ -38,6 +38,14 @@ public:
 
     static QString names(const ManifestTally::Keys &keys) { return names(keys.first, keys.count); }
 
+    /// remarkText(), but it does not repeat the name.
+    static QString reasonAfterName(const PlannedObject &object)
+    {
+        return object.remark == PlannedObject::Remark::MadeByKubernetes && object.kind != "Lease"
+                   ? tr("Made by Kubernetes")
+                   : remarkText(object);
+    }
+
     static QStringList use(qint64 secrets, bool needsServerSide)
     {
         QStringList sentences;
@@ -103,7 +111,8 @@ QStringList manifestFileLines(const NamespacePlan &plan, const ManifestFile &fil
         lines += ManifestSentences::tr("Left out: %1 %2 (%3).", "a kind, names, the reason")
                      .arg(printable(first->kind),
                           ManifestSentences::names(names.mid(0, maxLeftOutNames), names.size()),
-                          names.size() == 1 ? remarkText(*first) : sharedRemarkText(*first));
+                          names.size() == 1 ? ManifestSentences::reasonAfterName(*first)
+                                            : sharedRemarkText(*first));
 
     const auto advice = [&](size_t i) { return isIn(i) ? remarkAdvice(plan.objects[i]) : QString(); };
     for (const auto &[first, names] : remarkedObjects(plan, advice))
@@ -129,8 +138,6 @@ QString unknownNamespaceSentence(const QByteArray &wanted, QByteArrayList existi
 {
     constexpr qsizetype maxListed = 20;
     constexpr qsizetype maxNearest = 5;
-    if (existing.isEmpty())
-        return ManifestSentences::tr("There is no namespace “%1”, and no other.").arg(shortName(wanted));
     if (existing.size() <= maxListed)
         return ManifestSentences::tr("There is no namespace “%1”. These exist: %2.")
             .arg(shortName(wanted), ManifestSentences::names(existing, 0));

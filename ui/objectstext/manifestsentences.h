@@ -18,7 +18,7 @@ struct NamespacePlan;
 /// kind with the same remark share a line. Each object without a manifest is named.
 [[nodiscard]] QStringList manifestFileLines(const NamespacePlan &plan, const ManifestFile &file);
 
-/// Names the namespaces that exist, or among many those that are most like `wanted`.
+/// Names the namespaces that exist, or among many those that are most like `wanted`. There must be one.
 [[nodiscard]] QString unknownNamespaceSentence(const QByteArray &wanted, QByteArrayList existing);
 
 /// "3 manifests".

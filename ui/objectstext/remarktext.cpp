@@ -35,8 +35,9 @@ public:
                    : m_object.kind == "Secret" ? tr("Was not encrypted")
                                                : QString();
         case Remark::MadeByKubernetes:
-            return m_object.kind == "Lease" ? tr("Its holder makes it again")
-                                            : tr("Kubernetes makes %1 itself").arg(printable(m_object.name));
+            return m_object.kind == "Lease"
+                       ? tr("Its holder makes it again")
+                       : tr("Kubernetes makes “%1” itself").arg(printable(m_object.name));
         case Remark::Event:
             return tr("Only a record of the past");
         case Remark::Owned:
@@ -135,7 +136,10 @@ public:
         case Remark::Misplaced:
             return tr("Their names do not fit their keys");
         case Remark::Encrypted:
-            return tr("They are encrypted");
+            return m_object.problem == DecryptionProblem::MissingKey ||
+                           m_object.problem == DecryptionProblem::Rejected
+                       ? tr("The chosen file does not decrypt them")
+                       : tr("They are encrypted");
         case Remark::Undecodable:
             return tr("They cannot be decoded");
         case Remark::Event:
@@ -205,17 +209,13 @@ private:
     {
         switch (m_object.problem.value_or(DecryptionProblem::NoKeys)) {
         case DecryptionProblem::NoKeys:
-            return tr("It is encrypted with %1. That key is in the API server's EncryptionConfiguration.")
-                .arg(m_keyName);
+            return tr("Decrypting needs %1 from the API server's EncryptionConfiguration.").arg(m_keyName);
         case DecryptionProblem::MissingKey:
-            return tr("It is encrypted with %1, which this EncryptionConfiguration lacks. One from that time "
-                      "may "
+            return tr("Decrypting needs %1, which this EncryptionConfiguration lacks. One from that time may "
                       "have it.")
                 .arg(m_keyName);
         case DecryptionProblem::Kms:
-            return tr("It is encrypted by the KMS plugin %1. Only an API server with that plugin can read "
-                      "it.")
-                .arg(m_keyName);
+            return tr("Decrypting needs an API server with the KMS plugin %1.").arg(m_keyName);
         case DecryptionProblem::Rejected:
             break;
         }

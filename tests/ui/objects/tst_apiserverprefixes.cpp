@@ -16,6 +16,8 @@
 #include <QApplication>
 #include <QByteArray>
 #include <QByteArrayList>
+#include <QCborMap>
+#include <QCborValue>
 #include <QFile>
 #include <QObject>
 #include <QSignalSpy>
@@ -137,6 +139,24 @@ private slots:
         KeySpace &ofFile = view->session().firstLink()->keys();
         QCOMPARE(joined(awaited(findApiServerPrefixes(ofFile.store()))), all);
         ETCDSCOPE_SOON(ApiServerPrefixes::of(ofFile).prefixes().join(' ') == all);
+    }
+
+    void clustersThatStoreCborOrJsonAreFound()
+    {
+        using namespace Qt::StringLiterals;
+        const auto cbor = [](const QCborMap &metadata) {
+            const QCborMap object{
+                {"apiVersion"_qba, "v1"_qba}, {"kind"_qba, "Namespace"_qba}, {"metadata"_qba, metadata}};
+            return QCborValue(QCborKnownTags::Signature, object).toCbor();
+        };
+        const QByteArray json = R"({"kind":"Namespace","apiVersion":"v1","metadata":{"name":"t","uid":"1"}})";
+        put({{"/registry/namespaces/shop", m_namespace},
+             {"/ten/a/namespaces/t", cbor({{"name"_qba, "t"_qba}, {"uid"_qba, "1"_qba}})},
+             {"/ten/b/namespaces/t", cbor({{"name"_qba, "t"_qba}})},
+             {"/ten/c/namespaces/t", json + '\n'},
+             {"/ten/d/namespaces/other", cbor({{"name"_qba, "t"_qba}})}});
+        QCOMPARE(joined(awaited(findApiServerPrefixes(keys().store()))),
+                 "/registry/ /ten/a/ /ten/b/ /ten/c/");
     }
 
     void otherClustersAreNotAskedUntilObjectsArrive()

@@ -54,7 +54,8 @@ private slots:
 
         keys().preferences().setEncryptionKeys(testing::encryptionKeys());
         QVERIFY(w->type("exportPrefix", "/registry/secrets/") && startExport("open.yaml"));
-        QVERIFY(tells("exportMessage", "Anyone who has the file can read its 1 Secret"));
+        QVERIFY(tells("exportMessage", "Anyone who has the file can read") &&
+                tells("exportMessage", " 1 Secret"));
         QCOMPARE(bytesOf("open.yaml").count(QByteArray("swordfish").toBase64()), 1);
         QVERIFY(!bytesOf("open.yaml").contains("Widget"));
         QCOMPARE(int(QFile::permissions(path("open.yaml"))) & 0x077, 0);

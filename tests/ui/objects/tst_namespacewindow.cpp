@@ -186,10 +186,12 @@ private slots:
         QCOMPARE(textOfRow(rowOf("CustomResourceDefinition")),
                  "[ ] CustomResourceDefinition|1|Still in prod");
         QCOMPARE(textOfRow(rowOf("Secret", "db-login")), "[ ] db-login||Encrypted with key2");
-        QCOMPARE(textOfRow(rowOf("Secret")), "[-] Secret|1 of 2|1 of them: Encrypted with key2");
+        QVERIFY(textOfRow(rowOf("Secret")).startsWith("[-] Secret|1 of 2|1 object") &&
+                textOfRow(rowOf("Secret")).endsWith(": Encrypted with key2"));
+        QCOMPARE(list()->currentIndex(), rowOf("Namespace"));
         tick("Secret", "db-login");
         QVERIFY(tells("namespaceNoManifest", "Encrypted with key2") && tells("namespaceCount", "7 of 13"));
-        QVERIFY(tells("namespaceWarning", "cannot be restored"));
+        QVERIFY(tells("namespaceWarning", "EncryptionConfiguration"));
 
         // Ticks and the selection outlast the choice of the keys.
         tick("ConfigMap");
@@ -298,6 +300,7 @@ private slots:
         QVERIFY(tells("namespaceEmpty", "1 deleted namespace") && tells("namespaceHint", "older revision"));
         QVERIFY(chooseName("staging") && tells("namespaceCount", "8 of 13"));
         QCOMPARE(w->part<QLineEdit>("namespaceRevision")->text(), QString::number(whole));
+        QVERIFY(!w->says("namespaceHint", "older revision"));
 
         QVERIFY(chooseName("shop") && tells("namespaceCount", " of 14"));
         QCOMPARE(w->part<QLineEdit>("namespaceRevision")->text(), QString());

@@ -75,7 +75,8 @@ private slots:
         QVERIFY(plant(m_server, healthyShop()));
         QVERIFY(tells("objectCheckOffer", "Kubernetes objects"));
         QVERIFY(w->click("objectCheckOfferLink") && tells("objectCheckTitle", "No problems found"));
-        QVERIFY(w->says("objectCheckState", "Checked 2 object"));
+        QVERIFY(w->says("objectCheckState", "Checked 2 object") &&
+                w->says("objectCheckState", "below /registry/"));
         QTest::keyClick(w->window.focusWidget(), Qt::Key_Escape);
         QVERIFY(w->part("clusterMembers"));
     }
@@ -135,7 +136,7 @@ private slots:
         QVERIFY(tells("objectCheckTitle", "No problems found") && !w->part("objectCheckGaps"));
         QVERIFY(w->says("adviceEffect", "encrypts this resource with key2")); // the selection has stayed
         QCOMPARE(copiedCommand("key1"), "kubectl get secrets -A -o json | kubectl replace -f -");
-        QVERIFY(w->row("objectFindings", "key2").contains("written like this now") &&
+        QVERIFY(w->row("objectFindings", "key2").contains("current key") &&
                 w->row("objectFindings", "key3").contains("No object needs"));
         QVERIFY(w->select("adviceObjects", "shop/aescbc"));
         QTest::keyClick(w->part("adviceObjects"), Qt::Key_Return);
@@ -195,6 +196,20 @@ private slots:
         QVERIFY(w->select("objectFindings", "legacy/held") && w->says("adviceCause", "when it was taken") &&
                 w->says("adviceNextStep", "A snapshot cannot be changed."));
         QVERIFY(w->click("snapshotBackButton") && w->part("snapshotMembers"));
+    }
+
+    void aRecentDeletionHasItsFinalizersButNoCommand()
+    {
+        const ObjectAdvice advice = ObjectAdvice::ofDeletion(
+            {.resource = "pods", .name = "web", .head = {.finalizers = {"example.com/never"}}});
+        QVERIFY(advice.summary.contains(u"example.com/never") && advice.command.isEmpty());
+    }
+
+    void encryptionNamesItsPrefixAmongSeveral()
+    {
+        const EncryptionUse use{.folder = "/a/secrets/", .resource = "secrets"};
+        QVERIFY(ObjectAdvice::of(use, {.prefixes = {"/a/"}}, {}).title.startsWith(u"secrets"));
+        QVERIFY(ObjectAdvice::of(use, {.prefixes = {"/a/", "/b/"}}, {}).title.startsWith(u"/a/secrets/"));
     }
 
     void aNameReachesKubectlAsOneWord()

@@ -261,7 +261,7 @@ private slots:
         for (const qint64 now : {longAgo - 30, longAgo + ObjectCheck::stuckAfterSeconds - 1}) {
             const ObjectReport report = checked(keys, {.now = now});
             QCOMPARE(faultsOf(report), "");
-            QCOMPARE(report.deleting, 1);
+            QCOMPARE(report.deleting.count, 1);
         }
         QCOMPARE(faultsOf(checked(keys, {.now = longAgo + ObjectCheck::stuckAfterSeconds})),
                  "stuck pods/shop/old");

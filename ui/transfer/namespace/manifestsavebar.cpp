@@ -94,7 +94,7 @@ void ManifestSaveBar::setNarrow(bool isNarrow)
     m_halves->setAlignment(m_saveParts, isNarrow ? Qt::Alignment() : Qt::AlignBottom);
 }
 
-void ManifestSaveBar::setFile(const SharedPlan &plan, const QBitArray &ticked, qsizetype missing)
+void ManifestSaveBar::setFile(const SharedPlan &plan, const QBitArray &ticked, Missing missing)
 {
     if (std::exchange(m_plan, plan) != plan)
         describe({});
@@ -117,9 +117,15 @@ QString ManifestSaveBar::proposedName() const
     return safeFileName(m_plan->name, '/') + QLatin1String(".yaml");
 }
 
-QString ManifestSaveBar::missingText(qsizetype missing)
+QString ManifestSaveBar::missingText(Missing missing)
 {
-    return missing == 0 ? QString() : tr("%Ln object(s) cannot be restored.", nullptr, int(missing));
+    QStringList sentences;
+    if (missing.withoutKey > 0)
+        sentences +=
+            tr("%Ln object(s) need their EncryptionConfiguration.", nullptr, int(missing.withoutKey));
+    if (missing.others > 0)
+        sentences += tr("%Ln object(s) cannot be restored.", nullptr, int(missing.others));
+    return sentences.join(u' ');
 }
 
 void ManifestSaveBar::refresh()
@@ -158,7 +164,7 @@ void ManifestSaveBar::askForFile()
 }
 
 void ManifestSaveBar::save(const QString &path, const SharedPlan &plan, const QBitArray &ticked,
-                           qsizetype missing)
+                           Missing missing)
 {
     const QString shown = QDir::toNativeSeparators(path);
     m_folder = QFileInfo(path).path();
@@ -176,9 +182,11 @@ void ManifestSaveBar::save(const QString &path, const SharedPlan &plan, const QB
             tr("Saved %Ln object(s) to %1. Only you can read the file.", nullptr, int(outcome.second))
                 .arg(shown);
         // Some objects are decoded only for the file, and may fail then.
-        const qsizetype lacking = missing + ticked.count(true) - outcome.second;
-        m_message.showMessage(lacking > 0 ? MessageBar::Severity::Warning : MessageBar::Severity::Information,
-                              QString(saved + u' ' + missingText(lacking)).trimmed());
+        const QString lacking =
+            missingText({missing.withoutKey, missing.others + ticked.count(true) - outcome.second});
+        m_message.showMessage(!lacking.isEmpty() ? MessageBar::Severity::Warning
+                                                 : MessageBar::Severity::Information,
+                              QString(saved + u' ' + lacking).trimmed());
         m_savedPath = plan == m_plan && ticked == m_ticked ? shown : QString();
         refresh();
     });

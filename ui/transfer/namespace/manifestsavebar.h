@@ -29,22 +29,29 @@ class ManifestSaveBar final : public QWidget
     Q_DISABLE_COPY_MOVE(ManifestSaveBar)
 
 public:
+    /// Objects that are needed, but cannot be ticked.
+    struct Missing
+    {
+        qsizetype withoutKey = 0; ///< another EncryptionConfiguration can help
+        qsizetype others = 0;
+    };
+
     /// `message` is borrowed, and gets the outcome of saving.
     ManifestSaveBar(MessageBar &message, QWidget *parent);
     ~ManifestSaveBar() override;
 
-    /// Null = there is nothing to save. `missing` objects are needed, but cannot be ticked.
-    void setFile(const SharedPlan &plan, const QBitArray &ticked, qsizetype missing);
+    /// Null = there is nothing to save.
+    void setFile(const SharedPlan &plan, const QBitArray &ticked, Missing missing);
     /// Takes the counts and the needs of that file.
     void describe(const ManifestFile &file);
     void setNarrow(bool isNarrow);
 
 private:
     void askForFile();
-    void save(const QString &path, const SharedPlan &plan, const QBitArray &ticked, qsizetype missing);
+    void save(const QString &path, const SharedPlan &plan, const QBitArray &ticked, Missing missing);
     void refresh();
     [[nodiscard]] QString proposedName() const;
-    [[nodiscard]] static QString missingText(qsizetype missing);
+    [[nodiscard]] static QString missingText(Missing missing);
 
     MessageBar &m_message;
     QBoxLayout *m_halves;
@@ -57,7 +64,7 @@ private:
 
     SharedPlan m_plan;
     QBitArray m_ticked;
-    qsizetype m_missing = 0;
+    Missing m_missing;
     qsizetype m_secrets = 0;
     bool m_hasDefinitions = false;
     bool m_needsServerSide = false;

@@ -74,13 +74,12 @@ void NamespaceChoice::buildSourceRow()
     m_revision->setFont(monospaceFont());
     m_revision->setPlaceholderText(tr("latest"));
     m_revision->setFixedWidth(16 * m_revision->fontMetrics().horizontalAdvance(u'0'));
-    auto *const hint = new CutLabel(row);
-    hint->setObjectName(QStringLiteral("namespaceHint"));
-    hint->setForegroundRole(QPalette::PlaceholderText);
-    row->parts().addWidget(hint, 1);
+    m_hint = new CutLabel(row);
+    m_hint->setObjectName(QStringLiteral("namespaceHint"));
+    m_hint->setForegroundRole(QPalette::PlaceholderText);
+    row->parts().addWidget(m_hint, 1);
     if (!m_isLive)
         return;
-    hint->setText(tr("A deleted namespace needs an older revision or a snapshot."));
     auto *const open = new QPushButton(tr("Open Snapshot…"), row);
     open->setObjectName(QStringLiteral("namespaceOpenSnapshot"));
     open->setAutoDefault(true);
@@ -152,6 +151,9 @@ void NamespaceChoice::follow()
     m_sourceRow->setVisible(m_isLive || hasSeveral || m_reader.revision() > 0 || m_revision->hasFocus());
     if (!m_revision->isModified() || !m_revision->hasFocus())
         m_revision->setText(m_reader.revision() > 0 ? QString::number(m_reader.revision()) : QString());
+    m_hint->setText(m_isLive && m_reader.revision() == 0
+                        ? tr("A deleted namespace needs an older revision or a snapshot.")
+                        : QString());
     fillNames();
     const QString fates[] = {{}, tr("still in %1"), tr("is being deleted in %1"), tr("no longer in %1")};
     const QString &fate = fates[m_reader.name().isEmpty() ? 0 : int(m_reader.fateOf(m_reader.name()))];

@@ -53,6 +53,7 @@ private:
     QWidget *m_page;
     QWidget *m_sourceRow = nullptr;
     QWidget *m_nameRow = nullptr;
+    CutLabel *m_hint = nullptr;
     QLabel *m_prefixLabel = nullptr;
     QComboBox *m_prefix;
     QLineEdit *m_revision;

@@ -202,11 +202,13 @@ void NamespacePage::followTicks()
 {
     const SharedPlan &plan = m_model->plan();
     const QBitArray &ticked = m_model->ticked();
-    qsizetype missing = 0;
+    ManifestSaveBar::Missing missing;
     for (qsizetype i = 0; i < ticked.size(); ++i) {
-        if (plan->objects[size_t(i)].advice == PlannedObject::Advice::Impossible &&
-            !m_reader->existing().testBit(i))
-            ++missing;
+        const PlannedObject &one = plan->objects[size_t(i)];
+        const bool lacksKey =
+            one.problem == DecryptionProblem::NoKeys || one.problem == DecryptionProblem::MissingKey;
+        if (one.advice == PlannedObject::Advice::Impossible && !m_reader->existing().testBit(i))
+            ++(lacksKey ? missing.withoutKey : missing.others);
     }
     m_choice->setCount(ticked.count(true), ticked.size());
     m_saveBar->setFile(plan, ticked, missing);
@@ -222,10 +224,12 @@ void NamespacePage::warnOfPlan()
     const auto terminating =
         std::ranges::find(plan->objects, PlannedObject::Remark::WasTerminating, &PlannedObject::remark);
     if (terminating != plan->objects.end()) {
-        m_message->showMessage(MessageBar::Severity::Warning,
-                               tr("%1 was already being deleted then, so some of its objects may be missing. "
-                                  "An older revision or snapshot may have more.")
-                                   .arg(shortName(plan->name)));
+        const QString warning = isLive() && m_reader->revision() == 0
+                                    ? tr("%1 is being deleted, so some of its objects may be missing. An "
+                                         "older revision or snapshot may have more.")
+                                    : tr("%1 was already being deleted then, so some of its objects may be "
+                                         "missing. An older revision or snapshot may have more.");
+        m_message->showMessage(MessageBar::Severity::Warning, warning.arg(shortName(plan->name)));
         if (m_keys.store().features().history && plan->at.value > m_reader->history().oldest)
             connect(m_message->addButton(tr("Go Back Further"), QStringLiteral("namespaceGoBack")),
                     &QPushButton::clicked, m_reader, &NamespaceReader::goBeforeDeletion,
@@ -323,6 +327,10 @@ void NamespacePage::leadToSnapshot()
     if (!m_awaitsSnapshot || place.keys == &m_keys || place.keys->store().features().changes)
         return;
     m_awaitsSnapshot = false;
+    const QString file = m_keys.preferences().encryptionFile().path;
+    Preferences &theirs = place.keys->preferences();
+    if (m_encryptionKeys && !file.isEmpty() && theirs.encryptionFile().path.isEmpty())
+        theirs.chooseEncryptionFile(file);
     const TransferRequest request{.kind = TransferRequest::Kind::RestoreNamespace,
                                   .keys = place.keys,
                                   .prefix = m_reader->prefixes().value(0) + "namespaces/" + m_reader->name()};

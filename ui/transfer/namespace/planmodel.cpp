@@ -125,7 +125,7 @@ ListCell PlanModel::remarkOf(PlanRange kind) const
     const bool namesObject =
         most == Remark && object(chosen).remark == PlannedObject::Remark::MadeByKubernetes;
     if (alike < kind.count && !namesObject)
-        remark.text = tr("%1 of them: %2").arg(formatNumber(alike), remark.text);
+        remark.text = tr("%Ln object(s): %1", nullptr, int(alike)).arg(remark.text);
     return remark;
 }
 

@@ -92,7 +92,11 @@ void PlanView::takePlan()
 {
     fitColumns();
     const QModelIndex former = m_model.indexOf(m_selectedKey);
-    setCurrentIndex(former.isValid() ? former : m_model.index(1, PlanModel::NameColumn));
+    QModelIndex ticked = m_model.index(1, PlanModel::NameColumn);
+    const QModelIndex first = ticked;
+    while (ticked.isValid() && ticked.data(Qt::CheckStateRole).toInt() == Qt::Unchecked)
+        ticked = ticked.siblingAtRow(ticked.row() + 1);
+    setCurrentIndex(former.isValid() ? former : ticked.isValid() ? ticked : first);
     if (former.isValid())
         scrollTo(former);
 }
