@@ -262,9 +262,11 @@ void WorkShelf::followSecrets(WorkKeeper &keeper)
     if (m_view.session().settings().keepSecrets)
         return keeper.keepSecrets();
     connect(&keeper, &WorkKeeper::secretsWithheld, this, [this] {
-        m_view.messages().show("secrets",
-                               {.text = tr("The values of Secrets are not kept on disk. Their staged changes "
-                                           "and their undo last until this tab is closed.")});
+        m_view.messages().show(
+            "secrets",
+            {.text =
+                 tr("The values of unencrypted Secrets are not kept on disk. Their staged changes and their "
+                    "undo last until this tab is closed. Encrypted Secrets are kept as cipher text.")});
     });
     connect(&keeper, &WorkKeeper::storedSecretsFound, this, [this, &keeper] {
         const auto remove = [this, &keeper] {

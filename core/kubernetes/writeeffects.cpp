@@ -46,13 +46,14 @@ void WriteEffects::addExpiry(const QByteArray &key, const StoredObject &object, 
         add(expiry == Expiry::Set ? ApiServerEffect::Expires : ApiServerEffect::NoLongerExpires, key, object);
 }
 
-void WriteEffects::addDeletion(const QByteArray &key, const QByteArray &value)
+void WriteEffects::addDeletion(const QByteArray &key, const QByteArray &value, const ObjectReader &read)
 {
     using enum ApiServerEffect;
     if (const std::optional<StoredObject> object = storedObject(value); object && !object->isDamaged)
-        add(object->contradicts(key)     ? MisnamedGone
-            : object->provider.isEmpty() ? Deleted
-                                         : EncryptedGone,
+        add(object->contradicts(key)              ? MisnamedGone
+            : object->provider.isEmpty()          ? Deleted
+            : read && read(key, value).isRejected ? RejectedGone
+                                                  : EncryptedGone,
             key, *object);
 }
 
@@ -82,6 +83,14 @@ bool WriteEffects::onlySkipsValidation() const
 {
     return std::ranges::all_of(m_findings, [](const auto &found) {
         return found.first == ApiServerEffect::Changed || found.first == ApiServerEffect::Created;
+    });
+}
+
+bool WriteEffects::onlyDeletes() const
+{
+    using enum ApiServerEffect;
+    return std::ranges::all_of(m_findings, [](const auto &found) {
+        return QList{MisnamedGone, EncryptedGone, Deleted, RejectedGone}.contains(found.first);
     });
 }
 

@@ -21,6 +21,7 @@ enum class ApiServerEffect {
     MisnamedGone,   ///< deleting it announces the object that it names as deleted
     EncryptedGone,  ///< the same, if it is a copy that can be decrypted
     Deleted,        ///< without finalizers and without a grace period
+    RejectedGone,   ///< it is deleted, and the encryption key of its name does not decrypt it
     Expires,        ///< it gets a lease or a time to live
     Changed,        ///< without validation
     Created,        ///< without validation
@@ -32,6 +33,7 @@ struct ObjectReading
 {
     QByteArray value = {}; ///< decrypted, if it is encrypted and that is possible
     QString defect = {};   ///< why an API server cannot read it, in words for the user; empty = none is known
+    bool isRejected = false; ///< the encryption key that it names is at hand, and does not decrypt it
 };
 /// Comes from above, since this room knows neither formats nor encryption keys.
 using ObjectReader = std::function<ObjectReading(const QByteArray &key, const QByteArray &value)>;
@@ -61,7 +63,7 @@ public:
     /// Notes that `key` keeps its value.
     void addExpiry(const QByteArray &key, const QByteArray &value, Expiry expiry);
     /// Deleting a damaged object has no effect here: it is the way to mend a cluster.
-    void addDeletion(const QByteArray &key, const QByteArray &value);
+    void addDeletion(const QByteArray &key, const QByteArray &value, const ObjectReader &read = {});
     /// Notes a write of an undo; `after` is empty if it deletes the key. What puts an object back under its
     /// own name has no effect here. Deleting a copy has, unless it is half of a renaming.
     void addUndo(const QByteArray &key, const QByteArray &before, const std::optional<QByteArray> &after,
@@ -76,6 +78,8 @@ public:
     [[nodiscard]] int harm() const;
     /// Whether there is no effect but Changed and Created.
     [[nodiscard]] bool onlySkipsValidation() const;
+    /// Whether every effect is that of a deletion.
+    [[nodiscard]] bool onlyDeletes() const;
 
     QByteArrayList foundPrefixes; ///< they are usual places too; set them before the first write
     bool revokesLease = false;    ///< the keys are deleted by revoking their lease

@@ -125,7 +125,7 @@ QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features)
     if (run.missing > 0)
         parts += tr("%1 cannot be undone").arg(keysText(run.missing));
     if (!run.withheld.isEmpty())
-        parts += tr("values of %Ln Secret(s) not kept on disk", nullptr, int(run.withheld.size()));
+        parts += tr("%Ln Secret(s) not on disk", nullptr, int(run.withheld.size()));
     if (run.size() == 1)
         parts += onlyEffect;
     for (const auto &[count, words] : {std::pair{sum.created, tr("%1 created")},

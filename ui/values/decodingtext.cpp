@@ -153,6 +153,8 @@ QString DecodingText::notDecoded(const DecodingError &error)
         return tr("This %1 value is %2. Decoding stopped at %3.")
             .arg(formatName(error.step), problem(error), place(error));
     default:
+        if (error.step == QLatin1String("Kubernetes"))
+            return tr("Not a valid Kubernetes object (%1: %2).").arg(place(error), problem(error));
         return tr("Not valid %1 (%2: %3).").arg(formatName(error.step), place(error), problem(error));
     }
 }

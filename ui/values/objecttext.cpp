@@ -88,4 +88,10 @@ QString ObjectText::bypassWarning()
               "it. kubectl is the safe way.");
 }
 
+QString ObjectText::mendingWarning()
+{
+    return tr("This write mends an object that the Kubernetes API server cannot read. It bypasses that "
+              "server, so nothing validates it, and controllers act on it.");
+}
+
 } // namespace etcdscope

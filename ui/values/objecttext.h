@@ -29,6 +29,8 @@ public:
     [[nodiscard]] static QString refusal(const DecodingError &damage);
     /// The warning beside the button that writes an object.
     [[nodiscard]] static QString bypassWarning();
+    /// In its place, if the write makes an unreadable object readable.
+    [[nodiscard]] static QString mendingWarning();
 };
 
 } // namespace etcdscope

@@ -74,6 +74,11 @@ void SecretCover::present(const QByteArray &value, const Encoding &encoding)
         });
 }
 
+void SecretCover::addTool(QWidget *tool)
+{
+    m_tools->parts().addWidget(tool);
+}
+
 void SecretCover::uncover()
 {
     if (!m_button->showsValues())

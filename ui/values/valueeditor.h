@@ -63,6 +63,8 @@ public:
     [[nodiscard]] const Encoding &encoding() const;
     /// Says what is wrong with the edit; empty if nothing is.
     [[nodiscard]] QString problem() const;
+    /// While blocked: puts the cursor on the faulty place, and shows it.
+    void goToProblem();
     /// Whether the decoded text cannot be encoded. Then value() has the last text that could, and must not be
     /// saved.
     [[nodiscard]] bool isBlocked() const { return m_isBlocked; }

@@ -245,6 +245,12 @@ QString ValueEditor::problem() const
     return error ? DecodingText::damage(*error) : QString();
 }
 
+void ValueEditor::goToProblem()
+{
+    if (m_isBlocked && m_readerError && m_readerError->line > 0)
+        m_reader->goTo(m_readerError->line, m_readerError->column);
+}
+
 void ValueEditor::updateNote()
 {
     m_proposal = m_analysis->proposal();

@@ -4,6 +4,7 @@
 #include "core/preferences/preferences.h"
 #include "core/session/link.h"
 #include "core/session/session.h"
+#include "core/values/encryption.h"
 #include "ui/values/encryptionchooser.h"
 #include "ui/widgets/encryptiontext.h"
 #include "ui/window/messagestack.h"
@@ -105,11 +106,16 @@ void DecryptionAction::tell(Preferences &preferences)
                                                  .text = EncryptionText::fileError(file.attempt, *file.error),
                                                  .buttons = buttons});
     } else if (saysSuccess && !file.path.isEmpty()) {
-        m_view.messages().show(
-            encryptionTopic, {.text = tr("Encrypted objects are read with %1. Its keys stay in memory until "
-                                         "this tab is closed.")
-                                          .arg(QFileInfo(file.path).fileName()),
-                              .buttons = {stop}});
+        const auto keys = preferences.rules().encryptionKeys();
+        const auto count =
+            std::ranges::count_if(keys ? keys->names() : QList<EncryptedBy>(),
+                                  [](const EncryptedBy &name) { return name.provider != "kms"; });
+        m_view.messages().show(encryptionTopic,
+                               {.text = tr("Encrypted objects are tried with the %Ln key(s) in %1. Keys stay "
+                                           "in memory until this tab is closed.",
+                                           nullptr, int(count))
+                                            .arg(QFileInfo(file.path).fileName()),
+                                .buttons = {stop}});
     }
 }
 

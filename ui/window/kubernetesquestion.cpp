@@ -75,6 +75,11 @@ public:
         case ApiServerEffect::Deleted:
             return tr("The API server announces the object as deleted, without waiting for finalizers. "
                       "Controllers remove what belongs to it, and Undo does not create that again.");
+        case ApiServerEffect::RejectedGone:
+            return tr("The chosen EncryptionConfiguration does not decrypt this value. If the API server "
+                      "uses that file, listing this kind of object fails, and deleting the key mends that. "
+                      "If it has another key that fits, it announces the object as deleted, and controllers "
+                      "remove what belongs to it.");
         case ApiServerEffect::Expires:
             return tr(
                 "etcd deletes the object when its time is up, without waiting for finalizers, unless the "
@@ -100,8 +105,10 @@ public:
                 lines += tr("This is not where an API server usually keeps its objects. The following holds "
                             "only if one uses this prefix.");
             lines += finding.defect.isEmpty() ? consequence(effect) : finding.defect;
+            const bool isEncryptedGone =
+                effect == ApiServerEffect::EncryptedGone || effect == ApiServerEffect::RejectedGone;
             if (effect == ApiServerEffect::MisnamedGone ||
-                (effect == ApiServerEffect::EncryptedGone && !finding.object.isBoundToKey()))
+                (isEncryptedGone && !finding.object.isBoundToKey()))
                 lines += tr("If deleting a copy takes the original off the lists, write the same bytes to "
                             "the original's key again. Then it is listed again.");
             paragraphs += lines.join(u'\n');
@@ -113,9 +120,11 @@ public:
         if (effects.isPartial)
             paragraphs += tr("Not all keys were examined, so there may be more. Your answer holds for them "
                              "too, but a copy or an import asks again if it finds worse.");
-        paragraphs +=
-            tr("An API server sees only the keys below its prefix, usually /registry/. There, kubectl "
-               "is the safe way.");
+        // kubectl cannot delete what the API server cannot read.
+        if (effects.findings().size() > 1 || !effects.findings().contains(ApiServerEffect::RejectedGone))
+            paragraphs +=
+                tr("An API server sees only the keys below its prefix, usually /registry/. There, kubectl "
+                   "is the safe way.");
         return paragraphs.join(QLatin1String("\n\n"));
     }
 };
@@ -125,7 +134,7 @@ ObjectReading readingOfObject(const QByteArray &key, const QByteArray &value, co
 {
     const Decrypted clear = clearValue(value, key, keys);
     if (clear.problem)
-        return {value};
+        return {.value = value, .isRejected = clear.problem == DecryptionProblem::Rejected};
     const std::optional<ObjectDefect> defect = examineObject(clear.bytes, {.items = 50'000}).defect;
     return {clear.bytes, defect ? ObjectText::defect(*defect) : QString()};
 }
@@ -157,7 +166,7 @@ void KubernetesQuestion::install(Session &session, KeySpace &keys, QWidget &view
 
 KubernetesQuestion::KubernetesQuestion(Session &session, const WriteEffects &effects, QWidget &view)
     : QMessageBox(Warning, tr("Kubernetes Objects"), {}, NoButton, &view)
-    , m_confirm(addButton(tr("Write Anyway"), DestructiveRole))
+    , m_confirm(addButton(effects.onlyDeletes() ? tr("Delete Anyway") : tr("Write Anyway"), DestructiveRole))
 {
     setObjectName(QStringLiteral("kubernetesQuestion"));
     setAttribute(Qt::WA_DeleteOnClose);

@@ -18,6 +18,9 @@ namespace etcdscope {
 namespace {
 
 constexpr auto IdProperty = "etcdscopeId";
+/// The owner of an action sets this while faulty input disables it: a QPointer to a QAction that shows the
+/// fault.
+constexpr auto FaultProperty = "etcdscopeFault";
 constexpr auto GroupProperty = "etcdscopeGroup";
 constexpr auto EffectProperty = "etcdscopeEffect";
 constexpr auto SectionProperty = "etcdscopeSection";
@@ -265,8 +268,13 @@ MessageBar *ActionRegistry::barFor(const QWidget &focus) const
 
 void ActionRegistry::explain(const QAction &action, MessageBar &bar)
 {
-    bar.showMessage(MessageBar::Severity::Information, reasonOf(&action));
     const QObject *refuser = refuserOf(action);
+    const auto fault =
+        refuser ? QPointer<QAction>() : action.property(FaultProperty).value<QPointer<QAction>>();
+    bar.showMessage(fault ? MessageBar::Severity::Error : MessageBar::Severity::Information,
+                    reasonOf(&action));
+    if (fault) // once the bar has taken its room
+        QMetaObject::invokeMethod(fault.data(), &QAction::trigger, Qt::QueuedConnection);
     const auto remedy =
         refuser ? refuser->property(RemedyProperty).value<QPointer<QAction>>() : QPointer<QAction>();
     if (remedy) {

@@ -221,7 +221,7 @@ void WriteExaminer::add(const Write &write, bool isUndo)
     if (isUndo)
         return m_effects.addUndo(write.key, before, write.valueAfter(), !write.partner.isEmpty());
     if (write.wanted == Write::Wanted::Gone)
-        return m_effects.addDeletion(write.key, before);
+        return m_effects.addDeletion(write.key, before, m_reader);
     if (write.wanted == Write::Wanted::Unchanged)
         return m_effects.addExpiry(write.key, before, expiryOf(write));
     if (m_effects.addPut(write.key, before, write.value, expiryOf(write), m_reader))

@@ -91,6 +91,20 @@ private slots:
         QVERIFY(w->click("session.stopDecrypting") && keys().preferences().encryptionFile().path.isEmpty());
     }
 
+    void deletingARejectedCopySaysWhatIsKnown()
+    {
+        beginWithSecret();
+        const QByteArray copy = secretKey + '2';
+        store(copy, encrypted(protobufSecret("hunter2"), secretKey));
+        open();
+        QVERIFY(goTo(secretKey) && w->click("noteChooseEncryption") && answer(w->window, m_file) &&
+                shows("kind: Secret"));
+        keys().writer().start(Write::remove(entry(copy)));
+        QVERIFY(tells("kubernetesQuestion", "does not decrypt this value"));
+        QVERIFY(w->says("kubernetesConfirm", "Delete Anyway") && !w->says("kubernetesQuestion", "safe way"));
+        QVERIFY(w->click("kubernetesCancel"));
+    }
+
     void theLineOfAQueryOffersTheFile_data()
     {
         QTest::addColumn<bool>("isPlain");
@@ -111,7 +125,7 @@ private slots:
         picture("query");
         emit w->part<QLabel>("queryLineText")->linkActivated(u"decrypt"_s);
         QVERIFY(answer(w->window, m_file) && w->select(isPlain ? "valueResults" : "queryResults", "db"));
-        QVERIFY(tells("session.messages", "are read with encryption-config.yaml"));
+        QVERIFY(tells("session.messages", "in encryption-config.yaml. Keys stay"));
         ETCDSCOPE_SOON(!w->says("queryLineText", "Choose EncryptionConfiguration…"));
         QVERIFY(w->trigger("session.endDecryption") && tells("queryLineText", "are encrypted"));
     }
@@ -156,7 +170,7 @@ private slots:
         QVERIFY(openFile(snapshot));
         ETCDSCOPE_SOON(run.window->currentSession() && run.window->currentSession()->session().firstLink());
         QVERIFY(openFile(m_file));
-        ETCDSCOPE_SOON(run.said().contains(u"are read with encryption-config.yaml"_s));
+        ETCDSCOPE_SOON(run.said().contains(u"in encryption-config.yaml. Keys stay"_s));
         QVERIFY(run.window->currentSession()
                     ->session()
                     .firstLink()

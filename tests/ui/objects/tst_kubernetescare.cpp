@@ -54,7 +54,7 @@ private slots:
         openKept();
         QVERIFY(goTo("/a/db") && w->trigger("keys.viewText") && w->type("valueText", manifest("hunter3")));
         QCOMPARE(w->view->unsavedCount(), 1);
-        ETCDSCOPE_SOON(w->says("keyPage", "A Secret is not kept on disk"));
+        ETCDSCOPE_SOON(w->says("keyPage", "kept only in this tab"));
         QVERIFY(w->trigger("keys.save") && w->confirm("save"));
         ETCDSCOPE_SOON(w->says("session.messages", "last until this tab is closed"));
         QVERIFY(w->trigger("view.changes") && w->select("journalList", "Saved /a/db") &&
@@ -67,8 +67,7 @@ private slots:
         QVERIFY(!isOnDisk() && keys().stage().counts().changes == 1);
         QVERIFY(w->trigger("view.changes") && w->select("journalList", "Changed /a/db"));
         const QByteArray row = w->row("journalList", "Changed /a/db");
-        QVERIFY2(row.contains("cannot be undone") && row.contains("not kept on disk") &&
-                     !row.contains("Undo…"),
+        QVERIFY2(row.contains("cannot be undone") && row.contains("not on disk") && !row.contains("Undo…"),
                  row.constData());
     }
 

@@ -62,7 +62,14 @@ private slots:
         QVERIFY(!w->part("saveButton")->isEnabled() && !w->part("stageButton")->isEnabled());
         picture("quantity");
 
-        QVERIFY(retype("2GB", "2Gi") && w->trigger("keys.save") && tells("saveApiServer", "bypasses"));
+        reader()->goTo(1, 1);
+        reader()->setFocus();
+        ETCDSCOPE_SOON(reader()->hasFocus());
+        QTest::keyClick(reader(), Qt::Key_S, Qt::ControlModifier);
+        ETCDSCOPE_SOON(reader()->textCursor().blockNumber() > 0);
+
+        QVERIFY(retype("2GB", "2Gi") && tells("keyNote", "Not saved") && !w->says("keyNote", "changed"));
+        QVERIFY(w->trigger("keys.save") && tells("saveApiServer", "bypasses"));
         ETCDSCOPE_SOON(w->part("saveCancel")->hasFocus());
         picture("save");
         QVERIFY(w->click("saveConfirm") && isSaved());
@@ -89,7 +96,8 @@ private slots:
             Write::save(entry(podKey), QByteArray(pod).replace(pod.indexOf("1Gi"), 3, "1GB")));
         QVERIFY(tells("kubernetesQuestion", "“1GB” is not a quantity") && w->click("kubernetesConfirm"));
         QVERIFY(tells("objectDefect", "emptyDir.sizeLimit") && w->click("valueAsDecoded"));
-        QVERIFY(retype("1GB", "1Gi") && w->trigger("keys.save") && w->click("saveConfirm") && isSaved());
+        QVERIFY(retype("1GB", "1Gi") && w->trigger("keys.save") && tells("saveApiServer", "mends"));
+        QVERIFY(w->click("saveConfirm") && isSaved());
         QCOMPARE(entry(podKey).value, pod);
         ETCDSCOPE_SOON(!w->part("objectDefect"));
     }

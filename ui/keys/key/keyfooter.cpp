@@ -129,16 +129,21 @@ QString KeyFooter::noteText()
         return m_passing;
     if (!m_key.mayWrite())
         return tr("Not saved: this user may not write this key");
-    const QString text = draft->base.modRevision == 0 ? tr("Not saved: new key") : changedText(*draft);
     const WorkKeeper *const keeper = m_key.keys().workKeeper();
-    return keeper && keeper->secrets().withholds(*draft) ? tr("%1. A Secret is not kept on disk").arg(text)
-                                                         : text;
+    if (keeper && keeper->secrets().withholds(*draft))
+        return tr("Not saved, and kept only in this tab");
+    return draft->base.modRevision == 0 ? tr("Not saved: new key") : changedText(*draft);
 }
 
 QString KeyFooter::changedText(const Draft &draft)
 {
-    if (isEncrypted(draft.base.value) || isEncrypted(draft.value))
-        return tr("Not saved"); // any edit changes all of a cipher text
+    // One typed character changes all of a cipher text, and lengths far before it in a binary format.
+    const Encoding &encoding = m_editor.encoding();
+    const bool isEditedAsStored =
+        encoding.wrappers.isEmpty() &&
+        QByteArrayList{"", "text", "binary", "json", "yaml"}.contains(encoding.format);
+    if (!isEditedAsStored || isEncrypted(draft.base.value) || isEncrypted(draft.value))
+        return tr("Not saved");
     // Facts change often, and counting takes some ms for 10 MiB.
     if (!m_measuredBase.isSharedWith(draft.base.value) || !m_measured.isSharedWith(draft.value)) {
         m_measuredBase = draft.base.value;

@@ -39,6 +39,7 @@
 #include <QAction>
 #include <QKeyEvent>
 #include <QMenu>
+#include <QPointer>
 #include <QPushButton>
 #include <QSplitter>
 #include <QToolButton>
@@ -109,7 +110,9 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     m_format = new KeyFormat(key, *m_editor, *actions.table, this);
     connect(actions.schema, &QAction::triggered, m_format, &KeyFormat::editRule);
     layout->addWidget(m_format);
-    layout->addWidget(new ObjectPanel(key, this));
+    auto *const object = new ObjectPanel(key, this);
+    m_cover->addTool(object->linkOfSecret());
+    layout->addWidget(object);
     layout->addWidget(new ChangeNote(key, this));
     auto *const stale = new NoteLine(Glyph::Warning, QStringLiteral("keyStale"), this);
     stale->setContentsMargins(16, 4, 12, 4);
@@ -139,6 +142,8 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
         updateFooter(); // it can be saved at once
     });
     connect(m_editor, &ValueEditor::problemChanged, this, &KeyPage::updateFooter);
+    m_showFault = new QAction(this);
+    connect(m_showFault, &QAction::triggered, m_editor, &ValueEditor::goToProblem);
     connect(m_editor, &ValueEditor::viewerChosen, this,
             [this](const QByteArray &viewer) { m_viewers.insert(m_key.key(), viewer); });
     connect(m_messages, &KeyMessages::compareRequested, this, &KeyPage::compare);
@@ -560,9 +565,12 @@ void KeyPage::updateFooter()
             m_key.staged() ? tr("This value is staged. Apply it in Changes.") : tr("Nothing was changed.");
     else if (!editing)
         reason = tr("Confirm or go back to the editor first.");
-    for (QAction *const action : {m_actions.save, m_actions.stage})
-        ActionRegistry::setUnavailable(
-            action, m_editor->isBlocked() && !m_editor->isHolding() ? m_editor->problem() : reason);
+    const bool isFaulty = m_editor->isBlocked() && !m_editor->isHolding();
+    for (QAction *const action : {m_actions.save, m_actions.stage}) {
+        action->setProperty("etcdscopeFault",
+                            isFaulty ? QVariant::fromValue(QPointer(m_showFault)) : QVariant());
+        ActionRegistry::setUnavailable(action, isFaulty ? m_editor->problem() : reason);
+    }
     ActionRegistry::setUnavailable(m_actions.revert, reason);
 }
 

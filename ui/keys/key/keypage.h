@@ -108,6 +108,7 @@ private:
     MessageBar *m_refusal;
     ValueFiles *m_files;
     SaveSheet *m_save;
+    QAction *m_showFault = nullptr;      // for ActionRegistry, when it explains why the edit cannot be saved
     ConflictSheet *m_conflict = nullptr; // made when it is needed
     EmptyView *m_notice;
     KeyFooter *m_footer;

@@ -34,6 +34,7 @@ ObjectPanel::ObjectPanel(OpenKey &key, QWidget *parent)
     , m_ownerLink(new QPushButton(m_relations))
     , m_ownerText(new CutLabel(m_relations))
     , m_owned(new QPushButton(tr("Show What It Owns"), m_relations))
+    , m_ownedBySecret(new QPushButton(m_owned->text(), this))
     , m_defect(new NoteLine(Glyph::Warning, QStringLiteral("objectDefect"), this))
 {
     setObjectName(QStringLiteral("objectPanel"));
@@ -41,7 +42,10 @@ ObjectPanel::ObjectPanel(OpenKey &key, QWidget *parent)
     m_ownerText->setObjectName(QStringLiteral("objectOwner"));
     m_owned->setObjectName(QStringLiteral("objectOwned"));
     m_owned->setToolTip(tr("Searches for the objects that name this one as their owner."));
-    for (QPushButton *const link : {m_ownerLink, m_owned}) {
+    m_ownedBySecret->setObjectName(QStringLiteral("secretOwned"));
+    m_ownedBySecret->setToolTip(m_owned->toolTip());
+    m_ownedBySecret->hide();
+    for (QPushButton *const link : {m_ownerLink, m_owned, m_ownedBySecret}) {
         setButtonRole(*link, ButtonRole::Link);
         link->setAutoDefault(false);
     }
@@ -67,6 +71,7 @@ ObjectPanel::ObjectPanel(OpenKey &key, QWidget *parent)
                                    .api = m_key.keys().store().api(),
                                    .query = std::make_shared<QueryText>(ownedObjectsQuery(*m_object))});
     });
+    connect(m_ownedBySecret, &QPushButton::clicked, m_owned, &QPushButton::click);
     connect(&key, &OpenKey::opened, this, &ObjectPanel::followKey);
     connect(&key, &OpenKey::factsChanged, this, &ObjectPanel::followKey);
     connect(&key.keys().preferences(), &Preferences::changed, this, &ObjectPanel::followKey);
@@ -120,7 +125,11 @@ void ObjectPanel::present(const std::optional<PlacedObject> &object)
 {
     m_object = object;
     m_reading.cancel();
-    m_relations->setVisible(object && !object->head.uid.isEmpty());
+    const bool hasUid = object && !object->head.uid.isEmpty();
+    const bool isSecret = hasUid && object->head.kind == "Secret" && object->head.apiVersion == "v1";
+    m_owned->setVisible(!isSecret);
+    m_ownedBySecret->setVisible(isSecret);
+    m_relations->setVisible(hasUid && (!isSecret || !object->head.owners.empty()));
     // The editor names any other defect, because it cannot decode the value.
     const std::optional<ObjectDefect> defect = object ? object->head.defect : std::nullopt;
     m_defect->setText(defect && defect->kind == ObjectDefect::Kind::InvalidQuantity

@@ -33,6 +33,9 @@ public:
     /// `key` is borrowed.
     ObjectPanel(OpenKey &key, QWidget *parent);
 
+    /// The link to what a Secret owns. The caller puts it into the row of Show Values, which saves a row.
+    [[nodiscard]] QPushButton *linkOfSecret() const { return m_ownedBySecret; }
+
 private:
     void followKey();
     void present(const std::optional<PlacedObject> &object);
@@ -48,6 +51,7 @@ private:
     QPushButton *m_ownerLink;
     CutLabel *m_ownerText;
     QPushButton *m_owned;
+    QPushButton *m_ownedBySecret;
     NoteLine *m_defect;
 
     // What is shown was read from these.

@@ -4,6 +4,8 @@
 #include "core/base/onworker.h"
 #include "core/edit/journal.h"
 #include "core/kubernetes/storedobject.h"
+#include "core/values/encryption.h"
+#include "core/values/kubernetesobject.h"
 #include "core/values/secret.h"
 #include "core/values/valuetext.h"
 #include "ui/keys/key/targetname.h"
@@ -29,6 +31,26 @@
 #include <utility>
 
 namespace etcdscope {
+
+namespace {
+
+/// Whether an API server cannot read `saved`, and can read `edited` in its place.
+bool mendsStoredObject(const QByteArray &saved, const QByteArray &edited, const Encoding &encoding)
+{
+    if (saved.isEmpty() || !storedObject(edited) ||
+        (!storedObject(saved) && usualResourceFolder(encoding.key).isEmpty()))
+        return false;
+    const Decrypted after = clearValue(edited, encoding.key, encoding.encryptionKeys.get());
+    if (after.problem || examineObject(after.bytes).defect)
+        return false;
+    const Decrypted before = clearValue(saved, encoding.key, encoding.encryptionKeys.get());
+    if (before.problem) // unless the file decrypts the edit, it may just be the wrong one
+        return before.problem == DecryptionProblem::Rejected && encryptedBy(saved) == encryptedBy(edited);
+    const std::optional<ObjectDefect> defect = examineObject(before.bytes).defect;
+    return defect && !ObjectText::defect(*defect).isEmpty();
+}
+
+} // namespace
 
 SaveSheet::SaveSheet(WriteTarget &target, Journal &journal, QWidget *parent)
     : Sheet(target, QStringLiteral("save"), Kind::Form, parent)
@@ -124,10 +146,12 @@ void SaveSheet::compare()
             const Difference difference =
                 covered && !showsSecret ? *covered : readableDifference(left, right, encoding);
             return std::tuple(difference, unifiedRows(difference), damageOf(left, right, encoding),
-                              covered.has_value());
+                              covered.has_value(), mendsStoredObject(left, right, encoding));
         },
         [this](const auto &compared) {
-            const auto &[difference, rows, damage, hasSecret] = compared;
+            const auto &[difference, rows, damage, hasSecret, mends] = compared;
+            if (mends)
+                m_apiServer->showMessage(MessageBar::Severity::Warning, ObjectText::mendingWarning());
             m_secret->setVisible(hasSecret);
             if (damage) {
                 QString warning = tr("%1, counted in the stored value. Click twice to save it anyway.")

@@ -98,10 +98,21 @@ void LayoutButtons::addSubjects(QMenu &menu, const QList<QuerySubject> &checked,
 {
     constexpr qsizetype maxListed = 10;
     const FieldCatalog &catalog = m_search.catalog();
-    const QList<QuerySubject> candidates =
-        checked + m_search.layout().columns + usualFields(catalog, maxListed);
+    QList<QuerySubject> candidates = checked + m_search.layout().columns;
+    // The field "type" is left out beside kubectl's column Type, and "kind" beside the fact Kind.
+    QStringList taken;
+    for (const QuerySubject &subject : std::as_const(candidates)) {
+        if (subject.kind == QuerySubject::Kind::Field && subjectName(subject) != subject.text())
+            taken += subjectName(subject).toLower();
+    }
+    if (catalog.find({"apiVersion"}).count > 0)
+        taken += QStringLiteral("kind");
+    for (const QuerySubject &usual : usualFields(catalog, maxListed)) {
+        if (!taken.contains(usual.text()))
+            candidates += usual;
+    }
     QList<QuerySubject> fields;
-    for (const QuerySubject &subject : candidates) {
+    for (const QuerySubject &subject : std::as_const(candidates)) {
         if (subject.kind == QuerySubject::Kind::Field && !fields.contains(subject))
             fields.append(subject);
     }
