@@ -666,10 +666,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>values of %Ln Secret(s) not kept on disk</source>
+        <source>%Ln Secret(s) not on disk</source>
         <translation>
-            <numerusform>Werte von %Ln Secret nicht auf der Festplatte behalten</numerusform>
-            <numerusform>Werte von %Ln Secrets nicht auf der Festplatte behalten</numerusform>
+            <numerusform>%Ln Secret nicht gesichert</numerusform>
+            <numerusform>%Ln Secrets nicht gesichert</numerusform>
         </translation>
     </message>
 </context>
@@ -1655,10 +1655,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>fehlerhaft</translation>
     </message>
     <message>
-        <source>encrypted at rest: %1, key %2</source>
-        <translation>verschlüsselt gespeichert: %1, Schlüssel %2</translation>
-    </message>
-    <message>
         <source>%1 cannot store %2 here</source>
         <translation>%1 kann %2 hier nicht speichern</translation>
     </message>
@@ -1802,6 +1798,14 @@ Hilfe: &apos;%1 --help&apos;
         <source>%1, byte %2</source>
         <translation>%1, Byte %2</translation>
     </message>
+    <message>
+        <source>encrypted with %1</source>
+        <translation>verschlüsselt mit %1</translation>
+    </message>
+    <message>
+        <source>Not a valid Kubernetes object (%1: %2).</source>
+        <translation>Kein gültiges Kubernetes-Objekt (%1: %2).</translation>
+    </message>
 </context>
 <context>
     <name>DiffRows</name>
@@ -1930,13 +1934,17 @@ Hilfe: &apos;%1 --help&apos;
         <source>The API server announces the object as deleted, without waiting for finalizers. Controllers remove what belongs to it, and Undo does not create that again.</source>
         <translation>Der API-Server meldet das Objekt als gelöscht, ohne auf Finalizer zu warten. Controller entfernen, was dazugehört, und „Rückgängig“ legt das nicht wieder an.</translation>
     </message>
+    <message>
+        <source>The stored object is encrypted, and the new one is not. Whoever reads etcd or a snapshot can read it. If the API server accepts only encrypted objects of this kind, listing them fails.</source>
+        <translation>Das gespeicherte Objekt ist verschlüsselt, das neue nicht. Wer etcd oder einen Snapshot liest, kann es lesen. Nimmt der API-Server von dieser Art nur verschlüsselte Objekte an, schlägt ihr Auflisten fehl.</translation>
+    </message>
+    <message>
+        <source>The chosen EncryptionConfiguration does not decrypt this value. If the API server uses that file, listing this kind of object fails, and deleting the key mends that. If it has another key that fits, it announces the object as deleted, and controllers remove what belongs to it.</source>
+        <translation>Die gewählte EncryptionConfiguration entschlüsselt diesen Wert nicht. Verwendet der API-Server diese Datei, schlägt das Auflisten dieser Objektart fehl, und das Löschen behebt das. Kann er den Wert doch entschlüsseln, meldet er das Objekt als gelöscht, und Controller entfernen, was dazugehört.</translation>
+    </message>
 </context>
 <context>
     <name>EncryptionText</name>
-    <message>
-        <source>decrypted with %1</source>
-        <translation>entschlüsselt mit %1</translation>
-    </message>
     <message>
         <source>This object is encrypted, but damaged: the name of its key is missing.</source>
         <translation>Dieses Objekt ist verschlüsselt, aber beschädigt: Der Name seines Schlüssels fehlt.</translation>
@@ -4311,10 +4319,6 @@ Lease %2, dezimal %3</translation>
         <translation>Kein Manifest für %1 %2: %3</translation>
     </message>
     <message>
-        <source>There is no namespace “%1”, and no other.</source>
-        <translation>Es gibt keinen Namespace „%1“ und auch keinen anderen.</translation>
-    </message>
-    <message>
         <source>There is no namespace “%1”. These exist: %2.</source>
         <translation>Es gibt keinen Namespace „%1“. Diese gibt es: %2.</translation>
     </message>
@@ -4353,6 +4357,10 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>Apply the file twice: objects may stand before their namespace or their definition.</source>
         <translation>Wenden Sie die Datei zweimal an: Objekte können vor ihrem Namespace oder ihrer Definition stehen.</translation>
+    </message>
+    <message>
+        <source>Made by Kubernetes</source>
+        <translation>Von Kubernetes angelegt</translation>
     </message>
 </context>
 <context>
@@ -4431,6 +4439,14 @@ Lease %2, dezimal %3</translation>
 Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>Ohne Quelle gelten die ETCDCTL_-Variablen, sonst 127.0.0.1:2379.
 Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.</translation>
+    </message>
+    <message>
+        <source>No Kubernetes namespace was found at revision %1.</source>
+        <translation>Bei Revision %1 wurde kein Kubernetes-Namespace gefunden.</translation>
+    </message>
+    <message>
+        <source>Searched below %1. For another prefix, use --prefix.</source>
+        <translation>Gesucht wurde unter %1. Ein anderes Präfix geben Sie mit --prefix an.</translation>
     </message>
 </context>
 <context>
@@ -4809,16 +4825,8 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>zuletzt geschrieben bei Revision %1</translation>
     </message>
     <message>
-        <source>written like this now</source>
-        <translation>wird derzeit so geschrieben</translation>
-    </message>
-    <message>
         <source>An API server with the chosen file stores this resource like this.</source>
         <translation>Ein API-Server mit der gewählten Datei speichert diese Ressource so.</translation>
-    </message>
-    <message>
-        <source>to be written again</source>
-        <translation>neu zu schreiben</translation>
     </message>
     <message>
         <source>An API server with the chosen file encrypts this resource with %1. These objects were written before that.</source>
@@ -5102,6 +5110,22 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>Create the namespace again. Then you can use its objects, or delete the namespace with all of them.</source>
         <translation>Legen Sie den Namespace neu an. Dann können Sie seine Objekte nutzen oder den Namespace mit allen löschen.</translation>
     </message>
+    <message>
+        <source>current key</source>
+        <translation>aktueller Schlüssel</translation>
+    </message>
+    <message>
+        <source>the file does not encrypt them</source>
+        <translation>die Datei verschlüsselt sie nicht</translation>
+    </message>
+    <message>
+        <source>outdated: write them again</source>
+        <translation>veraltet: neu schreiben</translation>
+    </message>
+    <message>
+        <source>Check again later. A deletion counts as stuck when it is %1 minutes overdue.</source>
+        <translation>Prüfen Sie später erneut. Ein Löschen gilt als hängend, wenn es %1 Minuten überfällig ist.</translation>
+    </message>
 </context>
 <context>
     <name>ObjectText</name>
@@ -5141,6 +5165,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>This write bypasses the Kubernetes API server. Nothing validates it, and controllers act on it. kubectl is the safe way.</source>
         <translation>Dieser Schreibvorgang umgeht den Kubernetes-API-Server. Nichts prüft ihn, und Controller handeln danach. Der sichere Weg ist kubectl.</translation>
+    </message>
+    <message>
+        <source>This write mends an object that the Kubernetes API server cannot read. It bypasses that server, so nothing validates it, and controllers act on it.</source>
+        <translation>Dieser Schreibvorgang repariert ein Objekt, das der Kubernetes-API-Server nicht lesen kann. Er umgeht den Server, wird also nicht validiert, und Controller reagieren darauf.</translation>
     </message>
 </context>
 <context>
@@ -5800,10 +5828,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Der Inhaber legt sie neu an</translation>
     </message>
     <message>
-        <source>Kubernetes makes %1 itself</source>
-        <translation>Kubernetes legt %1 selbst an</translation>
-    </message>
-    <message>
         <source>Only a record of the past</source>
         <translation>Nur ein Eintrag über Vergangenes</translation>
     </message>
@@ -5841,11 +5865,11 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     </message>
     <message>
         <source>Waits for its retained volume %1</source>
-        <translation>Wartet auf sein erhaltenes Volume %1</translation>
+        <translation>Wartet auf sein beibehaltenes Volume %1</translation>
     </message>
     <message>
         <source>Defines custom resources of the namespace</source>
-        <translation>Definiert Custom Resources des Namespace</translation>
+        <translation>Definiert genutzte Ressourcen</translation>
     </message>
     <message>
         <source>None of its objects is restored</source>
@@ -5941,11 +5965,11 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     </message>
     <message>
         <source>They wait for their retained volumes</source>
-        <translation>Sie warten auf ihre erhaltenen Volumes</translation>
+        <translation>Sie warten auf ihre beibehaltenen Volumes</translation>
     </message>
     <message>
         <source>They define custom resources of the namespace</source>
-        <translation>Sie definieren Custom Resources des Namespace</translation>
+        <translation>Sie definieren genutzte Ressourcen</translation>
     </message>
     <message>
         <source>None of their objects is restored</source>
@@ -6036,20 +6060,28 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Diese Felder sind neuer als Kubernetes %1 oder kein UTF-8 und bleiben nicht wie gespeichert: %2.</translation>
     </message>
     <message>
-        <source>It is encrypted with %1. That key is in the API server&apos;s EncryptionConfiguration.</source>
-        <translation>Es ist mit %1 verschlüsselt. Dieser Schlüssel steht in der EncryptionConfiguration des API-Servers.</translation>
-    </message>
-    <message>
-        <source>It is encrypted with %1, which this EncryptionConfiguration lacks. One from that time may have it.</source>
-        <translation>Es ist mit %1 verschlüsselt, der in dieser EncryptionConfiguration fehlt. Eine aus jener Zeit hat ihn vielleicht.</translation>
-    </message>
-    <message>
-        <source>It is encrypted by the KMS plugin %1. Only an API server with that plugin can read it.</source>
-        <translation>Es ist vom KMS-Plugin %1 verschlüsselt. Nur ein API-Server mit diesem Plugin kann es lesen.</translation>
-    </message>
-    <message>
         <source>%1 of this EncryptionConfiguration does not decrypt it. Another key had that name, or the value is damaged or was copied.</source>
         <translation>%1 aus dieser EncryptionConfiguration entschlüsselt es nicht. Ein anderer Schlüssel hieß so, oder der Wert ist beschädigt oder wurde kopiert.</translation>
+    </message>
+    <message>
+        <source>Kubernetes makes “%1” itself</source>
+        <translation>Kubernetes legt „%1“ selbst an</translation>
+    </message>
+    <message>
+        <source>The chosen file does not decrypt them</source>
+        <translation>Die Datei entschlüsselt sie nicht</translation>
+    </message>
+    <message>
+        <source>Decrypting needs %1 from the API server&apos;s EncryptionConfiguration.</source>
+        <translation>Zum Entschlüsseln ist %1 aus der EncryptionConfiguration des API-Servers nötig.</translation>
+    </message>
+    <message>
+        <source>Decrypting needs %1, which this EncryptionConfiguration lacks. One from that time may have it.</source>
+        <translation>Zum Entschlüsseln ist %1 nötig, der in dieser EncryptionConfiguration fehlt. Eine aus jener Zeit hat ihn vielleicht.</translation>
+    </message>
+    <message>
+        <source>Decrypting needs an API server with the KMS plugin %1.</source>
+        <translation>Zum Entschlüsseln ist ein API-Server mit dem KMS-Plugin %1 nötig.</translation>
     </message>
 </context>
 <context>
@@ -11821,8 +11853,15 @@ Nicht verfügbar: %2</translation>
         <translation>Nicht mehr entschlüsseln</translation>
     </message>
     <message>
-        <source>Encrypted objects are read with %1. Its keys stay in memory until this tab is closed.</source>
-        <translation>Verschlüsselte Objekte werden mit %1 gelesen. Die Schlüssel bleiben im Arbeitsspeicher, bis dieser Tab geschlossen wird.</translation>
+        <source>No EncryptionConfiguration is chosen.</source>
+        <translation>Es ist keine EncryptionConfiguration gewählt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Encrypted objects are tried with the %Ln key(s) in %1. Keys stay in memory until this tab is closed.</source>
+        <translation>
+            <numerusform>Für verschlüsselte Objekte wird %Ln Schlüssel aus %1 probiert. Schlüssel bleiben im Arbeitsspeicher, bis dieser Tab geschlossen wird.</numerusform>
+            <numerusform>Für verschlüsselte Objekte werden %Ln Schlüssel aus %1 probiert. Schlüssel bleiben im Arbeitsspeicher, bis dieser Tab geschlossen wird.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -14761,8 +14800,8 @@ Nicht verfügbar: %2</translation>
         <translation>Ungespeichert: %1 Bytes</translation>
     </message>
     <message>
-        <source>%1. A Secret is not kept on disk</source>
-        <translation>%1. Ein Secret wird nicht auf der Festplatte behalten</translation>
+        <source>Not saved, and kept only in this tab</source>
+        <translation>Ungespeichert, nur in diesem Tab</translation>
     </message>
 </context>
 <context>
@@ -15525,6 +15564,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Delete Anyway</source>
+        <translation>Trotzdem löschen</translation>
     </message>
 </context>
 <context>
@@ -17367,6 +17410,13 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Objekte in %1 gespeichert. Nur Sie können die Datei lesen.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln object(s) need their EncryptionConfiguration.</source>
+        <translation>
+            <numerusform>%Ln Objekt braucht seine EncryptionConfiguration.</numerusform>
+            <numerusform>%Ln Objekte brauchen ihre EncryptionConfiguration.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ManifestView</name>
@@ -17881,6 +17931,10 @@ Nicht verfügbar: %2</translation>
         <source>Open a Snapshot</source>
         <translation>Snapshot öffnen</translation>
     </message>
+    <message>
+        <source>%1 is being deleted, so some of its objects may be missing. An older revision or snapshot may have more.</source>
+        <translation>%1 wird gerade gelöscht, daher können Objekte fehlen. Eine ältere Revision oder ein älterer Snapshot hat vielleicht mehr.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NetworkGroup</name>
@@ -18338,10 +18392,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nicht alle Objekte konnten geprüft werden</translation>
     </message>
     <message>
-        <source>Checked %1 at revision %2</source>
-        <translation>%1 bei Revision %2 geprüft</translation>
-    </message>
-    <message>
         <source>Check Again</source>
         <translation>Erneut prüfen</translation>
     </message>
@@ -18386,12 +18436,12 @@ Nicht verfügbar: %2</translation>
         <translation>Datei wählen…</translation>
     </message>
     <message>
-        <source>Being deleted, but not yet %1 minutes overdue: %2.</source>
-        <translation>Im Löschen, aber noch keine %1 Minuten überfällig: %2.</translation>
-    </message>
-    <message>
         <source>The Namespaces could not be read here, so objects in a namespace that is gone were not looked for.</source>
         <translation>Die Namespaces waren hier nicht lesbar. Daher wurde nicht nach Objekten in fehlenden Namespaces gesucht.</translation>
+    </message>
+    <message>
+        <source>Checked %1 at revision %2, below %3</source>
+        <translation>%1 bei Revision %2 geprüft, unter %3</translation>
     </message>
 </context>
 <context>
@@ -18499,6 +18549,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Encryption</source>
         <translation>Verschlüsselung</translation>
+    </message>
+    <message>
+        <source>Being deleted</source>
+        <translation>Wird gelöscht</translation>
     </message>
 </context>
 <context>
@@ -18959,10 +19013,6 @@ Nicht verfügbar: %2</translation>
         <translation>Noch in %1</translation>
     </message>
     <message>
-        <source>%1 of them: %2</source>
-        <translation>%1 davon: %2</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
     </message>
@@ -18977,6 +19027,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Good to know</source>
         <translation>Gut zu wissen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln object(s): %1</source>
+        <translation>
+            <numerusform>%Ln Objekt: %1</numerusform>
+            <numerusform>%Ln Objekte: %1</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -24792,16 +24849,16 @@ Diese Sitzung speichert Änderungen nicht auf der Festplatte. Bearbeiten Sie sie
         <translation>Die alten Werte ließen sich nicht auf der Festplatte ablegen. Die Änderung lief weiter, aber „Rückgängig“ geht vielleicht nur, bis Sie diesen Tab schließen.</translation>
     </message>
     <message>
-        <source>The values of Secrets are not kept on disk. Their staged changes and their undo last until this tab is closed.</source>
-        <translation>Die Werte von Secrets werden nicht auf der Festplatte behalten. Ihre vorgemerkten Änderungen und ihr Rückgängig-Verlauf bleiben, bis Sie diesen Tab schließen.</translation>
-    </message>
-    <message>
         <source>Earlier work on disk has the values of Secrets. If you remove them, those edits and their undo last until this tab is closed.</source>
         <translation>Frühere Arbeit auf der Festplatte enthält Werte von Secrets. Wenn Sie sie entfernen, bleiben diese Änderungen und ihr Rückgängig-Verlauf, bis Sie diesen Tab schließen.</translation>
     </message>
     <message>
         <source>Remove from Disk</source>
         <translation>Von der Festplatte entfernen</translation>
+    </message>
+    <message>
+        <source>The values of unencrypted Secrets are not kept on disk. Their staged changes and their undo last until this tab is closed. Encrypted Secrets are kept as cipher text.</source>
+        <translation>Die Werte unverschlüsselter Secrets werden nicht auf der Festplatte behalten. Ihre vorgemerkten Änderungen und ihr Rückgängig-Verlauf bleiben, bis Sie diesen Tab schließen. Verschlüsselte Secrets werden verschlüsselt behalten.</translation>
     </message>
 </context>
 <context>

@@ -56,10 +56,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>values of %Ln Secret(s) not kept on disk</source>
+        <source>%Ln Secret(s) not on disk</source>
         <translation>
-            <numerusform>values of %Ln Secret not kept on disk</numerusform>
-            <numerusform>values of %Ln Secrets not kept on disk</numerusform>
+            <numerusform>%Ln Secret not on disk</numerusform>
+            <numerusform>%Ln Secrets not on disk</numerusform>
         </translation>
     </message>
 </context>
@@ -979,6 +979,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::DecryptionAction</name>
+    <message numerus="yes">
+        <source>Encrypted objects are tried with the %Ln key(s) in %1. Keys stay in memory until this tab is closed.</source>
+        <translation>
+            <numerusform>Encrypted objects are tried with the %Ln key in %1. Keys stay in memory until this tab is closed.</numerusform>
+            <numerusform>Encrypted objects are tried with the %Ln keys in %1. Keys stay in memory until this tab is closed.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::EndpointLearning</name>
     <message numerus="yes">
         <source>%n endpoint(s) added for this session: %1</source>
@@ -1244,6 +1254,13 @@
             <numerusform>Saved %Ln objects to %1. Only you can read the file.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln object(s) need their EncryptionConfiguration.</source>
+        <translation>
+            <numerusform>%Ln object needs its EncryptionConfiguration.</numerusform>
+            <numerusform>%Ln objects need their EncryptionConfiguration.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NameCopier</name>
@@ -1316,6 +1333,16 @@
         <translation>
             <numerusform>%Ln of them is gone</numerusform>
             <numerusform>%Ln of them are gone</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::PlanModel</name>
+    <message numerus="yes">
+        <source>%Ln object(s): %1</source>
+        <translation>
+            <numerusform>%Ln object: %1</numerusform>
+            <numerusform>%Ln objects: %1</numerusform>
         </translation>
     </message>
 </context>

@@ -659,9 +659,9 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>values of %Ln Secret(s) not kept on disk</source>
+        <source>%Ln Secret(s) not on disk</source>
         <translation>
-            <numerusform>%Ln 个 Secret 的值未保留在磁盘上</numerusform>
+            <numerusform>%Ln 个 Secret 未存盘</numerusform>
         </translation>
     </message>
 </context>
@@ -1643,10 +1643,6 @@ Try &apos;%1 --help&apos;.
         <translation>格式错误</translation>
     </message>
     <message>
-        <source>encrypted at rest: %1, key %2</source>
-        <translation>静态加密：%1，密钥 %2</translation>
-    </message>
-    <message>
         <source>%1 cannot store %2 here</source>
         <translation>%1 无法在此处存储 %2</translation>
     </message>
@@ -1790,6 +1786,14 @@ Try &apos;%1 --help&apos;.
         <source>%1, byte %2</source>
         <translation>%1，第 %2 字节</translation>
     </message>
+    <message>
+        <source>encrypted with %1</source>
+        <translation>用 %1 加密</translation>
+    </message>
+    <message>
+        <source>Not a valid Kubernetes object (%1: %2).</source>
+        <translation>不是有效的 Kubernetes 对象（%1：%2）。</translation>
+    </message>
 </context>
 <context>
     <name>DiffRows</name>
@@ -1918,13 +1922,17 @@ Try &apos;%1 --help&apos;.
         <source>The API server announces the object as deleted, without waiting for finalizers. Controllers remove what belongs to it, and Undo does not create that again.</source>
         <translation>API 服务器会将该对象通告为已删除，且不等待 finalizer。控制器会移除属于它的内容，撤销不会重新创建这些内容。</translation>
     </message>
+    <message>
+        <source>The stored object is encrypted, and the new one is not. Whoever reads etcd or a snapshot can read it. If the API server accepts only encrypted objects of this kind, listing them fails.</source>
+        <translation>已存储的对象是加密的，而新对象不是。能读取 etcd 或快照的人都能读到它。如果 API 服务器只接受此类对象的加密形式，列出它们就会失败。</translation>
+    </message>
+    <message>
+        <source>The chosen EncryptionConfiguration does not decrypt this value. If the API server uses that file, listing this kind of object fails, and deleting the key mends that. If it has another key that fits, it announces the object as deleted, and controllers remove what belongs to it.</source>
+        <translation>所选的 EncryptionConfiguration 无法解密此值。如果 API 服务器使用该文件，列出此类对象会失败，删除此键即可修复。如果它另有匹配的密钥，则会宣告该对象已删除，控制器会移除属于它的内容。</translation>
+    </message>
 </context>
 <context>
     <name>EncryptionText</name>
-    <message>
-        <source>decrypted with %1</source>
-        <translation>已用 %1 解密</translation>
-    </message>
     <message>
         <source>This object is encrypted, but damaged: the name of its key is missing.</source>
         <translation>此对象已加密，但已损坏：缺少其密钥的名称。</translation>
@@ -4281,10 +4289,6 @@ Lease %2, in decimal %3</source>
         <translation>%1 %2 没有清单：%3</translation>
     </message>
     <message>
-        <source>There is no namespace “%1”, and no other.</source>
-        <translation>没有命名空间“%1”，也没有其他命名空间。</translation>
-    </message>
-    <message>
         <source>There is no namespace “%1”. These exist: %2.</source>
         <translation>没有命名空间“%1”。现有：%2。</translation>
     </message>
@@ -4319,6 +4323,10 @@ Lease %2, in decimal %3</source>
     <message>
         <source>Apply the file twice: objects may stand before their namespace or their definition.</source>
         <translation>请应用此文件两次：对象可能排在其命名空间或定义之前。</translation>
+    </message>
+    <message>
+        <source>Made by Kubernetes</source>
+        <translation>由 Kubernetes 创建</translation>
     </message>
 </context>
 <context>
@@ -4394,6 +4402,14 @@ Lease %2, in decimal %3</source>
 Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>未指定来源时使用 ETCDCTL_ 变量，其次是 127.0.0.1:2379。
 退出状态：0；出错或有对象没有清单时为 2。</translation>
+    </message>
+    <message>
+        <source>No Kubernetes namespace was found at revision %1.</source>
+        <translation>在修订版本 %1 未找到 Kubernetes 命名空间。</translation>
+    </message>
+    <message>
+        <source>Searched below %1. For another prefix, use --prefix.</source>
+        <translation>已在 %1 下查找。如需其他前缀，请使用 --prefix。</translation>
     </message>
 </context>
 <context>
@@ -4770,16 +4786,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>最后写入于修订版本 %1</translation>
     </message>
     <message>
-        <source>written like this now</source>
-        <translation>当前的写入方式</translation>
-    </message>
-    <message>
         <source>An API server with the chosen file stores this resource like this.</source>
         <translation>使用所选文件的 API 服务器正是这样存储此资源的。</translation>
-    </message>
-    <message>
-        <source>to be written again</source>
-        <translation>需要重新写入</translation>
     </message>
     <message>
         <source>An API server with the chosen file encrypts this resource with %1. These objects were written before that.</source>
@@ -5062,6 +5070,22 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Create the namespace again. Then you can use its objects, or delete the namespace with all of them.</source>
         <translation>请重新创建该命名空间。之后即可使用其中的对象，或连同所有对象一起删除命名空间。</translation>
     </message>
+    <message>
+        <source>current key</source>
+        <translation>当前密钥</translation>
+    </message>
+    <message>
+        <source>the file does not encrypt them</source>
+        <translation>该文件不加密它们</translation>
+    </message>
+    <message>
+        <source>outdated: write them again</source>
+        <translation>已过时：请重新写入</translation>
+    </message>
+    <message>
+        <source>Check again later. A deletion counts as stuck when it is %1 minutes overdue.</source>
+        <translation>请稍后再检查。删除逾期 %1 分钟后才算卡住。</translation>
+    </message>
 </context>
 <context>
     <name>ObjectText</name>
@@ -5100,6 +5124,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>This write bypasses the Kubernetes API server. Nothing validates it, and controllers act on it. kubectl is the safe way.</source>
         <translation>此写入会绕过 Kubernetes API 服务器。它不经任何校验，控制器却会据此行动。使用 kubectl 才安全。</translation>
+    </message>
+    <message>
+        <source>This write mends an object that the Kubernetes API server cannot read. It bypasses that server, so nothing validates it, and controllers act on it.</source>
+        <translation>此次写入会修复一个 Kubernetes API 服务器无法读取的对象。它绕过该服务器，因此不会经过校验，控制器会据此采取行动。</translation>
     </message>
 </context>
 <context>
@@ -5752,10 +5780,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>持有者会重新创建它</translation>
     </message>
     <message>
-        <source>Kubernetes makes %1 itself</source>
-        <translation>Kubernetes 会自行创建 %1</translation>
-    </message>
-    <message>
         <source>Only a record of the past</source>
         <translation>仅是过去的记录</translation>
     </message>
@@ -5988,20 +6012,28 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>这些字段比 Kubernetes %1 更新或不是 UTF-8，无法按原样保留：%2。</translation>
     </message>
     <message>
-        <source>It is encrypted with %1. That key is in the API server&apos;s EncryptionConfiguration.</source>
-        <translation>它已用 %1 加密。该密钥在 API 服务器的 EncryptionConfiguration 中。</translation>
-    </message>
-    <message>
-        <source>It is encrypted with %1, which this EncryptionConfiguration lacks. One from that time may have it.</source>
-        <translation>它已用 %1 加密，但此 EncryptionConfiguration 中没有该密钥。当时的配置中可能有。</translation>
-    </message>
-    <message>
-        <source>It is encrypted by the KMS plugin %1. Only an API server with that plugin can read it.</source>
-        <translation>它由 KMS 插件 %1 加密。只有带该插件的 API 服务器才能读取。</translation>
-    </message>
-    <message>
         <source>%1 of this EncryptionConfiguration does not decrypt it. Another key had that name, or the value is damaged or was copied.</source>
         <translation>此 EncryptionConfiguration 中的 %1 无法解密它。可能另一个密钥曾用此名称，或者值已损坏或是复制来的。</translation>
+    </message>
+    <message>
+        <source>Kubernetes makes “%1” itself</source>
+        <translation>Kubernetes 会自行创建“%1”</translation>
+    </message>
+    <message>
+        <source>The chosen file does not decrypt them</source>
+        <translation>所选文件无法解密它们</translation>
+    </message>
+    <message>
+        <source>Decrypting needs %1 from the API server&apos;s EncryptionConfiguration.</source>
+        <translation>解密需要 API 服务器的 EncryptionConfiguration 中的 %1。</translation>
+    </message>
+    <message>
+        <source>Decrypting needs %1, which this EncryptionConfiguration lacks. One from that time may have it.</source>
+        <translation>解密需要 %1，但此 EncryptionConfiguration 中没有。当时的文件中可能有。</translation>
+    </message>
+    <message>
+        <source>Decrypting needs an API server with the KMS plugin %1.</source>
+        <translation>解密需要带有 KMS 插件 %1 的 API 服务器。</translation>
     </message>
 </context>
 <context>
@@ -11696,8 +11728,14 @@ Not available: %2</source>
         <translation>停止解密</translation>
     </message>
     <message>
-        <source>Encrypted objects are read with %1. Its keys stay in memory until this tab is closed.</source>
-        <translation>加密的对象将用 %1 读取。其中的密钥保留在内存中，直到此标签页关闭。</translation>
+        <source>No EncryptionConfiguration is chosen.</source>
+        <translation>未选择 EncryptionConfiguration。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Encrypted objects are tried with the %Ln key(s) in %1. Keys stay in memory until this tab is closed.</source>
+        <translation>
+            <numerusform>将用 %1 中的 %Ln 个密钥尝试解密加密的对象。密钥保留在内存中，直到此标签页关闭。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -14611,8 +14649,8 @@ Not available: %2</source>
         <translation>未保存：更改了 %1 字节</translation>
     </message>
     <message>
-        <source>%1. A Secret is not kept on disk</source>
-        <translation>%1。Secret 不会保留在磁盘上</translation>
+        <source>Not saved, and kept only in this tab</source>
+        <translation>未保存，仅保留在此标签页中</translation>
     </message>
 </context>
 <context>
@@ -15374,6 +15412,10 @@ Not available: %2</source>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
+    </message>
+    <message>
+        <source>Delete Anyway</source>
+        <translation>仍然删除</translation>
     </message>
 </context>
 <context>
@@ -17209,6 +17251,12 @@ Not available: %2</source>
             <numerusform>已将 %Ln 个对象保存到 %1。只有您能读取该文件。</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln object(s) need their EncryptionConfiguration.</source>
+        <translation>
+            <numerusform>%Ln 个对象需要其 EncryptionConfiguration。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ManifestView</name>
@@ -17719,6 +17767,10 @@ Not available: %2</source>
         <source>Open a Snapshot</source>
         <translation>打开快照</translation>
     </message>
+    <message>
+        <source>%1 is being deleted, so some of its objects may be missing. An older revision or snapshot may have more.</source>
+        <translation>%1 正在被删除，因此部分对象可能已缺失。更早的修订版本或快照中可能有更多对象。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NetworkGroup</name>
@@ -18174,10 +18226,6 @@ Not available: %2</source>
         <translation>未能检查所有对象</translation>
     </message>
     <message>
-        <source>Checked %1 at revision %2</source>
-        <translation>已在修订版本 %2 检查 %1</translation>
-    </message>
-    <message>
         <source>Check Again</source>
         <translation>再次检查</translation>
     </message>
@@ -18222,12 +18270,12 @@ Not available: %2</source>
         <translation>选择文件…</translation>
     </message>
     <message>
-        <source>Being deleted, but not yet %1 minutes overdue: %2.</source>
-        <translation>正在删除，但逾期未满 %1 分钟：%2。</translation>
-    </message>
-    <message>
         <source>The Namespaces could not be read here, so objects in a namespace that is gone were not looked for.</source>
         <translation>这里无法读取命名空间，因此没有查找位于已消失命名空间中的对象。</translation>
+    </message>
+    <message>
+        <source>Checked %1 at revision %2, below %3</source>
+        <translation>已在修订版本 %2 检查 %3 下的 %1</translation>
     </message>
 </context>
 <context>
@@ -18333,6 +18381,10 @@ Not available: %2</source>
     <message>
         <source>Encryption</source>
         <translation>加密</translation>
+    </message>
+    <message>
+        <source>Being deleted</source>
+        <translation>正在删除</translation>
     </message>
 </context>
 <context>
@@ -18793,10 +18845,6 @@ Not available: %2</source>
         <translation>仍在 %1 中</translation>
     </message>
     <message>
-        <source>%1 of them: %2</source>
-        <translation>其中 %1 个：%2</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
     </message>
@@ -18811,6 +18859,12 @@ Not available: %2</source>
     <message>
         <source>Good to know</source>
         <translation>说明</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln object(s): %1</source>
+        <translation>
+            <numerusform>%Ln 个对象：%1</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -24594,16 +24648,16 @@ This session does not keep edits on disk. Continue editing to save them to the c
         <translation>旧值无法保留在磁盘上。更改已继续执行，但可能只能在关闭此标签页之前撤销。</translation>
     </message>
     <message>
-        <source>The values of Secrets are not kept on disk. Their staged changes and their undo last until this tab is closed.</source>
-        <translation>Secret 的值不会保留在磁盘上。它们的暂存变更和撤销仅保留到本标签页关闭。</translation>
-    </message>
-    <message>
         <source>Earlier work on disk has the values of Secrets. If you remove them, those edits and their undo last until this tab is closed.</source>
         <translation>磁盘上先前的工作包含 Secret 的值。如果将其移除，这些编辑及其撤销仅保留到本标签页关闭。</translation>
     </message>
     <message>
         <source>Remove from Disk</source>
         <translation>从磁盘移除</translation>
+    </message>
+    <message>
+        <source>The values of unencrypted Secrets are not kept on disk. Their staged changes and their undo last until this tab is closed. Encrypted Secrets are kept as cipher text.</source>
+        <translation>未加密 Secret 的值不会保留在磁盘上。它们的暂存变更和撤销仅保留到本标签页关闭。已加密的 Secret 以密文形式保留。</translation>
     </message>
 </context>
 <context>
