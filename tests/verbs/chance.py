@@ -71,7 +71,8 @@ def random_objects(chance, count):
         key = f"{chance.choice(['/registry/', f'/clusters/c{number}/'])}{folder}/{namespace}/{name}"
         managers = [{"manager": chance.choice(OBJECT_WORDS["@manager"]), "time": f"2026-0{chance.randrange(1, 4)}-01T00:00:00Z"}
                     for _ in range(chance.randrange(3))]
-        metadata = {"managedFields": managers, "name": chance.choice([name] * 5 + ["other"]), "namespace": namespace, "uid": "1"}
+        named = chance.choice([name] * 5 + ["other"])
+        metadata = {"managedFields": managers, "name": named, "namespace": namespace, "uid": "1"}
         text = json.dumps({"apiVersion": "v1", "kind": kind, "metadata": metadata}, separators=(",", ":")).encode()
         objects[key] = chance.choice([text + b"\n"] * 3 + [text[:-1], b"k8s:enc:aescbc:v1:key1:\x80\x81"])
     return objects
