@@ -5,6 +5,7 @@
 #include "core/base/foreachcall.h"
 #include "core/playground/oddkeys.h"
 #include "core/playground/samplefiles.h"
+#include "tests/support/kubernetesobjects.h"
 #include "tests/ui/window/changesfixture.h"
 #include "ui/transfer/transferworkspace.h"
 
@@ -96,6 +97,7 @@ protected:
              {"/v/shell", "$(touch x) `id` '\" \\"},
              {"-v", "--help"},
              {"/v/large", QByteArray(300'000, 'x')}});
+        put({{"/registry/configmaps/shop/web", testing::protobufObject("ConfigMap", "shop", "web")}});
         for (const SampleKey &sample : sampleFiles())
             put({sample});
     }
