@@ -122,6 +122,8 @@ void ManifestPreview::buildLayout()
     m_nothing->setObjectName(QStringLiteral("namespaceNoManifest"));
     m_nothing->setBackgroundRole(QPalette::Base);
     m_nothing->setAutoFillBackground(true);
+    m_nothing->setMinimumHeight(12 *
+                                fontMetrics().height()); // its layout expects longer lines than it allows
     m_advice->setContentsMargins(16, 4, 12, 4);
     m_dropped->setForegroundRole(QPalette::PlaceholderText);
     m_dropped->setContentsMargins(16, 6, 12, 6);
