@@ -29,4 +29,5 @@ etcdscope_room(
   ui_values
   LIBRARIES
   Qt6::Gui
+  Qt6::Network
   Qt6::Widgets)

@@ -56,7 +56,7 @@ QString ObjectText::notDecrypted(const DecodedValue &value, const QByteArray &ke
 {
     if (!value.encryptedBy || !value.decryptionProblem)
         return {};
-    const QString why = EncryptionText::problem(*value.decryptionProblem, *value.encryptedBy);
+    QString why = EncryptionText::problem(*value.decryptionProblem, *value.encryptedBy);
     const std::optional<StoredObject> named = objectNamedBy(key);
     if (!named)
         return why;

@@ -267,7 +267,7 @@ QByteArray writeNewKubernetesObject(Coding &coding, const Datum &wanted)
         return {};
     if (!typeOfKind(apiVersion, kind)) {
         Coding json{QByteArray(minifiedJsonSample) + '\n'};
-        const QByteArray bytes = jsonDecoder.encode(json, object, nullptr);
+        QByteArray bytes = jsonDecoder.encode(json, object, nullptr);
         coding.error = json.error;
         return bytes;
     }

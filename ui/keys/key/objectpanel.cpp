@@ -185,7 +185,7 @@ void ObjectPanel::readOwners()
 
 QString ObjectPanel::ownerText(const ObjectOwner &owner)
 {
-    const QString name = printable(QByteArray(owner.reference.kind + ' ' + owner.reference.name).left(320));
+    QString name = printable(QByteArray(owner.reference.kind + ' ' + owner.reference.name).left(320));
     switch (owner.status) {
     case ObjectOwner::Status::Found:
         return name;
