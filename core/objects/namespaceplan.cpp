@@ -23,6 +23,7 @@ namespace etcdscope {
 namespace {
 
 constexpr size_t rangesAtOnce = 4;
+constexpr qsizetype objectsPerWorker = 50; // a namespace may be all Pods, so the workers share each page
 
 /// Freeing the objects of a large namespace takes longer than a frame, and any owner may be the last.
 template<class T> std::shared_ptr<T> freedOnWorker(T value)
@@ -84,23 +85,38 @@ struct NamespaceReading
 
 using SharedNamespaceReading = std::shared_ptr<NamespaceReading>;
 
-Call<QByteArray> takeObjects(KeyStore &store, const SharedNamespaceReading &reading, EntryBatch page)
+/// Decodes the keys of `page` from `begin` on, at most objectsPerWorker.
+Call<void> takeSomeObjects(KeyStore &store, const SharedNamespaceReading &reading,
+                           const std::shared_ptr<const EntryBatch> &page, qsizetype begin)
 {
     using Entries = std::shared_ptr<std::vector<PlanEntry>>;
-    const QByteArray next = successorOf(page.key(page.size() - 1).toByteArray());
-    auto decode = [page = std::make_shared<EntryBatch>(std::move(page)), source = reading->source] {
+    auto decode = [page, begin, source = reading->source] {
         auto entries = std::make_shared<std::vector<PlanEntry>>();
-        for (qsizetype i = 0; i < page->size(); ++i)
+        for (qsizetype i = begin; i < std::min(page->size(), begin + objectsPerWorker); ++i)
             entries->push_back(readPlanEntry(page->entry(i), source));
         return entries;
     };
-    return onWorker<Entries>(&store, std::move(decode))
-        .transform([reading, next](const Result<Entries> &entries) {
-            for (PlanEntry &entry : **entries)
-                reading->add(std::move(entry));
-            if (reading->objectsRead)
-                *reading->objectsRead += qint64((*entries)->size());
-            return Result<QByteArray>(next);
+    return onWorker<Entries>(&store, std::move(decode)).transform([reading](const Result<Entries> &entries) {
+        for (PlanEntry &entry : **entries)
+            reading->add(std::move(entry));
+        if (reading->objectsRead)
+            *reading->objectsRead += qint64((*entries)->size());
+        return Result<void>();
+    });
+}
+
+/// Answers the key with which the next page begins.
+Call<QByteArray> takeObjects(KeyStore &store, const SharedNamespaceReading &reading, EntryBatch batch)
+{
+    const auto page = std::make_shared<const EntryBatch>(std::move(batch));
+    const QByteArray next = successorOf(page->key(page->size() - 1).toByteArray());
+    const auto parts = size_t((page->size() + objectsPerWorker - 1) / objectsPerWorker);
+    return forEachCall(parts, parts, &store,
+                       [&store, reading, page](size_t part) {
+                           return takeSomeObjects(store, reading, page, qsizetype(part) * objectsPerWorker);
+                       })
+        .transform([next](const Result<void> &taken) {
+            return taken ? Result<QByteArray>(next) : Result<QByteArray>(taken.error());
         });
 }
 
