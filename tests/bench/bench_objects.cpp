@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/foreachcall.h"
 #include "core/objects/apiserverprefixes.h"
+#include "core/objects/namespaceplan.h"
 #include "core/objects/objectcheck.h"
 #include "core/snapshot/snapshotopening.h"
 #include "core/values/valuedecoder.h"
@@ -64,6 +65,22 @@ void fill(const QString &endpoint, qint64 pods)
     WorkspaceBench::report({{u"bench"_s, u"fill_pods"_s}, {u"pods"_s, pods}, {u"bytes_each"_s, pod.size()}});
 }
 
+/// Milliseconds from choosing a namespace to the text of its file.
+double timeOfManifests(WorkspaceBench &bench, const QByteArrayList &prefixes, qint64 objects)
+{
+    KeySpace &keys = bench.link().keys();
+    std::optional<qsizetype> printed;
+    bench.begin();
+    Call<SharedPlan> planning = planNamespace(keys.store(), {.prefixes = prefixes}, numbered("team-", 100));
+    planning.then(&keys, [&printed](const Result<SharedPlan> &plan) {
+        printed = plan ? manifestFile(**plan, (*plan)->advised(), SecretValues::Shown).objects : 0;
+    });
+    const double time = bench.waitFor([&printed] { return printed.has_value(); });
+    if (*printed != objects)
+        qFatal("the manifests are wrong");
+    return time;
+}
+
 void check(const QString &path, qint64 pods)
 {
     QElapsedTimer clock;
@@ -90,6 +107,8 @@ void check(const QString &path, qint64 pods)
                             {u"ms"_s, time},
                             {u"longest_gap_ms"_s, bench.longestGap()},
                             {u"peak_mib"_s, WorkspaceBench::peakMebibytes()}});
+    WorkspaceBench::report({{u"bench"_s, u"plan"_s},
+                            {u"ms"_s, timeOfManifests(bench, found.prefixes(), pods / namespaceCount + 1)}});
 }
 
 } // namespace
