@@ -4448,6 +4448,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>Searched below %1. For another prefix, use --prefix.</source>
         <translation>Gesucht wurde unter %1. Ein anderes Präfix geben Sie mit --prefix an.</translation>
     </message>
+    <message>
+        <source>It may exist at another revision.</source>
+        <translation>Vielleicht gibt es ihn in einer anderen Revision.</translation>
+    </message>
 </context>
 <context>
     <name>MemberText</name>

@@ -4411,6 +4411,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Searched below %1. For another prefix, use --prefix.</source>
         <translation>已在 %1 下查找。如需其他前缀，请使用 --prefix。</translation>
     </message>
+    <message>
+        <source>It may exist at another revision.</source>
+        <translation>它可能存在于其他修订版本中。</translation>
+    </message>
 </context>
 <context>
     <name>MemberText</name>

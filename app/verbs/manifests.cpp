@@ -133,6 +133,8 @@ private:
                                   .arg(printable(m_objects.prefixes.join(", ")))};
             if (!m_source.at().isValid())
                 hints += tr("If it was deleted, try an older revision with --rev, or an older snapshot.");
+            else
+                hints += tr("It may exist at another revision.");
             m_console.fail(hints.join(u' '));
         });
     }
