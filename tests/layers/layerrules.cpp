@@ -35,6 +35,7 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/text"), rooms("base")},
         {QStringLiteral("core/values"), rooms("base text kubernetes")},
         {QStringLiteral("core/kubernetes"), rooms("base")},
+        {QStringLiteral("core/logs"), rooms("base text")},
         {QStringLiteral("core/playground"), rooms("base text")},
         {QStringLiteral("core/net"), rooms("base text")},
         {QStringLiteral("core/tunnel"), rooms("base")},
@@ -90,7 +91,7 @@ const Rooms &knownToUi()
         QStringLiteral("core/tunnel"),       QStringLiteral("core/kubernetes"),
         QStringLiteral("core/commands"),     QStringLiteral("core/text"),
         QStringLiteral("core/query"),        QStringLiteral("core/usage"),
-        QStringLiteral("core/objects"),
+        QStringLiteral("core/objects"),      QStringLiteral("core/logs"),
     };
     return rooms;
 }

@@ -1,0 +1,8 @@
+etcdscope_room(
+  logs
+  SOURCES
+  logdigest.h
+  logline.h
+  USES
+  base
+  text)

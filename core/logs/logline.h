@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArray>
+#include <QByteArrayView>
+
+#include <memory>
+#include <optional>
+
+namespace etcdscope {
+
+/// What one line of etcd's own log says. What the line does not tell is empty or 0.
+struct LogLine
+{
+    enum class Kind {
+        Blank,
+        NotUnderstood, ///< it is no line of etcd's log
+        Other,         ///< a line of etcd that says none of the things below
+        Started,       ///< `member` starts, in `version`
+        Stopping,      ///< it has got a signal, which `words` names
+        Identity,      ///< it tells `member`, `memberId` or both, and nothing else
+        Election,      ///< the writer of the line stands for `term`
+        LeaderElected, ///< `leaderId` leads in `term`
+        LeaderLost,    ///< `leaderId` no longer leads
+        SlowSync,      ///< writing the log to disk took `seconds`
+        SlowRequest,   ///< "request stats": it has a `client`
+        SlowApply,     ///< "apply request took too long": it has none, and may be the same request
+        Panic,         ///< a panic or a fatal error; `words` is its message
+    };
+
+    Kind kind = Kind::NotUnderstood;
+    std::optional<qint64> time = {}; ///< milliseconds since 1970
+    bool isZoneAssumed = false;      ///< neither the line nor its frame names a time zone
+    /// The frame's name for the writer, where several logs stand in one file: a host, a Pod or a container.
+    QByteArray origin = {};
+    QByteArray member = {};
+    quint64 memberId = 0; ///< of the writer
+    QByteArray version = {};
+    quint64 leaderId = 0;
+    qint64 term = 0;
+    double seconds = 0;
+    QByteArray client = {}; ///< the address without its port
+    QByteArray call = {};   ///< as in gRPC: "Range", "Put", "Txn"
+    QByteArray key = {};    ///< the first key of the request; never a value
+    qint64 bytes = 0;       ///< of request and answer together
+    QByteArray words = {};  ///< at most 200 bytes
+};
+
+/// Reads the lines of one file in their order: JSON of etcd 3.4 to 3.7 and the older text, bare or as
+/// journalctl, kubectl logs and container runtimes frame them.
+class LogLineReader final
+{
+    Q_DISABLE_COPY_MOVE(LogLineReader)
+
+public:
+    /// A time without a zone is taken as `utcOffset` seconds east of UTC.
+    explicit LogLineReader(int utcOffset = 0);
+    ~LogLineReader();
+
+    /// `line` has no line end. A runtime may split a long line; then all parts but the last are Blank.
+    [[nodiscard]] LogLine read(QByteArrayView line);
+
+private:
+    struct State;
+    const std::unique_ptr<State> m_state;
+};
+
+} // namespace etcdscope
