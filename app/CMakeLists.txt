@@ -70,6 +70,17 @@ add_library(
   verbs/findtext.h
   verbs/manifests.cpp
   verbs/manifests.h
+  verbs/report.cpp
+  verbs/report.h
+  verbs/reportdocument.h
+  verbs/reportfacts.cpp
+  verbs/reportfacts.h
+  verbs/reportlogs.cpp
+  verbs/reportlogs.h
+  verbs/reportmarkdown.cpp
+  verbs/reportmarkdown.h
+  verbs/reportoutput.cpp
+  verbs/reportoutput.h
   verbs/sourceoptions.cpp
   verbs/sourceoptions.h
   verbs/terminal.cpp
@@ -118,6 +129,7 @@ target_link_libraries(
           etcdscope_session
           etcdscope_usage
           etcdscope_diagnosis
+          etcdscope_logs
           etcdscope_keychain
           etcdscope_playground
           etcdscope_models

@@ -13,7 +13,7 @@
 
 namespace etcdscope {
 
-enum class ExitStatus { Success = 0, Nothing = 1, Error = 2 };
+enum class ExitStatus { Success = 0, Nothing = 1, Warning = 1, Error = 2 };
 
 /// The standard streams and the end of a verb. Results go to standard output, and all else to standard error.
 class Console final : public QObject

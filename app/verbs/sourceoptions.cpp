@@ -264,6 +264,24 @@ Result<SourceRequest> readSourceOptions(const QCommandLineParser &parser,
     return request;
 }
 
+bool isSourceGiven(const QCommandLineParser &parser, const QProcessEnvironment &environment)
+{
+    const auto isOfSource = [](const std::optional<EtcdctlOptionInfo> &info) {
+        using enum EtcdctlOption;
+        return info && info->option != Api && info->option != Output && info->option != ConnectTimeout &&
+               info->option != CallTimeout;
+    };
+    const auto isFlagGiven = [&](const QCommandLineOption &option) {
+        return parser.isSet(option) && isOfSource(etcdctlFlag(option.names().constFirst()));
+    };
+    const auto isVariableGiven = [&](const QString &name) {
+        return isOfSource(etcdctlVariable(name)) && !environment.value(name).isEmpty();
+    };
+    return parser.isSet(u"profile"_s) || parser.isSet(u"snapshot"_s) ||
+           std::ranges::any_of(connectionOptions(), isFlagGiven) ||
+           std::ranges::any_of(environment.keys(), isVariableGiven);
+}
+
 Result<QList<Profile>> savedProfiles()
 {
     QFile file(QDir(QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation))

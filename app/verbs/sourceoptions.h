@@ -30,6 +30,7 @@ struct SourceRequest
     QByteArrayList prefixes = {};         ///< empty = all keys of the source
     Position at = {};                     ///< invalid = now
     bool needsV3 = false;
+    bool readsKeys = true; ///< false = the verb only asks the members about themselves
     std::shared_ptr<const EncryptionKeys> encryptionKeys = {}; ///< see encryptionOption()
     QStringList warnings = {};                                 ///< sentences
 };
@@ -46,6 +47,9 @@ struct SourceRequest
 /// The detail of an error is a sentence for the user.
 [[nodiscard]] Result<SourceRequest> readSourceOptions(const QCommandLineParser &parser,
                                                       const QProcessEnvironment &environment);
+
+/// Whether a flag or a variable tells of a cluster or a snapshot. A timeout or the choice of an API does not.
+[[nodiscard]] bool isSourceGiven(const QCommandLineParser &parser, const QProcessEnvironment &environment);
 
 /// Reads the saved connections. Unlike ProfileStore, it leaves a damaged file alone. Errors are as above.
 [[nodiscard]] Result<QList<Profile>> savedProfiles();

@@ -5,6 +5,7 @@
 #include "app/verbs/console.h"
 #include "app/verbs/find.h"
 #include "app/verbs/manifests.h"
+#include "app/verbs/report.h"
 #include "app/verbs/sourceoptions.h"
 #include "app/verbs/terminal.h"
 #include "app/verbs/usage.h"
@@ -30,7 +31,7 @@ struct VerbText
 
 std::vector<Verb> allVerbs()
 {
-    return {findVerb(), usageVerb(), manifestsVerb()};
+    return {findVerb(), usageVerb(), manifestsVerb(), reportVerb()};
 }
 
 struct VerbCall

@@ -167,7 +167,8 @@ void VerbSource::connectToCluster()
     // A read of many keys has a long deadline, so the pulse is the first to notice a cluster that hangs.
     connect(m_session.get(), &Session::statusChanged, this, [this] {
         const std::optional<Error> &error = m_session->lastError();
-        if (m_session->firstLink() && error && link().pulse().silence() >= m_settings.callTimeout &&
+        if (m_request.readsKeys && m_session->firstLink() && error &&
+            link().pulse().silence() >= m_settings.callTimeout &&
             (error->kind == ErrorKind::Timeout || error->kind == ErrorKind::Network))
             m_console.fail(failureText(*error));
     });
@@ -188,6 +189,10 @@ void VerbSource::followSession()
 
 void VerbSource::chooseRanges()
 {
+    if (!m_request.readsKeys) { // asking for the user's rights would need a quorum
+        emit opened();
+        return;
+    }
     if (m_request.needsV3 && link().api() == Api::V2)
         return m_console.fail(tr("This needs the v3 API. The keys of v2 are not in the database file."));
     if (m_request.at.isValid() && !link().keys().store().features().history)

@@ -32,7 +32,7 @@ class TerminalSecrets;
 
 /// Opens the cluster or the snapshot of a verb as a read-only session, which loads no index and writes no
 /// file. Unlike the window, it gives up when each endpoint has failed. It ends the verb by Console::fail() if
-/// the source cannot be opened, or falls silent later.
+/// the source cannot be opened, or falls silent while keys are read.
 class VerbSource final : public QObject
 {
     Q_OBJECT

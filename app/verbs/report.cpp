@@ -1,0 +1,275 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/verbs/report.h"
+
+#include "app/verbs/console.h"
+#include "app/verbs/reportfacts.h"
+#include "app/verbs/reportmarkdown.h"
+#include "app/verbs/reportoutput.h"
+#include "app/verbs/sourceoptions.h"
+#include "app/verbs/terminaltext.h"
+#include "app/verbs/verbsource.h"
+#include "core/base/call.h"
+#include "core/base/error.h"
+#include "core/base/onworker.h"
+#include "core/base/printable.h"
+#include "core/base/result.h"
+#include "core/cluster/clustermonitor.h"
+#include "core/cluster/clusterstate.h"
+#include "core/logs/logdigest.h"
+#include "core/session/link.h"
+#include "core/session/session.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/textfaultsentence.h"
+#include "ui/workspace/tunneltext.h"
+
+#include <QCommandLineParser>
+#include <QCoreApplication>
+#include <QDateTime>
+#include <QElapsedTimer>
+#include <QObject>
+#include <QProcessEnvironment>
+#include <QUrl>
+
+#include <algorithm>
+#include <atomic>
+#include <memory>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The window calls a member down when it stops answering. A report has not seen it answer before, and the
+/// peers of a frozen member stay connected for some seconds. So a member counts as down where the network is
+/// no excuse: at an endpoint that the user gave, or silent on the host of such an endpoint.
+void markSilentMembers(ClusterState &state, const QList<QUrl> &endpoints)
+{
+    using enum MemberState::Reach;
+    for (MemberState &one : state.members) {
+        const bool isSilent = one.error && one.error->kind == ErrorKind::Timeout;
+        const auto shouldAnswer = [&](const QUrl &given) {
+            return given == one.endpoint || (isSilent && given.host() == one.endpoint.host());
+        };
+        if ((one.reach == Hidden || one.reach == Unknown) && one.error &&
+            std::ranges::any_of(endpoints, shouldAnswer))
+            one.reach = Down;
+    }
+}
+
+/// Reads the logs, then asks the cluster, and prints the report.
+class ReportRun final : public QObject
+{
+    Q_DECLARE_TR_FUNCTIONS(ReportVerb)
+    Q_DISABLE_COPY_MOVE(ReportRun)
+
+public:
+    struct Choice
+    {
+        QStringList logs = {};
+        std::optional<SourceRequest> source = {}; ///< empty = only the logs
+        int keyLevels = ReportFacts().keyLevels;
+        bool isJson = false;
+    };
+
+    ReportRun(Choice choice, Console &console)
+        : m_choice(std::move(choice))
+        , m_console(console)
+    {
+        m_facts.keyLevels = m_choice.keyLevels;
+        m_choice.logs.isEmpty() ? openCluster() : readLogs();
+    }
+
+private:
+    // In milliseconds: how long a cluster gets before anything that is missing counts. The monitor notices
+    // silence 1.6 s and 2.6 s after its start.
+    static constexpr qint64 patience = 2'300;
+
+    void readLogs()
+    {
+        const LogOptions options{.bytesRead = std::make_shared<std::atomic<qint64>>(0)};
+        m_console.showProgress(
+            [read = options.bytesRead] { return tr("Logs read: %1").arg(formatSize(read->load())); });
+        m_reading = onWorker(
+            this, [paths = m_choice.logs, options] { return digestOfLogs(paths, options); },
+            [this](LogDigest logs) { takeLogs(std::move(logs)); });
+    }
+
+    void takeLogs(LogDigest logs)
+    {
+        m_console.showProgress({});
+        for (const LogFileFacts &file : logs.files) {
+            if (file.fault || file.notUnderstood == file.lines)
+                return m_console.fail(printable(file.path.toUtf8()) + u": "_s +
+                                      (file.fault ? textFaultSentence(*file.fault)
+                                                  : tr("The file has no line of etcd's log.")));
+        }
+        m_facts.logs = std::move(logs);
+        m_choice.source ? openCluster() : print();
+    }
+
+    void openCluster()
+    {
+        m_source = std::make_unique<VerbSource>(std::move(*m_choice.source), m_console);
+        connect(m_source.get(), &VerbSource::opened, this, &ReportRun::askMembers);
+    }
+
+    void askMembers()
+    {
+        m_monitor = m_source->session().monitor();
+        if (!m_monitor)
+            return m_console.fail(m_source->failureText({.kind = ErrorKind::Unsupported}));
+        m_console.showProgress([] { return tr("Asking the members…"); });
+        // An active, watched monitor emits this at least once a second.
+        connect(m_monitor, &ClusterMonitor::changed, this, [this] {
+            if (hasHeardEnough())
+                takeCluster();
+        });
+        m_asking.start();
+        m_monitor->setActive(true);
+        m_monitor->setWatched(true);
+    }
+
+    [[nodiscard]] bool hasHeardEnough() const
+    {
+        const ClusterState &state = m_monitor->state();
+        const auto withoutMetrics = m_monitor->metricsErrors();
+        // The metrics have the quota, and say whether a member that is not reached runs.
+        const bool isWaiting = std::ranges::any_of(state.members, [&withoutMetrics](const MemberState &one) {
+            return one.reach == MemberState::Reach::Asking ||
+                   (one.isKnownToRun() && one.metrics.empty() && !withoutMetrics.contains(one.endpoint));
+        });
+        if (m_asking.elapsed() < patience)
+            return !isWaiting && state.isListed && state.leaderId != 0 &&
+                   std::ranges::all_of(state.members, &MemberState::answers);
+        // Without a leader nobody can sign in, so the list may never come.
+        const bool isListSettled = state.isListed || state.listError || state.isProxy || state.isLeaderless();
+        return (!isWaiting && isListSettled && hasAnswer(state)) ||
+               m_asking.elapsed() >= m_source->session().settings().callTimeout;
+    }
+
+    [[nodiscard]] static bool hasAnswer(const ClusterState &state)
+    {
+        return state.isProxy || state.isEndpointRefusing ||
+               std::ranges::any_of(state.members, &MemberState::isKnownToRun);
+    }
+
+    void takeCluster()
+    {
+        m_monitor->disconnect(this);
+        m_monitor->setActive(false);
+        const Session &session = m_source->session();
+        ClusterState state = m_monitor->state();
+        if (!hasAnswer(state))
+            return m_console.fail(m_source->failureText(
+                session.lastError().value_or(state.listError.value_or(Error{.kind = ErrorKind::Timeout}))));
+        markSilentMembers(state, session.settings().endpoints.urls());
+        for (const MemberState &one : state.members) {
+            if (session.settings().login.isSet() && !m_monitor->isTrusted(one.endpoint))
+                m_facts.withoutLogin += one.member.id;
+        }
+        m_facts.cluster = std::move(state);
+        m_facts.endpoint = endpointVia(session);
+        m_facts.hasAlarms = m_source->link().api() == Api::V3;
+        print();
+    }
+
+    void print()
+    {
+        m_facts.time = QDateTime::currentDateTimeUtc();
+        const std::vector<ReportFinding> findings = reportFindings(m_facts);
+        const ExitStatus status = seriousCount(findings) > 0 ? ExitStatus::Warning : ExitStatus::Success;
+        m_writing =
+            m_console.write(m_choice.isJson ? withEscapedControls(reportAsJson(m_facts, findings))
+                                            : markdownOf(reportAsDocument(m_facts, findings)).toUtf8());
+        m_writing.then(this, [this, status](const Result<Console::Reader> &reader) {
+            if (reader)
+                m_console.finish(status);
+            else
+                m_console.fail(tr("The output cannot be written: %1").arg(reader.error().detail));
+        });
+    }
+
+    Choice m_choice;
+    Console &m_console;
+    ReportFacts m_facts;
+    std::unique_ptr<VerbSource> m_source;
+    ClusterMonitor *m_monitor = nullptr; // of the source's session
+    QElapsedTimer m_asking;
+    Call<void> m_reading;
+    Call<Console::Reader> m_writing;
+};
+
+/// The detail of an error is a sentence for the user.
+Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
+{
+    ReportRun::Choice choice{.logs = parser.values(u"log"_s), .isJson = parser.isSet(u"json"_s)};
+    choice.logs.removeDuplicates();
+    if (parser.positionalArguments().size() > 1) // not repeated: it may be a password
+        return Error::local(ReportRun::tr("report takes only options. Give each log with --log."));
+    if (parser.isSet(u"snapshot"_s))
+        return Error::local(ReportRun::tr(
+            "A snapshot has no members to ask. “etcdscope usage --snapshot” says what fills it."));
+    if (parser.isSet(u"prefix"_s) || parser.isSet(u"rev"_s))
+        return Error::local(ReportRun::tr("--prefix and --rev do not apply: a report reads no keys."));
+    if (choice.logs.contains(QString()))
+        return Error::local(ReportRun::tr("--log needs the name of a file."));
+    if (parser.isSet(u"key-levels"_s)) {
+        bool isNumber = false;
+        choice.keyLevels = parser.value(u"key-levels"_s).toInt(&isNumber);
+        if (!isNumber || choice.keyLevels < 0)
+            return Error::local(ReportRun::tr("--key-levels needs a number from 0 on."));
+    }
+    const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    if (choice.logs.isEmpty() || isSourceGiven(parser, environment)) {
+        Result<SourceRequest> request = readSourceOptions(parser, environment);
+        if (!request)
+            return request.error();
+        request->readsKeys = false;
+        choice.source = std::move(*request);
+    }
+    return choice;
+}
+
+std::unique_ptr<QObject> startReport(const QCommandLineParser &parser, Console &console)
+{
+    Result<ReportRun::Choice> choice = readReportChoice(parser);
+    if (!choice) {
+        refuseUsage(console, parser, choice.error().detail);
+        return nullptr;
+    }
+    return std::make_unique<ReportRun>(std::move(*choice), console);
+}
+
+} // namespace
+
+Verb reportVerb()
+{
+    QList<QCommandLineOption> options{
+        {u"log"_s, ReportRun::tr("Adds this log of etcd, packed or not. Can be repeated."), u"FILE"_s},
+        {u"key-levels"_s,
+         ReportRun::tr("Names keys down to this many levels. The default is 2, and 0 names none."), u"N"_s},
+        {u"json"_s, ReportRun::tr("Prints one JSON object with the findings.")}};
+    const QStringList refused{u"prefix"_s, u"rev"_s, u"snapshot"_s}; // known, to be refused clearly
+    for (QCommandLineOption option : sourceOptions()) {
+        if (refused.contains(option.names().constFirst()))
+            option.setFlags(QCommandLineOption::HiddenFromHelp);
+        options += option;
+    }
+    return {.name = u"report"_s,
+            .arguments = {},
+            .summary = ReportRun::tr("Prints the health of a cluster, and what its logs say."),
+            .details = ReportRun::tr(
+                "The report is Markdown, and has no values or secrets.\n"
+                "Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379. With --log and "
+                "neither, no cluster is asked.\n"
+                "Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no report could "
+                "be made."),
+            .options = options,
+            .start = startReport};
+}
+
+} // namespace etcdscope
