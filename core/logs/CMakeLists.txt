@@ -1,8 +1,19 @@
 etcdscope_room(
   logs
   SOURCES
+  logdigest.cpp
   logdigest.h
+  logevents.cpp
+  logevents.h
+  logfile.cpp
+  logfile.h
   logline.h
+  logwriters.cpp
+  logwriters.h
+  requestranking.cpp
+  requestranking.h
+  slowrequests.cpp
+  slowrequests.h
   USES
   base
   text)

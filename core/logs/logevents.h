@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/logs/logdigest.h"
+
+#include <QHash>
+
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+class LogWriters;
+
+/// Turns lines, which come in any order, into a bounded list of events.
+class LogEvents final
+{
+public:
+    struct Entry
+    {
+        LogEvent::Kind kind = LogEvent::Kind::Started;
+        int writer = 0;
+        qint64 begin = 0;
+        qint64 end = 0;
+        quint64 leaderId = 0;
+        qint64 term = 0;
+        qint64 count = 1;
+        double slowestSeconds = 0;
+        QByteArray words = {};
+    };
+
+    void add(Entry entry);
+    /// Once, with resolved writers. Fills `events` and `droppedEvents`.
+    void finish(const LogWriters &writers, LogDigest &digest);
+
+private:
+    void keepNewest(size_t count);
+
+    std::vector<Entry> m_entries;
+    QHash<std::pair<int, int>, size_t> m_latest; // by writer and kind
+    qint64 m_dropped = 0;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/logs/logwriters.h"
+
+#include <QFileInfo>
+
+#include <map>
+#include <tuple>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr size_t maxLogWriters = 50'000;
+constexpr qsizetype maxWriterName = 256;
+constexpr qsizetype maxMembersOfFile = 64;
+
+} // namespace
+
+void LogWriters::beginFile(const QString &path)
+{
+    m_current.clear();
+    m_unknown = int(m_writers.size());
+    m_writers.push_back({.file = int(m_fileNames.size()), .member = -1});
+    m_fileNames.append(QFileInfo(path).fileName());
+}
+
+int LogWriters::writerOf(const LogLine &line)
+{
+    const QByteArray origin = line.origin.left(maxWriterName);
+    const QByteArray name = line.member.left(maxWriterName);
+    const bool isStart = line.kind == LogLine::Kind::Started;
+    int number = m_current.value(origin, -1);
+    const auto isAnother = [&](const Writer &writer) {
+        return (isStart && (writer.hasStarted || writer.id != 0)) ||
+               (!name.isEmpty() && !writer.name.isEmpty() && name != writer.name) ||
+               (line.memberId != 0 && writer.id != 0 && line.memberId != writer.id);
+    };
+    if (number < 0 || isAnother(m_writers[number])) {
+        if (m_writers.size() >= maxLogWriters) {
+            m_current.remove(origin);
+            return m_unknown;
+        }
+        number = int(m_writers.size());
+        m_writers.push_back({.file = int(m_fileNames.size() - 1), .origin = origin});
+        m_current.insert(origin, number);
+    }
+    Writer &writer = m_writers[number];
+    writer.hasStarted = writer.hasStarted || isStart;
+    if (!name.isEmpty())
+        writer.name = name;
+    if (line.memberId != 0)
+        writer.id = line.memberId;
+    return number;
+}
+
+void LogWriters::resolve()
+{
+    // An origin is the same in all files. Lines without one belong together only within their file.
+    using Source = std::pair<int, QByteArray>;
+    const auto sourceOf = [](const Writer &writer) {
+        return Source(writer.origin.isEmpty() ? writer.file : -1, writer.origin);
+    };
+    std::map<Source, quint64> ids; // 0 = several
+    for (const Writer &writer : m_writers) {
+        if (writer.id == 0)
+            continue;
+        // A member may have been renamed. The choice must not depend on the order of the files.
+        if (writer.name > m_names.value(writer.id))
+            m_names.insert(writer.id, writer.name);
+        if (quint64 &id = ids.try_emplace(sourceOf(writer), writer.id).first->second; id != writer.id)
+            id = 0;
+    }
+    std::map<std::tuple<quint64, QByteArray, Source>, int> members;
+    for (Writer &writer : m_writers) {
+        const bool isUnknown = writer.member < 0;
+        const auto known = ids.find(sourceOf(writer));
+        if (!isUnknown && writer.id == 0 && known != ids.end() &&
+            (writer.name.isEmpty() || writer.name == m_names.value(known->second)))
+            writer.id = known->second;
+        if (writer.name.isEmpty())
+            writer.name = m_names.value(writer.id);
+        const bool isNamed = writer.id != 0 || !writer.name.isEmpty();
+        const std::tuple key(writer.id, writer.id != 0 ? QByteArray() : writer.name,
+                             isNamed ? Source() : sourceOf(writer));
+        writer.member = members.try_emplace(key, int(members.size())).first->second;
+    }
+}
+
+QString LogWriters::knownNameOf(const Writer &writer) const
+{
+    if (!writer.name.isEmpty())
+        return QString::fromUtf8(writer.name);
+    return writer.id != 0 ? nameOfId(writer.id) : QString::fromUtf8(writer.origin);
+}
+
+QString LogWriters::nameOf(int writer) const
+{
+    const QString name = knownNameOf(m_writers[writer]);
+    return name.isEmpty() ? fileNameOf(writer) : name;
+}
+
+QString LogWriters::nameOfId(quint64 id) const
+{
+    const QByteArray name = m_names.value(id);
+    return name.isEmpty() ? QString::number(id, 16) : QString::fromUtf8(name);
+}
+
+QString LogWriters::fileNameOf(int writer) const
+{
+    return m_fileNames[m_writers[writer].file];
+}
+
+QStringList LogWriters::membersIn(int file) const
+{
+    QStringList names;
+    for (const Writer &writer : m_writers) {
+        const QString name = writer.file == file ? knownNameOf(writer) : QString();
+        if (!name.isEmpty() && names.size() < maxMembersOfFile && !names.contains(name))
+            names.append(name);
+    }
+    return names;
+}
+
+} // namespace etcdscope

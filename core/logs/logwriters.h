@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/logs/logline.h"
+
+#include <QHash>
+#include <QString>
+#include <QStringList>
+
+#include <vector>
+
+namespace etcdscope {
+
+/// Who wrote the lines of some logs. A writer is one run of one member in one file. Few lines name their
+/// member, and the name may come later or in another file, so writers are numbers until resolve().
+class LogWriters final
+{
+public:
+    void beginFile(const QString &path);
+    /// Takes every line that was understood, in order.
+    [[nodiscard]] int writerOf(const LogLine &line);
+    /// Once, after the last file and before any of the functions below.
+    void resolve();
+
+    /// The same number for all writers that are known to be one member.
+    [[nodiscard]] int memberOf(int writer) const { return m_writers[writer].member; }
+    [[nodiscard]] quint64 idOf(int writer) const { return m_writers[writer].id; }
+    /// As LogEvent::member.
+    [[nodiscard]] QString nameOf(int writer) const;
+    [[nodiscard]] QString nameOfId(quint64 id) const;
+    [[nodiscard]] QString fileNameOf(int writer) const;
+    /// Files are numbered from 0 as they were begun.
+    [[nodiscard]] QStringList membersIn(int file) const;
+
+private:
+    struct Writer
+    {
+        int file = 0;
+        QByteArray origin = {};
+        QByteArray name = {};
+        quint64 id = 0;
+        int member = 0;
+        bool hasStarted = false;
+    };
+
+    [[nodiscard]] QString knownNameOf(const Writer &writer) const;
+
+    std::vector<Writer> m_writers;
+    QStringList m_fileNames;
+    QHash<QByteArray, int> m_current; // by origin, in this file
+    int m_unknown = 0;                // of this file, for writers beyond the limit
+    QHash<quint64, QByteArray> m_names;
+};
+
+} // namespace etcdscope

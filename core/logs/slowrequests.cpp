@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/logs/slowrequests.h"
+
+#include "core/logs/logevents.h"
+#include "core/logs/logwriters.h"
+
+#include <QHash>
+
+#include <algorithm>
+#include <limits>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype maxGroupName = 256;
+constexpr int maxFolderLevels = 3;
+constexpr size_t maxWaitingLines = 20'000;
+constexpr qint64 maxLineWait = 5'000;
+constexpr int maxPairingTries = 64;
+constexpr size_t linesAtEdge = 64;
+constexpr size_t maxLinesAtEdges = 4'096;
+
+QByteArray requestFolderOf(const QByteArray &key)
+{
+    qsizetype length = key.startsWith('/') ? 1 : 0;
+    for (int level = 0; level < maxFolderLevels; ++level) {
+        const qsizetype slash = key.indexOf('/', length);
+        if (slash < 0 || slash >= maxGroupName)
+            break;
+        length = slash + 1;
+    }
+    return {key.constData(), length};
+}
+
+} // namespace
+
+SlowRequests::SlowRequests(LogEvents &events)
+    : m_events(events)
+{
+}
+
+void SlowRequests::add(const LogLine &line, int writer)
+{
+    Request request{.group = {.client = line.client.left(maxGroupName),
+                              .call = line.call.left(maxGroupName),
+                              .folder = requestFolderOf(line.key),
+                              .count = 1,
+                              .seconds = line.seconds,
+                              .slowestSeconds = line.seconds,
+                              .bytes = line.bytes},
+                    .subject = qHashMulti(0, line.call, line.key),
+                    .time = line.time.value_or(0),
+                    .writer = writer,
+                    .isApply = line.kind == LogLine::Kind::SlowApply};
+    ++m_linesOfFile;
+    const bool isPaired = takeOtherLineOf(request);
+    while (!m_arrivals.empty() &&
+           (m_arrivals.size() >= maxWaitingLines || request.time - m_arrivals.front().first > maxLineWait))
+        endOldestWait();
+    if (!request.isApply)
+        count(request);
+    if (isPaired)
+        return;
+    if (!request.isApply && m_linesOfFile <= linesAtEdge && m_firstRequests.size() < maxLinesAtEdges)
+        m_firstRequests.push_back(request);
+    // A client can give up while its write is applied, and then the apply is logged last. Not so a read.
+    if (request.isApply || line.call != "Range")
+        wait(std::move(request));
+}
+
+bool SlowRequests::areOne(const Request &apply, const Request &request)
+{
+    const auto gap = double(request.time - apply.time);
+    if (gap < 0)
+        return -gap < apply.group.seconds * 1000;
+    // The apply lies within the request. Some frames give whole seconds.
+    const double slack = apply.time % 1000 == 0 && request.time % 1000 == 0 ? 1000 : 50;
+    return gap <= request.group.seconds * 1000 + slack;
+}
+
+bool SlowRequests::takeOtherLineOf(const Request &line)
+{
+    // Of the applies that fit into a request the longest is taken, which leaves the others to shorter
+    // requests.
+    const double longest =
+        line.isApply ? std::numeric_limits<double>::infinity() : line.group.seconds + 0.001;
+    auto other = m_waiting.upper_bound({line.writer, line.subject, !line.isApply, longest, m_serial});
+    for (int tries = 0; tries < maxPairingTries && other != m_waiting.begin(); ++tries) {
+        const Request &waiting = (--other)->second;
+        if (waiting.writer != line.writer || waiting.subject != line.subject ||
+            waiting.isApply == line.isApply)
+            break;
+        if (line.isApply ? areOne(line, waiting) : areOne(waiting, line)) {
+            m_waiting.erase(other);
+            return true;
+        }
+    }
+    return false;
+}
+
+void SlowRequests::wait(Request line)
+{
+    const Place place(line.writer, line.subject, line.isApply, line.group.seconds, m_serial++);
+    m_arrivals.emplace_back(line.time, place);
+    m_waiting.emplace(place, std::move(line));
+}
+
+void SlowRequests::endOldestWait()
+{
+    if (const auto node = m_waiting.extract(m_arrivals.front().second); node && node.mapped().isApply)
+        count(node.mapped());
+    m_arrivals.pop_front();
+}
+
+void SlowRequests::count(const Request &request)
+{
+    m_ranking.add(request.group);
+    m_events.add({.kind = LogEvent::Kind::SlowRequests,
+                  .writer = request.writer,
+                  .begin = request.time,
+                  .end = request.time,
+                  .slowestSeconds = request.group.seconds});
+}
+
+void SlowRequests::endFile()
+{
+    while (!m_arrivals.empty()) {
+        if (m_arrivals.size() <= linesAtEdge && m_lastApplies.size() < maxLinesAtEdges) {
+            if (const auto node = m_waiting.extract(m_arrivals.front().second); node && node.mapped().isApply)
+                m_lastApplies.push_back(node.mapped());
+        }
+        endOldestWait();
+    }
+    m_linesOfFile = 0;
+}
+
+void SlowRequests::finish(const LogWriters &writers, LogDigest &digest)
+{
+    for (const Request &apply : m_lastApplies) {
+        const auto same = std::ranges::find_if(m_firstRequests, [&](const Request &request) {
+            return request.subject == apply.subject && request.writer != apply.writer &&
+                   writers.memberOf(request.writer) == writers.memberOf(apply.writer) &&
+                   areOne(apply, request);
+        });
+        if (same == m_firstRequests.end())
+            count(apply);
+        else
+            m_firstRequests.erase(same);
+    }
+    m_ranking.finish(digest);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/logs/logdigest.h"
+#include "core/logs/requestranking.h"
+
+#include <deque>
+#include <map>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+class LogEvents;
+class LogWriters;
+
+/// Counts each slow request once. etcd logs a slow apply, and then the request with its client if the whole
+/// of it was slow enough too. So an apply waits for that line, and counts without a client if none comes.
+class SlowRequests final
+{
+public:
+    /// `events` is borrowed, and gets an entry for each request.
+    explicit SlowRequests(LogEvents &events);
+
+    /// A SlowApply or a SlowRequest.
+    void add(const LogLine &line, int writer);
+    void endFile();
+    /// Once, with resolved writers, and before the events are finished.
+    void finish(const LogWriters &writers, LogDigest &digest);
+
+private:
+    struct Request
+    {
+        SlowRequestGroup group = {};
+        size_t subject = 0; ///< a hash of call and key
+        qint64 time = 0;
+        int writer = 0;
+        bool isApply = false; ///< then it is not counted yet
+    };
+    using Place = std::tuple<int, size_t, bool, double, qint64>; // writer, subject, isApply, seconds, serial
+
+    [[nodiscard]] static bool areOne(const Request &apply, const Request &request);
+    [[nodiscard]] bool takeOtherLineOf(const Request &line);
+    void wait(Request line);
+    void endOldestWait();
+    void count(const Request &request);
+
+    LogEvents &m_events;
+    RequestRanking m_ranking;
+    std::map<Place, Request> m_waiting;
+    std::deque<std::pair<qint64, Place>> m_arrivals; // with their times
+    qint64 m_serial = 0;
+    // A log may be rotated between the two lines of a request.
+    std::vector<Request> m_firstRequests;
+    std::vector<Request> m_lastApplies;
+    size_t m_linesOfFile = 0;
+};
+
+} // namespace etcdscope
