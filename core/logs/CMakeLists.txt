@@ -1,19 +1,33 @@
 etcdscope_room(
   logs
   SOURCES
+  jsonlogline.cpp
+  jsonlogline.h
   logdigest.cpp
   logdigest.h
   logevents.cpp
   logevents.h
   logfile.cpp
   logfile.h
+  logframe.cpp
+  logframe.h
+  logjson.cpp
+  logjson.h
+  logline.cpp
   logline.h
+  logmessage.cpp
+  logmessage.h
+  logscan.h
+  logtime.cpp
+  logtime.h
   logwriters.cpp
   logwriters.h
   requestranking.cpp
   requestranking.h
   slowrequests.cpp
   slowrequests.h
+  textlogline.cpp
+  textlogline.h
   USES
   base
   text)

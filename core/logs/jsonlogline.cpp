@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/logs/jsonlogline.h"
+
+#include "core/logs/logjson.h"
+#include "core/logs/logscan.h"
+
+#include <array>
+
+namespace etcdscope::logscan {
+namespace {
+
+/// The values of the remaining members with these names; empty where one is missing.
+template<typename... Names> auto valuesOfMembers(JsonMembers &members, const Names &...wanted)
+{
+    const std::array names{std::string_view(wanted)...};
+    std::array<std::string_view, sizeof...(Names)> values;
+    for (size_t found = 0; found < names.size() && members.next();) {
+        for (size_t i = 0; i < names.size(); ++i) {
+            if (members.name() == names[i]) {
+                values[i] = members.value();
+                ++found;
+                break;
+            }
+        }
+    }
+    return values;
+}
+
+void readJsonMessage(std::string_view level, std::string_view message, JsonMembers &members, Buffers &buffers,
+                     LogLine &line)
+{
+    line.kind = LogLine::Kind::Other;
+    if (level == "panic" || level == "fatal") {
+        const auto [error] = valuesOfMembers(members, "error");
+        std::string whole(message);
+        if (!error.empty())
+            whole.append(": ").append(error);
+        readPanic(unescaped(whole, buffers.request), line);
+    } else if (message == "request stats") {
+        if (level != "warn") // at the level debug, etcd logs every request
+            return;
+        const auto [spent, remote, method, requestSize, responseSize, request] =
+            valuesOfMembers(members, "time spent", "remote", "response type", "request size", "response size",
+                            "request content");
+        readRequestStats(
+            {spent, remote, method, requestSize, responseSize, unescaped(request, buffers.request)},
+            buffers.key, line);
+    } else if (message == "apply request took too long") {
+        const auto [took, prefix, request, response] =
+            valuesOfMembers(members, "took", "prefix", "request", "response");
+        readApplyWarning(
+            {took, prefix.starts_with("read-only"), unescaped(request, buffers.request), response},
+            buffers.key, line);
+    } else if (message == "slow fdatasync") {
+        readSlowSync(valuesOfMembers(members, "took")[0], line);
+    } else if (message == "starting an etcd server") {
+        const auto [version, name] = valuesOfMembers(members, "etcd-version", "name");
+        line.kind = LogLine::Kind::Started;
+        line.version = wordsOf(version);
+        line.member = wordsOf(unescaped(name, buffers.request));
+    } else if (message == "received signal; shutting down") {
+        line.kind = LogLine::Kind::Stopping;
+        line.words = wordsOf(valuesOfMembers(members, "signal")[0]);
+    } else if (message == "published local member to cluster through raft" ||
+               message == "restarting local member") {
+        const auto [id, attributes] = valuesOfMembers(members, "local-member-id", "local-member-attributes");
+        line.kind = LogLine::Kind::Identity;
+        line.memberId = idOf(id);
+        line.member = nameInAttributes(unescaped(attributes, buffers.request));
+    } else if (!readRaftMessage(message, line) && members.next() && members.name() == "local-member-id") {
+        // Many lines begin with this member. They tell the writer of a log whose start is missing.
+        line.kind = LogLine::Kind::Identity;
+        line.memberId = idOf(members.value());
+    }
+}
+
+} // namespace
+
+std::optional<Time> readJsonLine(std::string_view text, Buffers &buffers, LogLine &line)
+{
+    if (!text.ends_with('}'))
+        return std::nullopt;
+    // zap writes the level and the time before the message, and the details after it.
+    std::string_view level;
+    std::optional<Time> time;
+    for (JsonMembers members(text); members.next();) {
+        std::string_view value = members.value();
+        if (members.name() == "level") {
+            level = value;
+        } else if (members.name() == "ts") {
+            time = members.isString() ? takeTime(value) : timeOfNumber(value);
+        } else if (members.name() == "msg") {
+            if (!level.empty() && time)
+                readJsonMessage(level, value, members, buffers, line);
+            break;
+        }
+    }
+    return time;
+}
+
+} // namespace etcdscope::logscan

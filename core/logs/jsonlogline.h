@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/logs/logmessage.h"
+#include "core/logs/logtime.h"
+
+namespace etcdscope::logscan {
+
+/// Reads a line of etcd's JSON logger, zap, into `line`, and returns the time that it names.
+[[nodiscard]] std::optional<Time> readJsonLine(std::string_view text, Buffers &buffers, LogLine &line);
+
+} // namespace etcdscope::logscan

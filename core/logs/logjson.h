@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace etcdscope::logscan {
+
+/// Walks through the members of one JSON object without copying. It checks only what it needs to find them.
+class JsonMembers final
+{
+public:
+    explicit JsonMembers(std::string_view object);
+
+    /// Goes to the next member. False at the end, and where the text is no JSON.
+    [[nodiscard]] bool next();
+    [[nodiscard]] std::string_view name() const { return m_name; }
+    /// A string comes without its quotes and with its escapes, anything else as it is written.
+    [[nodiscard]] std::string_view value() const { return m_value; }
+    [[nodiscard]] bool isString() const { return m_isString; }
+
+private:
+    std::string_view m_rest;
+    std::string_view m_name;
+    std::string_view m_value;
+    bool m_isString = false;
+};
+
+/// Resolves the escapes of JSON, of Go's %q and of protobuf's text format, which do not contradict each
+/// other. The result is `text` itself or lies in `buffer`, which must not hold `text`.
+[[nodiscard]] std::string_view unescaped(std::string_view text, std::string &buffer);
+
+} // namespace etcdscope::logscan

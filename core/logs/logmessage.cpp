@@ -1,0 +1,241 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/logs/logmessage.h"
+
+#include "core/logs/logjson.h"
+#include "core/logs/logscan.h"
+#include "core/logs/logtime.h"
+
+#include <algorithm>
+
+namespace etcdscope::logscan {
+namespace {
+
+constexpr size_t maxWordsSize = 200;
+
+/// A field of protobuf text. Up to etcd 3.6 a message is in <>, from 3.7 on also in {}.
+struct ProtoField
+{
+    std::string_view name = {};
+    std::string_view value = {}; ///< of a number, or of a string with its escapes
+};
+
+/// Takes the next field at any depth, and keeps `depth` at that of the field.
+std::optional<ProtoField> takeProtoField(std::string_view &text, qint64 &depth)
+{
+    const auto isNameByte = [](char c) { return isLetter(c) || isDigit(c) || c == '_'; };
+    while (!text.empty()) {
+        const char c = text.front();
+        if (isNameByte(c)) {
+            const std::string_view name = takeWhile(text, isNameByte);
+            if (!take(text, ":"))
+                continue;
+            takeSpaces(text);
+            const std::optional<std::string_view> quoted = takeQuoted(text);
+            return ProtoField{.name = name, .value = quoted ? *quoted : takeWhile(text, isDigit)};
+        }
+        if (c == '"')
+            break; // a string without an end; what is in it must not be taken for fields
+        if (c == '<' || c == '{')
+            ++depth;
+        else if (c == '>' || c == '}')
+            --depth;
+        text.remove_prefix(1);
+    }
+    return std::nullopt;
+}
+
+/// The key of a role's permission is not a key that was asked for.
+bool isCallWithKey(std::string_view call)
+{
+    return call == "Range" || call == "Put" || call == "Txn" || call == "DeleteRange";
+}
+
+QByteArray firstKeyIn(std::string_view request, std::string &buffer)
+{
+    qint64 depth = 0;
+    while (const std::optional<ProtoField> field = takeProtoField(request, depth)) {
+        if (field->name == "key")
+            return bytesOf(unescaped(field->value, buffer));
+    }
+    return {};
+}
+
+qint64 sumOfFields(std::string_view text, std::string_view name, bool isTopOnly)
+{
+    qint64 sum = 0;
+    qint64 depth = 0;
+    while (const std::optional<ProtoField> field = takeProtoField(text, depth)) {
+        if (field->name == name && (!isTopOnly || depth == 0))
+            sum += countOf(field->value);
+    }
+    return sum;
+}
+
+/// The gRPC name for a field of InternalRaftRequest: "auth_user_add" is "UserAdd".
+QByteArray callOfRaftField(std::string_view name)
+{
+    if (name == "compaction")
+        return QByteArrayLiteral("Compact");
+    if (name.starts_with("auth_user_") || name.starts_with("auth_role_"))
+        take(name, "auth_");
+    QByteArray call;
+    bool isWordStart = true;
+    for (const char c : name.substr(0, 64)) {
+        if (c != '_')
+            call += isWordStart && c >= 'a' ? char(c - 'a' + 'A') : c;
+        isWordStart = c == '_';
+    }
+    return call;
+}
+
+QByteArray callOfApplied(const ApplyWarning &warning)
+{
+    std::string_view request = warning.request;
+    qint64 depth = 0;
+    std::optional<ProtoField> field = takeProtoField(request, depth);
+    const std::string_view first = field ? field->name : std::string_view();
+    if (first == "compare" || first == "success" || first == "failure")
+        return QByteArrayLiteral("Txn");
+    if (warning.isReadOnly)
+        return QByteArrayLiteral("Range");
+    if (first != "header")
+        return {};
+    while ((field = takeProtoField(request, depth))) {
+        if (depth == 0)
+            return callOfRaftField(field->name);
+    }
+    return {};
+}
+
+std::string_view addressWithoutPort(std::string_view remote)
+{
+    if (take(remote, "["))
+        return before(remote, "]");
+    if (contains(remote, " ")) // "No remote client info."
+        return {};
+    return remote.substr(0, remote.rfind(':'));
+}
+
+bool readDurationAs(LogLine::Kind kind, std::string_view duration, LogLine &line)
+{
+    const std::optional<double> seconds = secondsOf(duration);
+    line.kind = seconds ? kind : LogLine::Kind::NotUnderstood;
+    line.seconds = seconds.value_or(0);
+    return seconds.has_value();
+}
+
+bool endsWithDataWord(std::string_view text)
+{
+    QByteArray lower = bytesOf(text).toLower();
+    if (lower.endsWith('s'))
+        lower.chop(1);
+    for (const char *word : {"key", "value", "password", "token", "secret", "request"}) {
+        if (lower.endsWith(word))
+            return true;
+    }
+    return false;
+}
+
+/// Whether `rest` may begin with the data of a user. `head` is what precedes it, and neither is empty.
+bool beginsUserData(std::string_view head, std::string_view rest)
+{
+    const char c = rest.front();
+    if (c == '"' || c == '`' || c == '{' || c == '<' || c == '\n' || (c == '\'' && !isLetter(head.back())))
+        return true;
+    if (!isLetter(c) && isLetter(head.back()) && endsWithDataWord(head))
+        return true;
+    if (take(rest, "://")) // a URL with a password
+        return contains(before(rest, " "), "@");
+    // Go prints bytes as [47 97].
+    return take(rest, "[") && !takeWhile(rest, isDigit).empty() && rest.starts_with(' ');
+}
+
+} // namespace
+
+void readRequestStats(const RequestStats &stats, std::string &keyBuffer, LogLine &line)
+{
+    if (!readDurationAs(LogLine::Kind::SlowRequest, stats.timeSpent, line))
+        return;
+    const std::string_view call = stats.method.substr(stats.method.rfind('/') + 1);
+    line.client = bytesOf(addressWithoutPort(stats.remote));
+    line.call = bytesOf(call);
+    line.bytes = countOf(stats.requestSize) + countOf(stats.responseSize);
+    if (isCallWithKey(call))
+        line.key = firstKeyIn(stats.request, keyBuffer);
+}
+
+void readApplyWarning(const ApplyWarning &warning, std::string &keyBuffer, LogLine &line)
+{
+    if (!readDurationAs(LogLine::Kind::SlowApply, warning.took, line))
+        return;
+    line.call = callOfApplied(warning);
+    line.bytes = sumOfFields(warning.response, "size", true);
+    if (!isCallWithKey({line.call.constData(), size_t(line.call.size())}))
+        return;
+    line.key = firstKeyIn(warning.request, keyBuffer);
+    // The line has no size of the request, only of its values.
+    if (!warning.isReadOnly)
+        line.bytes += sumOfFields(warning.request, "value_size", false);
+}
+
+void readSlowSync(std::string_view took, LogLine &line)
+{
+    readDurationAs(LogLine::Kind::SlowSync, took, line);
+}
+
+bool readRaftMessage(std::string_view message, LogLine &line)
+{
+    take(message, "raft.node: ");
+    const std::optional<quint64> writer = takeNumber<quint64>(message, 16);
+    if (!writer || !take(message, " "))
+        return false;
+    // "is starting a new election" is left out: it has the old term, and with pre-vote no election need
+    // follow.
+    if (message.starts_with("became candidate at term ")) {
+        line.kind = LogLine::Kind::Election;
+    } else if (take(message, "elected leader ")) {
+        line.kind = LogLine::Kind::LeaderElected;
+        line.leaderId = idOf(message);
+    } else if (take(message, "changed leader from ")) {
+        line.kind = LogLine::Kind::LeaderElected;
+        line.leaderId = idOf(after(message, " to "));
+    } else if (take(message, "lost leader ")) {
+        line.kind = LogLine::Kind::LeaderLost;
+        line.leaderId = idOf(message);
+    } else if (take(message, "became ") && contains(message, " at term ")) {
+        line.kind = LogLine::Kind::Identity;
+    } else {
+        return false;
+    }
+    line.memberId = *writer;
+    if (line.kind != LogLine::Kind::Identity) {
+        message = after(message, " at term ");
+        line.term = std::max<qint64>(0, takeNumber<qint64>(message).value_or(0));
+    }
+    return true;
+}
+
+void readPanic(std::string_view message, LogLine &line)
+{
+    size_t size = 0;
+    while (size < message.size() && size <= maxWordsSize &&
+           !beginsUserData(size == 0 ? " " : message.substr(0, size), message.substr(size)))
+        ++size;
+    line.kind = LogLine::Kind::Panic;
+    line.words = wordsOf(message.substr(0, size)).trimmed();
+}
+
+QByteArray nameInAttributes(std::string_view attributes)
+{
+    return wordsOf(before(after(attributes, "{Name:"), " ClientURLs:"));
+}
+
+QByteArray wordsOf(std::string_view text)
+{
+    size_t size = std::min(text.size(), maxWordsSize);
+    while (size > 0 && size < text.size() && (uchar(text[size]) & 0xc0) == 0x80)
+        --size;
+    return bytesOf(text.substr(0, size));
+}
+
+} // namespace etcdscope::logscan

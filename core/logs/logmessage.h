@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/logs/logline.h"
+
+#include <string>
+#include <string_view>
+
+/// The parts of messages that are the same in JSON and in text.
+namespace etcdscope::logscan {
+
+/// Memory for unescaping, which is reused from line to line.
+struct Buffers
+{
+    std::string request;
+    std::string key;
+};
+
+struct RequestStats
+{
+    std::string_view timeSpent = {};
+    std::string_view remote = {};
+    std::string_view method = {}; ///< "/etcdserverpb.KV/Range"
+    std::string_view requestSize = {};
+    std::string_view responseSize = {};
+    std::string_view request = {}; ///< protobuf text
+};
+
+struct ApplyWarning
+{
+    std::string_view took = {};
+    bool isReadOnly = false;
+    std::string_view request = {}; ///< protobuf text
+    std::string_view response = {};
+};
+
+/// These three make `line` NotUnderstood where the duration cannot be read.
+void readRequestStats(const RequestStats &stats, std::string &keyBuffer, LogLine &line);
+void readApplyWarning(const ApplyWarning &warning, std::string &keyBuffer, LogLine &line);
+void readSlowSync(std::string_view took, LogLine &line);
+
+/// Reads what raft says about elections and leaders. False, with `line` unchanged, for other messages.
+[[nodiscard]] bool readRaftMessage(std::string_view message, LogLine &line);
+/// Keeps `message` up to where it may begin to quote a request, a key or a secret.
+void readPanic(std::string_view message, LogLine &line);
+/// The name in "{Name:m1 ClientURLs:[…]}".
+[[nodiscard]] QByteArray nameInAttributes(std::string_view attributes);
+/// At most 200 bytes of `text`, not cut inside a character.
+[[nodiscard]] QByteArray wordsOf(std::string_view text);
+
+} // namespace etcdscope::logscan

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QtGlobal>
+
+#include <optional>
+#include <string_view>
+
+namespace etcdscope::logscan {
+
+struct Time
+{
+    qint64 milliseconds = 0; ///< since 1970; without a zone, as if the clock showed UTC
+    bool hasZone = false;
+    bool hasFraction = false; ///< false = it may be up to a second early
+};
+
+/// A time as syslog writes it, without year and zone.
+struct YearlessTime
+{
+    int month = 0;
+    int day = 0;
+    Time ofDay = {};
+
+    /// Completes the year from the time of an earlier line. That line is taken to be less than eleven months
+    /// older.
+    [[nodiscard]] std::optional<Time> following(qint64 earlier) const;
+};
+
+/// Takes "2020-01-02T15:04:05.123+01:00". The date may have slashes, the T may be a space, the offset may be
+/// Z or lack its colon, and fraction and offset may be missing.
+[[nodiscard]] std::optional<Time> takeTime(std::string_view &text);
+/// Takes "Jan 02 15:04:05" or "Jan  2 15:04:05.123456".
+[[nodiscard]] std::optional<YearlessTime> takeYearlessTime(std::string_view &text);
+/// Reads a JSON number of seconds since 1970.
+[[nodiscard]] std::optional<Time> timeOfNumber(std::string_view text);
+/// Reads a duration of Go, such as "1m2.5s" or "310µs", or a plain number of seconds.
+[[nodiscard]] std::optional<double> secondsOf(std::string_view text);
+
+} // namespace etcdscope::logscan

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/logs/textlogline.h"
+
+#include "core/logs/logjson.h"
+#include "core/logs/logscan.h"
+
+#include <algorithm>
+
+namespace etcdscope::logscan {
+namespace {
+
+/// Takes the "W | " of capnslog.
+std::optional<Level> takeLevel(std::string_view &text)
+{
+    if (!beginsWithLevel(text))
+        return std::nullopt;
+    const char letter = text.front();
+    text.remove_prefix(std::min<size_t>(4, text.size()));
+    return letter == 'C' ? Level::Critical : letter == 'W' ? Level::Warning : Level::Other;
+}
+
+/// Takes "etcdserver/api: ".
+void takePackage(std::string_view &text)
+{
+    std::string_view rest = text;
+    takeWhile(rest, [](char c) { return isLetter(c) || isDigit(c) || c == '/'; });
+    if (take(rest, ": "))
+        text = rest;
+}
+
+bool isLineOfStack(std::string_view text)
+{
+    take(text, "#011"); // a tab, as rsyslog writes it
+    takeSpaces(text);
+    for (const std::string_view start : {"goroutine ", "created by ", "[signal ", "runtime stack:", "panic: ",
+                                         "panic(", "...additional frames elided"}) {
+        if (text.starts_with(start))
+            return true;
+    }
+    const std::string_view word = before(text, " ");
+    if (text.ends_with(')') && contains(word, "(") && contains(before(word, "("), "."))
+        return true;
+    return (contains(word, ".go:") || contains(word, ".s:")) && isDigit(word.back()) &&
+           (word.size() == text.size() || text.substr(word.size()).starts_with(" +0x"));
+}
+
+bool readTextApplyWarning(std::string_view message, Buffers &buffers, LogLine &line)
+{
+    const bool isReadOnly = take(message, "read-only range ");
+    if (!take(message, "request "))
+        return false;
+    const std::optional<std::string_view> request = takeQuoted(message);
+    // Before etcd 3.3 the line has no result.
+    const std::optional<std::string_view> response =
+        take(message, " with result ") ? takeQuoted(message) : "";
+    if (!request || !response || !take(message, " took too long ("))
+        return false;
+    readApplyWarning({before(message, ")"), isReadOnly, unescaped(*request, buffers.request), *response},
+                     buffers.key, line);
+    return true;
+}
+
+void readTextRequestStats(std::string_view message, Buffers &buffers, LogLine &line)
+{
+    const auto field = [message](std::string_view name) { return before(after(message, name), ", "); };
+    readRequestStats({field("time spent = "), field("remote = "), field("response type = "),
+                      field("request size = "), field("response size = "),
+                      after(message, "request content = ")},
+                     buffers.key, line);
+}
+
+/// False for a message that says nothing of interest.
+bool readTextMessage(std::string_view message, Level level, Buffers &buffers, LogLine &line)
+{
+    if (level == Level::Critical) {
+        readPanic(message, line);
+    } else if (take(message, "sync duration of ")) {
+        readSlowSync(before(message, ","), line);
+    } else if (take(message, "apply entries took too long [")) {
+        readApplyWarning({.took = before(message, " ")}, buffers.key, line);
+    } else if (level == Level::Warning && message.starts_with("start time = ")) {
+        readTextRequestStats(message, buffers, line);
+    } else if (take(message, "etcd Version: ")) {
+        line.kind = LogLine::Kind::Started;
+        line.version = wordsOf(message);
+    } else if (message.ends_with(" signal, shutting down...") && take(message, "received ")) {
+        line.kind = LogLine::Kind::Stopping;
+        line.words = wordsOf(before(message, " signal"));
+    } else if (take(message, "name = ")) {
+        line.kind = LogLine::Kind::Identity;
+        line.member = wordsOf(message);
+    } else if (message.starts_with("published {Name:")) {
+        line.kind = LogLine::Kind::Identity;
+        line.member = nameInAttributes(message);
+    } else if (take(message, "starting member ") || take(message, "restarting member ")) {
+        line.kind = LogLine::Kind::Identity;
+        line.memberId = idOf(message);
+    } else {
+        return readTextApplyWarning(message, buffers, line) || readRaftMessage(message, line);
+    }
+    return true;
+}
+
+} // namespace
+
+std::optional<Time> readTextLine(const Frame &frame, Buffers &buffers, LogLine &line)
+{
+    std::string_view text = frame.text;
+    if (take(text, "panic: ") || take(text, "fatal error: ")) {
+        readPanic(text, line);
+        return std::nullopt;
+    }
+
+    const bool isOfRaft = text.size() > 4 && isDigit(text[4]) && take(text, "raft");
+    const std::optional<Time> time = takeTime(text);
+    if (time)
+        takeSpaces(text);
+    std::optional<Level> level = takeLevel(text);
+    if (time && isOfRaft)
+        level = text.starts_with("FATAL: ") ? Level::Critical : Level::Other;
+    // gRPC logs through Go's standard logger: "WARNING: 2020/01/02 15:04:05 grpc: …".
+    std::string_view ofGrpc = text;
+    const bool isOfGrpc =
+        (take(ofGrpc, "WARNING: ") || take(ofGrpc, "INFO: ") || take(ofGrpc, "ERROR: ")) && takeTime(ofGrpc);
+    const bool isOfEtcd = level || frame.isOfEtcd || isOfGrpc || text.starts_with("[WARNING] Deprecated '--");
+    if (time && !isOfEtcd)
+        return std::nullopt;
+
+    // To journald, capnslog sends the message alone, so a line without a level is tried too.
+    std::string_view message = text;
+    takePackage(message);
+    const bool isRead = readTextMessage(message, level.value_or(frame.level), buffers, line);
+    if (!isRead && (isOfEtcd || isLineOfStack(text)))
+        line.kind = LogLine::Kind::Other;
+    return time;
+}
+
+} // namespace etcdscope::logscan

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/logs/logframe.h"
+#include "core/logs/logmessage.h"
+#include "core/logs/logtime.h"
+
+namespace etcdscope::logscan {
+
+/// Reads a line of capnslog (etcd 3.4 and older), of raft or of Go's runtime into `line`, and returns the
+/// time that it names.
+[[nodiscard]] std::optional<Time> readTextLine(const Frame &frame, Buffers &buffers, LogLine &line);
+
+} // namespace etcdscope::logscan
