@@ -23,6 +23,7 @@ etcdscope_sanitized_sources(edit journal savedwork secretfilter stage/stagedchan
 etcdscope_sanitized_sources(keys decodedkey fuzzypattern indexfile indexwalk keyblock keychanges keycursor keyindex
                             keymatcher keytree)
 etcdscope_sanitized_sources(kubernetes)
+etcdscope_sanitized_sources(logs jsonlogline logframe logjson logline logmessage logtime textlogline)
 etcdscope_sanitized_sources(net endpointset pathprefix tlsfile tlskey tlspem tlspkcs12 token unixendpoint)
 etcdscope_sanitized_sources(preferences formatrules)
 etcdscope_sanitized_sources(
@@ -63,6 +64,7 @@ foreach(
   fuzz/tst_mutatedfiles
   fuzz/tst_mutatedjsonfiles
   fuzz/tst_mutatedlogins
+  fuzz/tst_mutatedlogs
   fuzz/tst_mutatedobjects
   fuzz/tst_mutatedpackings
   fuzz/tst_mutatedqueries

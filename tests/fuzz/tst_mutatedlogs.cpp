@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/logs/logline.h"
+#include "tests/fuzz/mutations.h"
+#include "tests/support/logsamples.h"
+#include "tests/support/testclass.h"
+
+#include <QTest>
+
+#include <cmath>
+#include <vector>
+
+using namespace etcdscope;
+
+class TestMutatedLogs : public QObject
+{
+    Q_OBJECT
+
+    /// True if the last line is understood.
+    static bool readLines(const QByteArray &bytes)
+    {
+        LogLineReader reader(3600);
+        LogLine line;
+        for (const QByteArray &text : bytes.split('\n')) {
+            // A QByteArray has a null byte after its end, which would hide a read of one byte too many.
+            const std::vector<char> exact(text.begin(), text.end());
+            line = reader.read({exact.data(), qsizetype(exact.size())});
+            [&line] {
+                QVERIFY(line.words.size() <= 200);
+                QVERIFY(std::isfinite(line.seconds) && line.seconds >= 0 && line.bytes >= 0 &&
+                        line.term >= 0);
+            }();
+        }
+        return line.kind != LogLine::Kind::NotUnderstood;
+    }
+
+private slots:
+    void formats()
+    {
+        const QByteArrayList names{"zap: start",  "zap: stats",  "zap: put",   "zap: fatal",
+                                   "text: range", "text: stats", "raft: lost", "Go: file"};
+        for (const testing::LogSample &sample : testing::logSamples()) {
+            if (names.contains(sample.name))
+                parseMutations(sample.line, readLines);
+        }
+    }
+
+    void frames()
+    {
+        for (const char *seed :
+             {"{\"level\":\"info\",\"ts\":1577977445.1,\"msg\":\"x\"}\nJan  2 15:04:05.1 h etcd[1]: panic: a "
+              "[1 2]",
+              "[pod/a/etcd] 2020-01-02T15:04:05.1+01:00 2020-01-02 15:04:05.1 W | wal: sync duration of "
+              "1m2.5s,",
+              "2020-01-02T15:04:05Z stderr P raft2020/01/02 \n2020-01-02T15:04:05Z stderr F 15:04:05 INFO: x",
+              "{\"log\":\"I | \\u00e4\",\"stream\":\"stderr\"}\n{\"log\":\"x\\n\",\"stream\":\"stderr\"}",
+              "{\"__REALTIME_TIMESTAMP\":\"1577977445123456\",\"MESSAGE\":[73,32,124,32,255],\"_HOSTNAME\":"
+              "\"h\"}",
+              "\x1b[36ma_1  |\x1b[0m 2020-01-02T15:04:05+0100 h etcd[1]: I | x"})
+            parseMutations(seed, readLines);
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestMutatedLogs, QCoreApplication)
+#include "tst_mutatedlogs.moc"
