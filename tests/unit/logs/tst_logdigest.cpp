@@ -1,0 +1,422 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/logs/logdigest.h"
+#include "core/text/charset.h"
+#include "tests/support/etcdcluster.h"
+#include "tests/support/etcdserver.h"
+#include "tests/support/serverfiles.h"
+#include "tests/support/testclass.h"
+
+#include <QDateTime>
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QProcess>
+#include <QStandardPaths>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <algorithm>
+#include <array>
+#include <future>
+#include <utility>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qint64 digestEpoch = 1'767'225'600'000;
+
+/// The quotes in `fields` are single ones.
+QByteArray lineAt(double second, const QByteArray &message, const QByteArray &fields = {})
+{
+    const QDateTime time = QDateTime::fromMSecsSinceEpoch(digestEpoch + qRound64(second * 1000), Qt::UTC);
+    QByteArray line = "{'level':'warn','ts':'" + time.toString(Qt::ISODateWithMs).toLatin1() +
+                      "','caller':'etcdserver/server.go:1','msg':'" + message + "'" + fields + "}\n";
+    return line.replace('\'', '"');
+}
+
+QByteArray startAt(double second, const QByteArray &name, const QByteArray &id)
+{
+    return lineAt(second, "starting an etcd server", ",'etcd-version':'3.6.6','name':'" + name + "'") +
+           lineAt(second, "starting local member", ",'local-member-id':'" + id + "'");
+}
+
+QByteArray requestAt(double second, const QByteArray &client, const QByteArray &key,
+                     const QByteArray &took = "500ms", const QByteArray &call = "Range")
+{
+    return lineAt(second, "request stats",
+                  ",'time spent':'" + took + "','remote':'" + client +
+                      ":4000','response type':'/etcdserverpb.KV/" + call +
+                      "','request size':10,'response size':90,'request content':'key:\\'" + key + "\\' '");
+}
+
+QByteArray applyAt(double second, const QByteArray &key, const QByteArray &took = "400ms", bool isPut = false)
+{
+    const QByteArray request = "key:\\'" + key + "\\' ";
+    return lineAt(second, "apply request took too long",
+                  ",'took':'" + took + "','expected-duration':'100ms'," +
+                      (isPut ? "'prefix':'','request':'header:<ID:1 > put:<" + request + "value_size:1 >'"
+                             : "'prefix':'read-only range ','request':'" + request + "'") +
+                      ",'response':'size:4'");
+}
+
+QByteArray syncAt(double second, const QByteArray &took = "2s")
+{
+    return lineAt(second, "slow fdatasync", ",'took':'" + took + "','expected-duration':'1s'");
+}
+
+QByteArray leaderAt(double second, const QByteArray &writer, const QByteArray &leader, int term)
+{
+    return lineAt(second, "raft.node: " + writer + " elected leader " + leader + " at term " +
+                              QByteArray::number(term));
+}
+
+QByteArray candidateAt(double second, const QByteArray &writer, int term)
+{
+    return lineAt(second, writer + " became candidate at term " + QByteArray::number(term));
+}
+
+QStringList eventsIn(const LogDigest &digest)
+{
+    constexpr std::array kinds{"started", "stopping", "election", "leader",
+                               "lost",    "syncs",    "requests", "panic"};
+    QStringList texts;
+    for (const LogEvent &event : digest.events)
+        texts << u"%1-%2 %3 %4 x%5"_s.arg((event.begin - digestEpoch) / 1000)
+                     .arg((event.end - digestEpoch) / 1000)
+                     .arg(QLatin1String(kinds[size_t(event.kind)]), event.member)
+                     .arg(event.count);
+    return texts;
+}
+
+QByteArrayList rankingIn(const LogDigest &digest)
+{
+    QByteArrayList texts;
+    for (const SlowRequestGroup &group : digest.slowRequests)
+        texts << group.client + '|' + group.call + '|' + group.folder + '|' + QByteArray::number(group.count);
+    return texts;
+}
+
+qint64 eventsOfKind(const LogDigest &digest, LogEvent::Kind kind)
+{
+    return std::ranges::count(digest.events, kind, &LogEvent::kind);
+}
+
+} // namespace
+
+class TestLogDigest final : public QObject
+{
+    Q_OBJECT
+
+    QString write(const QString &name, const QByteArray &bytes)
+    {
+        QFile file(m_folder.filePath(name));
+        QDir().mkpath(QFileInfo(file).path());
+        return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() ? file.fileName()
+                                                                                    : QString();
+    }
+
+    LogDigest digestOf(const QByteArray &bytes) { return digestOfLogs({write(u"etcd.log"_s, bytes)}); }
+
+    QTemporaryDir m_folder;
+
+private Q_SLOTS:
+    void joinsMembersInAnyOrderOfFiles()
+    {
+        const auto story = [](const QByteArray &name, const QByteArray &id) {
+            return startAt(id.toInt(nullptr, 16) - 160, name, id) + leaderAt(11, id, "a2", 2) +
+                   lineAt(20, "raft.node: " + id + " lost leader a2 at term 3") + candidateAt(21, id, 3) +
+                   leaderAt(22, id, "a4", 3);
+        };
+        QStringList paths{write(u"1/etcd.log"_s,
+                                story("one", "a1") + startAt(30, "one", "a1") + leaderAt(300, "a1", "a4", 3)),
+                          write(u"2/etcd.log"_s, story("two", "a2")),
+                          write(u"3/etcd.log"_s, story("three", "a3"))};
+        do {
+            QStringList events = eventsIn(digestOfLogs(paths));
+            QVERIFY(events.value(5).startsWith(u"21-21 election "));
+            events.removeAt(5);
+            QCOMPARE(events,
+                     QStringList({u"1-1 started one x1"_s, u"2-2 started two x1"_s, u"3-3 started three x1"_s,
+                                  u"11-11 leader two x1"_s, u"20-20 lost two x1"_s, u"22-22 leader a4 x1"_s,
+                                  u"30-30 started one x1"_s}));
+        } while (std::next_permutation(paths.begin(), paths.end()));
+    }
+
+    void joinsElectionsUntilSomebodyLeads()
+    {
+        QCOMPARE(eventsIn(digestOf(candidateAt(1, "a1", 2) + candidateAt(3, "a1", 3) +
+                                   leaderAt(4, "a1", "a1", 3) + candidateAt(9, "a1", 4))),
+                 QStringList({u"1-3 election a1 x2"_s, u"4-4 leader a1 x1"_s, u"9-9 election a1 x1"_s}));
+    }
+
+    void separatesMembersOfOneFile()
+    {
+        const QByteArray one = "[pod/etcd-a/etcd] ";
+        const QByteArray two = "[pod/etcd-b/etcd] ";
+        const LogDigest framed = digestOf(one + syncAt(1) + two + syncAt(2) + one + syncAt(3) + one +
+                                          applyAt(4, "/a/b") + two + requestAt(4, "10.0.0.1", "/a/b"));
+        QCOMPARE(framed.files[0].members.size(), 2);
+        QCOMPARE(framed.events.size(), 4U);
+        QCOMPARE(framed.events[0].count, 2);
+        QCOMPARE(framed.slowRequests.size(), 2U);
+
+        const LogDigest joined =
+            digestOf(startAt(1, "one", "a1") + syncAt(3) + startAt(2, "two", "a2") + syncAt(4));
+        QCOMPARE(eventsIn(joined).mid(2), QStringList({u"3-3 syncs one x1"_s, u"4-4 syncs two x1"_s}));
+    }
+
+    void joinsRotatedPartsAndSkipsCopies()
+    {
+        const QByteArray older =
+            startAt(0, "one", "a1") + syncAt(10) + syncAt(69, "3s") + applyAt(70, "/a/b");
+        const QByteArray newer = requestAt(70, "10.0.0.1", "/a/b") + syncAt(100) + syncAt(160) +
+                                 lineAt(161, "saved snapshot", ",'local-member-id':'a1'");
+        const QString path = write(u"etcd.log.1"_s, older);
+        const LogOptions options{.bytesRead = std::make_shared<std::atomic<qint64>>()};
+        const LogDigest digest =
+            digestOfLogs({write(u"etcd.log"_s, newer), path, path, write(u"copy.log"_s, older)}, options);
+        QCOMPARE(eventsIn(digest), QStringList({u"0-0 started one x1"_s, u"10-100 syncs one x3"_s,
+                                                u"70-70 requests one x1"_s, u"160-160 syncs one x1"_s}));
+        QCOMPARE(digest.events[1].slowestSeconds, 3.0);
+        QCOMPARE(rankingIn(digest), QByteArrayList{"10.0.0.1|Range|/a/|1"});
+        QCOMPARE(digest.files.size(), 2U);
+        QCOMPARE(digest.files[0].members, QStringList{u"one"_s});
+        QCOMPARE(options.bytesRead->load(), newer.size() + 3 * older.size());
+    }
+
+    void keepsNamelessFilesApart()
+    {
+        QCOMPARE(
+            eventsIn(digestOfLogs({write(u"1/etcd.log"_s, syncAt(1)), write(u"2/etcd.log"_s, syncAt(2))})),
+            QStringList({u"1-1 syncs etcd.log x1"_s, u"2-2 syncs etcd.log x1"_s}));
+    }
+
+    void countsRequestOnce_data()
+    {
+        QTest::addColumn<QByteArray>("log");
+        QTest::addColumn<QByteArrayList>("ranking");
+        const QByteArray request = requestAt(9.1, "c", "/a/b");
+        const QByteArrayList both{"c|Range|/a/|1", "|Range|/a/|1"};
+        QTest::newRow("pair") << applyAt(9.099, "/a/b") + request << QByteArrayList{"c|Range|/a/|1"};
+        QTest::newRow("another key") << applyAt(9.099, "/a/c") + request << both;
+        QTest::newRow("before the request began") << applyAt(8, "/a/b") + request << both;
+        QTest::newRow("client gave up")
+            << requestAt(9, "c", "/a/b", "1s", "Put") + applyAt(10, "/a/b", "2s", true)
+            << QByteArrayList{"c|Put|/a/|1"};
+        QByteArray applies;
+        QByteArray requests;
+        for (int i = 3000; i > 0; --i) {
+            applies += applyAt(9, "/a/b", QByteArray::number(300 + 2 * i) + "ms");
+            requests += requestAt(9.1, "c", "/a/b", QByteArray::number(301 + 2 * i) + "ms");
+        }
+        QTest::newRow("after a stall") << applies + requests << QByteArrayList{"c|Range|/a/|3000"};
+        QTest::newRow("folders") << requestAt(1, "c", "/a/b/c/d/e", "5s") + requestAt(1, "c", "/a/b/", "4s") +
+                                        requestAt(1, "c", "a/b/c/d/", "3s") + requestAt(1, "c", "/a", "2s") +
+                                        requestAt(1, "c", "a", "1s")
+                                 << QByteArrayList{"c|Range|/a/b/c/|1", "c|Range|/a/b/|1", "c|Range|a/b/c/|1",
+                                                   "c|Range|/|1", "c|Range||1"};
+    }
+
+    void countsRequestOnce()
+    {
+        QFETCH(QByteArray, log);
+        QTEST(rankingIn(digestOf(log)), "ranking");
+    }
+
+    void listsHeavyGroupThatComesLate()
+    {
+        // Each of its requests is lighter than every other group, and they lie far apart.
+        const QByteArray other = requestAt(1, "@", "/a/b", "1s");
+        QByteArray log;
+        for (int i = 0; i < 160'000; ++i) {
+            log += QByteArray(other).replace('@', 'c' + QByteArray::number(i));
+            if (i >= 60'000 && i % 10'000 == 0)
+                log += requestAt(1, "late", "/a/b", "900ms");
+        }
+        const LogDigest digest = digestOf(log);
+        QCOMPARE(digest.slowRequests.size(), 1000U);
+        QCOMPARE(rankingIn(digest).first(), "late|Range|/a/|10");
+        QCOMPARE(digest.otherRequests.count, 160'000 - 999);
+        QCOMPARE(digest.otherRequests.bytes, 100 * digest.otherRequests.count);
+    }
+
+    void dropsOldestEvents()
+    {
+        QByteArray log;
+        for (int i = 0; i < 10'005; ++i)
+            log += syncAt(60.0 * i);
+        const LogDigest digest = digestOf(log);
+        QCOMPARE(digest.droppedEvents, 5);
+        QCOMPARE(digest.events.front().begin, digestEpoch + 300'000);
+    }
+
+    void readsPastDamage_data()
+    {
+        QTest::addColumn<QByteArray>("log");
+        QTest::addColumn<int>("notUnderstood");
+        QTest::addColumn<QString>("packer");
+        const QByteArray half = requestAt(1, "c", "/\xc3\xa4/b").repeated(500);
+        const QByteArray bad = half + "\xff\xc3\n" + half;
+        const QByteArray wide = recodeFromUtf8(half, Charset::Utf16Le).bytes;
+        QTest::newRow("CRLF") << QByteArray(half + half).replace('\n', "\r\n") << 0 << QString();
+        QTest::newRow("no last line end") << half + half.chopped(1) << 0 << QString();
+        QTest::newRow("not UTF-8") << bad << 1 << QString();
+        QTest::newRow("not UTF-8, marked") << "\xef\xbb\xbf" + bad << 1 << QString();
+        QTest::newRow("not UTF-8, fenced") << "```json\n" + bad << 1 << QString();
+        QTest::newRow("not UTF-8, gzip") << bad << 1 << u"gzip"_s;
+        QTest::newRow("not UTF-8, zstd") << bad << 1 << u"zstd"_s;
+        QTest::newRow("UTF-16") << wide + wide << 0 << QString();
+        QTest::newRow("half a UTF-16 pair")
+            << "\xff\xfe" + wide + QByteArray("\x00\xd8\n\x00", 4) + wide << 1 << QString();
+        QTest::newRow("NULs") << half + QByteArray(200'001, '\0') + half << 1 << QString();
+        QTest::newRow("NULs first") << QByteArray(200'001, '\0') + half + half << 1 << QString();
+        QTest::newRow("few NULs first") << QByteArray(33, '\0') + half + half << 1 << QString();
+        QTest::newRow("long line") << half + requestAt(1, "c", QByteArray(9'000'000, 'k')) + half << 1
+                                   << QString();
+    }
+
+    void readsPastDamage()
+    {
+        QFETCH(QByteArray, log);
+        QFETCH(int, notUnderstood);
+        QFETCH(QString, packer);
+        QString path = write(u"etcd.log"_s, log);
+        if (!packer.isEmpty()) {
+            if (QStandardPaths::findExecutable(packer).isEmpty())
+                QSKIP("the packer is not on PATH");
+            QCOMPARE(QProcess::execute(packer, {u"-qf"_s, path}), 0);
+            path += packer == u"gzip" ? u".gz"_s : u".zst"_s;
+        }
+        const LogDigest digest = digestOfLogs({path});
+        QVERIFY(!digest.files[0].fault);
+        QCOMPARE(rankingIn(digest), QByteArrayList{"c|Range|/\xc3\xa4/|1000"});
+        QCOMPARE(digest.files[0].notUnderstood, notUnderstood);
+        QCOMPARE(digest.files[0].lines, 1000 + notUnderstood);
+    }
+
+    void namesFaultsAndGoesOn()
+    {
+        const QString path = write(u"cut.log"_s, syncAt(1).repeated(100));
+        QCOMPARE(QProcess::execute(u"gzip"_s, {path}), 0);
+        QFile packed(path + u".gz"_s);
+        QVERIFY(packed.resize(packed.size() - 4));
+        const LogDigest digest = digestOfLogs({m_folder.filePath(u"none"_s), packed.fileName()});
+        QCOMPARE(digest.files[0].fault.value().cause, TextFault::Cause::Missing);
+        QCOMPARE(digest.files[1].fault.value().cause, TextFault::Cause::Damaged);
+        QCOMPARE(eventsIn(digest), QStringList{u"1-1 syncs cut.log.gz x100"_s});
+    }
+
+    void stopsWhenCancelled()
+    {
+        const QString path = write(u"sparse.log"_s, syncAt(1));
+        QVERIFY(QFile::resize(path, qint64(8) << 30));
+        const LogOptions options{.isCancelled = std::make_shared<std::atomic<bool>>(),
+                                 .bytesRead = std::make_shared<std::atomic<qint64>>()};
+        auto reading = std::async(std::launch::async, [&] { return digestOfLogs({path}, options); });
+        QTRY_VERIFY(options.bytesRead->load() > 0);
+        *options.isCancelled = true;
+        const qint64 atCancel = *options.bytesRead;
+        const LogDigest digest = reading.get();
+        QCOMPARE(digest.files[0].fault.value().cause, TextFault::Cause::Cancelled);
+        QVERIFY(*options.bytesRead - atCancel <= 2 << 20);
+        QCOMPARE(digest.events.size(), 1U);
+    }
+
+    void agreesWithLogsOfNewerServers_data() { testing::newerServers(); }
+
+    void agreesWithLogsOfNewerServers()
+    {
+        QFETCH(QString, version);
+        const testing::ServerFiles files(version);
+        if (!files.isAvailable())
+            QSKIP("the shared data sets are not there");
+        // One client at a time wrote these, so an apply belongs to the line that follows it, or to none.
+        qint64 withClient = 0;
+        qint64 alone = 0;
+        qint64 hot = 0;
+        bool followsApply = false;
+        for (const QByteArray &line : files.read(u"etcd.log"_s).split('\n')) {
+            const QJsonObject object = QJsonDocument::fromJson(line).object();
+            if (object[u"msg"] == u"apply request took too long"_s) {
+                followsApply = line.contains("auth") || line.contains("key:") || line.contains("lease_") ||
+                               line.contains("compaction");
+                ++alone;
+            } else if (object[u"msg"] == u"request stats"_s) {
+                ++withClient;
+                alone -= std::exchange(followsApply, false) ? 1 : 0;
+                hot += line.contains("KV/Put") && line.contains("/app/") ? 1 : 0;
+            }
+        }
+        const LogDigest digest = digestOfLogs({files.path(u"etcd.log"_s)});
+        std::array<qint64, 3> counted{};
+        for (const SlowRequestGroup &group : digest.slowRequests) {
+            counted[group.client.isEmpty() ? 1 : 0] += group.count;
+            counted[2] += group.call == "Put" && group.folder.startsWith("/app/") ? group.count : 0;
+        }
+        QCOMPARE(counted[0], withClient);
+        QVERIFY2(counted[1] == alone, rankingIn(digest).join(' ').constData());
+        QCOMPARE(counted[2], hot);
+        QCOMPARE(digest.files[0].notUnderstood, 0);
+        QCOMPARE(eventsOfKind(digest, LogEvent::Kind::Started), 1);
+        QCOMPARE(eventsOfKind(digest, LogEvent::Kind::LeaderElected), 1);
+    }
+
+    void countsSlowRequestOfRealServer()
+    {
+        ETCDSCOPE_NEEDS_ETCD();
+        // Hashing the password takes about a second.
+        EtcdServer server({.arguments = {u"--bcrypt-cost=14"_s, u"--log-level=info"_s}});
+        QVERIFY(server.start());
+        server.etcdctl({"--command-timeout=60s", "user", "add", "alice:secret"});
+        server.stop();
+        QVERIFY(server.restart());
+        server.kill();
+        const LogDigest digest = digestOf(server.log());
+        QByteArrayList ranking = rankingIn(digest);
+        ranking.removeIf([](const QByteArray &row) { return !row.contains("|UserAdd|"); });
+        // etcd 3.4 logs only the apply, which has no client.
+        const bool hasClient = server.log().contains("etcdserverpb.Auth/UserAdd");
+        QCOMPARE(ranking, QByteArrayList{hasClient ? "127.0.0.1|UserAdd||1" : "|UserAdd||1"});
+        QCOMPARE(eventsOfKind(digest, LogEvent::Kind::Started), 2);
+        QCOMPARE(eventsOfKind(digest, LogEvent::Kind::Stopping), 1);
+        QCOMPARE(digest.files[0].members.size(), 1);
+    }
+
+    void tellsEachLeaderOfRealClusterOnce()
+    {
+        ETCDSCOPE_NEEDS_ETCD();
+        EtcdCluster cluster({.arguments = {u"--log-level=info"_s}});
+        QVERIFY(cluster.start());
+        const int leader = cluster.leader();
+        QVERIFY(leader >= 0);
+        cluster.killMember(leader);
+        QVERIFY(cluster.at((leader + 1) % 3).waitUntilReady());
+        QVERIFY(cluster.restartMember(leader));
+        QStringList paths;
+        qint64 leaders = 0;
+        for (int member = 0; member < 3; ++member)
+            cluster.at(member).freeze();
+        for (int member = 0; member < 3; ++member) {
+            cluster.killMember(member);
+            paths << write(u"member%1.log"_s.arg(member), cluster.at(member).log());
+            leaders += cluster.at(member).log().count(" became leader at term ");
+        }
+        const LogDigest digest = digestOfLogs(paths);
+        QVERIFY(leaders >= 2);
+        QCOMPARE(eventsOfKind(digest, LogEvent::Kind::LeaderElected), leaders);
+        QCOMPARE(eventsOfKind(digest, LogEvent::Kind::Started), 4);
+        const auto first = std::ranges::find(digest.events, LogEvent::Kind::LeaderLost, &LogEvent::kind);
+        QVERIFY(first != digest.events.end());
+        QVERIFY(std::ranges::any_of(digest.files, [&](const LogFileFacts &file) {
+            return file.members == QStringList{first->member};
+        }));
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestLogDigest, QCoreApplication)
+
+#include "tst_logdigest.moc"
