@@ -6089,6 +6089,362 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     </message>
 </context>
 <context>
+    <name>ReportLogText</name>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>Started. Version: %1.</source>
+        <translation>Gestartet. Version: %1.</translation>
+    </message>
+    <message>
+        <source>Was told to stop. Signal: %1.</source>
+        <translation>Zum Beenden aufgefordert. Signal: %1.</translation>
+    </message>
+    <message>
+        <source>Stood for election. Term: %1.</source>
+        <translation>Hat kandidiert. Term: %1.</translation>
+    </message>
+    <message>
+        <source>Became the leader. Term: %1.</source>
+        <translation>Wurde Leader. Term: %1.</translation>
+    </message>
+    <message>
+        <source>Was lost as the leader.</source>
+        <translation>Ging als Leader verloren.</translation>
+    </message>
+    <message>
+        <source>Slow syncs to disk: %1. The slowest took %2.</source>
+        <translation>Langsame Syncs auf die Platte: %1. Der langsamste dauerte %2.</translation>
+    </message>
+    <message>
+        <source>Slow requests: %1. The slowest took %2.</source>
+        <translation>Langsame Anfragen: %1. Die langsamste dauerte %2.</translation>
+    </message>
+    <message>
+        <source>Panic or fatal error: %1</source>
+        <translation>Panic oder fataler Fehler: %1</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Logs</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Datei</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Member</translation>
+    </message>
+    <message>
+        <source>Lines</source>
+        <translation>Zeilen</translation>
+    </message>
+    <message>
+        <source>Not understood</source>
+        <translation>Nicht verstanden</translation>
+    </message>
+    <message>
+        <source>From (UTC)</source>
+        <translation>Von (UTC)</translation>
+    </message>
+    <message>
+        <source>To (UTC)</source>
+        <translation>Bis (UTC)</translation>
+    </message>
+    <message>
+        <source>Times in %1 name no time zone. UTC was assumed.</source>
+        <translation>Zeiten in %1 nennen keine Zeitzone. UTC wurde angenommen.</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Ereignisse</translation>
+    </message>
+    <message>
+        <source>Older events that are left out: %1.</source>
+        <translation>Ausgelassene ältere Ereignisse: %1.</translation>
+    </message>
+    <message>
+        <source>The lines that were understood tell of no event.</source>
+        <translation>Die verstandenen Zeilen nennen kein Ereignis.</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>Member</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>Ereignis</translation>
+    </message>
+    <message>
+        <source>Slow requests</source>
+        <translation>Langsame Anfragen</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>Client</translation>
+    </message>
+    <message>
+        <source>Call</source>
+        <translation>Aufruf</translation>
+    </message>
+    <message>
+        <source>Count</source>
+        <translation>Anzahl</translation>
+    </message>
+    <message>
+        <source>Total time</source>
+        <translation>Gesamtzeit</translation>
+    </message>
+    <message>
+        <source>Slowest</source>
+        <translation>Langsamste</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Größe</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>Ordner</translation>
+    </message>
+    <message>
+        <source>The lines that were understood tell of no slow request.</source>
+        <translation>Die verstandenen Zeilen nennen keine langsame Anfrage.</translation>
+    </message>
+    <message>
+        <source>Other slow requests: %1, which took %2 together.</source>
+        <translation>Weitere langsame Anfragen: %1, zusammen %2.</translation>
+    </message>
+    <message>
+        <source>Folders are named down to level %1, where they include all below them.</source>
+        <translation>Ordner werden bis zur Ebene %1 genannt und enthalten dort alle tieferen.</translation>
+    </message>
+    <message>
+        <source>Panics or fatal errors in the logs: %1.</source>
+        <translation>Panics oder fatale Fehler in den Logs: %1.</translation>
+    </message>
+    <message>
+        <source>Slow syncs to disk in the logs: %1.</source>
+        <translation>Langsame Syncs auf die Platte in den Logs: %1.</translation>
+    </message>
+    <message>
+        <source>Slow requests in the logs: %1.</source>
+        <translation>Langsame Anfragen in den Logs: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>ReportText</name>
+    <message>
+        <source>Only logs were read. To ask a cluster too, give --endpoint or --profile.</source>
+        <translation>Es wurden nur Logs gelesen. Um auch einen Cluster zu fragen, geben Sie --endpoint oder --profile an.</translation>
+    </message>
+    <message>
+        <source>Which members the cluster has is unknown.</source>
+        <translation>Welche Member der Cluster hat, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>Whether an alarm is raised is unknown.</source>
+        <translation>Ob ein Alarm ausgelöst ist, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>The status of %1 is unknown.</source>
+        <translation>Der Status von %1 ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>How near %1 is to its quota is unknown.</source>
+        <translation>Wie nah %1 an seiner Quota ist, ist unbekannt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n thing(s) need attention</source>
+        <translation>
+            <numerusform>%n Punkt ist zu prüfen</numerusform>
+            <numerusform>%n Punkte sind zu prüfen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No cluster was asked, so its health is unknown</source>
+        <translation>Kein Cluster wurde gefragt, sein Zustand ist daher unbekannt</translation>
+    </message>
+    <message>
+        <source>All is well</source>
+        <translation>Alles in Ordnung</translation>
+    </message>
+    <message>
+        <source>Not all members can be checked</source>
+        <translation>Nicht alle Member sind prüfbar</translation>
+    </message>
+    <message>
+        <source>Critical</source>
+        <translation>Kritisch</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>Warnung</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>Hinweis</translation>
+    </message>
+    <message>
+        <source>Learner</source>
+        <translation>Learner</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Follower</source>
+        <translation>Follower</translation>
+    </message>
+    <message>
+        <source>Voter</source>
+        <translation>Voter</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>answers</source>
+        <translation>antwortet</translation>
+    </message>
+    <message>
+        <source>status not allowed</source>
+        <translation>Status verweigert</translation>
+    </message>
+    <message>
+        <source>not reachable here</source>
+        <translation>hier nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>never started</source>
+        <translation>nie gestartet</translation>
+    </message>
+    <message>
+        <source>does not answer</source>
+        <translation>antwortet nicht</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Member</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>Member</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rolle</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Reach</source>
+        <translation>Erreichbarkeit</translation>
+    </message>
+    <message>
+        <source>etcd report: %1</source>
+        <translation>etcd-Bericht: %1</translation>
+    </message>
+    <message>
+        <source>Made at %1 UTC. All times are UTC.</source>
+        <translation>Erstellt am %1 UTC. Alle Zeiten sind UTC.</translation>
+    </message>
+    <message>
+        <source>The cluster was reached at %1. This is one reading, so rates, latencies and growth were not checked.</source>
+        <translation>Der Cluster wurde unter %1 erreicht. Dies ist eine einzelne Messung, daher wurden Raten, Latenzen und Wachstum nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>Befunde</translation>
+    </message>
+    <message>
+        <source>Severity</source>
+        <translation>Schwere</translation>
+    </message>
+    <message>
+        <source>Finding</source>
+        <translation>Befund</translation>
+    </message>
+</context>
+<context>
+    <name>ReportVerb</name>
+    <message>
+        <source>Logs read: %1</source>
+        <translation>Logs gelesen: %1</translation>
+    </message>
+    <message>
+        <source>The file has no line of etcd&apos;s log.</source>
+        <translation>Die Datei hat keine Zeile aus dem Log von etcd.</translation>
+    </message>
+    <message>
+        <source>Asking the members…</source>
+        <translation>Member werden abgefragt…</translation>
+    </message>
+    <message>
+        <source>The output cannot be written: %1</source>
+        <translation>Die Ausgabe kann nicht geschrieben werden: %1</translation>
+    </message>
+    <message>
+        <source>report takes only options. Give each log with --log.</source>
+        <translation>report nimmt nur Optionen. Geben Sie jedes Log mit --log an.</translation>
+    </message>
+    <message>
+        <source>A snapshot has no members to ask. “etcdscope usage --snapshot” says what fills it.</source>
+        <translation>Ein Snapshot hat keine Member, die sich fragen lassen. „etcdscope usage --snapshot“ sagt, was ihn füllt.</translation>
+    </message>
+    <message>
+        <source>--prefix and --rev do not apply: a report reads no keys.</source>
+        <translation>--prefix und --rev gelten hier nicht: Ein Bericht liest keine Schlüssel.</translation>
+    </message>
+    <message>
+        <source>--log needs the name of a file.</source>
+        <translation>--log braucht den Namen einer Datei.</translation>
+    </message>
+    <message>
+        <source>--key-levels needs a number from 0 on.</source>
+        <translation>--key-levels braucht eine Zahl ab 0.</translation>
+    </message>
+    <message>
+        <source>Adds this log of etcd, packed or not. Can be repeated.</source>
+        <translation>Fügt dieses Log von etcd hinzu, gepackt oder nicht. Kann wiederholt werden.</translation>
+    </message>
+    <message>
+        <source>Names keys down to this many levels. The default is 2, and 0 names none.</source>
+        <translation>Nennt Schlüssel bis zu so vielen Ebenen. Die Vorgabe ist 2, und 0 nennt keine.</translation>
+    </message>
+    <message>
+        <source>Prints one JSON object with the findings.</source>
+        <translation>Gibt ein JSON-Objekt mit den Befunden aus.</translation>
+    </message>
+    <message>
+        <source>Prints the health of a cluster, and what its logs say.</source>
+        <translation>Gibt den Zustand eines Clusters aus, und was seine Logs sagen.</translation>
+    </message>
+    <message>
+        <source>The report is Markdown, and has no values or secrets.
+Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379. With --log and neither, no cluster is asked.
+Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no report could be made.</source>
+        <translation>Der Bericht ist Markdown und enthält keine Werte oder Geheimnisse.
+Ohne Quelle gelten die ETCDCTL_-Variablen, dann 127.0.0.1:2379. Mit --log und ohne beides wird kein Cluster gefragt.
+Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schlimmerem, 2, wenn kein Bericht möglich war.</translation>
+    </message>
+</context>
+<context>
     <name>ReviewRows</name>
     <message>
         <source>changed by others</source>

@@ -400,6 +400,16 @@
     </message>
 </context>
 <context>
+    <name>ReportText</name>
+    <message numerus="yes">
+        <source>%n thing(s) need attention</source>
+        <translation>
+            <numerusform>%n thing needs attention</numerusform>
+            <numerusform>%n things need attention</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>RightsWords</name>
     <message numerus="yes">
         <source>%1 and %n more</source>
@@ -860,7 +870,7 @@
     <message numerus="yes">
         <source>%n thing(s) need attention</source>
         <translation>
-            <numerusform>%n thing need attention</numerusform>
+            <numerusform>%n thing needs attention</numerusform>
             <numerusform>%n things need attention</numerusform>
         </translation>
     </message>

@@ -6041,6 +6041,361 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     </message>
 </context>
 <context>
+    <name>ReportLogText</name>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Started. Version: %1.</source>
+        <translation>已启动。版本：%1。</translation>
+    </message>
+    <message>
+        <source>Was told to stop. Signal: %1.</source>
+        <translation>收到停止指令。信号：%1。</translation>
+    </message>
+    <message>
+        <source>Stood for election. Term: %1.</source>
+        <translation>参加竞选。任期：%1。</translation>
+    </message>
+    <message>
+        <source>Became the leader. Term: %1.</source>
+        <translation>成为 Leader。任期：%1。</translation>
+    </message>
+    <message>
+        <source>Was lost as the leader.</source>
+        <translation>不再是 Leader。</translation>
+    </message>
+    <message>
+        <source>Slow syncs to disk: %1. The slowest took %2.</source>
+        <translation>慢速磁盘同步：%1 次。最慢的一次耗时 %2。</translation>
+    </message>
+    <message>
+        <source>Slow requests: %1. The slowest took %2.</source>
+        <translation>慢请求：%1 个。最慢的一个耗时 %2。</translation>
+    </message>
+    <message>
+        <source>Panic or fatal error: %1</source>
+        <translation>Panic 或致命错误：%1</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Lines</source>
+        <translation>行数</translation>
+    </message>
+    <message>
+        <source>Not understood</source>
+        <translation>无法识别</translation>
+    </message>
+    <message>
+        <source>From (UTC)</source>
+        <translation>开始（UTC）</translation>
+    </message>
+    <message>
+        <source>To (UTC)</source>
+        <translation>结束（UTC）</translation>
+    </message>
+    <message>
+        <source>Times in %1 name no time zone. UTC was assumed.</source>
+        <translation>%1 中的时间未注明时区，已假定为 UTC。</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Older events that are left out: %1.</source>
+        <translation>已省略的较早事件：%1 个。</translation>
+    </message>
+    <message>
+        <source>The lines that were understood tell of no event.</source>
+        <translation>已识别的行中没有事件。</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Slow requests</source>
+        <translation>慢请求</translation>
+    </message>
+    <message>
+        <source>Client</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Call</source>
+        <translation>调用</translation>
+    </message>
+    <message>
+        <source>Count</source>
+        <translation>次数</translation>
+    </message>
+    <message>
+        <source>Total time</source>
+        <translation>总耗时</translation>
+    </message>
+    <message>
+        <source>Slowest</source>
+        <translation>最慢</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>大小</translation>
+    </message>
+    <message>
+        <source>Folder</source>
+        <translation>文件夹</translation>
+    </message>
+    <message>
+        <source>The lines that were understood tell of no slow request.</source>
+        <translation>已识别的行中没有慢请求。</translation>
+    </message>
+    <message>
+        <source>Other slow requests: %1, which took %2 together.</source>
+        <translation>其他慢请求：%1 个，共耗时 %2。</translation>
+    </message>
+    <message>
+        <source>Folders are named down to level %1, where they include all below them.</source>
+        <translation>文件夹只显示到第 %1 层，该层包含其下的所有文件夹。</translation>
+    </message>
+    <message>
+        <source>Panics or fatal errors in the logs: %1.</source>
+        <translation>日志中的 Panic 或致命错误：%1 次。</translation>
+    </message>
+    <message>
+        <source>Slow syncs to disk in the logs: %1.</source>
+        <translation>日志中的慢速磁盘同步：%1 次。</translation>
+    </message>
+    <message>
+        <source>Slow requests in the logs: %1.</source>
+        <translation>日志中的慢请求：%1 个。</translation>
+    </message>
+</context>
+<context>
+    <name>ReportText</name>
+    <message>
+        <source>Only logs were read. To ask a cluster too, give --endpoint or --profile.</source>
+        <translation>只读取了日志。如需同时询问集群，请指定 --endpoint 或 --profile。</translation>
+    </message>
+    <message>
+        <source>Which members the cluster has is unknown.</source>
+        <translation>集群有哪些成员未知。</translation>
+    </message>
+    <message>
+        <source>Whether an alarm is raised is unknown.</source>
+        <translation>是否有告警未知。</translation>
+    </message>
+    <message>
+        <source>The status of %1 is unknown.</source>
+        <translation>%1 的状态未知。</translation>
+    </message>
+    <message>
+        <source>How near %1 is to its quota is unknown.</source>
+        <translation>%1 距离配额还有多少未知。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n thing(s) need attention</source>
+        <translation>
+            <numerusform>%n 项需要关注</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No cluster was asked, so its health is unknown</source>
+        <translation>未询问任何集群，因此其健康状况未知</translation>
+    </message>
+    <message>
+        <source>All is well</source>
+        <translation>一切正常</translation>
+    </message>
+    <message>
+        <source>Not all members can be checked</source>
+        <translation>无法检查所有成员</translation>
+    </message>
+    <message>
+        <source>Critical</source>
+        <translation>严重</translation>
+    </message>
+    <message>
+        <source>Warning</source>
+        <translation>警告</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>Learner</source>
+        <translation>Learner</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Follower</source>
+        <translation>Follower</translation>
+    </message>
+    <message>
+        <source>Voter</source>
+        <translation>投票成员</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>answers</source>
+        <translation>有响应</translation>
+    </message>
+    <message>
+        <source>status not allowed</source>
+        <translation>无权查看状态</translation>
+    </message>
+    <message>
+        <source>not reachable here</source>
+        <translation>本机无法访问</translation>
+    </message>
+    <message>
+        <source>never started</source>
+        <translation>从未启动</translation>
+    </message>
+    <message>
+        <source>does not answer</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Reach</source>
+        <translation>可达性</translation>
+    </message>
+    <message>
+        <source>etcd report: %1</source>
+        <translation>etcd 报告：%1</translation>
+    </message>
+    <message>
+        <source>Made at %1 UTC. All times are UTC.</source>
+        <translation>生成于 %1 UTC。所有时间均为 UTC。</translation>
+    </message>
+    <message>
+        <source>The cluster was reached at %1. This is one reading, so rates, latencies and growth were not checked.</source>
+        <translation>通过 %1 连接到集群。这只是一次读数，因此未检查速率、延迟和增长。</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>检查结果</translation>
+    </message>
+    <message>
+        <source>Severity</source>
+        <translation>严重程度</translation>
+    </message>
+    <message>
+        <source>Finding</source>
+        <translation>检查结果</translation>
+    </message>
+</context>
+<context>
+    <name>ReportVerb</name>
+    <message>
+        <source>Logs read: %1</source>
+        <translation>已读取日志：%1</translation>
+    </message>
+    <message>
+        <source>The file has no line of etcd&apos;s log.</source>
+        <translation>该文件中没有 etcd 的日志行。</translation>
+    </message>
+    <message>
+        <source>Asking the members…</source>
+        <translation>正在查询成员…</translation>
+    </message>
+    <message>
+        <source>The output cannot be written: %1</source>
+        <translation>无法写入输出：%1</translation>
+    </message>
+    <message>
+        <source>report takes only options. Give each log with --log.</source>
+        <translation>report 只接受选项。请用 --log 指定每个日志。</translation>
+    </message>
+    <message>
+        <source>A snapshot has no members to ask. “etcdscope usage --snapshot” says what fills it.</source>
+        <translation>快照没有可询问的成员。“etcdscope usage --snapshot”可显示其空间占用。</translation>
+    </message>
+    <message>
+        <source>--prefix and --rev do not apply: a report reads no keys.</source>
+        <translation>--prefix 和 --rev 不适用：报告不读取键。</translation>
+    </message>
+    <message>
+        <source>--log needs the name of a file.</source>
+        <translation>--log 需要一个文件名。</translation>
+    </message>
+    <message>
+        <source>--key-levels needs a number from 0 on.</source>
+        <translation>--key-levels 需要一个不小于 0 的数字。</translation>
+    </message>
+    <message>
+        <source>Adds this log of etcd, packed or not. Can be repeated.</source>
+        <translation>添加此 etcd 日志，可以是压缩文件。可重复指定。</translation>
+    </message>
+    <message>
+        <source>Names keys down to this many levels. The default is 2, and 0 names none.</source>
+        <translation>键名只显示到这么多层。默认为 2，0 表示不显示。</translation>
+    </message>
+    <message>
+        <source>Prints one JSON object with the findings.</source>
+        <translation>输出一个包含检查结果的 JSON 对象。</translation>
+    </message>
+    <message>
+        <source>Prints the health of a cluster, and what its logs say.</source>
+        <translation>输出集群的健康状况及其日志的要点。</translation>
+    </message>
+    <message>
+        <source>The report is Markdown, and has no values or secrets.
+Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379. With --log and neither, no cluster is asked.
+Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no report could be made.</source>
+        <translation>报告为 Markdown 格式，不含值或机密。
+未指定来源时，先使用 ETCDCTL_ 变量，再使用 127.0.0.1:2379。若指定了 --log 且没有来源和变量，则不询问集群。
+退出状态：未发现问题为 0，有警告或更严重的问题为 1，无法生成报告为 2。</translation>
+    </message>
+</context>
+<context>
     <name>ReviewRows</name>
     <message>
         <source>changed by others</source>
