@@ -5123,7 +5123,7 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>die Datei verschlüsselt sie nicht</translation>
     </message>
     <message>
-        <source>outdated: write them again</source>
+        <source>outdated: to be written again</source>
         <translation>veraltet: neu schreiben</translation>
     </message>
     <message>

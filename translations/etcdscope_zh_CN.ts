@@ -5083,7 +5083,7 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>该文件不加密它们</translation>
     </message>
     <message>
-        <source>outdated: write them again</source>
+        <source>outdated: to be written again</source>
         <translation>已过时：请重新写入</translation>
     </message>
     <message>

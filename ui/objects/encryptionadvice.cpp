@@ -47,7 +47,7 @@ ObjectAdvice ObjectAdvice::of(const EncryptionUse &use, const ObjectReport &repo
         advice.glyph = use.by ? Glyph::Check : Glyph::Information;
         break;
     case EncryptionUse::Status::Outdated:
-        status = tr("outdated: write them again");
+        status = tr("outdated: to be written again");
         effects += use.writtenWith
                        ? tr("An API server with the chosen file encrypts this resource with %1. These "
                             "objects were written before that.")

@@ -92,9 +92,9 @@ void ObjectReportView::setReport(const ObjectReport &report, ObjectAdvice::Scope
     m_report = report;
     std::vector<ListGroup> groups;
     QByteArray first;
-    const auto addRow = [&](const QByteArray &id, std::function<ObjectAdvice()> advice) {
+    const auto addRow = [&](const QByteArray &id, const std::function<ObjectAdvice()> &advice) {
         groups.back().rows.push_back(id);
-        m_rows.insert(id, std::move(advice));
+        m_rows.insert(id, advice);
         first = first.isEmpty() ? id : first;
     };
     const auto noteRest = [&groups](qint64 count) {
