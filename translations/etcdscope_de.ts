@@ -6103,16 +6103,8 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Zum Beenden aufgefordert. Signal: %1.</translation>
     </message>
     <message>
-        <source>Stood for election. Term: %1.</source>
-        <translation>Hat kandidiert. Term: %1.</translation>
-    </message>
-    <message>
         <source>Became the leader. Term: %1.</source>
         <translation>Wurde Leader. Term: %1.</translation>
-    </message>
-    <message>
-        <source>Was lost as the leader.</source>
-        <translation>Ging als Leader verloren.</translation>
     </message>
     <message>
         <source>Slow syncs to disk: %1. The slowest took %2.</source>
@@ -6233,6 +6225,34 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>Slow requests in the logs: %1.</source>
         <translation>Langsame Anfragen in den Logs: %1.</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>Stood for election once. Term: %1.</source>
+        <translation>Hat einmal kandidiert. Term: %1.</translation>
+    </message>
+    <message>
+        <source>Stood for election %1 times. Terms: %2 to %3.</source>
+        <translation>Hat %1-mal kandidiert. Terms: %2 bis %3.</translation>
+    </message>
+    <message>
+        <source>A member at term %1 no longer saw it as the leader.</source>
+        <translation>Ein Member in Term %1 sah ihn nicht mehr als Leader.</translation>
+    </message>
+    <message>
+        <source>Times in %1 are unknown where its lines name no year. Export the log with journalctl -o short-iso.</source>
+        <translation>Die Zeiten in %1 sind unbekannt, wo die Zeilen kein Jahr nennen. Exportieren Sie das Log mit journalctl -o short-iso.</translation>
+    </message>
+    <message>
+        <source>Logs are searched only for starts, stop signals, elections, changes of leader, slow syncs to disk, slow requests, panics and fatal errors. Anything else, such as alarms, timeouts and network errors, is not reported.</source>
+        <translation>Logs werden nur nach Starts, Stoppsignalen, Wahlen, Leader-Wechseln, langsamen Syncs auf die Platte, langsamen Anfragen, Panics und fatalen Fehlern durchsucht. Alles andere, etwa Alarme, Timeouts und Netzwerkfehler, wird nicht gemeldet.</translation>
+    </message>
+    <message>
+        <source>Where the client is unknown, one write can count once on each member.</source>
+        <translation>Wo der Client unbekannt ist, kann ein Schreibvorgang auf jedem Member einmal zählen.</translation>
     </message>
 </context>
 <context>

@@ -6055,16 +6055,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>收到停止指令。信号：%1。</translation>
     </message>
     <message>
-        <source>Stood for election. Term: %1.</source>
-        <translation>参加竞选。任期：%1。</translation>
-    </message>
-    <message>
         <source>Became the leader. Term: %1.</source>
         <translation>成为 Leader。任期：%1。</translation>
-    </message>
-    <message>
-        <source>Was lost as the leader.</source>
-        <translation>不再是 Leader。</translation>
     </message>
     <message>
         <source>Slow syncs to disk: %1. The slowest took %2.</source>
@@ -6185,6 +6177,34 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Slow requests in the logs: %1.</source>
         <translation>日志中的慢请求：%1 个。</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>Stood for election once. Term: %1.</source>
+        <translation>参加竞选一次。任期：%1。</translation>
+    </message>
+    <message>
+        <source>Stood for election %1 times. Terms: %2 to %3.</source>
+        <translation>参加竞选 %1 次。任期：%2 至 %3。</translation>
+    </message>
+    <message>
+        <source>A member at term %1 no longer saw it as the leader.</source>
+        <translation>一个处于任期 %1 的成员不再将其视为 Leader。</translation>
+    </message>
+    <message>
+        <source>Times in %1 are unknown where its lines name no year. Export the log with journalctl -o short-iso.</source>
+        <translation>%1 中未注明年份的行，其时间未知。请使用 journalctl -o short-iso 导出日志。</translation>
+    </message>
+    <message>
+        <source>Logs are searched only for starts, stop signals, elections, changes of leader, slow syncs to disk, slow requests, panics and fatal errors. Anything else, such as alarms, timeouts and network errors, is not reported.</source>
+        <translation>仅在日志中查找启动、停止信号、选举、Leader 变更、慢速磁盘同步、慢请求、panic 和致命错误。告警、超时和网络错误等其他内容不会报告。</translation>
+    </message>
+    <message>
+        <source>Where the client is unknown, one write can count once on each member.</source>
+        <translation>客户端未知时，一次写入可能在每个成员上各计一次。</translation>
     </message>
 </context>
 <context>

@@ -9,6 +9,7 @@
 
 #include <QCoreApplication>
 #include <QDateTime>
+#include <QLocale>
 #include <QRegularExpression>
 #include <QStringList>
 #include <QTimeZone>
@@ -58,7 +59,9 @@ public:
     {
         constexpr double maxSeconds = 1e12; // a log can claim any number
         const double bounded = std::fmax(std::fmin(seconds, maxSeconds), 0);
-        return formatDuration(std::chrono::milliseconds(qRound64(bounded * 1'000)));
+        const qint64 milliseconds = qRound64(bounded * 1'000);
+        return milliseconds < 1'000 ? formatDuration(std::chrono::milliseconds(milliseconds))
+                                    : tr("%1 s").arg(QLocale().toString(bounded, 'f', 1));
     }
 
     /// The message of a panic may go on to quote a request, with its key and its value.
@@ -81,11 +84,14 @@ public:
         case Stopping:
             return tr("Was told to stop. Signal: %1.").arg(words);
         case Election:
-            return tr("Stood for election. Term: %1.").arg(term);
+            if (one.count == 1)
+                return tr("Stood for election once. Term: %1.").arg(term);
+            return tr("Stood for election %1 times. Terms: %2 to %3.")
+                .arg(formatNumber(one.count), term, QString::number(one.term + (one.count - 1)));
         case LeaderElected:
             return tr("Became the leader. Term: %1.").arg(term);
         case LeaderLost:
-            return tr("Was lost as the leader.");
+            return tr("A member at term %1 no longer saw it as the leader.").arg(term);
         case SlowSyncs:
             return tr("Slow syncs to disk: %1. The slowest took %2.")
                 .arg(formatNumber(one.count), duration(one.slowestSeconds));
@@ -119,7 +125,15 @@ public:
             if (file.isZoneAssumed)
                 document.addParagraph(
                     tr("Times in %1 name no time zone. UTC was assumed.").arg(printable(file.path.toUtf8())));
+            if (file.lacksYear)
+                document.addParagraph(tr("Times in %1 are unknown where its lines name no year. Export the "
+                                         "log with journalctl -o short-iso.")
+                                          .arg(printable(file.path.toUtf8())));
         }
+        document.addParagraph(
+            tr("Logs are searched only for starts, stop signals, elections, changes of leader, slow syncs to "
+               "disk, slow requests, panics and fatal errors. Anything else, such as alarms, timeouts and "
+               "network errors, is not reported."));
     }
 
     static void addEvents(ReportDocument &document, const LogDigest &logs)
@@ -170,6 +184,9 @@ public:
         if (table.rows.isEmpty())
             return document.addParagraph(tr("The lines that were understood tell of no slow request."));
         document.addTable(table);
+        if (std::ranges::any_of(logs.slowRequests, &QByteArray::isEmpty, &SlowRequestGroup::client))
+            document.addParagraph(
+                tr("Where the client is unknown, one write can count once on each member."));
         if (rest.count > 0)
             document.addParagraph(tr("Other slow requests: %1, which took %2 together.")
                                       .arg(formatNumber(rest.count), duration(rest.seconds)));

@@ -99,6 +99,7 @@ private:
             facts.end = facts.end == 0 ? time : std::max(facts.end, time);
             facts.isZoneAssumed = facts.isZoneAssumed || line.isZoneAssumed;
         }
+        facts.lacksYear = facts.lacksYear || line.lacksYear;
         const int writer = m_writers.writerOf(line);
         if (line.kind == LogLine::Kind::SlowApply || line.kind == LogLine::Kind::SlowRequest) {
             m_requests.add(line, writer);
@@ -110,7 +111,8 @@ private:
                           .leaderId = line.leaderId,
                           .term = line.term,
                           .slowestSeconds = line.seconds,
-                          .words = (kind == LogEvent::Kind::Started ? line.version : line.words).left(200)});
+                          .words = (kind == LogEvent::Kind::Started ? line.version : line.words).left(200),
+                          .hasFraction = line.hasFraction});
         }
     }
 

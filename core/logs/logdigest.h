@@ -31,12 +31,14 @@ struct LogEvent
 
     Kind kind = Kind::Started;
     qint64 begin = 0; ///< 0 = the log has no time for it
-    qint64 end = 0;   ///< of the last line; lines of one kind that are less than a minute apart are one event
+    /// Of the last line; a member's lines of one kind that are less than a minute apart are one event. The
+    /// two kinds about a leader are one moment.
+    qint64 end = 0;
     /// Who wrote it; for the two kinds about a leader, that leader. A name, else an id in hexadecimal, else
     /// the origin of the line, else the name of the file.
     QString member = {};
     QString file = {}; ///< without its folder
-    qint64 term = 0;
+    qint64 term = 0;   ///< an Election is for `count` terms in a row, of which this is the first
     qint64 count = 1;
     double slowestSeconds = 0;
     QString words = {}; ///< the version, the signal, or the message of a panic
@@ -63,6 +65,7 @@ struct LogFileFacts
     qint64 begin = 0; ///< the first and the last time; 0 = none
     qint64 end = 0;
     bool isZoneAssumed = false;
+    bool lacksYear = false; ///< some lines have no time because their frame names no year
     QStringList members = {};
 };
 

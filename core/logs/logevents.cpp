@@ -28,6 +28,25 @@ bool areNear(const EventEntry &one, const EventEntry &other)
     return other.begin - one.end < eventGap && one.begin - other.end < eventGap;
 }
 
+qint64 secondOf(const EventEntry &entry)
+{
+    return entry.begin / 1000;
+}
+
+/// Within a term, the old leader is lost, members stand, one is elected, and that one may be lost.
+auto raftOrderOf(const EventEntry &entry)
+{
+    return std::tuple(entry.term, entry.isInOwnTerm, entry.kind != EventKind::LeaderLost, entry.kind);
+}
+
+void preferPreciseTime(EventEntry &moment, const EventEntry &entry)
+{
+    if (!moment.hasFraction && entry.hasFraction && secondOf(moment) == secondOf(entry)) {
+        moment.begin = moment.end = entry.begin;
+        moment.hasFraction = true;
+    }
+}
+
 void extendEvent(EventEntry &event, const EventEntry &entry)
 {
     event.begin = std::min(event.begin, entry.begin);
@@ -58,6 +77,31 @@ public:
             addOfMember(entry);
     }
 
+    /// After the last add(). Moves what is known only to the second behind what precedes it in raft's order.
+    void orderWithinSeconds()
+    {
+        std::vector<EventEntry *> ofRaft;
+        for (EventEntry &event : events) {
+            event.isInOwnTerm =
+                event.kind == EventKind::LeaderLost && m_leaders.contains({event.leaderId, event.term});
+            if (event.term > 0)
+                ofRaft.push_back(&event);
+        }
+        std::ranges::stable_sort(ofRaft, {}, [](const EventEntry *event) {
+            return std::pair(secondOf(*event), raftOrderOf(*event));
+        });
+        for (size_t i = 1; i < ofRaft.size(); ++i) {
+            const EventEntry &before = *ofRaft[i - 1];
+            EventEntry &event = *ofRaft[i];
+            const bool isOutcome = event.kind == EventKind::LeaderElected &&
+                                   before.kind == EventKind::Election && before.term == event.term;
+            if (!event.hasFraction || isOutcome) {
+                event.begin = std::max(event.begin, before.begin);
+                event.end = std::max(event.end, event.begin);
+            }
+        }
+    }
+
     std::vector<EventEntry> events;
 
 private:
@@ -86,18 +130,21 @@ private:
     /// A member that is cut off stands for term after term. That is one event until somebody leads.
     void addElection(const EventEntry &entry)
     {
-        if (EventEntry *const same = find(m_elections, entry.term); same && areNear(*same, entry)) {
-            same->end = std::max(same->end, entry.end);
-            return;
+        // A follower whose clock is behind has logged the outcome already.
+        const quint64 id = m_writers.idOf(entry.writer);
+        if (EventEntry *const won = find(m_leaders, std::pair(id, entry.term));
+            won && areNear(*won, entry) && m_writers.idOf(won->writer) != id) {
+            won->begin = won->end = entry.begin;
+            won->hasFraction = false;
         }
         const int member = m_writers.memberOf(entry.writer);
         if (EventEntry *const open = find(m_candidates, member); open && areNear(*open, entry)) {
-            extendEvent(*open, entry);
-            open->term = entry.term;
-        } else {
-            m_candidates[member] = append(entry);
+            if (entry.term - open->term == open->count && !m_leaders.contains({id, entry.term - 1}))
+                return extendEvent(*open, entry);
+            if (entry.term - open->term == open->count - 1 && secondOf(entry) == open->end / 1000)
+                return; // the same line in two files that overlap
         }
-        m_elections[entry.term] = m_candidates[member];
+        m_candidates[member] = append(entry);
     }
 
     /// A follower logs the same leader and term again whenever it comes back. When the leader itself does
@@ -106,30 +153,32 @@ private:
     {
         const std::pair key(entry.leaderId, entry.term);
         EventEntry *const event = find(m_leaders, key);
+        const bool isOwn = m_writers.idOf(entry.writer) == entry.leaderId;
         if (event && areNear(*event, entry)) {
-            event->end = std::max(event->end, entry.end);
-        } else if (!event || m_writers.idOf(entry.writer) == entry.leaderId) {
+            preferPreciseTime(*event, entry);
+            if (isOwn)
+                event->writer = entry.writer;
+        } else if (!event || isOwn) {
             m_leaders[key] = append(entry);
             m_candidates.clear();
-            m_losses.erase(entry.leaderId);
         }
     }
 
-    /// Members name different terms for one loss: the old one, or the one that they have just heard of.
+    /// Lines with different terms may tell of one loss or of two, so they stay apart.
     void addLoss(const EventEntry &entry)
     {
-        if (EventEntry *const event = find(m_losses, entry.leaderId); event && areNear(*event, entry))
-            event->end = std::max(event->end, entry.end);
+        const std::pair key(entry.leaderId, entry.term);
+        if (EventEntry *const event = find(m_losses, key); event && areNear(*event, entry))
+            preferPreciseTime(*event, entry);
         else
-            m_losses[entry.leaderId] = append(entry);
+            m_losses[key] = append(entry);
     }
 
     const LogWriters &m_writers;
     std::map<std::pair<int, EventKind>, size_t> m_ofMembers;
-    std::map<qint64, size_t> m_elections;
     std::map<int, size_t> m_candidates;
     std::map<std::pair<quint64, qint64>, size_t> m_leaders;
-    std::map<quint64, size_t> m_losses;
+    std::map<std::pair<quint64, qint64>, size_t> m_losses;
 };
 
 } // namespace
@@ -155,10 +204,8 @@ void LogEvents::add(Entry entry)
 
 void LogEvents::keepNewest(size_t count)
 {
-    // Within a millisecond, a leader is lost before the election that brings the next.
-    std::ranges::stable_sort(m_entries, {}, [](const Entry &entry) {
-        return std::tuple(entry.begin, entry.term, entry.kind != EventKind::LeaderLost, entry.kind);
-    });
+    std::ranges::stable_sort(m_entries, {},
+                             [](const Entry &entry) { return std::pair(entry.begin, raftOrderOf(entry)); });
     const auto excess = qint64(m_entries.size() - std::min(count, m_entries.size()));
     m_entries.erase(m_entries.begin(), m_entries.begin() + excess);
     m_dropped += excess;
@@ -171,6 +218,7 @@ void LogEvents::finish(const LogWriters &writers, LogDigest &digest)
     EventJoiner joiner(writers);
     for (const Entry &entry : m_entries)
         joiner.add(entry);
+    joiner.orderWithinSeconds();
     m_entries = std::move(joiner.events);
     keepNewest(maxLogEvents);
     digest.droppedEvents = m_dropped;

@@ -27,6 +27,8 @@ public:
         qint64 count = 1;
         double slowestSeconds = 0;
         QByteArray words = {};
+        bool hasFraction = false; ///< see LogLine
+        bool isInOwnTerm = false; ///< a leader is lost in the term in which it was elected
     };
 
     void add(Entry entry);

@@ -194,12 +194,16 @@ private:
             keep(line);
             line = m_begun;
         }
-        while (line.endsWith('\r'))
-            line.chop(1);
-        if (std::exchange(m_isLost, false))
+        if (std::exchange(m_isLost, false)) {
             m_take(std::nullopt);
-        else if (!line.isEmpty())
-            m_take(line);
+            line = {};
+        }
+        while (!line.isEmpty()) {
+            const qsizetype length = offsetOf('\r', line);
+            if (length > 0)
+                m_take(line.first(length));
+            line = line.sliced(std::min(length + 1, line.size()));
+        }
         m_begun.clear();
     }
 

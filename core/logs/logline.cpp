@@ -43,6 +43,7 @@ void LogLineReader::State::setTime(std::optional<logscan::Time> time, const logs
         time = frame.yearlessTime && lastTime ? frame.yearlessTime->following(*lastTime) : frame.time;
     else if (!time->hasZone && frame.time && frame.time->hasZone)
         time = inZoneOfFrame(*time, *frame.time);
+    line.lacksYear = !time && frame.yearlessTime;
     if (!time)
         return;
     qint64 milliseconds = time->milliseconds - (time->hasZone ? 0 : qint64(utcOffset) * 1000);
@@ -52,6 +53,7 @@ void LogLineReader::State::setTime(std::optional<logscan::Time> time, const logs
         milliseconds = *lastTime;
     lastTime = line.time = milliseconds;
     line.isZoneAssumed = !time->hasZone;
+    line.hasFraction = time->hasFraction;
 }
 
 LogLineReader::LogLineReader(int utcOffset)

@@ -21,7 +21,7 @@ struct LogLine
         Identity,      ///< it tells `member`, `memberId` or both, and nothing else
         Election,      ///< the writer of the line stands for `term`
         LeaderElected, ///< `leaderId` leads in `term`
-        LeaderLost,    ///< `leaderId` no longer leads
+        LeaderLost,    ///< the writer, now at `term`, no longer sees `leaderId` as the leader
         SlowSync,      ///< writing the log to disk took `seconds`
         SlowRequest,   ///< "request stats": it has a `client`
         SlowApply,     ///< "apply request took too long": it has none, and may be the same request
@@ -31,6 +31,8 @@ struct LogLine
     Kind kind = Kind::NotUnderstood;
     std::optional<qint64> time = {}; ///< milliseconds since 1970
     bool isZoneAssumed = false;      ///< neither the line nor its frame names a time zone
+    bool hasFraction = false;        ///< else `time` is only the earliest that is possible within its second
+    bool lacksYear = false;          ///< there is no `time` because its frame names no year
     /// The frame's name for the writer, where several logs stand in one file: a host, a Pod or a container.
     QByteArray origin = {};
     QByteArray member = {};
@@ -39,11 +41,12 @@ struct LogLine
     quint64 leaderId = 0;
     qint64 term = 0;
     double seconds = 0;
-    QByteArray client = {}; ///< the address without its port
-    QByteArray call = {};   ///< as in gRPC: "Range", "Put", "Txn"
-    QByteArray key = {};    ///< the first key of the request; never a value
-    qint64 bytes = 0;       ///< of request and answer together
-    QByteArray words = {};  ///< at most 200 bytes
+    QByteArray client = {};   ///< the address without its port
+    QByteArray call = {};     ///< as in gRPC: "Range", "Put", "Txn"
+    QByteArray key = {};      ///< the first key of the request; never a value
+    bool hasRangeEnd = false; ///< `key` is the start of a range
+    qint64 bytes = 0;         ///< of request and answer together
+    QByteArray words = {};    ///< at most 200 bytes
 };
 
 /// Reads the lines of one file in their order: JSON of etcd 3.4 to 3.7 and the older text, bare or as

@@ -50,14 +50,17 @@ bool isCallWithKey(std::string_view call)
     return call == "Range" || call == "Put" || call == "Txn" || call == "DeleteRange";
 }
 
-QByteArray firstKeyIn(std::string_view request, std::string &buffer)
+void readFirstKey(std::string_view request, std::string &buffer, LogLine &line)
 {
     qint64 depth = 0;
     while (const std::optional<ProtoField> field = takeProtoField(request, depth)) {
-        if (field->name == "key")
-            return bytesOf(unescaped(field->value, buffer));
+        if (field->name == "key") {
+            line.key = bytesOf(unescaped(field->value, buffer));
+            takeSpaces(request);
+            line.hasRangeEnd = request.starts_with("range_end:");
+            return;
+        }
     }
-    return {};
 }
 
 qint64 sumOfFields(std::string_view text, std::string_view name, bool isTopOnly)
@@ -161,7 +164,7 @@ void readRequestStats(const RequestStats &stats, std::string &keyBuffer, LogLine
     line.call = bytesOf(call);
     line.bytes = countOf(stats.requestSize) + countOf(stats.responseSize);
     if (isCallWithKey(call))
-        line.key = firstKeyIn(stats.request, keyBuffer);
+        readFirstKey(stats.request, keyBuffer, line);
 }
 
 void readApplyWarning(const ApplyWarning &warning, std::string &keyBuffer, LogLine &line)
@@ -172,7 +175,7 @@ void readApplyWarning(const ApplyWarning &warning, std::string &keyBuffer, LogLi
     line.bytes = sumOfFields(warning.response, "size", true);
     if (!isCallWithKey({line.call.constData(), size_t(line.call.size())}))
         return;
-    line.key = firstKeyIn(warning.request, keyBuffer);
+    readFirstKey(warning.request, keyBuffer, line);
     // The line has no size of the request, only of its values.
     if (!warning.isReadOnly)
         line.bytes += sumOfFields(warning.request, "value_size", false);

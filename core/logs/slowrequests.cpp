@@ -21,8 +21,12 @@ constexpr int maxPairingTries = 64;
 constexpr size_t linesAtEdge = 64;
 constexpr size_t maxLinesAtEdges = 4'096;
 
-QByteArray requestFolderOf(const QByteArray &key)
+QByteArray requestFolderOf(const LogLine &line)
 {
+    // Kubernetes counts the objects of a resource with a range that lacks the last slash.
+    const bool isResource = line.hasRangeEnd && line.key.startsWith("/registry/") &&
+                            line.key.count('/') == 2 && !line.key.endsWith('/');
+    const QByteArray key = isResource ? QByteArray(line.key + '/') : line.key;
     qsizetype length = key.startsWith('/') ? 1 : 0;
     for (int level = 0; level < maxFolderLevels; ++level) {
         const qsizetype slash = key.indexOf('/', length);
@@ -44,7 +48,7 @@ void SlowRequests::add(const LogLine &line, int writer)
 {
     Request request{.group = {.client = line.client.left(maxGroupName),
                               .call = line.call.left(maxGroupName),
-                              .folder = requestFolderOf(line.key),
+                              .folder = requestFolderOf(line),
                               .count = 1,
                               .seconds = line.seconds,
                               .slowestSeconds = line.seconds,

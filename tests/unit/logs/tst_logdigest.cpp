@@ -79,6 +79,13 @@ QByteArray candidateAt(double second, const QByteArray &writer, int term)
     return lineAt(second, writer + " became candidate at term " + QByteArray::number(term));
 }
 
+/// As etcd 3.4 writes it, in whole seconds.
+QByteArray raftTextAt(int second, const QByteArray &message)
+{
+    return "raft2026/01/01 00:00:" + QByteArray::number(second).rightJustified(2, '0') + " INFO: " + message +
+           '\n';
+}
+
 QStringList eventsIn(const LogDigest &digest)
 {
     constexpr std::array kinds{"started", "stopping", "election", "leader",
@@ -137,8 +144,8 @@ private Q_SLOTS:
                           write(u"3/etcd.log"_s, story("three", "a3"))};
         do {
             QStringList events = eventsIn(digestOfLogs(paths));
-            QVERIFY(events.value(5).startsWith(u"21-21 election "));
-            events.removeAt(5);
+            for (const QString &name : {u"one"_s, u"two"_s, u"three"_s})
+                QVERIFY(events.removeOne(u"21-21 election %1 x1"_s.arg(name)));
             QCOMPARE(events,
                      QStringList({u"1-1 started one x1"_s, u"2-2 started two x1"_s, u"3-3 started three x1"_s,
                                   u"11-11 leader two x1"_s, u"20-20 lost two x1"_s, u"22-22 leader a4 x1"_s,
@@ -151,6 +158,38 @@ private Q_SLOTS:
         QCOMPARE(eventsIn(digestOf(candidateAt(1, "a1", 2) + candidateAt(3, "a1", 3) +
                                    leaderAt(4, "a1", "a1", 3) + candidateAt(9, "a1", 4))),
                  QStringList({u"1-3 election a1 x2"_s, u"4-4 leader a1 x1"_s, u"9-9 election a1 x1"_s}));
+    }
+
+    void tellsLeaderAndEachLossAsOneMoment()
+    {
+        QCOMPARE(eventsIn(digestOf(leaderAt(1, "a2", "a2", 2) + leaderAt(6, "a1", "a2", 2) +
+                                   lineAt(7, "raft.node: a1 lost leader a2 at term 3") +
+                                   lineAt(9, "raft.node: a3 lost leader a2 at term 3") +
+                                   lineAt(11, "raft.node: a2 lost leader a2 at term 4"))),
+                 QStringList({u"1-1 leader a2 x1"_s, u"7-7 lost a2 x1"_s, u"11-11 lost a2 x1"_s}));
+    }
+
+    void keepsCandidatesApart()
+    {
+        const LogDigest digest = digestOf(candidateAt(1, "a1", 4) + candidateAt(2, "a1", 5) +
+                                          candidateAt(5, "a2", 5) + candidateAt(6, "a2", 8));
+        QCOMPARE(eventsIn(digest),
+                 QStringList({u"1-2 election a1 x2"_s, u"5-5 election a2 x1"_s, u"6-6 election a2 x1"_s}));
+        QCOMPARE(digest.events[0].term, 4);
+    }
+
+    void ordersEventsOfOneSecond()
+    {
+        const QString own = write(u"own.log"_s, candidateAt(1.572, "a1", 2) + leaderAt(1.584, "a1", "a1", 2) +
+                                                    candidateAt(5, "a1", 3));
+        const LogDigest digest = digestOfLogs(
+            {own, write(u"text.log"_s, raftTextAt(1, "raft.node: a2 elected leader a1 at term 2") +
+                                           raftTextAt(1, "raft.node: a2 lost leader a1 at term 2"))});
+        QCOMPARE(eventsIn(digest), QStringList({u"1-1 election a1 x1"_s, u"1-1 leader a1 x1"_s,
+                                                u"1-1 lost a1 x1"_s, u"5-5 election a1 x1"_s}));
+        QCOMPARE(digest.events[1].begin, digestEpoch + 1584);
+        QCOMPARE(eventsIn(digestOfLogs({own, write(u"behind.log"_s, leaderAt(0.2, "a2", "a1", 2))})),
+                 QStringList({u"1-1 election a1 x1"_s, u"1-1 leader a1 x1"_s, u"5-5 election a1 x1"_s}));
     }
 
     void separatesMembersOfOneFile()
@@ -214,6 +253,10 @@ private Q_SLOTS:
             requests += requestAt(9.1, "c", "/a/b", QByteArray::number(301 + 2 * i) + "ms");
         }
         QTest::newRow("after a stall") << applies + requests << QByteArrayList{"c|Range|/a/|3000"};
+        QTest::newRow("a resource of Kubernetes")
+            << requestAt(1, "c", "/registry/roles\\' range_end:\\'/registry/rolet", "2s") +
+                   requestAt(1, "c", "/registry/health")
+            << QByteArrayList{"c|Range|/registry/roles/|1", "c|Range|/registry/|1"};
         QTest::newRow("folders") << requestAt(1, "c", "/a/b/c/d/e", "5s") + requestAt(1, "c", "/a/b/", "4s") +
                                         requestAt(1, "c", "a/b/c/d/", "3s") + requestAt(1, "c", "/a", "2s") +
                                         requestAt(1, "c", "a", "1s")
@@ -263,6 +306,7 @@ private Q_SLOTS:
         const QByteArray bad = half + "\xff\xc3\n" + half;
         const QByteArray wide = recodeFromUtf8(half, Charset::Utf16Le).bytes;
         QTest::newRow("CRLF") << QByteArray(half + half).replace('\n', "\r\n") << 0 << QString();
+        QTest::newRow("CR") << QByteArray(half + half).replace('\n', '\r') << 0 << QString();
         QTest::newRow("no last line end") << half + half.chopped(1) << 0 << QString();
         QTest::newRow("not UTF-8") << bad << 1 << QString();
         QTest::newRow("not UTF-8, marked") << "\xef\xbb\xbf" + bad << 1 << QString();
