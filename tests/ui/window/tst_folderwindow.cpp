@@ -89,6 +89,7 @@ private slots:
         openTransfer();
         QVERIFY(exportToFolder("/app/") && tells("exportMessage", "do not have the TTL of 2 key"));
         QCOMPARE(bytesOf("git/db/port"), "1");
+        ETCDSCOPE_SOON(w->part("exportKeys"));
         const QAbstractItemModel *const preview = w->part<QAbstractItemView>("exportKeys")->model();
         ETCDSCOPE_SOON(preview->index(0, 0).data() == u"db/port"_s);
         Contents expected = contentsOf(*server);
