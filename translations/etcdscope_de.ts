@@ -17719,12 +17719,12 @@ Nicht verfügbar: %2</translation>
         <translation>Haken Sie die Objekte an, die Sie wiederherstellen möchten.</translation>
     </message>
     <message>
-        <source>Left out: %1. Kubernetes sets them again.</source>
-        <translation>Ausgelassen: %1. Kubernetes setzt sie neu.</translation>
-    </message>
-    <message>
         <source>Choose a File…</source>
         <translation>Datei wählen…</translation>
+    </message>
+    <message>
+        <source>Left out: %1.</source>
+        <translation>Weggelassen: %1.</translation>
     </message>
 </context>
 <context>

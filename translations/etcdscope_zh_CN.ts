@@ -17562,12 +17562,12 @@ Not available: %2</source>
         <translation>请勾选要恢复的对象。</translation>
     </message>
     <message>
-        <source>Left out: %1. Kubernetes sets them again.</source>
-        <translation>已省略：%1。Kubernetes 会重新设置它们。</translation>
-    </message>
-    <message>
         <source>Choose a File…</source>
         <translation>选择文件…</translation>
+    </message>
+    <message>
+        <source>Left out: %1.</source>
+        <translation>已省略：%1。</translation>
     </message>
 </context>
 <context>

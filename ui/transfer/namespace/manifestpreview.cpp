@@ -264,9 +264,7 @@ void ManifestPreview::showObject(const PreviewedObject &shown)
 {
     m_showValues->setVisible(shown.isSecret);
     m_dropped->setText(
-        shown.dropped.isEmpty()
-            ? QString()
-            : tr("Left out: %1. Kubernetes sets them again.").arg(printable(shown.dropped.join(", "))));
+        shown.dropped.isEmpty() ? QString() : tr("Left out: %1.").arg(printable(shown.dropped.join(", "))));
     if (shown.uncoveredFile) {
         showFile(shown.uncoveredFile.get());
     } else if (shown.alone && shown.alone->count() > 0) {
