@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArray>
+#include <QString>
+
+namespace etcdscope {
+
+/// Something that has happened to a cluster. Times are milliseconds since 1970. What does not apply or is not
+/// known is empty or 0. It has names of keys, but never a value.
+struct TimelineEvent
+{
+    /// The comments name the fields that a kind uses.
+    enum class Kind {
+        LeaderChanged,   ///< to `member`, in `term`; `words` is the former leader, which may be the same
+        LeaderLost,      ///< nobody leads; `member` did; lasts
+        MemberStopped,   ///< `member` no longer answers; lasts
+        MemberReturned,  ///< `member` answers again after `seconds`, and no restart was seen
+        MemberRestarted, ///< `member`, which was away for `seconds`
+        MemberJoined,    ///< `member`; `words` is "learner" or empty
+        MemberPromoted,  ///< `member`
+        MemberRemoved,   ///< `member`
+        VersionChanged,  ///< `member` runs `words` and ran `formerWords`
+        ConnectionLost,  ///< no member answers this computer, which says nothing about the cluster; lasts
+        AlarmRaised,     ///< `words` is "NOSPACE" or "CORRUPT", of `member`; lasts
+        AlarmCleared,    ///< `words`
+        QuotaPassed,     ///< the file of `member` has passed `count` percent of its quota, and has `bytes`
+        Compacted,       ///< history now starts at revision `count`
+        Defragmented,    ///< the file of `member` has shrunk by `bytes`
+        Restored,        ///< the cluster has another history; it was at revision `count`
+        Burst,           ///< `count` writes of `bytes` below `key`; lasts
+        LargeDeletion,   ///< `count` keys below `key`
+        LeasesEnded,     ///< `count` leases, with keys below `key`
+        OwnWrites,       ///< `count` keys; `words` is "put", "delete" or "mixed"; `key` is the key or folder
+        OwnAction,       ///< one that no other kind tells of: `words` is "snapshot" (`bytes`) or "access"
+        Started,         ///< `member`, in version `words`
+        Stopping,        ///< `member` has got the signal `words`
+        Election,        ///< `member` stands in `count` terms from `term` on
+        SlowSyncs,       ///< `count` on `member`, the slowest of `seconds`
+        SlowRequests,    ///< `count` on `member`, the slowest of `seconds`
+        Panic,           ///< of `member`, with the message `words`
+    };
+    /// How it became known. An event of the cluster that this tab has caused is there once, with You.
+    enum class Source { Cluster, Watch, You, Log };
+
+    Kind kind = Kind::LeaderChanged;
+    Source source = Source::Cluster;
+    quint64 id = 0; ///< stays the same while an event grows; unique in an excerpt
+
+    /// It began between these two. They are far apart for what was learned after a time when nobody looked.
+    qint64 earliest = 0;
+    qint64 latest = 0;
+    qint64 end = 0; ///< of one that lasts; while it goes on, the last time at which it was seen
+    bool isOngoing = false;
+
+    /// The store's revisions at its begin and end. They are 0 once the cluster has another history.
+    qint64 firstRevision = 0;
+    qint64 lastRevision = 0;
+
+    QString member = {}; ///< its name, else its id in hexadecimal
+    qint64 term = 0;
+    QByteArray key = {};
+    bool isFolder = false;
+    qint64 count = 0;
+    qint64 bytes = 0;
+    double seconds = 0;
+    QString words = {};
+    QString formerWords = {};
+    QString file = {}; ///< the log that tells of it, without its folder
+};
+
+} // namespace etcdscope

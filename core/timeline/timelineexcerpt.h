@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/timeline/timeline.h"
+#include "core/timeline/timelineevent.h"
+
+#include <vector>
+
+namespace etcdscope {
+
+class RevisionClock;
+struct LogDigest;
+
+/// What the page and the report show of one span. A plain value.
+struct TimelineExcerpt
+{
+    TimeSpan span = {};
+    /// Those that touch the span, oldest first. What both the tab and a log tell of is there once.
+    std::vector<TimelineEvent> events = {};
+    qint64 eventsWithoutTime = 0;           ///< of logs; they are first in `events`, with the times 0
+    qint64 droppedEvents = 0;               ///< older ones, beyond the limits
+    std::vector<TimeSpan> unseen = {};      ///< nobody looked, and no log covers them
+    std::vector<TimelineChart> charts = {}; ///< in the order of their kinds; none is empty
+};
+
+/// Each may be null.
+struct TimelineSources
+{
+    const Timeline *timeline = nullptr;
+    const LogDigest *logs = nullptr;
+    const RevisionClock *clock = nullptr; ///< gives revisions to the events of logs
+};
+
+/// From the first to the last moment of which something is known; both 0 if there is none.
+[[nodiscard]] TimeSpan wholeSpanOf(const TimelineSources &sources);
+
+/// Quick enough for the window's thread.
+[[nodiscard]] TimelineExcerpt excerptOf(const TimelineSources &sources, TimeSpan span, int points);
+
+} // namespace etcdscope

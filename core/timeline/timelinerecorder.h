@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/timeline/logset.h"
+#include "core/timeline/timeline.h"
+#include "core/timeline/timelineexcerpt.h"
+
+#include <QObject>
+
+#include <memory>
+
+namespace etcdscope {
+
+class Session;
+
+/// Fills the timeline of a session from its monitor, its watch and its own work, whichever page is shown.
+class TimelineRecorder final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(TimelineRecorder)
+
+public:
+    /// The object that the parts of a session share; made at the first call. Requires an open session with a
+    /// monitor. Let go of it before the session is destroyed.
+    [[nodiscard]] static std::shared_ptr<TimelineRecorder> of(Session &session);
+
+    explicit TimelineRecorder(Session &session);
+    ~TimelineRecorder() override;
+
+    [[nodiscard]] Timeline &timeline();
+    /// The logs that the user has added to this tab. They are not kept.
+    [[nodiscard]] LogSet &logs();
+    /// Valid until the next turn of the event loop.
+    [[nodiscard]] TimelineSources sources() const;
+    /// The timeline is saved on disk, and comes back at the next start.
+    [[nodiscard]] bool isKept() const;
+
+private:
+    class Private;
+    std::unique_ptr<Private> d;
+};
+
+} // namespace etcdscope

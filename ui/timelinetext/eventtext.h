@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/timeline/timeline.h"
+#include "core/timeline/timelineevent.h"
+
+#include <QCoreApplication>
+#include <QString>
+
+namespace etcdscope {
+
+/// The words for an event, in the window and in a report. All are plain text. They say what came after what,
+/// never why.
+struct EventText
+{
+    Q_DECLARE_TR_FUNCTIONS(etcdscope::EventText)
+
+public:
+    enum class Severity { Critical, Warning, Usual };
+
+    /// Names the event's key as it is. A report cuts the key first; an empty one is left out.
+    [[nodiscard]] static EventText of(const TimelineEvent &event);
+
+    [[nodiscard]] static QString titleOf(TimelineChart::Kind kind);
+    /// With its unit.
+    [[nodiscard]] static QString figureOf(TimelineChart::Kind kind, double value);
+
+    QString title = {};    ///< "Leader changed"
+    QString detail = {};   ///< "from etcd-2 to etcd-1, term 15"
+    QString sentence = {}; ///< more, for the page of the event; may be empty
+    QString source = {};   ///< "Cluster", "You", or the name of the log
+    Severity severity = Severity::Usual;
+};
+
+} // namespace etcdscope
