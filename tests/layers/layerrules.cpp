@@ -67,6 +67,8 @@ const QMap<QString, Rooms> &coreOrder()
          rooms("base net rpc v3 v2 store keys edit coordination cluster tunnel profiles session")},
         {QStringLiteral("core/usage"), rooms("base text values kubernetes preferences store snapshot keys "
                                              "query edit history cluster session")},
+        {QStringLiteral("core/timeline"),
+         rooms("base text logs store keys edit history cluster maintenance access session usage")},
         {QStringLiteral("core/commands"), rooms("base text values net store transfer session")},
         {QStringLiteral("core/keychain"), rooms("base profiles")},
         {QStringLiteral("core/models"),
@@ -92,6 +94,7 @@ const Rooms &knownToUi()
         QStringLiteral("core/commands"),     QStringLiteral("core/text"),
         QStringLiteral("core/query"),        QStringLiteral("core/usage"),
         QStringLiteral("core/objects"),      QStringLiteral("core/logs"),
+        QStringLiteral("core/timeline"),
     };
     return rooms;
 }

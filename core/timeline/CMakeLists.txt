@@ -1,0 +1,22 @@
+etcdscope_room(
+  timeline
+  SOURCES
+  logset.h
+  timeline.h
+  timelineevent.h
+  timelineexcerpt.h
+  timelinerecorder.h
+  USES
+  base
+  text
+  logs
+  store
+  keys
+  edit
+  history
+  cluster
+  maintenance
+  session
+  usage
+  LIBRARIES
+  Qt6::Network)

@@ -1,0 +1,1 @@
+etcdscope_tests(timeline USES base text logs store keys cluster timeline testsupport LIBRARIES Qt6::Network)

@@ -1,0 +1,18 @@
+etcdscope_room(
+  ui_report
+  SOURCES
+  USES
+  base
+  logs
+  store
+  cluster
+  session
+  usage
+  timeline
+  widgets
+  ui_workspace
+  ui_timelinetext
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)

@@ -1,0 +1,20 @@
+etcdscope_room(
+  ui_timeline
+  SOURCES
+  timelinepage.h
+  USES
+  base
+  logs
+  store
+  keys
+  cluster
+  session
+  timeline
+  widgets
+  ui_workspace
+  ui_timelinetext
+  ui_report
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)

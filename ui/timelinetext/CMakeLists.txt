@@ -1,0 +1,13 @@
+etcdscope_room(
+  ui_timelinetext
+  SOURCES
+  eventtext.h
+  USES
+  base
+  timeline
+  widgets
+  ui_workspace
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)
