@@ -145,6 +145,7 @@ target_link_libraries(
           etcdscope_ui_watch
           etcdscope_ui_changes
           etcdscope_ui_transfer
+          etcdscope_ui_clustertext
           etcdscope_ui_cluster
           etcdscope_ui_usage
           etcdscope_ui_access

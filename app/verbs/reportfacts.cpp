@@ -2,7 +2,7 @@
 #include "app/verbs/reportfacts.h"
 
 #include "app/verbs/reportlogs.h"
-#include "ui/cluster/findingtext.h"
+#include "ui/clustertext/findingtext.h"
 
 #include <algorithm>
 #include <utility>

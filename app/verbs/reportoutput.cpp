@@ -3,7 +3,7 @@
 
 #include "app/verbs/reportlogs.h"
 #include "core/net/unixendpoint.h"
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/membertext.h"
 #include "ui/workspace/keytext.h"
 
 #include <QCoreApplication>

@@ -1,15 +1,11 @@
 etcdscope_room(
   ui_cluster
   SOURCES
-  alerttext.cpp
-  alerttext.h
   chartgrid.cpp
   chartgrid.h
   chartgridpainting.cpp
   chartlegend.cpp
   chartlegend.h
-  chartscale.cpp
-  chartscale.h
   clusteractions.h
   clusterboard.cpp
   clusterboard.h
@@ -18,11 +14,6 @@ etcdscope_room(
   clusterworkspacemembers.cpp
   findinglist.cpp
   findinglist.h
-  findingtext.cpp
-  findingtext.h
-  findingtextusage.cpp
-  hashtext.cpp
-  hashtext.h
   maintenance/alarmspage.cpp
   maintenance/alarmspage.h
   maintenance/downgradepage.cpp
@@ -45,8 +36,6 @@ etcdscope_room(
   memberpage.h
   membersheet.cpp
   membersheet.h
-  membertext.cpp
-  membertext.h
   snapshotworkspace.cpp
   snapshotworkspace.h
   USES
@@ -64,6 +53,7 @@ etcdscope_room(
   ui_values
   ui_objects
   ui_usagetext
+  ui_clustertext
   LIBRARIES
   Qt6::Gui
   Qt6::Network

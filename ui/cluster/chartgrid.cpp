@@ -3,7 +3,7 @@
 
 #include "core/cluster/clustermonitor.h"
 #include "core/cluster/findings.h"
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/membertext.h"
 #include "ui/widgets/accessibility.h"
 #include "ui/workspace/storetext.h"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/cluster/clusterstate.h"
-#include "ui/cluster/chartscale.h"
+#include "ui/clustertext/chartscale.h"
 
 #include <QFont>
 #include <QPainter>

@@ -3,7 +3,7 @@
 // How a ChartGrid is laid out and drawn.
 #include "ui/cluster/chartgrid.h"
 #include "ui/cluster/chartlegend.h"
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/membertext.h"
 #include "ui/widgets/palette.h"
 #include "ui/workspace/storetext.h"
 

@@ -6,7 +6,7 @@
 #include "ui/cluster/chartgrid.h"
 #include "ui/cluster/chartlegend.h"
 #include "ui/cluster/findinglist.h"
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/membertext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/noteline.h"

@@ -3,7 +3,7 @@
 
 #include "core/cluster/clustermonitor.h"
 #include "ui/cluster/clusteractions.h"
-#include "ui/cluster/findingtext.h"
+#include "ui/clustertext/findingtext.h"
 
 #include <QImage>
 #include <QWidget>

@@ -4,7 +4,7 @@
 #include "core/base/chained.h"
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/cluster/membersheet.h"
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/membertext.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/sheetstack.h"

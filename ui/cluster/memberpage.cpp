@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/memberpage.h"
 
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/membertext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/noteline.h"

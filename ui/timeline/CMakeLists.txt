@@ -12,6 +12,7 @@ etcdscope_room(
   timeline
   widgets
   ui_workspace
+  ui_clustertext
   ui_timelinetext
   ui_report
   LIBRARIES

@@ -50,6 +50,7 @@ etcdscope_room(
   ui_workspace
   ui_query
   ui_usagetext
+  ui_clustertext
   ui_cluster
   LIBRARIES
   Qt6::Gui

@@ -4,7 +4,7 @@
 #include "core/base/background.h"
 #include "core/cluster/clustermonitor.h"
 #include "core/session/session.h"
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/membertext.h"
 #include "ui/usagetext/usagesentences.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/writetarget.h"

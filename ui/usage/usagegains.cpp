@@ -4,7 +4,7 @@
 #include "core/base/steadytime.h"
 #include "core/cluster/forecast.h"
 #include "core/usage/sessionusage.h"
-#include "ui/cluster/findingtext.h"
+#include "ui/clustertext/findingtext.h"
 #include "ui/usagetext/usagesentences.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/glyphs.h"

@@ -6,7 +6,7 @@
 #include "core/session/session.h"
 #include "core/usage/sessionusage.h"
 #include "ui/cluster/findinglist.h"
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/membertext.h"
 #include "ui/usage/usagebar.h"
 #include "ui/usage/usagegains.h"
 #include "ui/usagetext/usagesentences.h"

@@ -24,6 +24,7 @@ etcdscope_tests(
   watch
   ui_changes
   transactions
+  ui_clustertext
   ui_cluster
   usage
   ui_usage

@@ -7,7 +7,7 @@
 #include "tests/ui/window/drivenwindow.h"
 #include "ui/cluster/chartgrid.h"
 #include "ui/cluster/chartlegend.h"
-#include "ui/cluster/chartscale.h"
+#include "ui/clustertext/chartscale.h"
 #include "ui/leases/leasechart.h"
 #include "ui/widgets/palette.h"
 

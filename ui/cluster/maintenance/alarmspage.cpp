@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/maintenance/alarmspage.h"
 
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/membertext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/taborder.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/maintenance/downgradepage.h"
 
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/membertext.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"

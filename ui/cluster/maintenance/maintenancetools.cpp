@@ -8,7 +8,7 @@
 #include "ui/cluster/maintenance/plantext.h"
 #include "ui/cluster/maintenance/runpage.h"
 #include "ui/cluster/maintenance/snapshotpage.h"
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/membertext.h"
 #include "ui/values/valuefiles.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"

@@ -4,7 +4,7 @@
 #include "core/usage/sessionusage.h"
 #include "ui/cluster/maintenance/gaintext.h"
 #include "ui/cluster/maintenance/plantext.h"
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/membertext.h"
 #include "ui/usagetext/usagesentences.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"

@@ -3,7 +3,7 @@
 
 #include "core/base/steadytime.h"
 #include "core/net/unixendpoint.h"
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/membertext.h"
 #include "ui/widgets/format.h"
 
 #include <QStringList>

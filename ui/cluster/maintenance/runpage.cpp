@@ -2,7 +2,7 @@
 #include "ui/cluster/maintenance/runpage.h"
 
 #include "ui/cluster/maintenance/plantext.h"
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/membertext.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/jobbar.h"
 #include "ui/workspace/errortext.h"

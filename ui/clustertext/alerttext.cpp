@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/cluster/alerttext.h"
+#include "ui/clustertext/alerttext.h"
 
-#include "ui/cluster/findingtext.h"
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/findingtext.h"
+#include "ui/clustertext/membertext.h"
 
 #include <algorithm>
 

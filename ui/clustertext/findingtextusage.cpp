@@ -3,8 +3,8 @@
 
 #include "core/cluster/clusterstate.h"
 #include "core/cluster/findings.h"
-#include "ui/cluster/findingtext.h"
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/findingtext.h"
+#include "ui/clustertext/membertext.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/workspace.h"

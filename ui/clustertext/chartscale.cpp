@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/cluster/chartscale.h"
+#include "ui/clustertext/chartscale.h"
 
 #include <algorithm>
 #include <cmath>

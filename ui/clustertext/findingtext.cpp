@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/cluster/findingtext.h"
+#include "ui/clustertext/findingtext.h"
 
 #include "core/maintenance/maintenanceplan.h"
 #include "core/net/unixendpoint.h"
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/membertext.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/membertext.h"
 
 #include "core/base/steadytime.h"
 #include "core/cluster/findings.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/cluster/hashtext.h"
+#include "ui/clustertext/hashtext.h"
 
-#include "ui/cluster/membertext.h"
+#include "ui/clustertext/membertext.h"
 #include "ui/widgets/format.h"
 
 #include <QStringList>

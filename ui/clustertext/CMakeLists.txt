@@ -1,0 +1,27 @@
+etcdscope_room(
+  ui_clustertext
+  SOURCES
+  alerttext.cpp
+  alerttext.h
+  chartscale.cpp
+  chartscale.h
+  findingtext.cpp
+  findingtext.h
+  findingtextusage.cpp
+  hashtext.cpp
+  hashtext.h
+  membertext.cpp
+  membertext.h
+  USES
+  base
+  net
+  store
+  cluster
+  maintenance
+  commands
+  widgets
+  ui_workspace
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)
