@@ -4,6 +4,7 @@
 #include "ui/cluster/chartgrid.h"
 #include "ui/cluster/chartlegend.h"
 #include "ui/clustertext/membertext.h"
+#include "ui/widgets/chartline.h"
 #include "ui/widgets/palette.h"
 #include "ui/workspace/storetext.h"
 
@@ -31,25 +32,6 @@ namespace etcdscope {
 namespace {
 
 constexpr int chartMargin = 8;
-
-/// Qt draws lines of one pixel many times faster than wider ones. So a wide line with many points is
-/// several of them. A single value is a dot.
-void drawChartLine(QPainter &painter, QPolygonF line, int strokes)
-{
-    if (line.size() == 1)
-        return painter.fillRect(QRectF(line.first() - QPointF(1.5, 1.5), line.first() + QPointF(1.5, 1.5)),
-                                painter.pen().color());
-    constexpr qsizetype fewPoints = 30;
-    if (strokes > 1 && line.size() <= fewPoints) {
-        const QPen thin = painter.pen();
-        painter.setPen(QPen(thin.color(), 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
-        painter.drawPolyline(line);
-        return painter.setPen(thin);
-    }
-    const double shift = 0.8 / painter.device()->devicePixelRatioF();
-    for (int stroke = 0; stroke < strokes && !line.isEmpty(); ++stroke, line.translate(0.4, shift))
-        painter.drawPolyline(line);
-}
 
 } // namespace
 

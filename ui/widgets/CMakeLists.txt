@@ -11,6 +11,8 @@ etcdscope_room(
   card.h
   charsetbox.cpp
   charsetbox.h
+  chartline.cpp
+  chartline.h
   codeeditor.cpp
   codeeditor.h
   codeeditorendings.cpp

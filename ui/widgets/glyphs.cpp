@@ -313,6 +313,13 @@ QPainterPath pathOf(Glyph glyph)
     case Glyph::Columns:
         return strokes(
             {{{2, 3}, {14, 3}, {14, 13}, {2, 13}, {2, 3}}, {{6, 3}, {6, 13}}, {{10, 3}, {10, 13}}});
+    case Glyph::Hourglass:
+        return strokes({{{3.5, 2}, {12.5, 2}},
+                        {{3.5, 14}, {12.5, 14}},
+                        {{5, 2}, {5, 4.8}, {11, 11.2}, {11, 14}},
+                        {{11, 2}, {11, 4.8}, {5, 11.2}, {5, 14}}});
+    case Glyph::Rising:
+        return strokes({{{1.5, 12}, {6, 7}, {9, 10}, {14.5, 4.5}}, {{10.5, 4.5}, {14.5, 4.5}, {14.5, 8.5}}});
     case Glyph::Check:
         return strokes({{{3, 8.5}, {6.5, 12}, {13, 4}}});
     case Glyph::Download:

@@ -47,6 +47,8 @@ enum class Glyph {
     Copy,
     Star,
     Columns,
+    Hourglass,
+    Rising,
     More, ///< three dots: opens a menu
     Information,
     Warning,
