@@ -21,6 +21,7 @@ public:
 
     [[nodiscard]] Call<AccessRights> rightsOf(const QByteArray &) override { return {}; }
     [[nodiscard]] Call<Accounts> read(const QByteArray &user) override;
+    [[nodiscard]] Call<bool> isRequired() override { return m_auth.isEnabled(); }
     [[nodiscard]] Call<void> change(const AccountChange &change) override;
 
 private:

@@ -283,6 +283,27 @@ Call<AccessRights> V3Access::rightsOf(const QByteArray &user)
     return chained<AccessRights>(readOwn(channel, accounts, user), &channel, unlessOff);
 }
 
+/// Counts one key. AuthStatus would add to the raft log, and etcd 3.4 does not have it.
+Call<bool> V3Access::isRequired()
+{
+    if (m_channel->hasToken())
+        return answered<bool>(true);
+    etcdserverpb::RangeRequest request;
+    request.set_key(std::string(1, '\0'));
+    request.set_count_only(true);
+    request.set_serializable(true);
+    return askAuth<etcdserverpb::RangeResponse>(*m_channel, methods::range, request)
+        .transform(
+            [channel = m_channel.get()](const Result<etcdserverpb::RangeResponse> &read) -> Result<bool> {
+                if (read)
+                    return channel->hasToken();
+                if (read.error().kind == ErrorKind::Unauthenticated ||
+                    read.error().kind == ErrorKind::PermissionDenied)
+                    return true;
+                return read.error();
+            });
+}
+
 Call<Accounts> V3Access::read(const QByteArray &user)
 {
     Channel &channel = *m_channel;

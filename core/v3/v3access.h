@@ -22,6 +22,7 @@ public:
     /// counts as having no permissions. While authentication is off, every user may do everything.
     [[nodiscard]] Call<AccessRights> rightsOf(const QByteArray &user) override;
     [[nodiscard]] Call<Accounts> read(const QByteArray &user) override;
+    [[nodiscard]] Call<bool> isRequired() override;
     [[nodiscard]] Call<void> change(const AccountChange &change) override;
 
 private:
