@@ -1,6 +1,8 @@
 etcdscope_room(
   cluster
   SOURCES
+  checkup.cpp
+  checkup.h
   clustermonitor.cpp
   clustermonitor.h
   clustermonitorrequests.cpp
@@ -13,6 +15,9 @@ etcdscope_room(
   forecast.h
   metrics.cpp
   metrics.h
+  releasedata.cpp
+  releases.cpp
+  releases.h
   storepulse.cpp
   storepulse.h
   USES

@@ -37,6 +37,7 @@ void ClusterMonitor::setWatched(bool isWatched)
 
 void ClusterMonitor::refresh()
 {
+    m_authenticationAskedAt.reset();
     list();
     askAll();
 }
@@ -299,9 +300,9 @@ void ClusterMonitor::scrape(const QUrl &address)
         m_sources.fetchMetrics(address).then(this, [this, &scrape, address](Result<MetricsPage> page) {
             const auto asked = std::ranges::find(m_state.members, address, &MemberState::endpoint);
             MemberState *owner = asked == m_state.members.end() ? nullptr : &*asked;
-            if (owner && page->certificateEnd.isValid()) {
-                owner->certificateEnd = page->certificateEnd;
-                m_state.clientCertificateEnd = page->clientCertificateEnd;
+            if (owner && !page->certificates.empty()) {
+                owner->certificates = std::move(page->certificates);
+                m_state.clientCertificates = std::move(page->clientCertificates);
             }
             scrape.memberId = page->metrics ? page->metrics->memberId : 0;
             if (scrape.memberId != 0) {

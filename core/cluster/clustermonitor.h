@@ -3,7 +3,6 @@
 
 #include "core/cluster/clusterstate.h"
 
-#include <QDateTime>
 #include <QList>
 #include <QObject>
 #include <QSet>
@@ -21,8 +20,8 @@ namespace etcdscope {
 struct MetricsPage
 {
     Result<Metrics> metrics;
-    QDateTime certificateEnd = {};
-    QDateTime clientCertificateEnd = {};
+    std::vector<CertificateDate> certificates = {};
+    std::vector<CertificateDate> clientCertificates = {};
 };
 
 /// How a monitor reaches its cluster. The services are borrowed.
@@ -42,6 +41,11 @@ struct ClusterSources
     /// The last answer that the session's pulse got from the endpoint in use.
     std::function<Result<MemberStatus>()> pulse;
     std::function<bool()> hasLogin;
+    /// See ClusterState::endpoint and ClusterState::showsCertificate.
+    std::function<QString()> endpointText;
+    std::function<bool()> showsCertificate;
+    /// See Access::isRequired(). It fails if a client certificate may stand for a user.
+    std::function<Call<bool>()> isAuthenticationRequired;
     bool listHidesLearners = false;
 };
 
@@ -155,6 +159,7 @@ private:
     void concludeSoon();
     void conclude();
     void locate(MemberState &one) const;
+    void askAuthentication();
     void findLeader();
     void findSubstitute();
     void judgeUnreached(MemberState &one) const;
@@ -171,7 +176,9 @@ private:
     QSet<QUrl> m_trusted;
     Call<std::vector<Member>> m_listing;
     Call<std::vector<Alarm>> m_alarming;
-    std::vector<Alarm> m_askedAlarms; // where no status has them
+    Call<bool> m_askingAuthentication;
+    std::optional<qint64> m_authenticationAskedAt; // empty = it is due
+    std::vector<Alarm> m_askedAlarms;              // where no status has them
     std::vector<Call<void>> m_hashing;
     quint64 m_lastLeader = 0;
     qint64 m_ticks = 0;

@@ -2,6 +2,7 @@
 //
 // How a ClusterMonitor turns the answers into a ClusterState.
 #include "core/base/steadytime.h"
+#include "core/cluster/checkup.h"
 #include "core/cluster/clustermonitor.h"
 #include "core/cluster/forecast.h"
 
@@ -78,7 +79,30 @@ void ClusterMonitor::conclude()
         if (!m_scrapes.contains(address))
             scrape(address);
     }
+    askAuthentication();
     emit changed();
+}
+
+/// Asks once, and again each minute while somebody looks.
+void ClusterMonitor::askAuthentication()
+{
+    using enum AuthenticationState;
+    constexpr qint64 interval = 60'000; // milliseconds
+    const QString endpoint = m_sources.endpointText();
+    const bool hasMoved = std::exchange(m_state.endpoint, endpoint) != endpoint;
+    m_state.showsCertificate = m_sources.showsCertificate();
+    const bool isDue = hasMoved || !m_authenticationAskedAt ||
+                       (m_isWatched && steadyNow() - *m_authenticationAskedAt > interval);
+    if (!isDue || m_askingAuthentication.isActive() || !dependsOnAuthentication(m_state))
+        return;
+    m_authenticationAskedAt = steadyNow();
+    if (m_state.authentication == Unknown)
+        m_state.authentication = Asking;
+    m_askingAuthentication =
+        m_sources.isAuthenticationRequired().then(this, [this](const Result<bool> &isRequired) {
+            m_state.authentication = !isRequired ? Unknown : *isRequired ? On : Off;
+            concludeSoon();
+        });
 }
 
 /// Chooses the best address of a member. The session's own endpoints come first.

@@ -64,6 +64,26 @@ struct CallRate
     [[nodiscard]] bool mayWrite() const;
 };
 
+/// When a certificate ends.
+struct CertificateDate
+{
+    enum class Role {
+        Holder, ///< of the member or the client itself
+        Intermediate,
+        Root,
+        Unused, ///< an authority in the connection's files on which the chain does not depend
+    };
+
+    Role role = Role::Holder;
+    QString subject = {};
+    QDateTime end = {};
+
+    friend bool operator==(const CertificateDate &, const CertificateDate &) = default;
+};
+
+/// Whether etcd's own users guard the keys. See Access::isRequired().
+enum class AuthenticationState { Unknown, Asking, Off, On };
+
 /// One row of the board. Moments are as steadyNow().
 struct MemberState
 {
@@ -87,7 +107,7 @@ struct MemberState
     Reading now;                                    ///< a member that is down keeps its sizes
     std::deque<Reading> history;                    ///< oldest first
     std::deque<std::pair<qint64, Metrics>> metrics; ///< the answers of the last minute
-    QDateTime certificateEnd;
+    std::vector<CertificateDate> certificates;      ///< its chain at `endpoint`, its own first
 
     [[nodiscard]] bool answers() const { return reach == Reach::Answers; }
     [[nodiscard]] bool isKnownToRun() const { return answers() || reach == Reach::Refuses; }
@@ -152,7 +172,10 @@ struct ClusterState
     bool hasLogin = false;             ///< the session signs in with a password
     bool isEndpointRefusing = false;   ///< an endpoint of the session answers, but does not tell its status
     HashCheck hashes;
-    QDateTime clientCertificateEnd;
+    std::vector<CertificateDate> clientCertificates; ///< this program's chain, its own first
+    QString endpoint;                                ///< the one in use, as users write it
+    bool showsCertificate = false; ///< the session has a client certificate for that endpoint
+    AuthenticationState authentication = AuthenticationState::Unknown; ///< asked only if a finding needs it
     std::optional<QuotaForecast> quotaWarning; ///< the forecast, while it is worth a warning
 
     [[nodiscard]] const MemberState *find(quint64 id) const;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cluster/findings.h"
 
+#include "core/cluster/checkup.h"
+
 #include <QHash>
 #include <QStringList>
 
@@ -69,6 +71,7 @@ public:
             if (one.answers())
                 errors(one);
         }
+        addCheckUp(m_found, m_state, m_now);
         std::ranges::stable_sort(m_found, {},
                                  [](const ClusterFinding &one) { return std::pair(one.severity, one.kind); });
         return m_found;
@@ -127,7 +130,6 @@ private:
         add(m_state.hashes.differs(), {HashesDiffer, Critical});
         add(m_state.leaderChanges.size() >= alertLimits::leaderChanges,
             {LeaderChanges, Warning, 0, double(m_state.leaderChanges.size())});
-        certificate(m_state.clientCertificateEnd, 0);
 
         QStringList versions;
         QHash<QString, quint64> owners; // of addresses
@@ -147,14 +149,6 @@ private:
         add(!isDowngrading && versions.size() > 1, {VersionsDiffer, Warning, 0, 0, versions.join(u", ")});
     }
 
-    void certificate(const QDateTime &end, quint64 id)
-    {
-        constexpr qint64 day = 86'400;
-        const qint64 left = m_now.secsTo(end);
-        add(end.isValid() && left < 30 * day,
-            {CertificateEnds, left < 7 * day ? Critical : Warning, id, double(left)});
-    }
-
     void reach(const MemberState &one)
     {
         const quint64 id = one.member.id;
@@ -166,7 +160,6 @@ private:
         add(one.reach == Reach::Refuses && !isSignedOut, {Refused, Note, id});
         add(one.reach == Reach::Hidden || one.reach == Reach::Unknown, {NotReached, Note, id});
         add(one.member.isLearner && m_state.progressOf(one) >= 0.9, {CaughtUp, Note, id});
-        certificate(one.certificateEnd, id);
     }
 
     /// A comparison with an unknown figure is false.

@@ -41,7 +41,8 @@ struct ClusterFinding
         MemberDown,
         FillsUp,         ///< seconds until the quota is reached
         NearQuota,       ///< share of the quota
-        CertificateEnds, ///< seconds left; without a member it is this client's
+        CertificateEnds, ///< seconds left of `certificate`; no member = the client's or an authority's
+        KnownFault,      ///< index in Releases::faults; `words` is the oldest version that has it
         SlowLog,         ///< p99
         SlowCommit,      ///< p99
         SlowPeers,       ///< p99
@@ -65,6 +66,14 @@ struct ClusterFinding
         NotReached,
         SingleVoter,
         EvenVoters,
+        // The notes of the check-up. Where nothing else is said, `words` is the version that they are about.
+        NoAuthentication, ///< `words` is an address that is not local
+        NoTls,            ///< `words` is an address for clients
+        NoPeerTls,        ///< `words` is an address for peers
+        SupportEnded,
+        RareFault, ///< as KnownFault, but rare, or not known to hit this cluster
+        UnknownRelease,
+        UpgradeStep,
     };
     enum class Severity { Critical, Warning, Note };
 
@@ -76,6 +85,10 @@ struct ClusterFinding
     QByteArray key = {}; ///< a key or a folder that the finding is about
     bool isFolder = false;
     double rate = 0; ///< a second: bytes for FillsUp, writes for BusyWriter
+    CertificateDate certificate = {};
+
+    /// It tells how the cluster is set up, not how it runs now.
+    [[nodiscard]] bool isCheckUpNote() const { return kind >= Kind::NoAuthentication; }
 };
 
 /// Returns the findings, worst first. A member that cannot be reached from here is never called down for that

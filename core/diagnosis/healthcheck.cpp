@@ -92,6 +92,8 @@ bool HealthCheck::isComplete() const
     const ClusterState &state = m_monitor->state();
     if (state.isProxy)
         return true;
+    if (state.authentication == AuthenticationState::Asking)
+        return false;
     if (!state.isListed && (!state.listError || (state.members.empty() && !state.isEndpointRefusing)))
         return false;
     const auto withoutMetrics = m_monitor->metricsErrors();

@@ -45,6 +45,8 @@ etcdscope_room(
   srvlookup.h
   tlscause.cpp
   tlscause.h
+  tlschain.cpp
+  tlschain.h
   tlsder.h
   tlsfile.cpp
   tlsfile.h

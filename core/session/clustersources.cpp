@@ -2,7 +2,9 @@
 #include "core/session/clustersources.h"
 
 #include "core/base/background.h"
+#include "core/net/tlschain.h"
 #include "core/net/transporterror.h"
+#include "core/net/unixendpoint.h"
 #include "core/session/clientendpoints.h"
 #include "core/session/session.h"
 
@@ -10,6 +12,7 @@
 #include <QJsonObject>
 #include <QNetworkReply>
 #include <QPointer>
+#include <QSslCertificate>
 #include <QSslConfiguration>
 #include <QUrl>
 
@@ -21,26 +24,66 @@ namespace {
 
 constexpr qint64 largestMetrics = 16 * 1024 * 1024; // bytes; etcd's have some 150 KB
 
+/// `isRootTrusted`: this program verifies the chain. Which root the server trusts is not known.
+std::vector<CertificateDate> datesOfChain(const QList<QSslCertificate> &chain, bool isRootTrusted)
+{
+    using enum CertificateDate::Role;
+    std::vector<CertificateDate> dates;
+    for (const QSslCertificate &one : chain)
+        dates.push_back({.role = dates.empty()         ? Holder
+                                 : !one.isSelfSigned() ? Intermediate
+                                 : isRootTrusted       ? Root
+                                                       : Unused,
+                         .subject = one.subjectDisplayName(),
+                         .end = one.expiryDate()});
+    return dates;
+}
+
+void readCertificates(const QSslConfiguration &tls, MetricsPage &page)
+{
+    constexpr qsizetype maxListed = 8; // a longer file is a bundle of public authorities
+    if (tls.peerCertificate().isNull())
+        return;
+    const QList<QSslCertificate> given = tls.caCertificates();
+    const auto ofSystem = [] { // Qt loads them on demand, and then does not tell them
+        static const QList<QSslCertificate> all = QSslConfiguration::systemCaCertificates();
+        return all;
+    };
+    const QList<QSslCertificate> chain =
+        chainOf(tls.peerCertificate(), tls.peerCertificateChain(), given.isEmpty() ? ofSystem() : given);
+    page.certificates = datesOfChain(chain, true);
+    for (const QSslCertificate &one : given) {
+        if (given.size() <= maxListed && !chain.contains(one))
+            page.certificates.push_back({.role = CertificateDate::Role::Unused,
+                                         .subject = one.subjectDisplayName(),
+                                         .end = one.expiryDate()});
+    }
+    page.clientCertificates =
+        datesOfChain(chainOf(tls.localCertificate(), tls.localCertificateChain(), {}), false);
+}
+
 void readMetrics(QNetworkReply &reply, const Promise<MetricsPage> &promise)
 {
-    const QSslConfiguration tls = reply.sslConfiguration();
-    MetricsPage page{.metrics = Error{.kind = ErrorKind::Protocol,
-                                      .detail = QStringLiteral("the answer has no metrics of etcd")}};
-    if (reply.url().scheme() == u"https") {
-        page.certificateEnd = tls.peerCertificate().expiryDate();
-        page.clientCertificateEnd = tls.localCertificate().expiryDate();
-    }
-    if (reply.error() != QNetworkReply::NoError) {
-        page.metrics = transportError(reply);
-        return promise.finish(page);
-    }
+    const bool isAnswered = reply.error() == QNetworkReply::NoError;
+    const Error error = isAnswered ? Error{.kind = ErrorKind::Protocol,
+                                           .detail = QStringLiteral("the answer has no metrics of etcd")}
+                                   : transportError(reply);
+    std::optional<QSslConfiguration> tls;
+    if (reply.url().scheme() == u"https")
+        tls = reply.sslConfiguration();
+    if (!isAnswered && (!tls || tls->peerCertificate().isNull()))
+        return promise.finish(MetricsPage{.metrics = error});
     inBackground(
-        reply.manager(), [text = reply.readAll()] { return parseMetrics(text); },
-        [promise, page](const std::optional<Metrics> &metrics) mutable {
-            if (metrics)
+        reply.manager(),
+        [error, tls, text = isAnswered ? reply.readAll() : QByteArray()] {
+            MetricsPage page{.metrics = error};
+            if (const std::optional<Metrics> metrics = parseMetrics(text))
                 page.metrics = *metrics;
-            promise.finish(page);
-        });
+            if (tls)
+                readCertificates(*tls, page);
+            return page;
+        },
+        [promise](const MetricsPage &page) { promise.finish(page); });
 }
 
 /// etcd answers {"health":"false","reason":"ALARM NOSPACE"}, with the status 503.
@@ -86,6 +129,11 @@ Call<T> fetchPage(NetworkAccess &network, const QUrl &url, const QByteArray &met
 ClusterSources clusterSourcesOf(Session &session)
 {
     Link &link = *session.firstLink();
+    const auto showsCertificate = [&session, &link] {
+        const TlsSettings &tls = session.settings().tls;
+        return link.endpoint().scheme() == u"https" &&
+               !(tls.certificateFile.isEmpty() && tls.keyFile.isEmpty());
+    };
     return {
         .members = *link.members(),
         .maintenance = *link.maintenance(),
@@ -112,6 +160,21 @@ ClusterSources clusterSourcesOf(Session &session)
             return *pulse.status();
         },
         .hasLogin = [&session, &link] { return link.api() == Api::V3 && session.settings().login.isSet(); },
+        .endpointText = [&link] { return endpointText(link.endpoint()); },
+        .showsCertificate = showsCertificate,
+        .isAuthenticationRequired =
+            [&link, showsCertificate] {
+                const Error unknown{.kind = ErrorKind::Unsupported};
+                if (!link.access())
+                    return answered<bool>(unknown);
+                return link.access()->isRequired().transform(
+                    [unknown,
+                     mayBeUser = showsCertificate()](const Result<bool> &isRequired) -> Result<bool> {
+                        if (isRequired && !*isRequired && mayBeUser)
+                            return unknown;
+                        return isRequired;
+                    });
+            },
         .listHidesLearners = link.api() == Api::V2};
 }
 

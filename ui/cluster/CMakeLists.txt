@@ -6,6 +6,8 @@ etcdscope_room(
   chartgridpainting.cpp
   chartlegend.cpp
   chartlegend.h
+  checkuppanel.cpp
+  checkuppanel.h
   clusteractions.h
   clusterboard.cpp
   clusterboard.h

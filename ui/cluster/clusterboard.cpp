@@ -5,6 +5,7 @@
 #include "core/session/session.h"
 #include "ui/cluster/chartgrid.h"
 #include "ui/cluster/chartlegend.h"
+#include "ui/cluster/checkuppanel.h"
 #include "ui/cluster/findinglist.h"
 #include "ui/clustertext/membertext.h"
 #include "ui/widgets/cutlabel.h"
@@ -61,6 +62,7 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     m_members->setMenuActions(QList{actions.showMember} + actions.ofMember());
     m_members->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setFirstFocus(*this, m_members);
+    m_checkUp = new CheckUpPanel(this);
     m_verdict->setObjectName(QStringLiteral("clusterVerdict"));
     QFont large = font();
     large.setPointSizeF(large.pointSizeF() * 10 / 9);
@@ -79,6 +81,7 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     m_charts->advance(); // what was recorded before the board was first shown
 
     connect(m_findings, &FindingList::stepChosen, this, &ClusterBoard::stepChosen);
+    connect(m_checkUp, &CheckUpPanel::stepChosen, this, &ClusterBoard::stepChosen);
     connect(m_members, &GroupedList::activated, actions.showMember, &QAction::trigger);
     connect(m_members, &GroupedList::chosen, this, [this] {
         m_charts->setSelected(selected());
@@ -150,8 +153,8 @@ void ClusterBoard::buildLayout(const ClusterActions &actions)
     auto *const column = new QVBoxLayout(content);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    for (QWidget *part :
-         std::initializer_list<QWidget *>{m_work, m_findings, m_members, m_metricsNote, m_metricsField})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_work, m_findings, m_members, m_checkUp,
+                                                          m_metricsNote, m_metricsField})
         column->addWidget(part);
     column->addWidget(m_chartPanel, 1);
     auto *const scrolled = inScrollArea(content, this);
@@ -207,7 +210,12 @@ void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
     findings.insert(std::ranges::find(findings, ClusterFinding::Severity::Note, &ClusterFinding::severity),
                     notes.begin(), notes.end());
     std::vector<FindingText> texts;
+    std::vector<FindingText> checkUp;
     for (const ClusterFinding &finding : findings) {
+        if (finding.isCheckUpNote()) {
+            checkUp.push_back(FindingText::of(finding, m_state, false));
+            continue;
+        }
         const MemberState *const one = m_state.find(finding.memberId);
         texts.push_back(FindingText::of(finding, m_state,
                                         one && m_session.settings().login.isSet() &&
@@ -216,6 +224,7 @@ void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
             texts.back().advice = tr("The tunnel does not reach the cluster. Any figures below are old.");
     }
     m_findings->setFindings(std::move(texts));
+    m_checkUp->setNotes(std::move(checkUp));
     showVerdict(findings);
 
     std::vector<QByteArray> ids;

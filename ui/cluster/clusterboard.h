@@ -18,12 +18,13 @@ namespace etcdscope {
 
 class ChartGrid;
 class ChartLegend;
+class CheckUpPanel;
 class FindingList;
 class GroupedList;
 class NoteLine;
 class Session;
 
-/// The cluster at a glance: a verdict, the findings, a row for each member, and the charts.
+/// The cluster at a glance: a verdict, the findings, a row for each member, the check-up, and the charts.
 class ClusterBoard final : public QWidget
 {
     Q_OBJECT
@@ -68,6 +69,7 @@ private:
     QLabel *m_summary;
     FindingList *m_findings;
     GroupedList *m_members;
+    CheckUpPanel *m_checkUp = nullptr;
     NoteLine *m_work;
     NoteLine *m_metricsNote;
     QLineEdit *m_metricsField;

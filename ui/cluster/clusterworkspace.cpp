@@ -396,6 +396,10 @@ void ClusterWorkspace::takeStep(const FindingText &finding)
                 link->addEndpoint(one->endpoint);
         }
         return m_session.renewConnections();
+    case FindingText::Step::CopySource:
+        QGuiApplication::clipboard()->setText(finding.source);
+        emit messageRequested(tr("Copied the link"));
+        return;
     case FindingText::Step::SignIn:
         emit signInRequested();
     }

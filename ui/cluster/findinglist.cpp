@@ -45,7 +45,7 @@ public:
     void setFinding(const FindingText &text)
     {
         m_headline->setText(text.headline);
-        m_advice->setText(text.advice);
+        m_advice->setText(text.source.isEmpty() ? text.advice : text.advice + u'\n' + text.source);
         m_button->setText(text.button());
         m_button->setAccessibleDescription(text.headline);
         m_button->setVisible(text.step != FindingText::Step::None);
@@ -76,10 +76,12 @@ private:
     ClusterFinding::Severity m_severity = ClusterFinding::Severity::Note;
 };
 
-FindingList::FindingList(QWidget *parent)
+FindingList::FindingList(QWidget *parent, Length length)
     : QWidget(parent)
     , m_layout(new QVBoxLayout(this))
     , m_more(new QPushButton(this))
+    , m_length(length)
+    , m_showsAll(length == Length::All)
 {
     setObjectName(QStringLiteral("findings"));
     m_more->setObjectName(QStringLiteral("findingsMore"));
@@ -123,7 +125,7 @@ void FindingList::showRows()
             shown.advice.clear();
         m_rows[i]->setFinding(shown);
     }
-    m_more->setVisible(m_findings.size() > few);
+    m_more->setVisible(m_length == Length::Few && m_findings.size() > few);
     m_more->setText(m_showsAll ? tr("Show fewer") : tr("%1 more").arg(m_findings.size() - count));
 }
 

@@ -14,14 +14,17 @@ namespace etcdscope {
 
 class FindingRow;
 
-/// The findings, each in a row with its next step. Four are shown until the user asks for more.
+/// The findings, each in a row with its next step. With Length::Few, four are shown until the user asks
+/// for more.
 class FindingList final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(FindingList)
 
 public:
-    explicit FindingList(QWidget *parent);
+    enum class Length { Few, All };
+
+    explicit FindingList(QWidget *parent, Length length = Length::Few);
 
     void setFindings(std::vector<FindingText> findings);
 
@@ -35,7 +38,8 @@ private:
     std::vector<FindingRow *> m_rows; // used again, so that the focus stays
     QVBoxLayout *m_layout;
     QPushButton *m_more;
-    bool m_showsAll = false;
+    const Length m_length;
+    bool m_showsAll;
 };
 
 } // namespace etcdscope

@@ -7,6 +7,7 @@ etcdscope_room(
   chartscale.h
   findingtext.cpp
   findingtext.h
+  findingtextcheckup.cpp
   findingtextusage.cpp
   hashtext.cpp
   hashtext.h

@@ -88,6 +88,8 @@ std::pair<QString, QString> AlertText::words(const ClusterFinding &finding, cons
         return {tr("Almost full"), member};
     case CertificateEnds:
         return {tr("Certificate"), finding.figure > 0 ? tr("expires soon") : tr("has expired")};
+    case KnownFault:
+        return {tr("Faulty release"), tr("it can lose data")};
     case SlowLog:
     case SlowCommit:
         return {tr("Slow disk"), member};

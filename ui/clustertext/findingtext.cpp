@@ -24,8 +24,62 @@ FindingText FindingText::of(const ClusterFinding &finding, const ClusterState &s
     if (text.headline.isEmpty())
         text = ofUsage(finding, state);
     if (text.headline.isEmpty())
+        text = ofCheckUp(finding, state);
+    if (text.headline.isEmpty())
         text = ofMember(finding, state, mayLackLogin);
     text.finding = finding;
+    return text;
+}
+
+FindingText FindingText::withoutWindow(const ClusterFinding &finding, const ClusterState &state,
+                                       bool mayLackLogin)
+{
+    using enum ClusterFinding::Kind;
+    FindingText text = of(finding, state, mayLackLogin);
+    switch (finding.kind) {
+    case NothingAnswers:
+        text.advice = tr("The cluster may be down, or the network between here and there.");
+        break;
+    case NoSignIn:
+        text.advice =
+            tr("A member answers, but etcd needs a quorum to check a password. Start the missing "
+               "members. If they are lost, copy the file member/snap/db of a survivor, and restore a "
+               "new cluster from it with --skip-hash-check.");
+        break;
+    case HashesDiffer:
+        text.advice =
+            tr("Their hashes differ at revision %1. Replace the member that differs from the others.")
+                .arg(formatNumber(state.hashes.at.value));
+        break;
+    case EndpointLost:
+        text.headline = tr("No endpoint of this connection answers.");
+        text.advice = tr("%1 answers at %2.")
+                          .arg(MemberText::name(state, finding.memberId),
+                               endpointText(state.find(finding.memberId)->endpoint));
+        break;
+    case NotListed:
+        if (text.step != Step::SignIn)
+            break;
+        if (state.hasLogin && state.listError->kind == ErrorKind::Unauthenticated) {
+            text.headline = tr("The cluster does not accept the login.");
+            text.advice = tr("What is known of the members may be old.");
+        } else {
+            text.advice =
+                tr("The server refuses Cluster.MemberList, so only the endpoints of this connection "
+                   "are known. %1")
+                    .arg(errorSentence(*state.listError));
+        }
+        break;
+    case NoSpace:
+        text.advice.remove(u' ' + tr("“End NOSPACE…” does both, but also discards all older revisions."));
+        break;
+    case NeverStarted:
+        text.advice = tr("Start it, or remove it.");
+        break;
+    default:
+        break;
+    }
+    text.step = Step::None;
     return text;
 }
 
@@ -58,6 +112,8 @@ QString FindingText::button() const
         return tr("Connect There");
     case Step::SignIn:
         return tr("Sign In As…");
+    case Step::CopySource:
+        return tr("Copy Link");
     }
     return {};
 }
@@ -159,17 +215,6 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
                 tr("The server refuses Cluster.MemberList, so only the endpoints of this tab are shown. %1")
                     .arg(errorSentence(*state.listError)),
                 Step::SignIn};
-    case CertificateEnds: {
-        const QString whose =
-            finding.memberId == 0
-                ? tr("Your client certificate")
-                : tr("The certificate of %1").arg(MemberText::name(state, finding.memberId));
-        return {finding.figure > 0
-                    ? tr("%1 expires in %2.")
-                          .arg(whose, formatDuration(std::chrono::seconds(qint64(finding.figure))))
-                    : tr("%1 has expired.").arg(whose),
-                tr("New connections fail from then on. Renew it.")};
-    }
     default:
         return {};
     }

@@ -10,6 +10,8 @@
 
 namespace etcdscope {
 
+struct ReleaseFault;
+
 /// A finding in words, with the next step.
 struct FindingText
 {
@@ -29,12 +31,16 @@ public:
         AddMember,
         SignInThere,
         SignIn,
-        Connect
+        Connect,
+        CopySource
     };
 
     /// `mayLackLogin`: the session has a login, and has not sent it to the member of the finding.
     [[nodiscard]] static FindingText of(const ClusterFinding &finding, const ClusterState &state,
                                         bool mayLackLogin);
+    /// The same for a report or the command line: it names no tab, page or button, and has no step.
+    [[nodiscard]] static FindingText withoutWindow(const ClusterFinding &finding, const ClusterState &state,
+                                                   bool mayLackLogin);
     /// The words on the button; empty for Step::None.
     [[nodiscard]] QString button() const;
     /// Where the steps ShowUsage, Compact, Watch and OpenKey lead. Only the Cluster workspace takes the
@@ -47,11 +53,17 @@ public:
     QString advice;
     Step step = Step::None;
     ClusterFinding finding = {};
+    QString source = {}; ///< the address of a public page that says so; may be empty
 
 private:
     [[nodiscard]] static FindingText ofCluster(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofSpace(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofUsage(const ClusterFinding &finding, const ClusterState &state);
+    [[nodiscard]] static FindingText ofCheckUp(const ClusterFinding &finding, const ClusterState &state);
+    [[nodiscard]] static FindingText ofCertificate(const ClusterFinding &finding, const ClusterState &state);
+    [[nodiscard]] static FindingText ofRelease(const ClusterFinding &finding);
+    [[nodiscard]] static FindingText ofUpgrade(const ClusterFinding &finding, const ClusterState &state);
+    [[nodiscard]] static QString effectOf(const ReleaseFault &fault);
     [[nodiscard]] static FindingText ofMember(const ClusterFinding &finding, const ClusterState &state,
                                               bool mayLackLogin);
 };

@@ -276,6 +276,23 @@ ListCell MemberText::cell(const ClusterState &state, const MemberState &one, int
     return cell;
 }
 
+Statistics MemberText::certificates(const ClusterState &state, const MemberState &one)
+{
+    Statistics rows;
+    // The labels are in the order of CertificateDate::Role.
+    const auto add = [&rows](const std::vector<CertificateDate> &chain, const QStringList &labels) {
+        for (const CertificateDate &date : chain)
+            rows.emplace_back(
+                labels.value(qsizetype(date.role), labels.back()),
+                tr("%1, subject “%2”").arg(formatExactTime(date.end), shortName(date.subject.toUtf8())));
+    };
+    add(one.certificates, {tr("Certificate expires"), tr("Intermediate authority expires"),
+                           tr("Root authority expires"), tr("Unused authority expires")});
+    if (!one.certificates.empty())
+        add(state.clientCertificates, {tr("Your certificate expires"), tr("Its authority expires")});
+    return rows;
+}
+
 Statistics MemberText::details(const ClusterState &state, const MemberState &one)
 {
     const ListCell standing = role(state, one);
@@ -310,8 +327,8 @@ Statistics MemberText::details(const ClusterState &state, const MemberState &one
         for (const QByteArray &error : status->errors)
             all.emplace_back(tr("Error"), shortName(error.trimmed()));
     }
-    if (one.certificateEnd.isValid())
-        all.emplace_back(tr("Certificate expires"), formatExactTime(one.certificateEnd));
+    const Statistics dates = certificates(state, one);
+    all.insert(all.end(), dates.begin(), dates.end());
     if (const auto hash = state.hashes.hashes.find(one.member.id); hash != state.hashes.hashes.end())
         all.emplace_back(tr("Hash at revision %1").arg(formatNumber(state.hashes.at.value)),
                          QString::number(hash->second.hash));

@@ -36,6 +36,9 @@ public:
                                        const QUrl &inUse);
     /// Everything that is known of a member, each with its label.
     [[nodiscard]] static Statistics details(const ClusterState &state, const MemberState &one);
+    /// When the member's certificate, its authorities and this program's certificate expire. A part of
+    /// details().
+    [[nodiscard]] static Statistics certificates(const ClusterState &state, const MemberState &one);
     /// The command line that starts a member that was added.
     [[nodiscard]] static QString startCommand(const ClusterState &state, const Member &added,
                                               const QString &name, const QString &clientUrl);

@@ -4,3 +4,4 @@ etcdscope_tests(
        ui_workspace ui_keys ui_clustertext ui_timelinetext ui_report ui_timeline ui_cluster ui_connections ui_window app keysaccess
        testdoubles testsupport
   LIBRARIES etcdscope_proto Qt6::Network Qt6::Widgets)
+etcdscope_test_classes(ui_timeline CLASSES checkupboard LABELS ui)

@@ -59,7 +59,7 @@ private slots:
     {
         last().status->version = "3.6.1";
         last().member.clientUrls = m_state.members[0].member.clientUrls = QStringList{u"http://a:2379"_s};
-        last().certificateEnd = QDateTime::currentDateTime().addDays(20);
+        last().certificates = {{.end = QDateTime::currentDateTime().addDays(20)}};
         last().now[Figure::LogSync] = 1.1;
         m_state.leaderChanges.resize(4);
         m_state.alarms = {{2, "CORRUPT"}};
@@ -199,7 +199,7 @@ private slots:
         QVERIFY(findingsOf(m_state, {}).front().kind == FailedCalls);
         last().takeMetrics(page(5), 20'000); // none has failed for two readings
         QCOMPARE(kinds(), (Kinds{SlowCommit, FailedCalls}));
-        QVERIFY(findingsOf(m_state, {}).back().severity == ClusterFinding::Severity::Note);
+        QVERIFY(findingsOf(m_state, {}).at(1).severity == ClusterFinding::Severity::Note);
         last().takeMetrics(page(1), 25'000); // it has restarted
         QVERIFY(qIsNaN(now[Figure::Calls]));
         QVERIFY(!parseMetrics("<html> {\n} {\n{} \n \n"));
@@ -210,8 +210,10 @@ private:
     [[nodiscard]] Kinds kinds() const
     {
         Kinds kinds;
-        for (const ClusterFinding &one : findingsOf(m_state, QDateTime::currentDateTime()))
-            kinds.push_back(one.kind);
+        for (const ClusterFinding &one : findingsOf(m_state, QDateTime::currentDateTime())) {
+            if (!one.isCheckUpNote())
+                kinds.push_back(one.kind);
+        }
         return kinds;
     }
 

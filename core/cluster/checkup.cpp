@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/checkup.h"
+
+#include "core/cluster/releases.h"
+
+#include <QRegularExpression>
+#include <QStringList>
+#include <QUrl>
+#include <QVersionNumber>
+
+#include <algorithm>
+#include <optional>
+
+namespace etcdscope {
+
+namespace {
+
+using FindingKind = ClusterFinding::Kind;
+using FindingSeverity = ClusterFinding::Severity;
+
+/// Each once, the oldest first. A member that is down counts with the version that it told last.
+QStringList reportedVersions(const ClusterState &state)
+{
+    QStringList versions;
+    for (const MemberState &one : state.members) {
+        if (one.status && !one.status->version.isEmpty())
+            versions += QString::fromUtf8(one.status->version);
+    }
+    versions.removeDuplicates();
+    std::stable_sort(versions.begin(), versions.end(), [](const QString &left, const QString &right) {
+        return QVersionNumber::fromString(left) < QVersionNumber::fromString(right);
+    });
+    return versions;
+}
+
+/// The first of `urls` that is on the network and has this scheme, without user and path. Empty = none.
+QString firstOnNetwork(const QStringList &urls, QStringView scheme)
+{
+    for (const QString &text : urls) {
+        if (const QUrl url(text); url.scheme() == scheme && isNetworkAddress(text))
+            return url.toString(QUrl::RemoveUserInfo | QUrl::RemovePath | QUrl::RemoveQuery |
+                                QUrl::RemoveFragment);
+    }
+    return {};
+}
+
+QStringList advertisedUrls(const ClusterState &state, QStringList Member::*which)
+{
+    QStringList urls;
+    for (const MemberState &one : state.members)
+        urls += one.member.*which;
+    return urls;
+}
+
+QString plainClientAddress(const ClusterState &state)
+{
+    return firstOnNetwork(QStringList{state.endpoint} + advertisedUrls(state, &Member::clientUrls), u"http");
+}
+
+/// An address where nothing but etcd's own users could keep a client out. Any https address may demand a
+/// client certificate, as those of Kubernetes do. Only of the endpoint in use is it known that it does not.
+QString unguardedAddress(const ClusterState &state)
+{
+    const QString plain = plainClientAddress(state);
+    return plain.isEmpty() && !state.showsCertificate ? firstOnNetwork({state.endpoint}, u"https") : plain;
+}
+
+/// Nothing if the fault cannot hit this cluster. A note if it is rare, or if that is not known.
+std::optional<FindingSeverity> severityOfFault(const ReleaseFault &fault, const ClusterState &state)
+{
+    using enum ReleaseFault::Needs;
+    const bool isAlone = state.isListed && state.members.size() == 1;
+    bool isCertain = true;
+    switch (fault.needs) {
+    case Nothing:
+        break;
+    case OneVoter:
+        if (state.quorum().voters > 1)
+            return std::nullopt;
+        isCertain = state.isListed;
+        break;
+    case SeveralMembers:
+        if (isAlone)
+            return std::nullopt;
+        break;
+    case Authentication:
+        if (isAlone || state.authentication == AuthenticationState::Off)
+            return std::nullopt;
+        isCertain = state.isListed && state.authentication == AuthenticationState::On;
+        break;
+    }
+    return isCertain && !fault.isRare ? FindingSeverity::Warning : FindingSeverity::Note;
+}
+
+/// A fault and the end of support are each told once, of the oldest release that they concern.
+void addReleaseFindings(std::vector<ClusterFinding> &findings, const ClusterState &state, QDate today)
+{
+    const Releases &releases = Releases::known();
+    const QStringList versions = reportedVersions(state);
+    const auto addFirst = [&](ClusterFinding finding, const auto &concerns) {
+        const auto found = std::ranges::find_if(
+            versions, [&](const QString &reported) { return concerns(releases.identify(reported)); });
+        if (found == versions.end())
+            return;
+        finding.words = *found;
+        findings.push_back(finding);
+    };
+    addFirst({FindingKind::UnknownRelease, FindingSeverity::Note},
+             [](const QVersionNumber &version) { return version.isNull(); });
+    addFirst({FindingKind::SupportEnded, FindingSeverity::Note}, [&](const QVersionNumber &version) {
+        return !version.isNull() && !releases.isSupported(version, today);
+    });
+    for (size_t i = 0; i < releases.faults.size(); ++i) {
+        const ReleaseFault &fault = releases.faults[i];
+        if (const std::optional<FindingSeverity> severity = severityOfFault(fault, state))
+            addFirst({*severity == FindingSeverity::Note ? FindingKind::RareFault : FindingKind::KnownFault,
+                      *severity, 0, double(i)},
+                     [&fault](const QVersionNumber &version) { return !fault.fixFor(version).isNull(); });
+    }
+}
+
+void addUpgradeStep(std::vector<ClusterFinding> &findings, const ClusterState &state)
+{
+    const bool hasTrouble = std::ranges::any_of(findings, [](const ClusterFinding &one) {
+        return one.severity != FindingSeverity::Note && one.kind != FindingKind::KnownFault;
+    });
+    const QStringList versions = reportedVersions(state);
+    if (hasTrouble || !state.isListed || state.listError || state.leaderId == 0 || versions.size() != 1 ||
+        !std::ranges::all_of(state.members, &MemberState::answers))
+        return;
+    const Releases &releases = Releases::known();
+    if (!releases.nextStep(releases.identify(versions.front())).isNull())
+        findings.push_back({FindingKind::UpgradeStep, FindingSeverity::Note, 0, 0, versions.front()});
+}
+
+/// An authority is told once, however many chains it is in.
+void addCertificateFindings(std::vector<ClusterFinding> &findings, const std::vector<CertificateDate> &chain,
+                            quint64 memberId, const QDateTime &now)
+{
+    constexpr qint64 day = 86'400;
+    for (const CertificateDate &one : chain) {
+        const qint64 left = now.secsTo(one.end);
+        const bool isHolder = one.role == CertificateDate::Role::Holder;
+        if (!one.end.isValid() || left >= 30 * day || one.role == CertificateDate::Role::Unused ||
+            (!isHolder && std::ranges::count(findings, one, &ClusterFinding::certificate) > 0))
+            continue;
+        findings.push_back({.kind = FindingKind::CertificateEnds,
+                            .severity = left < 7 * day ? FindingSeverity::Critical : FindingSeverity::Warning,
+                            .memberId = isHolder ? memberId : 0,
+                            .figure = double(left),
+                            .certificate = one});
+    }
+}
+
+} // namespace
+
+bool isNetworkAddress(const QString &url)
+{
+    // QUrl writes an IP address in its one usual form, and a name in lower case.
+    static const QRegularExpression loopback(QStringLiteral(
+        R"(\A((::ffff:)?127(\.\d+){3}|::1|(.+\.)?localhost\.?|localhost\.localdomain|ip6-localhost)\z)"));
+    const QUrl parsed(url);
+    return (parsed.scheme() == u"http" || parsed.scheme() == u"https") && !parsed.host().isEmpty() &&
+           !loopback.match(parsed.host()).hasMatch();
+}
+
+bool dependsOnAuthentication(const ClusterState &state)
+{
+    const Releases &releases = Releases::known();
+    for (const QString &reported : reportedVersions(state)) {
+        for (const ReleaseFault &fault : releases.faults) {
+            if (fault.needs == ReleaseFault::Needs::Authentication &&
+                !fault.fixFor(releases.identify(reported)).isNull())
+                return true;
+        }
+    }
+    return !unguardedAddress(state).isEmpty();
+}
+
+void addCheckUp(std::vector<ClusterFinding> &findings, const ClusterState &state, const QDateTime &now)
+{
+    addCertificateFindings(findings, state.clientCertificates, 0, now);
+    for (const MemberState &one : state.members)
+        addCertificateFindings(findings, one.certificates, one.member.id, now);
+    addReleaseFindings(findings, state, now.date());
+    addUpgradeStep(findings, state);
+
+    const auto note = [&findings](FindingKind kind, const QString &address) {
+        if (!address.isEmpty())
+            findings.push_back({kind, FindingSeverity::Note, 0, 0, address});
+    };
+    if (state.authentication == AuthenticationState::Off)
+        note(FindingKind::NoAuthentication, unguardedAddress(state));
+    note(FindingKind::NoTls, plainClientAddress(state));
+    note(FindingKind::NoPeerTls, firstOnNetwork(advertisedUrls(state, &Member::peerUrls), u"http"));
+}
+
+} // namespace etcdscope

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/net/tlschain.h"
+
+#include "core/net/tlsder.h"
+
+#include <QDateTime>
+
+#include <openssl/err.h>
+#include <openssl/x509.h>
+
+namespace etcdscope {
+
+namespace {
+
+bool hasSigned(const QSslCertificate &issuer, const QSslCertificate &certificate)
+{
+    if (issuer.subjectDisplayName() != certificate.issuerDisplayName()) // spares decoding a whole bundle
+        return false;
+    const auto above = fromDer<d2i_X509, X509_free>(issuer.toDer());
+    const auto below = fromDer<d2i_X509, X509_free>(certificate.toDer());
+    const bool isSigned = above && below && X509_verify(below.get(), X509_get0_pubkey(above.get())) == 1;
+    ERR_clear_error();
+    return isSigned;
+}
+
+QSslCertificate longestLastingIssuer(const QSslCertificate &certificate,
+                                     const QList<QSslCertificate> &candidates)
+{
+    QSslCertificate best;
+    for (const QSslCertificate &one : candidates) {
+        if ((best.isNull() || one.expiryDate() > best.expiryDate()) && hasSigned(one, certificate))
+            best = one;
+    }
+    return best;
+}
+
+} // namespace
+
+QList<QSslCertificate> chainOf(const QSslCertificate &leaf, const QList<QSslCertificate> &sent,
+                               const QList<QSslCertificate> &trusted)
+{
+    constexpr qsizetype maxLength = 8; // a server can send any number
+    QList<QSslCertificate> chain;
+    for (QSslCertificate next = leaf; !next.isNull() && !chain.contains(next) && chain.size() < maxLength;) {
+        chain += next;
+        if (hasSigned(next, next))
+            break;
+        const QSslCertificate known = longestLastingIssuer(next, trusted);
+        next = known.isNull() ? longestLastingIssuer(next, sent) : known;
+    }
+    return chain;
+}
+
+} // namespace etcdscope
