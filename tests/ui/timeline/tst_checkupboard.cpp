@@ -61,13 +61,13 @@ private slots:
         EtcdServer server(
             {.arguments = {u"--advertise-client-urls=http://192.0.2.1:2379"_s}, .tls = &certificates});
         QVERIFY(server.start());
-        SessionSettings settings = settingsOf(server.url().toEncoded());
+        SessionSettings settings = sessionOn(server.url().toString())->settings();
         settings.transport = transport;
         settings.readOnly = true;
         settings.tls.authorityFile = certificates.caFile();
         SessionSettings withLogin = settings;
-        withLogin.login.user = "ada";
-        withLogin.login.password = "pw";
+        withLogin.login.user = u"ada"_s;
+        withLogin.login.password = u"pw"_s;
         SessionSettings withCertificate = settings;
         withCertificate.tls.certificateFile = certificates.clientFile();
         withCertificate.tls.keyFile = certificates.clientKeyFile();
@@ -104,15 +104,15 @@ private slots:
             uR"(req -x509 -key ca.key -days 900 -subj "/CN=Etcdscope test authority" -out renewed.pem)"_s));
         QVERIFY(openssl(
             newKey +
-            u"-CA ca.pem -CAkey ca.key -days 20 -subj /CN=middle -keyout middle.key -out middle.pem"));
+            u"-CA ca.pem -CAkey ca.key -days 20 -subj /CN=middle -keyout middle.key -out middle.pem"_s));
         QVERIFY(openssl(
             newKey +
             u"-CA middle.pem -CAkey middle.key -days 400 -subj /CN=leaf -keyout leaf.key -out leaf.pem "
-            "-addext subjectAltName=IP:127.0.0.1"));
+            "-addext subjectAltName=IP:127.0.0.1"_s));
         const auto read = [](const QString &path) { return QSslCertificate::fromPath(path).value(0); };
-        const QSslCertificate leaf = read(folder + u"leaf.pem");
-        const QSslCertificate middle = read(folder + u"middle.pem");
-        const QSslCertificate renewed = read(folder + u"renewed.pem");
+        const QSslCertificate leaf = read(folder + u"leaf.pem"_s);
+        const QSslCertificate middle = read(folder + u"middle.pem"_s);
+        const QSslCertificate renewed = read(folder + u"renewed.pem"_s);
         const QSslCertificate former = read(certificates.caFile());
         QCOMPARE(chainOf(leaf, {middle}, {read(strangers.caFile())}), (QList{leaf, middle}));
         QCOMPARE(chainOf(leaf, {renewed, middle}, {former}), (QList{leaf, middle, former}));
@@ -121,15 +121,15 @@ private slots:
             QFile file(folder + name);
             return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size();
         };
-        const QSslCertificate expired = read(strangers.issueClient(u"expired"_s, -1) + u".pem");
+        const QSslCertificate expired = read(strangers.issueClient(u"expired"_s, -1) + u".pem"_s);
         QVERIFY(write(u"chain.pem"_s, leaf.toPem() + middle.toPem()) &&
                 write(u"trusted.pem"_s, expired.toPem() + former.toPem() + renewed.toPem()));
         EtcdServer server(
             {.arguments = {u"--cert-file=%1chain.pem"_s.arg(folder), u"--key-file=%1leaf.key"_s.arg(folder)},
              .tls = &certificates});
         QVERIFY(server.start());
-        SessionSettings settings = settingsOf(server.url().toEncoded());
-        settings.tls.authorityFile = folder + u"trusted.pem";
+        SessionSettings settings = sessionOn(server.url().toString())->settings();
+        settings.tls.authorityFile = folder + u"trusted.pem"_s;
         open(settings);
         QVERIFY(w->trigger("view.cluster"));
         ETCDSCOPE_SOON(w->says("findings", "intermediate authority expires in") &&
