@@ -60,6 +60,8 @@ etcdscope_room(
   rangescan.h
   rangewatches.cpp
   rangewatches.h
+  revisionclock.cpp
+  revisionclock.h
   rowdetails.cpp
   rowdetails.h
   rowscout.cpp

@@ -359,6 +359,7 @@ void LiveFeed::check()
 void LiveFeed::replaceHistory()
 {
     const bool wasFromCache = m_isFromCache;
+    m_clock.clear();
     loadAnew();
     if (wasFromCache) // nothing else in this session has seen that history
         m_cache->reject(IndexCache::Flaw::OtherHistory);
@@ -396,6 +397,7 @@ void LiveFeed::applyPending()
     m_pacer.batchStarted();
     m_changesSeen += m_watches.take(m_index, m_pacer);
     m_pacer.batchApplied();
+    m_clock.note({.revision = m_watches.applied().value, .seenBy = m_clock.now()});
     if (m_state == State::Live)
         m_expiry.start();
     if (!m_fade.isActive())

@@ -12,6 +12,7 @@
 #include "core/keys/keyindex.h"
 #include "core/keys/loadmode.h"
 #include "core/keys/rangewatches.h"
+#include "core/keys/revisionclock.h"
 #include "core/store/keystore.h"
 
 #include <QElapsedTimer>
@@ -144,6 +145,9 @@ public:
     [[nodiscard]] Position recentSince() const { return m_recentSince; }
     [[nodiscard]] qint64 changesSeen() const { return m_changesSeen; }
     [[nodiscard]] const SeenChanges &seen() const { return m_watches.seen(); }
+    /// When the revisions were made. It is emptied with the index when the store has another history.
+    [[nodiscard]] RevisionClock &clock() { return m_clock; }
+    [[nodiscard]] const RevisionClock &clock() const { return m_clock; }
 
 signals:
     void stateChanged();
@@ -202,6 +206,7 @@ private:
     DemandLoader m_demandLoader;
     KeyLoader *m_loader = &m_wholeLoader; // the one for m_mode
     LoadMode m_mode = LoadMode::Everything;
+    RevisionClock m_clock;
     BatchPacer m_pacer;
     RangeWatches m_watches;
     ExpiryReader m_expiry;    // works while Live
