@@ -49,6 +49,7 @@ etcdscope_sanitized_sources(tunnel sshquestion tunnelsettings)
 etcdscope_sanitized_sources(v2 errors keysjson v2entries v2listingreader v2nodescanner)
 etcdscope_sanitized_sources(values)
 etcdscope_sanitized_sources(watch watchevent)
+target_sources(test_sanitized PRIVATE "${CMAKE_SOURCE_DIR}/ui/workspace/typedtext.cpp") # needs only QtCore
 
 if(ETCDSCOPE_HAS_LIBFUZZER)
   set(SANITIZED_TIMEOUT 7200) # each seed gets its own run of libFuzzer

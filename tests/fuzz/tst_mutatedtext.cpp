@@ -82,6 +82,20 @@ private slots:
         });
     }
 
+    void pastTimes()
+    {
+        const QDateTime now(QDate(2026, 12, 27), QTime(15, 0));
+        for (const char *seed :
+             {"14:00:30", "yesterday 14:00", "2026-12-27T13:00:05.25+01:00", "1 h 30 min ago"}) {
+            parseMutations(seed, [&now](const QByteArray &bytes) {
+                const QString text = QString::fromUtf8(bytes);
+                const bool isTime = readPastTime(text, now).has_value();
+                [&] { QVERIFY(!isTime || readPosition(text) == 0); }();
+                return isTime;
+            });
+        }
+    }
+
     void transactionCommands()
     {
         for (const char *seed : {"$ etcdctl \\\n txn <<E\nver(a) = 1\n\nput a \\$b # c\n\n\nE\nSUCCESS",
@@ -96,3 +110,4 @@ private slots:
 
 ETCDSCOPE_TEST_MAIN(TestMutatedText, QCoreApplication)
 #include "tst_mutatedtext.moc"
+#include "ui/workspace/typedtext.h"

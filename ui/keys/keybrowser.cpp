@@ -83,6 +83,8 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
     setObjectName(QStringLiteral("keyBrowser"));
     const StoreFeatures features = keys.store().features();
     nameColumns(*m_model, features, environmentLabel(environment));
+    if (auto *const delegate = qobject_cast<KeyTreeDelegate *>(m_tree->itemDelegate()))
+        delegate->setClock(&(present ? present : &keys)->feed().clock());
     nameColumns(*m_found, features, environmentLabel(environment));
     m_model->setDraftTest([&drafts = keys.drafts()](const QByteArray &key) { return drafts.contains(key); });
     m_model->setSlotNames(std::bind_front(&SlotNames::name, new SlotNames(keys, m_model)));

@@ -13,6 +13,7 @@
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/clocktext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
 
@@ -188,6 +189,9 @@ QVariant TableModel::data(const QModelIndex &index, int role) const
                 index.column() == 0 ? identifiedObject(row->entry.key, row->value()) : std::nullopt;
             object && !object->kind.isEmpty())
             return plainToolTip(textLine(object->subject()));
+        if (m_columns[index.column()].kind == TableColumn::Kind::Revision && !row->staged)
+            return plainToolTip(
+                withRevisionTime(text(*row, index), &m_keys.feed().clock(), row->entry.modRevision));
         return plainToolTip(text(*row, index));
     case Qt::EditRole:
         return cell ? QString::fromStdString(cell->text) : QString();

@@ -21,7 +21,6 @@
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
 #include "ui/workspace/transferrequest.h"
-#include "ui/workspace/typedtext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QApplication>
@@ -101,6 +100,10 @@ PlaceForm::PlaceForm(const QString &name, const QString &placeLabel, const QStri
         addLine(prefixLabel, name + QLatin1String("Prefix"), offer.isSource ? tr("all keys") : tr("none"));
     if (offer.isSource) {
         m_revision = addLine(tr("Re&vision"), name + QLatin1String("Revision"), tr("latest"));
+        m_revision->setToolTip(plainToolTip(revisionFieldHint()));
+        m_revisionNote = new NoteLine(Glyph::Clock, name + QLatin1String("RevisionNote"), this);
+        column->insertWidget(1, m_revisionNote);
+        connect(this, &PlaceForm::changed, this, &PlaceForm::explainRevision);
         m_hidden = addLine(tr("Hidden pat&hs"), name + QLatin1String("Hidden"),
                            tr("none; for example /app/_secrets"));
         m_hidden->setToolTip(tr("The v2 API does not list names that begin with “_”. Enter their full paths, "
@@ -389,13 +392,26 @@ SourceChoice PlaceForm::choiceOfPlace() const
     if (isFolder())
         return {.file = QDir::cleanPath(m_folder->path()), .import = {.format = ImportFormat::Folder}};
     SourceChoice chosen{.ranges = m_selection.isEmpty() ? KeyRange::prefix(prefix()) : m_selection};
-    if (m_revision && !m_revision->isHidden())
-        chosen.at = {readPosition(m_revision->text())};
+    chosen.at = {typedRevision().revision};
     if (m_hidden && !m_hidden->isHidden()) {
         for (const QString &path : m_hidden->text().replace(u',', u' ').split(u' ', Qt::SkipEmptyParts))
             chosen.hidden += fromPrintable(path);
     }
     return chosen;
+}
+
+TypedRevision PlaceForm::typedRevision() const
+{
+    return m_revision && !m_revision->isHidden() && keys()
+               ? m_revisionReader.read(m_revision->text(), *keys())
+               : TypedRevision();
+}
+
+/// A refusal is told by problem().
+void PlaceForm::explainRevision()
+{
+    const TypedRevision typed = typedRevision();
+    m_revisionNote->setText(typed.isRefusedTime() ? QString() : typed.note);
 }
 
 QString PlaceForm::problem() const
@@ -416,9 +432,11 @@ QString PlaceForm::problemOfPlace() const
                                                                                   : QString();
     if (!place())
         return tr("Choose a connection.");
+    if (const TypedRevision typed = typedRevision(); typed.isRefusedTime())
+        return typed.note;
     if (m_revision && !m_revision->isHidden() && !m_revision->text().trimmed().isEmpty() &&
         !choice().at.isValid())
-        return tr("Enter the revision as a number, or leave it empty for the latest.");
+        return tr("Enter the revision as a number or a time, or leave it empty for the latest.");
     for (const QByteArray &path : choice().hidden) {
         if (!path.startsWith('/') || !choice().ranges.contains(path))
             return tr("The hidden path %1 is not among the keys with this prefix.").arg(shortName(path));

@@ -3,6 +3,7 @@
 
 #include "core/transfer/keysource.h"
 #include "ui/transfer/openplaces.h"
+#include "ui/workspace/typedrevision.h"
 
 #include <QWidget>
 
@@ -104,6 +105,8 @@ private:
     QLineEdit *addLine(const QString &label, const QString &name, const QString &example);
     void addQuery(const QString &name);
     [[nodiscard]] SourceChoice choiceOfPlace() const;
+    [[nodiscard]] TypedRevision typedRevision() const;
+    void explainRevision();
     void fillPlaces();
     FileField *addPath(const QString &label, const QString &name, bool isForFolder);
     void takePlace();
@@ -122,6 +125,8 @@ private:
     SkippedFileList *m_skipped = nullptr;
     QLineEdit *m_prefix = nullptr;
     QLineEdit *m_revision = nullptr;
+    RevisionReader m_revisionReader;
+    NoteLine *m_revisionNote = nullptr;
     QLineEdit *m_hidden = nullptr;
     QueryRows *m_query = nullptr;
     QWidget *m_queryForm = nullptr;

@@ -9,7 +9,6 @@
 #include "ui/widgets/format.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/typedtext.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
@@ -44,6 +43,8 @@ UsageGains::UsageGains(const SessionUsage &usage, const WriteTarget &target, QWi
     if (usage.isFile()) {
         m_compact->hide();
         m_defragment->hide();
+    } else {
+        m_revision->setToolTip(plainToolTip(m_revision->accessibleName() + u'\n' + revisionFieldHint()));
     }
     auto *const compaction = new QHBoxLayout;
     compaction->setSpacing(8);
@@ -80,7 +81,7 @@ std::optional<qint64> UsageGains::chosenRevision(const UsageReport &report) cons
 {
     if (m_revision->text().trimmed().isEmpty())
         return report.at.value;
-    const qint64 revision = readPosition(m_revision->text());
+    const qint64 revision = m_reader.read(m_revision->text(), m_target.keys()).revision;
     const bool isThere = revision >= std::max<qint64>(1, report.oldest.value) && revision <= report.at.value;
     return isThere ? std::optional(revision) : std::nullopt;
 }
@@ -109,6 +110,9 @@ void UsageGains::refresh()
                  : tr("Enter a revision from %1 to %2.")
                        .arg(formatNumber(std::max<qint64>(1, report->oldest.value)),
                             formatNumber(report->at.value)));
+    if (const TypedRevision typed = m_reader.read(m_revision->text(), m_target.keys()); typed.isTime)
+        m_compactGain->setText(typed.isRefusedTime() ? typed.note
+                                                     : QString(typed.note + u' ' + m_compactGain->text()));
     if (m_usage.isCompactedSince())
         m_compactGain->setText(tr("What another compaction frees is not known."));
     const std::optional<MemberStatus> now = m_usage.changedSizes();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "ui/workspace/typedrevision.h"
+
 #include <QWidget>
 
 #include <optional>
@@ -38,6 +40,7 @@ private:
 
     const SessionUsage &m_usage;
     const WriteTarget &m_target;
+    RevisionReader m_reader;
     QBoxLayout *m_layout;
     QPushButton *m_compact;
     QLineEdit *m_revision;

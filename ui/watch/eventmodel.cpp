@@ -12,6 +12,7 @@
 #include "ui/widgets/listhabits.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/clocktext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
 
@@ -311,6 +312,16 @@ QString EventModel::valueText(const WatchEvent &event, const std::function<Chang
     return event.isDeletion() ? tr("was %1").arg(text) : text;
 }
 
+/// Null for a recording, and for an event of a former history: that came before the present revision of its
+/// number was made.
+const RevisionClock *EventModel::clockOf(const WatchEvent &event) const
+{
+    const RevisionClock *const clock =
+        m_clocks && !event.isReplayed && !event.isMarker() ? m_clocks(event) : nullptr;
+    const auto times = clock ? clock->timeOf(event.revision) : std::nullopt;
+    return times && times->earliest <= event.time ? clock : nullptr;
+}
+
 QVariant EventModel::data(const QModelIndex &index, int role) const
 {
     const WatchEvent *const event = eventAt(index.row());
@@ -323,6 +334,8 @@ QVariant EventModel::data(const QModelIndex &index, int role) const
     case Qt::AccessibleTextRole:
         return cellText(*event, index);
     case Qt::ToolTipRole:
+        if (column == RevisionColumn)
+            return plainToolTip(withRevisionTime(cellText(*event, index), clockOf(*event), event->revision));
         return plainToolTip(column == TimeColumn
                                 ? formatExactTime(QDateTime::fromMSecsSinceEpoch(event->time))
                             : column == KeyColumn ? subjectText(*event)

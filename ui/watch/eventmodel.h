@@ -23,6 +23,7 @@
 namespace etcdscope {
 
 class LineCache;
+class RevisionClock;
 
 /// The events of a log that fit a filter, oldest first. A marker is shown whatever the query is. A worker
 /// matches.
@@ -44,12 +45,15 @@ public:
 
     /// Returns the formats that the user has chosen.
     using Rules = std::function<EventRules()>;
+    /// Returns the clock for the revision of an event, or null.
+    using Clocks = std::function<const RevisionClock *(const WatchEvent &)>;
 
     /// `log` is borrowed.
     EventModel(const EventLog &log, QObject *parent);
     ~EventModel() override;
 
     void setRules(Rules rules) { m_rules = std::move(rules); }
+    void setClocks(Clocks clocks) { m_clocks = std::move(clocks); }
     [[nodiscard]] Encoding encodingOf(const WatchEvent &event) const;
 
     [[nodiscard]] const Filter &filter() const { return m_filter; }
@@ -99,6 +103,7 @@ signals:
     void caughtUp();
 
 private:
+    [[nodiscard]] const RevisionClock *clockOf(const WatchEvent &event) const;
     struct Judged
     {
         std::vector<std::optional<FilterVerdict>> verdicts = {}; ///< for each event; none for a marker
@@ -116,6 +121,7 @@ private:
 
     const EventLog &m_log;
     Rules m_rules = [] { return EventRules(); };
+    Clocks m_clocks;
     LineCache *m_lines;
     Filter m_filter;
     std::deque<qint64> m_rows; // numbers of events

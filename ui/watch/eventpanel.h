@@ -35,6 +35,7 @@ public:
     EventPanel(const EventLog &log, QWidget *parent);
 
     void setRules(const EventModel::Rules &rules) { m_model->setRules(rules); }
+    void setClocks(const EventModel::Clocks &clocks) { m_model->setClocks(clocks); }
     /// Gives the filter its star, once. `preferences` is borrowed.
     void keepQueriesIn(Preferences &preferences);
     /// Shows only the events of one source; 0 = all.

@@ -28,7 +28,7 @@ WatchSheet::WatchSheet(WriteTarget &target, Session &session)
                          {tr("All keys with this prefix"), tr("Only this key"), tr("A range from this key")}))
     , m_end(addLine(tr("En&d (excluded)"), "watchEnd", {}, tr("empty = no end")))
     , m_query(addQuery())
-    , m_from(addLine(tr("Sta&rt at"), "watchFrom", {}, tr("now")))
+    , m_from(addLine(tr("Sta&rt at"), "watchFrom", {}, tr("now, or a revision, or a time such as 14:00")))
     , m_kinds(addChoice(tr("Event&s"), "watchKinds",
                         {tr("Puts and deletes"), tr("Only puts"), tr("Only deletes")}))
     , m_timeout(addLine(tr("&Time-out"), "watchTimeout", {}, tr("none, or such as 30 s")))
@@ -118,13 +118,19 @@ void WatchSheet::readSpan()
     });
 }
 
+qint64 WatchSheet::firstRevision() const
+{
+    const TypedRevision typed = m_start.read(m_from->text(), link().keys());
+    return typed.isTime && typed.revision > 0 ? typed.revision + 1 : typed.revision;
+}
+
 Watcher::Options WatchSheet::options() const
 {
     QByteArray key = readTypedKey(m_key->text()).bytes;
     if (link().keys().store().features().explicitDirectories && !key.startsWith('/'))
         key.prepend('/');
     const QByteArray end = readTypedKey(m_end->text()).bytes;
-    const qint64 from = readPosition(m_from->text());
+    const qint64 from = firstRevision();
     QueryText query = m_query->text().trimmed().isEmpty() ? QueryText() : m_query->query().text();
     query.inValues = true;
     return {.range = std::array{KeyRange::prefix(key), KeyRange::single(key),
@@ -182,7 +188,7 @@ EffectSheet::Effect WatchSheet::effectOfStart() const
         return {m_spanProblem, isNow ? QString() : tr("It is not known yet how far back the history goes.")};
     const bool hasRevisions = link().keys().store().features().history;
     const qint64 first = m_span.oldest == 1 ? 1 : m_span.oldest + 1;
-    const qint64 from = readPosition(m_from->text());
+    const qint64 from = firstRevision();
     Effect now{
         (hasRevisions
              ? tr("A watch can start at any revision from %1 to %2.")
@@ -190,7 +196,12 @@ EffectSheet::Effect WatchSheet::effectOfStart() const
             .arg(formatNumber(first), formatNumber(m_span.newest + 1))};
     if (isNow)
         return now;
-    if (from == 0)
+    const TypedRevision typed = m_start.read(m_from->text(), link().keys());
+    if (typed.isTime && from > 0)
+        now.text = typed.note + u' ' + tr("The watch reports all changes after it.");
+    if (typed.isRefusedTime())
+        now.problem = typed.note;
+    else if (from == 0)
         now.problem = tr("Start at 1 or later, or leave the field empty to start now.");
     else if (from < first)
         now.problem = tr("The cluster no longer has the changes before %1.").arg(formatNumber(first));

@@ -4,6 +4,7 @@
 #include "core/store/keyranges.h"
 #include "core/watch/watcher.h"
 #include "ui/workspace/effectsheet.h"
+#include "ui/workspace/typedrevision.h"
 
 #include <QTimer>
 
@@ -44,6 +45,8 @@ private:
     [[nodiscard]] QueryField *addQuery();
     void sampleFields();
     void readSpan();
+    /// The first revision to report; 0 = now, or the field names none.
+    [[nodiscard]] qint64 firstRevision() const;
     [[nodiscard]] Effect effect();
     [[nodiscard]] Effect effectOfStart() const;
 
@@ -57,6 +60,7 @@ private:
     QLineEdit *m_timeout;
     QCheckBox *m_once;
     QCheckBox *m_notify;
+    RevisionReader m_start;
     HistorySpan m_span;
     QString m_spanProblem;
     Call<HistorySpan> m_spanning;

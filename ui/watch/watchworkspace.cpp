@@ -82,6 +82,13 @@ WatchWorkspace::WatchWorkspace(Session &session, ActionRegistry &registry, QWidg
             (link->api() == Api::V2 ? rules.ofV2 : rules.ofV3) = link->keys().preferences().rules();
         return rules;
     });
+    m_events->setClocks([&session](const WatchEvent &event) -> const RevisionClock * {
+        for (Link *const link : session.links()) {
+            if ((link->api() == Api::V2) == event.isOfV2)
+                return &link->keys().feed().clock();
+        }
+        return nullptr;
+    });
     connect(m_events, &EventPanel::chosenChanged, this, &WatchWorkspace::follow);
     connect(m_sheets, &SheetStack::sheetLeft, this, &WatchWorkspace::focusFirst);
     connect(&m_events->table(), &QAbstractItemView::doubleClicked, this, [this](const QModelIndex &cell) {

@@ -7,6 +7,8 @@ etcdscope_room(
   alertingworkspace.h
   apiswitch.cpp
   apiswitch.h
+  clocktext.cpp
+  clocktext.h
   confirmationfield.cpp
   confirmationfield.h
   effectsheet.cpp
@@ -43,6 +45,8 @@ etcdscope_room(
   timetolivefield.cpp
   timetolivefield.h
   transferrequest.h
+  typedrevision.cpp
+  typedrevision.h
   typedtext.cpp
   typedtext.h
   undonote.cpp

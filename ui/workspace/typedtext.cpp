@@ -7,6 +7,7 @@
 #include <QLocale>
 #include <QRegularExpression>
 #include <QStringList>
+#include <QTimeZone>
 
 #include <algorithm>
 #include <utility>
@@ -92,6 +93,38 @@ QDate readDate(const QString &text)
     return {};
 }
 
+/// What `text` has at the place of "%1" in `form`, in English or in the user's language; empty if it has
+/// another form. Blanks beside "%1" are optional.
+QString partInForm(const QString &text, const char *form)
+{
+    for (const QString &words : {QString::fromLatin1(form), TypedWords::tr(form)}) {
+        const QString before = words.section(QLatin1String("%1"), 0, 0).trimmed();
+        const QString after = words.section(QLatin1String("%1"), 1).trimmed();
+        const qsizetype length = text.size() - before.size() - after.size();
+        if (length > 0 && text.startsWith(before, Qt::CaseInsensitive) &&
+            text.endsWith(after, Qt::CaseInsensitive))
+            return text.sliced(before.size(), length).trimmed();
+    }
+    return {};
+}
+
+/// `zone` is empty, "Z", "UTC", "+01:00", "+0100", or the name of the local zone at that time.
+QDateTime timeInZone(QDate date, QTime time, const QString &zone)
+{
+    static const QRegularExpression offset(
+        QStringLiteral(R"(^(?:UTC|Z)?(?:([-+])(0\d|1[0-4]):?([0-5]\d)?)?$)"),
+        QRegularExpression::CaseInsensitiveOption);
+    if (const QRegularExpressionMatch match = offset.match(zone); match.hasMatch() && !zone.isEmpty()) {
+        const int seconds = (match.captured(2).toInt() * 60 + match.captured(3).toInt()) * 60;
+        return QDateTime(date, time, QTimeZone::utc())
+            .addSecs(match.captured(1) == u'-' ? seconds : -seconds);
+    }
+    QDateTime local(date, time);
+    // The night in which summer time begins lacks an hour.
+    const bool exists = local.isValid() && local.time() == time;
+    return exists && (zone.isEmpty() || zone == local.timeZoneAbbreviation()) ? local : QDateTime();
+}
+
 } // namespace
 
 std::optional<qint64> readDuration(const QString &text)
@@ -137,6 +170,36 @@ std::optional<qint64> readDeadline(const QString &text, const QDateTime &now)
     const QDateTime end(date.addDays(!hasDate && time <= now.time() ? 1 : 0), time);
     const qint64 seconds = (now.msecsTo(end) + 999) / 1'000;
     return seconds > 0 && seconds <= longestTime ? std::optional(seconds) : std::nullopt;
+}
+
+std::optional<qint64> readPastTime(const QString &text, const QDateTime &now)
+{
+    static const QRegularExpression form(QStringLiteral(
+        R"(^(?:at )?(?:([-./\d]+)(?:T|,? ))?(\d\d?):(\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)? ?([-+A-Za-z]\S*)?$)"));
+    const QString typed = narrowed(text);
+    //: May be typed where a revision is asked for. %1 is a duration, such as "10 min".
+    if (const QString past = partInForm(typed, QT_TRANSLATE_NOOP("TypedWords", "%1 ago")); !past.isEmpty()) {
+        // "10 ago" may mean revisions as well as seconds.
+        const std::optional<qint64> seconds = past.back().isDigit() ? std::nullopt : readDuration(past);
+        return seconds ? std::optional(now.toMSecsSinceEpoch() - *seconds * 1'000) : std::nullopt;
+    }
+    //: May be typed where a revision is asked for. %1 is a time of day, such as "14:00".
+    const QString ofYesterday = partInForm(typed, QT_TRANSLATE_NOOP("TypedWords", "yesterday %1"));
+    //: May be typed where a revision is asked for. %1 is a time of day, such as "14:00".
+    const QString ofToday = partInForm(typed, QT_TRANSLATE_NOOP("TypedWords", "today %1"));
+    const bool hasWord = !ofYesterday.isEmpty() || !ofToday.isEmpty();
+    const QRegularExpressionMatch match = form.match(hasWord ? QString(ofYesterday + ofToday) : typed);
+    const bool hasDate = match.capturedLength(1) > 0;
+    const QTime time(match.captured(2).toInt(), match.captured(3).toInt(), match.captured(4).toInt(),
+                     match.captured(5).leftJustified(3, u'0', true).toInt());
+    const bool isYesterday = hasWord ? !ofYesterday.isEmpty() : time > now.time();
+    const QDate date = hasDate ? readDate(match.captured(1)) : now.date().addDays(isYesterday ? -1 : 0);
+    // Another zone may be on another day.
+    const bool isDayClear = hasDate ? !hasWord : match.capturedLength(6) == 0;
+    if (!match.hasMatch() || !isDayClear || !date.isValid() || !time.isValid())
+        return std::nullopt;
+    const QDateTime moment = timeInZone(date, time, match.captured(6));
+    return moment.isValid() ? std::optional(moment.toMSecsSinceEpoch()) : std::nullopt;
 }
 
 std::optional<qint64> readComparedNumber(const QString &text)

@@ -22,6 +22,15 @@ WriteTarget::WriteTarget(Session &session, QObject *parent, std::optional<Api> a
     connect(&session, &Session::linkAdded, this, &WriteTarget::textChanged);
 }
 
+KeySpace &WriteTarget::keys() const
+{
+    for (Link *const link : m_session.links()) {
+        if (link->api() == m_api)
+            return link->keys();
+    }
+    return m_session.firstLink()->keys();
+}
+
 QString WriteTarget::text() const
 {
     constexpr qsizetype half = 14;

@@ -11,6 +11,7 @@
 
 namespace etcdscope {
 
+class KeySpace;
 class Session;
 
 /// The cluster that a panel writes to, and whether it may write. Panels use this for questions, buttons and
@@ -43,6 +44,8 @@ public:
         show(text());
         connect(this, &WriteTarget::textChanged, context, [this, show] { show(text()); });
     }
+    /// The keys of `api`, or else of the first API. Requires a session that has been open.
+    [[nodiscard]] KeySpace &keys() const;
     [[nodiscard]] const Environment &environment() const { return m_environment; }
     /// Whether the user must type a confirmation before this many keys are deleted or moved.
     [[nodiscard]] bool asksToType(qint64 keys) const;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/maintenance/plansheet.h"
 
+#include "core/edit/keyspace.h"
 #include "core/usage/sessionusage.h"
 #include "ui/cluster/maintenance/gaintext.h"
 #include "ui/cluster/maintenance/plantext.h"
@@ -9,7 +10,8 @@
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/noteline.h"
-#include "ui/workspace/typedtext.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/clocktext.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
@@ -44,6 +46,7 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Session
     , m_monitor(monitor)
     , m_state(monitor.state())
     , m_usage(usage)
+    , m_keys(target.keys())
     , m_purpose(purpose)
     , m_member(member)
     , m_steps(PlanText::newList(m_plan, m_state, false, this))
@@ -52,9 +55,10 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Session
         setWords(tr("Compact the history of %1?").arg(target.text()), tr("Compact"), true);
         const qint64 newest = newestRevision(m_state);
         m_meaning = addChoice(tr("Kee&p"), "planMeaning",
-                              {tr("The last revisions"), tr("Everything since a revision")});
+                              {tr("The last revisions"), tr("Everything since a revision or time")});
         m_number = addLine(tr("&Number"), "planNumber",
                            QString::number(newest > 0 && newest < 1'000 ? newest : 1'000));
+        m_number->setToolTip(plainToolTip(revisionFieldHint()));
         m_physical = addSwitch(tr("&Wait until it is physically removed"), "planPhysical", true);
     } else if (purpose == Purpose::Recover) {
         setWords(tr("Make room in %1, and end the alarm NOSPACE?").arg(target.text()), tr("Make Room"), true);
@@ -173,19 +177,28 @@ EffectSheet::Effect PlanSheet::makePlan()
 Position PlanSheet::choosePosition(Effect &effect) const
 {
     const qint64 newest = newestRevision(m_state);
-    const qint64 number = readPosition(m_number->text());
+    const TypedRevision typed = m_reader.read(m_number->text(), m_keys);
+    const qint64 number = typed.revision;
+    if (typed.isRefusedTime()) {
+        effect.problem = typed.note;
+        return {};
+    }
     if (number < 1 || number > newest) {
         effect.problem =
             tr("The cluster is at revision %1. Enter a number from 1 to %1.").arg(formatNumber(newest));
         return {};
     }
-    const qint64 oldest = m_meaning && m_meaning->currentIndex() == 1 ? number : newest - number + 1;
+    // A time is never a count, whatever is chosen above it.
+    const bool isRevision = typed.isTime || (m_meaning && m_meaning->currentIndex() == 1);
+    const qint64 oldest = isRevision ? number : newest - number + 1;
+    if (typed.isTime)
+        effect.text += typed.note + u'\n';
     effect.text +=
         tr("The cluster is at revision %1. Every key keeps its present value.").arg(formatNumber(newest)) +
         u'\n';
     effect.warning = tr("The history before revision %1 is lost for good. Clients that watch from there have "
                         "to read everything again.")
-                         .arg(formatNumber(oldest));
+                         .arg(withRevisionTime(formatNumber(oldest), &m_keys.feed().clock(), oldest));
     return {oldest};
 }
 

@@ -4,6 +4,7 @@
 #include "core/cluster/clustermonitor.h"
 #include "core/maintenance/maintenanceplan.h"
 #include "ui/workspace/effectsheet.h"
+#include "ui/workspace/typedrevision.h"
 
 #include <QList>
 #include <QUrl>
@@ -55,9 +56,11 @@ private:
     const ClusterMonitor &m_monitor;
     const ClusterState &m_state;
     SessionUsage &m_usage;
+    KeySpace &m_keys;
     const Purpose m_purpose;
     const quint64 m_member;
     MaintenancePlan m_plan;
+    RevisionReader m_reader;
     // Null where the purpose does not need them.
     QLineEdit *m_number = nullptr;
     QComboBox *m_meaning = nullptr;

@@ -14,6 +14,7 @@
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/clocktext.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/storetext.h"
 #include "ui/workspace/workspace.h"
@@ -275,7 +276,13 @@ QString KeyHistoryPage::titleOf(const KeyVersion &version) const
     if (version.lease.idIfKnown() != 0)
         parts += tr("lease %1").arg(leaseText(version.lease.stored()));
     const QDateTime time = QDateTime::fromMSecsSinceEpoch(version.time);
-    if (version.time > 0)
+    // A version that is only kept here may be of a former history.
+    const QString made = version.source == KeyVersion::Source::Store && !version.isOwn
+                             ? revisionTimeText(&m_key.keys().feed().clock(), version.revision)
+                             : QString();
+    if (!made.isEmpty())
+        parts += made;
+    else if (version.time > 0)
         parts +=
             (version.isOwn ? tr("by you, %1") : tr("seen %1"))
                 .arg(time.toString(time.date() == QDate::currentDate() ? QStringLiteral("HH:mm:ss")

@@ -3,6 +3,7 @@
 
 #include "ui/widgets/format.h"
 #include "ui/widgets/palette.h"
+#include "ui/workspace/clocktext.h"
 
 #include <QPaintEvent>
 #include <QPainter>
@@ -34,7 +35,7 @@ void RevisionSlider::present(HistorySpan span, qint64 revision, std::vector<qint
     setRange(0, int((span.newest - span.oldest) / m_stride));
     setPageStep(std::max(maximum() / 20, 1));
     setValue(int((revision - span.oldest) / m_stride));
-    setAccessibleDescription(formatNumber(revision));
+    setAccessibleDescription(withRevisionTime(formatNumber(revision), m_clock, revision));
     update();
 }
 
@@ -58,9 +59,10 @@ void RevisionSlider::paintEvent(QPaintEvent *)
     if (m_span.newest == 0)
         return;
     painter.setPen(toneText(palette(), Tone::Muted));
+    const QString time = isSliderDown() ? revisionTimeText(m_clock, revision()) : QString();
     if (m_seesChanges)
         painter.drawText(rect().adjusted(0, 2, -12, 0), Qt::AlignTop | Qt::AlignRight,
-                         tr("Bars show the changes since you connected"));
+                         time.isEmpty() ? tr("Bars show the changes since you connected") : time);
     const int handle = xOf(revision());
     std::map<int, int> bars;
     int most = 1;

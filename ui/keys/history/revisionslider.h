@@ -12,6 +12,8 @@ class QPaintEvent;
 
 namespace etcdscope {
 
+class RevisionClock;
+
 /// The revisions from the last compaction until now. Bars show the changes that the session has seen.
 class RevisionSlider final : public TimeSlider
 {
@@ -25,6 +27,8 @@ public:
     void present(HistorySpan span, qint64 revision, std::vector<qint64> changes);
     /// Whether the session can see changes at all. By default it can, and a caption explains the bars.
     void setSeesChanges(bool sees) { m_seesChanges = sees; }
+    /// While the handle is dragged, the caption has its time. `clock` is borrowed.
+    void setClock(const RevisionClock *clock) { m_clock = clock; }
     /// Where the handle is.
     [[nodiscard]] qint64 revision() const { return m_span.oldest + sliderPosition() * m_stride; }
 
@@ -38,6 +42,7 @@ private:
     HistorySpan m_span;
     qint64 m_stride = 1; // revisions for each value
     std::vector<qint64> m_changes;
+    const RevisionClock *m_clock = nullptr;
     bool m_seesChanges = true;
 };
 

@@ -16,9 +16,10 @@
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/clocktext.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
-#include "ui/workspace/typedtext.h"
+#include "ui/workspace/typedrevision.h"
 
 #include <QAbstractSlider>
 #include <QEvent>
@@ -61,6 +62,7 @@ TimeTravelPage::TimeTravelPage(KeySpace &present, const QByteArray &folder, qint
     m_panel->showKey(m_place.key);
     m_next.setSingleShot(true);
     connect(&m_next, &QTimer::timeout, this, &TimeTravelPage::readSpan);
+    m_slider->setClock(&present.feed().clock());
     m_slider->setSeesChanges(present.store().features().changes);
     connect(m_slider, &QAbstractSlider::valueChanged, this, [this] { choose(m_slider->revision(), 150); });
     connect(m_outdated, &NoteLine::linkClicked, this, [this] { choose(m_revision, 0); });
@@ -68,14 +70,7 @@ TimeTravelPage::TimeTravelPage(KeySpace &present, const QByteArray &folder, qint
             [this](const QString &text) { m_message->showMessage(MessageBar::Severity::Warning, text); });
     connect(&present.feed(), &LiveFeed::historyReplaced, this, &TimeTravelPage::left);
     connect(&present.apply(), &StageApply::finished, this, [this] { choose(m_revision, 0); });
-    connect(m_number, &QLineEdit::returnPressed, this, [this] {
-        if (const qint64 typed = readPosition(m_number->text()); typed > 0)
-            choose(typed, 0);
-        else
-            m_message->showMessage(MessageBar::Severity::Warning,
-                                   tr("Enter a revision from %1 to %2.")
-                                       .arg(formatNumber(m_span.oldest), formatNumber(m_span.newest)));
-    });
+    connect(m_number, &QLineEdit::returnPressed, this, &TimeTravelPage::takeTyped);
     connect(m_back, &BackToResults::clicked, this, &TimeTravelPage::backToResults);
     auto *const find = new QShortcut(this);
     find->setKeys({QKeySequence(QKeySequence::Find), QKeySequence(Qt::CTRL | Qt::Key_L)});
@@ -100,7 +95,9 @@ void TimeTravelPage::buildLayout()
     m_message->setObjectName(QStringLiteral("travelMessage"));
     m_number->setObjectName(QStringLiteral("travelRevision"));
     m_number->setAccessibleName(tr("Revision"));
-    m_number->setFixedWidth(15 * fontMetrics().horizontalAdvance(u'0'));
+    m_number->setFixedWidth(18 * fontMetrics().horizontalAdvance(u'0'));
+    if (m_present.store().features().changes)
+        m_number->setToolTip(plainToolTip(revisionFieldHint()));
     m_outdated->setContentsMargins(16, 4, 12, 4);
     QLabel *const label = plainLabel(tr("&Revision"), this);
     label->setBuddy(m_number);
@@ -146,6 +143,23 @@ void TimeTravelPage::choose(qint64 revision, int pause)
     showRevision();
     m_spanning.cancel();
     m_next.start(pause);
+}
+
+void TimeTravelPage::takeTyped()
+{
+    const TypedRevision typed = readRevision(m_number->text(), m_present);
+    if (typed.revision > 0)
+        choose(typed.revision, 0);
+    if (typed.isTime)
+        m_message->showMessage(typed.isRefusedTime() ? MessageBar::Severity::Warning
+                                                     : MessageBar::Severity::Information,
+                               typed.note);
+    else if (typed.revision == 0)
+        m_message->showMessage(MessageBar::Severity::Warning,
+                               (m_present.store().features().changes
+                                    ? tr("Enter a revision from %1 to %2, or a time such as “14:00”.")
+                                    : tr("Enter a revision from %1 to %2."))
+                                   .arg(formatNumber(m_span.oldest), formatNumber(m_span.newest)));
 }
 
 void TimeTravelPage::dropTree()
@@ -265,7 +279,7 @@ void TimeTravelPage::showRevision()
     m_title->setText(
         tr("%1 · %Ln revision(s) ago · read-only", nullptr,
            int(std::clamp<qint64>(m_span.newest - m_revision, 0, std::numeric_limits<int>::max())))
-            .arg(what));
+            .arg(withRevisionTime(what, &m_present.feed().clock(), m_revision)));
     if (const QString number = QString::number(m_revision);
         !m_number->isModified() && m_number->text() != number)
         m_number->setText(number);

@@ -58,6 +58,7 @@ private:
     void buildLayout();
     void tintHead();
     void choose(qint64 revision, int pause);
+    void takeTyped();
     void dropTree();
     void readSpan();
     void takeSpan(HistorySpan span);

@@ -18,6 +18,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtextview.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/clocktext.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
@@ -204,13 +205,18 @@ void ComparePage::read(Side &side)
         return take({}, keys ? tr("Enter a key.") : tr("This connection was closed."));
     side.facts->setText(tr("loading…"));
     side.reading = keys->store().get(key);
-    side.reading.then(this, [take, features = keys->store().features()](const Result<ReadResult> &result) {
-        if (result && result->entry)
-            take(result->entry, tr("%1, %2").arg(positionText(features, result->entry->modRevision),
-                                                 formatExactSize(result->entry->value.size())));
-        else
-            take({}, result ? tr("This key does not exist.") : errorSentence(result.error()));
-    });
+    side.reading.then(
+        this, [this, &side, take, features = keys->store().features()](const Result<ReadResult> &result) {
+            const KeySpace *const source = keysOf(side);
+            if (result && result->entry)
+                take(result->entry,
+                     tr("%1, %2").arg(withRevisionTime(positionText(features, result->entry->modRevision),
+                                                       source ? &source->feed().clock() : nullptr,
+                                                       result->entry->modRevision),
+                                      formatExactSize(result->entry->value.size())));
+            else
+                take({}, result ? tr("This key does not exist.") : errorSentence(result.error()));
+        });
 }
 
 void ComparePage::compare()

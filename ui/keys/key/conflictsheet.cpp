@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/key/conflictsheet.h"
 
+#include "core/edit/keyspace.h"
 #include "ui/review/threesides.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/workspace/clocktext.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/writetarget.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -66,7 +69,8 @@ void ConflictSheet::present(const Draft &mine, const std::optional<Entry> &their
         m_reading.stop();
         m_isUnseen = true;
     }
-    const QString their = positionText(m_features, m_theirRevision);
+    const QString their = withRevisionTime(positionText(m_features, m_theirRevision),
+                                           &target().keys().feed().clock(), m_theirRevision);
     const QString base = positionText(m_features, mine.base.modRevision);
     if (m_armed && theirs)
         nameTheirs();

@@ -55,6 +55,7 @@ DirectoryPage::DirectoryPage(KeySpace &keys, const KeyActions &actions, WriteTar
     setObjectName(QStringLiteral("directoryPage"));
     m_message->setObjectName(QStringLiteral("directoryMessage"));
     m_header->setFeatures(keys.store().features());
+    m_header->useClockOf(keys.feed());
     setButtonRole(*m_newKey, ButtonRole::Main);
     m_contents->setText(tr("No visible keys. Names starting with “_” are hidden."));
     m_contents->setContentsMargins(16, 8, 16, 8);

@@ -12,6 +12,7 @@
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/clocktext.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/workspace.h"
 
@@ -159,7 +160,10 @@ void FolderPage::refresh()
     if (contents.leased > 0)
         facts += Fact{tr("%1 with a lease"), formatNumber(contents.leased)};
     if (contents.keys > 0 && contents.keys == all && source.isComplete() && m_keys.store().features().history)
-        facts += Fact{tr("newest value %1"), tr("r %1").arg(formatNumber(contents.newest)), contents.newest};
+        facts += Fact{tr("newest value %1"),
+                      withRevisionTime(tr("r %1").arg(formatNumber(contents.newest)), &m_keys.feed().clock(),
+                                       contents.newest),
+                      contents.newest};
     if (source.isReading() && source.filtering() != FolderTable::Filtering::Stopped)
         facts += Fact{tr("reading…"), QString()};
     m_facts->setFacts(facts);

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/key/keyheader.h"
 
+#include "core/keys/livefeed.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/clocktext.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/storetext.h"
 #include "ui/workspace/workspace.h"
@@ -14,6 +16,8 @@
 #include <QHBoxLayout>
 #include <QToolButton>
 #include <QVBoxLayout>
+
+#include <utility>
 
 namespace etcdscope {
 
@@ -83,8 +87,20 @@ const QByteArray &KeyHeader::key() const
     return m_key->key();
 }
 
+void KeyHeader::useClockOf(const LiveFeed &feed)
+{
+    m_clock = &feed.clock();
+    // The answer to a write can come before the watch tells of it.
+    connect(&feed, &LiveFeed::applied, this, [this] {
+        if (m_withoutTime && m_clock->timeOf(m_withoutTime->modRevision))
+            setFacts(std::exchange(m_withoutTime, std::nullopt));
+    });
+}
+
 void KeyHeader::setFacts(const std::optional<Entry> &entry, const QString &words)
 {
+    const auto times = entry && m_clock ? m_clock->timeOf(entry->modRevision) : std::nullopt;
+    m_withoutTime = times ? std::nullopt : entry;
     if (!entry) {
         m_facts->setSentence(words);
         m_facts->setToolTip({});
@@ -103,8 +119,13 @@ void KeyHeader::setFacts(const std::optional<Entry> &entry, const QString &words
     } else {
         facts += {Fact{tr("created at index %1"), created}, Fact{tr("modified at index %1"), modified}};
     }
-    whole += tr("Created at %1").arg(positionText(m_features, e.createRevision));
-    whole += tr("Modified at %1").arg(positionText(m_features, e.modRevision));
+    if (times)
+        facts += Fact{QStringLiteral("%1"), shortTimesText(*times)};
+    const auto at = [this](qint64 revision) {
+        return withRevisionTime(positionText(m_features, revision), m_clock, revision);
+    };
+    whole += tr("Created at %1").arg(at(e.createRevision));
+    whole += tr("Modified at %1").arg(at(e.modRevision));
     if (e.lease != 0) {
         facts += Fact{tr("lease %1"), leaseText(e.lease.idIfKnown())};
         whole += tr("Lease %1 (hexadecimal): the key is deleted when the lease expires")

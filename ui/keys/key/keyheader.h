@@ -13,6 +13,8 @@ namespace etcdscope {
 
 class FactsLabel;
 class KeyLabel;
+class LiveFeed;
+class RevisionClock;
 
 /// The two rows above a key or directory: its name with what can be done with it, and its facts.
 class KeyHeader final : public QWidget
@@ -30,6 +32,8 @@ public:
     void setFacts(const std::optional<Entry> &entry, const QString &words = {});
     /// Which facts there are; those of a store with everything at first.
     void setFeatures(const StoreFeatures &features) { m_features = features; }
+    /// Adds the times of the revisions to the facts, where they are known. `feed` is borrowed.
+    void useClockOf(const LiveFeed &feed);
 
     [[nodiscard]] QString facts() const;
     /// Takes a link for the end of the second row.
@@ -50,6 +54,8 @@ private:
     QToolButton *m_copy;
     FactsLabel *m_facts;
     StoreFeatures m_features;
+    const RevisionClock *m_clock = nullptr;
+    std::optional<Entry> m_withoutTime; // the entry that is shown, while its time is not known
 };
 
 } // namespace etcdscope

@@ -88,6 +88,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     m_header->addHeadButton(actions.history);
     m_header->addHeadButton(actions.favourite)->setToolButtonStyle(Qt::ToolButtonIconOnly);
     m_header->setFeatures(key.features());
+    m_header->useClockOf(key.keys().feed());
     connect(m_header, &KeyHeader::menuRequested, this,
             [this](const QPoint &place) { m_actions.makeMenu(this)->popup(place); });
     connect(m_header, &KeyHeader::copyRequested, actions.copyKey, &QAction::trigger);

@@ -21,8 +21,9 @@ QueryPage::QueryPage(KeySpace &keys, ConditionSearch &search, QWidget *parent)
     , m_search(search)
     , m_stack(new PageStack(this))
     , m_empty(new EmptyView(this))
-    , m_table(new ResultTable(
-          *new ResultModel(search, keys.store().features(), keys.index().separator(), this), search, this))
+    , m_table(new ResultTable(*new ResultModel(search, keys.store().features(), keys.index().separator(),
+                                               this, &keys.feed().clock()),
+                              search, this))
     , m_preview(new ResultPreview(keys, this))
 {
     setObjectName(QStringLiteral("queryPage"));

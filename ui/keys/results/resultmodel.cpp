@@ -12,6 +12,7 @@
 #include "ui/widgets/listhabits.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/clocktext.h"
 #include "ui/workspace/keytext.h"
 
 #include <algorithm>
@@ -42,11 +43,12 @@ QByteArray groupId(const QueryGroup &group)
 } // namespace
 
 ResultModel::ResultModel(ConditionSearch &search, const StoreFeatures &features, char separator,
-                         QObject *parent)
+                         QObject *parent, const RevisionClock *clock)
     : QAbstractTableModel(parent)
     , m_search(search.search())
     , m_features(features)
     , m_separator(separator)
+    , m_clock(clock)
 {
     connect(&m_search, &QuerySearch::aboutToChangeRows, this, &ResultModel::aboutToChange);
     connect(&m_search, &QuerySearch::progressed, this, &ResultModel::update);
@@ -332,7 +334,10 @@ QVariant ResultModel::data(const QModelIndex &index, int role) const
     case Qt::AccessibleTextRole:
         return textOf(m_search.row(result), column, false).text;
     case Qt::ToolTipRole:
-        return plainToolTip(textOf(m_search.row(result), column, false).text);
+        return plainToolTip(
+            withRevisionTime(textOf(m_search.row(result), column, false).text,
+                             subjectAt(column).kind == QuerySubject::Kind::Modified ? m_clock : nullptr,
+                             m_search.row(result).modRevision));
     case SearchResults::MarksRole:
         return QVariant::fromValue(textOf(m_search.row(result), column, true).marks);
     case KeyTreeModel::KeyBytesRole:

@@ -17,6 +17,7 @@
 
 namespace etcdscope {
 
+class RevisionClock;
 class ConditionSearch;
 
 /// The results of a condition as a table: the key, then the chosen columns. Each group has a row as its head,
@@ -47,7 +48,8 @@ public:
     };
 
     /// `search` is borrowed.
-    ResultModel(ConditionSearch &search, const StoreFeatures &features, char separator, QObject *parent);
+    ResultModel(ConditionSearch &search, const StoreFeatures &features, char separator, QObject *parent,
+                const RevisionClock *clock = nullptr);
 
     [[nodiscard]] Mark markOf(int row) const;
     [[nodiscard]] int rowOf(const Mark &mark) const; ///< -1 = it is gone or folded away
@@ -88,7 +90,8 @@ private:
     QuerySearch &m_search;
     const StoreFeatures m_features;
     const char m_separator;
-    QList<QuerySubject> m_columns; // after the key
+    const RevisionClock *const m_clock; // for the tooltips of revisions
+    QList<QuerySubject> m_columns;      // after the key
     std::optional<QuerySubject> m_groupedBy;
     std::vector<int> m_heads;   // the row of each group
     QSet<QByteArray> m_toggled; // the groups that are not as m_startsFolded says

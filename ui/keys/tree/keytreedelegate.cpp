@@ -13,6 +13,7 @@
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/textdirection.h"
+#include "ui/workspace/clocktext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
 
@@ -358,6 +359,10 @@ bool KeyTreeDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view,
     const QString state = stateText(name);
     if (!state.isEmpty())
         text += QLatin1Char('\n') + state;
+    const QString time =
+        revisionTimeText(m_clock, index.siblingAtColumn(KeyTreeModel::RevisionColumn).data().toLongLong());
+    if (!time.isEmpty())
+        text += QLatin1Char('\n') + tr("changed %1").arg(time);
     QToolTip::showText(event->globalPos(), plainToolTip(text), view);
     return true;
 }

@@ -6,6 +6,8 @@
 
 namespace etcdscope {
 
+class RevisionClock;
+
 /// Paints rows that answer the roles of KeyTreeModel: values on one line, numbers with separators, how many
 /// keys a directory holds behind its name, what changed a moment ago tinted and in bold, what is going struck
 /// through and pale, a dot for an unsaved draft, also on the closed directory that it is in. Each has words
@@ -17,6 +19,9 @@ class KeyTreeDelegate : public QStyledItemDelegate
 
 public:
     explicit KeyTreeDelegate(QObject *parent = nullptr);
+
+    /// The tooltip of a revision gets its time. `clock` is borrowed.
+    void setClock(const RevisionClock *clock) { m_clock = clock; }
 
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override;
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
@@ -40,6 +45,7 @@ private:
     static void paintClock(QPainter &painter, const QStyleOptionViewItem &item);
     [[nodiscard]] const QIcon &draftIcon(const QStyleOptionViewItem &option) const;
 
+    const RevisionClock *m_clock = nullptr;
     mutable QIcon m_draftIcon;
     mutable qint64 m_draftIconKey = 0; // of the palette it was drawn for
 };

@@ -16,6 +16,7 @@
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/clocktext.h"
 #include "ui/workspace/keytext.h"
 
 #include <QAbstractButton>
@@ -235,8 +236,10 @@ void ManifestPreview::showHead()
             {one->problem ? tr("encrypted with %1") : tr("decrypted with %1"),
              tr("%1 (%2)").arg(shortName(one->encryptedBy->keyName), shortName(one->encryptedBy->provider))});
     if (one && one->modified.isValid()) {
-        facts.append(
-            {tr("changed %1"), tr("r %1").arg(formatNumber(one->modified.value)), one->modified.value});
+        facts.append({tr("changed %1"),
+                      withRevisionTime(tr("r %1").arg(formatNumber(one->modified.value)), m_clock,
+                                       one->modified.value),
+                      one->modified.value});
         facts.append({QStringLiteral("%1"), formatSize(one->value.size())});
     }
     if (m_plan && !one)

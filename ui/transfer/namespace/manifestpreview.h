@@ -21,6 +21,7 @@ class FactsLabel;
 class KeyLabel;
 class ManifestView;
 class NoteLine;
+class RevisionClock;
 class SecretButton;
 struct PreviewedFile;
 struct PreviewedObject;
@@ -37,6 +38,8 @@ public:
     explicit ManifestPreview(QWidget *parent);
     ~ManifestPreview() override;
 
+    /// For the times of revisions. `clock` is borrowed.
+    void setClock(const RevisionClock *clock) { m_clock = clock; }
     /// Null = there is nothing to show. Another plan has no selection.
     void setFile(const SharedPlan &plan, const QBitArray &ticked);
     /// Ignores objects that the plan does not have.
@@ -61,6 +64,7 @@ private:
     [[nodiscard]] const PlannedObject *object() const;
     [[nodiscard]] bool showsStored() const;
 
+    const RevisionClock *m_clock = nullptr;
     QLabel *m_kind;
     KeyLabel *m_name;
     SecretButton *m_showValues;

@@ -2,6 +2,7 @@
 #include "ui/transfer/namespace/namespacechoice.h"
 
 #include "core/base/printable.h"
+#include "core/edit/keyspace.h"
 #include "ui/transfer/namespace/namespacereader.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/format.h"
@@ -9,8 +10,8 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/clocktext.h"
 #include "ui/workspace/keytext.h"
-#include "ui/workspace/typedtext.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>
@@ -80,6 +81,7 @@ void NamespaceChoice::buildSourceRow()
     row->parts().addWidget(m_hint, 1);
     if (!m_isLive)
         return;
+    m_revision->setToolTip(plainToolTip(revisionFieldHint()));
     auto *const open = new QPushButton(tr("Open Snapshot…"), row);
     open->setObjectName(QStringLiteral("namespaceOpenSnapshot"));
     open->setAutoDefault(true);
@@ -133,12 +135,16 @@ void NamespaceChoice::takeRevision()
 {
     if (!m_revision->isModified() || m_reader.prefixes().isEmpty())
         return;
-    const qint64 revision = readPosition(m_revision->text());
-    if (revision == 0 && !m_revision->text().trimmed().isEmpty())
-        return m_message.showMessage(MessageBar::Severity::Warning,
-                                     tr("Enter the revision as a number, or leave it empty for the latest."));
+    const TypedRevision typed = readRevision(m_revision->text(), m_reader.keys());
+    if (typed.isRefusedTime())
+        return m_message.showMessage(MessageBar::Severity::Warning, typed.note);
+    if (typed.revision == 0 && !m_revision->text().trimmed().isEmpty())
+        return m_message.showMessage(
+            MessageBar::Severity::Warning,
+            tr("Enter the revision as a number or a time, or leave it empty for the latest."));
     m_revision->setModified(false);
-    m_reader.chooseRevision(revision);
+    m_typed = typed;
+    m_reader.chooseRevision(typed.revision);
 }
 
 void NamespaceChoice::follow()
@@ -151,9 +157,12 @@ void NamespaceChoice::follow()
     m_sourceRow->setVisible(m_isLive || hasSeveral || m_reader.revision() > 0 || m_revision->hasFocus());
     if (!m_revision->isModified() || !m_revision->hasFocus())
         m_revision->setText(m_reader.revision() > 0 ? QString::number(m_reader.revision()) : QString());
-    m_hint->setText(m_isLive && m_reader.revision() == 0
-                        ? tr("A deleted namespace needs an older revision or a snapshot.")
-                        : QString());
+    if (m_isLive && m_reader.revision() == 0)
+        m_hint->setText(tr("A deleted namespace needs an older revision or a snapshot."));
+    else if (m_typed.isTime && m_typed.revision == m_reader.revision())
+        m_hint->setText(m_typed.note);
+    else
+        m_hint->setText(revisionTimeText(&m_reader.keys().feed().clock(), m_reader.revision()));
     fillNames();
     const QString fates[] = {{}, tr("still in %1"), tr("is being deleted in %1"), tr("no longer in %1")};
     const QString &fate = fates[m_reader.name().isEmpty() ? 0 : int(m_reader.fateOf(m_reader.name()))];

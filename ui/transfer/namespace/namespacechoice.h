@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "ui/workspace/typedrevision.h"
+
 #include <QByteArrayList>
 #include <QList>
 #include <QObject>
@@ -60,6 +62,7 @@ private:
     QComboBox *m_name;
     CutLabel *m_fate;
     QLabel *m_count;
+    TypedRevision m_typed; // what was last taken from m_revision
     QList<QByteArrayList> m_clusters;
     QByteArrayList m_lostNames; // as they are in m_name
     QByteArrayList m_otherNames;

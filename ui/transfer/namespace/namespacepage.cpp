@@ -55,6 +55,7 @@ NamespacePage::NamespacePage(KeySpace &keys, OpenPlaces &places, FrameRow &head,
 {
     setObjectName(QStringLiteral("namespacePage"));
     buildLayout();
+    m_preview->setClock(&keys.feed().clock());
     m_progress.setInterval(100);
     connect(&m_progress, &QTimer::timeout, this, &NamespacePage::explainEmptyList);
     connect(m_reader, &NamespaceReader::changed, this, &NamespacePage::followReader);

@@ -56,6 +56,7 @@ public:
     /// Whether clusters were opened that this snapshot has not been compared with.
     [[nodiscard]] bool hasNewClusters() const;
 
+    [[nodiscard]] KeySpace &keys() const { return m_keys; }
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] const QByteArrayList &prefixes() const { return m_prefixes; }
     [[nodiscard]] qint64 revision() const { return m_revision; }

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/workspace/clocktext.h"
+
+#include <QCoreApplication>
+
+#include <optional>
+
+namespace etcdscope {
+
+namespace {
+
+struct ClockWords
+{
+    Q_DECLARE_TR_FUNCTIONS(ClockWords)
+};
+
+/// `form` has a place for each end. The day is named once if both are on the same day.
+QString spanOfTimesText(const QString &form, const RevisionClock::Times &times, QDate today)
+{
+    if (times.earliest / 1'000 == times.latest / 1'000)
+        return momentText(times.latest, today);
+    const QDate firstDay = QDateTime::fromMSecsSinceEpoch(times.earliest).date();
+    return form.arg(momentText(times.earliest, today), momentText(times.latest, firstDay));
+}
+
+} // namespace
+
+QString momentText(qint64 time, QDate today)
+{
+    const QDateTime moment = QDateTime::fromMSecsSinceEpoch(time);
+    return moment.toString(moment.date() == today ? QStringView(u"HH:mm:ss")
+                                                  : QStringView(u"yyyy-MM-dd HH:mm:ss"));
+}
+
+QString timesText(const RevisionClock::Times &times, QDate today)
+{
+    return spanOfTimesText(ClockWords::tr("between %1 and %2"), times, today);
+}
+
+QString shortTimesText(const RevisionClock::Times &times, QDate today)
+{
+    return spanOfTimesText(QStringLiteral("%1–%2"), times, today);
+}
+
+QString revisionTimeText(const RevisionClock *clock, qint64 revision)
+{
+    const std::optional<RevisionClock::Times> times = clock ? clock->timeOf(revision) : std::nullopt;
+    return times ? timesText(*times) : QString();
+}
+
+QString withRevisionTime(const QString &text, const RevisionClock *clock, qint64 revision)
+{
+    const std::optional<RevisionClock::Times> times = clock ? clock->timeOf(revision) : std::nullopt;
+    return times ? ClockWords::tr("%1 (%2)").arg(text, shortTimesText(*times)) : text;
+}
+
+} // namespace etcdscope
