@@ -75,12 +75,14 @@ std::optional<QString> malformedKeyValue()
 }
 
 std::optional<QString> parseHeader(QByteArrayView message, qint64 &revision, quint64 &clusterId,
-                                   quint64 *raftTerm = nullptr)
+                                   quint64 *raftTerm, quint64 *memberId = nullptr)
 {
     return walk(message, "ResponseHeader",
                 [&](const wire::Head &head, QByteArrayView) -> std::optional<QString> {
                     if (head.type == wire::Type::Varint && head.field == 1)
                         clusterId = head.value;
+                    else if (head.type == wire::Type::Varint && head.field == 2 && memberId)
+                        *memberId = head.value;
                     else if (head.type == wire::Type::Varint && head.field == 3)
                         revision = qint64(head.value);
                     else if (head.type == wire::Type::Varint && head.field == 4 && raftTerm)
@@ -103,7 +105,7 @@ std::optional<QString> RangeDecoder::messageData(QByteArrayView bytes)
         bytes, [](quint32 field) { return field <= 2; },
         [this](quint32 field, QByteArrayView element) -> std::optional<QString> {
             if (field == 1)
-                return parseHeader(element, m_revision, m_clusterId);
+                return parseHeader(element, m_revision, m_clusterId, nullptr, &m_memberId);
             KeyValueView view;
             if (!parseKeyValue(element, view))
                 return malformedKeyValue();

@@ -32,6 +32,7 @@ public:
 
     [[nodiscard]] qint64 revision() const { return m_revision; } ///< header.revision; 0 until it arrives
     [[nodiscard]] quint64 clusterId() const { return m_clusterId; }
+    [[nodiscard]] quint64 memberId() const { return m_memberId; }
     [[nodiscard]] qint64 count() const { return m_count; } ///< valid at the end of the message
     [[nodiscard]] bool more() const { return m_more; }     ///< valid at the end of the message
 
@@ -43,6 +44,7 @@ private:
     FieldScanner m_fields;
     qint64 m_revision = 0;
     quint64 m_clusterId = 0;
+    quint64 m_memberId = 0;
     qint64 m_count = 0;
     bool m_more = false;
 };

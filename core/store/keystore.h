@@ -8,6 +8,7 @@
 #include "core/store/keyrange.h"
 
 #include <QObject>
+#include <QUrl>
 
 #include <limits>
 #include <memory>
@@ -78,6 +79,9 @@ struct ListQuery
     qint64 minModRevision = 0, maxModRevision = 0; ///< 0 = no bound
     qint64 minCreateRevision = 0, maxCreateRevision = 0;
     int deadline = 60'000; ///< milliseconds
+    /// Only the member at this address is asked; empty = the endpoint in use, with failover. The login goes
+    /// there as for Maintenance::probe(). Only for the v3 API, and not with `isStreamed`.
+    QUrl member = {};
 };
 
 /// A range that is being read. The caller owns the listing, and destroying it cancels the request. Entries
@@ -101,6 +105,8 @@ public:
     [[nodiscard]] virtual bool more() const = 0;    ///< whether the limit left out entries; valid at the end
     /// The id of the cluster that answers; 0 = unknown so far.
     [[nodiscard]] virtual quint64 clusterId() const { return 0; }
+    /// The id of the member that answers; 0 = unknown so far.
+    [[nodiscard]] virtual quint64 memberId() const { return 0; }
     /// While paused, nothing is added to pending(), and the server is held back.
     virtual void setPaused(bool paused) = 0;
 

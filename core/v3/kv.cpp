@@ -191,10 +191,12 @@ Call<etcdserverpb::RangeResponse> Kv::range(const RangeQuery &query, int deadlin
                                                        optionsFor(query.range.key, deadline));
 }
 
-std::unique_ptr<ServerStream> Kv::openRange(const RangeQuery &query, RangeDecoder &decoder, int deadline)
+std::unique_ptr<ServerStream> Kv::openRange(const RangeQuery &query, RangeDecoder &decoder, int deadline,
+                                            const QUrl &member)
 {
     CallOptions options = optionsFor(query.range.key, deadline);
     options.maxMessageSize = largestPage;
+    options.member = member;
     return m_channel.open(methods::range, toMessage(query), decoder, options);
 }
 

@@ -128,9 +128,9 @@ public:
     [[nodiscard]] Call<etcdserverpb::RangeResponse> range(const RangeQuery &query, int deadline = 10'000);
 
     /// Opens a Range whose single answer is decoded as it arrives: `decoder` gets each key at once. The
-    /// decoder is borrowed and must outlive the stream.
+    /// decoder is borrowed and must outlive the stream. For `member`, see CallOptions.
     [[nodiscard]] std::unique_ptr<ServerStream> openRange(const RangeQuery &query, RangeDecoder &decoder,
-                                                          int deadline = 60'000);
+                                                          int deadline = 60'000, const QUrl &member = {});
 
     /// The same with RangeStream (etcd 3.7, only over gRPC; Unsupported elsewhere). The answer has many
     /// messages. Only the last one has the header, `more` and `count`.

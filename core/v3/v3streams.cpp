@@ -37,9 +37,10 @@ void V3Listing::Decoder::keyValue(const KeyValueView &keyValue)
 
 V3Listing::V3Listing(Channel &channel, const ListQuery &query, bool lacksLeases)
     : m_decoder(m_pending, lacksLeases ? KeyLease::unknown() : KeyLease())
-    , m_stream(query.isStreamed
-                   ? v3::Kv(channel).openRangeStream(v3messages::query(query), m_decoder, query.deadline)
-                   : v3::Kv(channel).openRange(v3messages::query(query), m_decoder, query.deadline))
+    , m_stream(
+          query.isStreamed
+              ? v3::Kv(channel).openRangeStream(v3messages::query(query), m_decoder, query.deadline)
+              : v3::Kv(channel).openRange(v3messages::query(query), m_decoder, query.deadline, query.member))
 {
     connect(m_stream.get(), &ServerStream::received, this, [this] {
         m_stream->setRevision(m_decoder.revision());

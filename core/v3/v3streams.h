@@ -27,6 +27,7 @@ public:
     [[nodiscard]] qint64 total() const override { return m_decoder.count(); }
     [[nodiscard]] bool more() const override { return m_decoder.more(); }
     [[nodiscard]] quint64 clusterId() const override { return m_decoder.clusterId(); }
+    [[nodiscard]] quint64 memberId() const override { return m_decoder.memberId(); }
     void setPaused(bool paused) override { m_stream->setPaused(paused); }
 
 private:
