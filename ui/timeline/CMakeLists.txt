@@ -1,6 +1,22 @@
 etcdscope_room(
   ui_timeline
   SOURCES
+  eventlist.cpp
+  eventlist.h
+  eventlook.cpp
+  eventlook.h
+  momentpage.cpp
+  momentpage.h
+  pastkeys.cpp
+  pastkeys.h
+  spanchooser.cpp
+  spanchooser.h
+  timeaxis.cpp
+  timeaxis.h
+  timelinecharts.cpp
+  timelinecharts.h
+  timelinechartspainting.cpp
+  timelinepage.cpp
   timelinepage.h
   USES
   base
@@ -15,6 +31,8 @@ etcdscope_room(
   ui_clustertext
   ui_timelinetext
   ui_report
+  edit
+  history
   LIBRARIES
   Qt6::Gui
   Qt6::Network

@@ -1,0 +1,323 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/timeline/eventlist.h"
+
+#include "core/base/printable.h"
+#include "ui/timeline/eventlook.h"
+#include "ui/timeline/pastkeys.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/filterfield.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/groupedlistmodel.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/rowtable.h"
+#include "ui/workspace/clocktext.h"
+#include "ui/workspace/itempage.h"
+
+#include <QAction>
+#include <QHeaderView>
+#include <QLabel>
+#include <QScopedValueRollback>
+#include <QScrollBar>
+#include <QStyle>
+#include <QStyledItemDelegate>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// Puts the second text of a cell behind the first, and not below it.
+class EventCellDelegate final : public QStyledItemDelegate
+{
+public:
+    explicit EventCellDelegate(GroupedListModel &model)
+        : QStyledItemDelegate(&model)
+        , m_model(model)
+    {
+    }
+
+    void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
+    {
+        option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
+        ListCell cell = m_model.cell(index);
+        const QString detail = std::exchange(cell.second, {});
+        QStyleOptionViewItem part = option;
+        part.displayAlignment = index.column() == EventList::Revision ? Qt::AlignRight : Qt::AlignLeft;
+        paintListCell(*painter, part, cell);
+        QFont title = option.font;
+        title.setBold(cell.isBold);
+        constexpr int glyphRoom = 25;
+        const int used = glyphRoom + QFontMetrics(title).horizontalAdvance(cell.text) + 8;
+        if (detail.isEmpty() || used + 2 * glyphRoom > option.rect.width())
+            return;
+        part.rect = QStyle::visualRect(option.direction, option.rect, option.rect.adjusted(used, 0, 0, 0));
+        paintListCell(*painter, part, {.text = detail, .tone = Tone::Muted});
+    }
+
+private:
+    const GroupedListModel &m_model;
+};
+
+} // namespace
+
+EventList::EventList(const PastKeys &past, QAction *slowRequests, const QList<QAction *> &menu,
+                     QWidget *parent)
+    : QWidget(parent)
+    , m_past(past)
+    , m_model(new GroupedListModel({tr("Time ↓"), tr("Event"), tr("Revision"), tr("Source")},
+                                   std::bind_front(&EventList::cellOf, this), this))
+    , m_count(new CutLabel(this))
+    , m_field(new FilterField(this))
+    , m_table(new RowTable(*m_model, {11, 0, 14, 13}, this))
+    , m_empty(new EmptyView(this))
+    , m_noMatch(new EmptyView(this))
+{
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    QLabel *const title = plainLabel(tr("What happened"), head);
+    makeBold(title);
+    m_count->setObjectName(QStringLiteral("timelineCount"));
+    m_count->setForegroundRole(QPalette::PlaceholderText);
+    m_field->setObjectName(QStringLiteral("timelineFind"));
+    m_field->setAccessibleName(tr("Find a key or a member"));
+    m_field->setPlaceholderText(m_field->accessibleName());
+    m_field->showFindShortcut();
+    m_field->setMaximumWidth(34 * fontMetrics().horizontalAdvance(u'0'));
+    QToolButton *const slow = newHeadButton(slowRequests, head);
+    slow->hide();
+    connect(slowRequests, &QAction::enabledChanged, slow, &QWidget::setVisible);
+    head->parts().setContentsMargins(8, 0, 8, 1);
+    head->parts().addWidget(title);
+    head->parts().addSpacing(4);
+    head->parts().addWidget(m_count, 2);
+    head->parts().addWidget(slow);
+    head->parts().addWidget(m_field, 3);
+    m_empty->setObjectName(QStringLiteral("timelineEmpty"));
+    m_noMatch->setObjectName(QStringLiteral("timelineNoMatch"));
+    m_noMatch->setContent(tr("No event in this span matches"),
+                          tr("Events name folders and members, and seldom single keys."));
+    buildTable(menu);
+
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(head);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_table, m_empty, m_noMatch})
+        layout->addWidget(part, 1);
+    setTabOrder(slow, m_field);
+    setTabOrder(m_field, m_table);
+
+    connect(m_empty, &EmptyView::activated, this, &EventList::emptyButtonClicked);
+    connect(m_field, &QLineEdit::textChanged, this, [this] {
+        showRows();
+        emit selectionChanged();
+    });
+    connect(m_field, &FilterField::listRequested, this, &EventList::focusRows);
+    connect(m_field, &FilterField::left, this, &EventList::focusRows);
+    connect(&past, &PastKeys::changed, m_table->viewport(), qOverload<>(&QWidget::update));
+    showRows();
+}
+
+void EventList::buildTable(const QList<QAction *> &menu)
+{
+    m_model->alignRight(Revision);
+    m_table->setObjectName(QStringLiteral("timelineEvents"));
+    m_table->setAccessibleName(tr("What happened"));
+    m_table->setItemDelegate(new EventCellDelegate(*m_model));
+    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_table->setVerticalScrollMode(QAbstractItemView::ScrollPerItem);
+    m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
+    m_table->addActions(menu);
+    m_table->setMouseTracking(true);
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
+        if (!m_isUpdating)
+            emit selectionChanged();
+    });
+    connect(m_table, &QAbstractItemView::activated, this, [this](const QModelIndex &index) {
+        m_table->selectRow(index.row());
+        emit activated();
+    });
+    connect(m_table, &QAbstractItemView::entered, this, [this](const QModelIndex &index) {
+        m_table->viewport()->setCursor(linkAt(index) != 0 ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    });
+    connect(m_table, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {
+        if (const qint64 revision = linkAt(index))
+            emit revisionClicked(revision);
+    });
+}
+
+void EventList::setExcerpt(std::shared_ptr<const TimelineExcerpt> excerpt)
+{
+    m_excerpt = std::move(excerpt);
+    m_places.clear();
+    m_places.reserve(qsizetype(m_excerpt->events.size()));
+    for (size_t i = 0; i < m_excerpt->events.size(); ++i)
+        m_places.insert(m_excerpt->events[i].id, i);
+    if (m_words.size() > 2 * m_places.size())
+        m_words.clear();
+    showRows();
+    fitTimeColumn();
+}
+
+void EventList::setEmptyText(const QString &title, const QString &explanation, const QString &button)
+{
+    m_empty->setContent(title, explanation, button);
+}
+
+void EventList::setShowsSource(bool showsSource)
+{
+    m_table->setColumnHidden(Source, !showsSource);
+}
+
+/// A key also finds what happened to a folder above it.
+bool EventList::matches(const TimelineEvent &event, const QString &wanted)
+{
+    const size_t hash =
+        qHashMulti(0, int(event.kind), int(event.source), event.latest, event.end, event.isOngoing,
+                   event.count, event.member, event.key, event.words, event.file);
+    Words &words = m_words[event.id];
+    if (words.text.isEmpty() || words.hash != hash) {
+        const EventText text = EventText::of(event);
+        words = {hash,
+                 QStringList{text.title, text.detail, text.source, event.member, printable(event.key)}.join(
+                     u'\n')};
+    }
+    return words.text.contains(wanted, Qt::CaseInsensitive) ||
+           (event.isFolder && !event.key.isEmpty() && wanted.startsWith(printable(event.key)));
+}
+
+void EventList::showRows()
+{
+    const QScopedValueRollback updating(m_isUpdating, true);
+    const QString wanted = m_field->text().trimmed();
+    std::vector<QByteArray> ids;
+    for (auto event = m_excerpt->events.rbegin(); event != m_excerpt->events.rend(); ++event) {
+        if (wanted.isEmpty() || matches(*event, wanted))
+            ids.push_back(QByteArray::number(event->id));
+    }
+    const bool hasRows = !ids.empty();
+    const int top = m_table->verticalScrollBar()->value();
+    const QByteArray first = top > 0 ? m_model->idAt(top) : QByteArray();
+    m_model->setGroups({{.rows = std::move(ids)}});
+    if (const int row = m_model->rowOf(first); row >= 0 && row != top) {
+        m_table->doItemsLayout(); // the scroll bar gets its range later otherwise
+        m_table->verticalScrollBar()->setValue(row);
+    }
+    m_table->viewport()->update();
+    if (!hasRows && m_table->hasFocus())
+        m_field->setFocus(Qt::OtherFocusReason);
+    m_table->setVisible(hasRows);
+    m_empty->setVisible(m_excerpt->events.empty());
+    m_noMatch->setVisible(!hasRows && !m_excerpt->events.empty());
+    showCount();
+}
+
+void EventList::showCount()
+{
+    const auto all = qint64(m_excerpt->events.size());
+    QString text = m_model->rowCount() != all
+                       ? tr("%1 of %2").arg(formatNumber(m_model->rowCount()), formatNumber(all))
+                   : all == 1 ? tr("1 event")
+                   : all > 1  ? tr("%1 events").arg(formatNumber(all))
+                              : QString();
+    if (m_excerpt->droppedEvents > 0 && all > 0)
+        text = tr("%1 · older ones not kept: %2").arg(text, formatNumber(m_excerpt->droppedEvents));
+    m_count->setText(text);
+}
+
+/// The oldest time of each form is the widest, because it is the first to have a date.
+void EventList::fitTimeColumn()
+{
+    int widest = fontMetrics().horizontalAdvance(QStringLiteral("00:00:00"));
+    const std::vector<TimelineEvent> &events = m_excerpt->events;
+    const auto dated = std::ranges::find_if(events, [](const TimelineEvent &one) { return one.latest != 0; });
+    for (const auto event : {events.begin(), dated, std::find_if_not(dated, events.end(), hasCloseTime)}) {
+        if (event != events.end())
+            widest = std::max(widest, fontMetrics().horizontalAdvance(shortEventBeginText(*event)));
+    }
+    m_table->setColumnWidth(Time, widest + 16);
+}
+
+const TimelineEvent *EventList::eventOf(const QByteArray &id) const
+{
+    const auto place = id.isEmpty() ? m_places.cend() : m_places.constFind(id.toULongLong());
+    return place == m_places.cend() ? nullptr : &m_excerpt->events[*place];
+}
+
+ListCell EventList::cellOf(const QByteArray &id, int column) const
+{
+    const TimelineEvent *const event = eventOf(id);
+    if (!event)
+        return {};
+    if (column == Time)
+        return {.text = shortEventBeginText(*event), .toolTip = eventBeginText(*event)};
+    if (column == Revision) {
+        if (event->firstRevision == 0)
+            return {};
+        const QString whyNot = m_past.whyNot(event->firstRevision, event->latest);
+        return {.text = revisionLabel(event->firstRevision),
+                .toolTip = whyNot.isEmpty() ? tr("Shows the keys as they were at this revision") : whyNot,
+                .tone = whyNot.isEmpty() ? Tone::Information : Tone::Muted};
+    }
+    const EventText text = EventText::of(*event);
+    if (column == Source)
+        return {.text = text.source, .tone = Tone::Muted};
+    const bool isCritical = text.severity == EventText::Severity::Critical;
+    QStringList details;
+    if (event->earliest != 0 && !hasCloseTime(*event))
+        details += eventBeginText(*event);
+    if (!text.detail.isEmpty())
+        details += text.detail;
+    return {.text = text.title,
+            .second = details.join(tr(" · ")),
+            .tone = isCritical ? std::optional(Tone::Error) : std::nullopt,
+            .glyph = eventGlyph(*event, text.severity),
+            .glyphTone = eventTone(text.severity),
+            .isBold = isCritical};
+}
+
+qint64 EventList::linkAt(const QModelIndex &index) const
+{
+    const TimelineEvent *const event =
+        index.column() == Revision ? eventOf(m_model->idAt(index.row())) : nullptr;
+    return event && m_past.whyNot(event->firstRevision, event->latest).isEmpty() ? event->firstRevision : 0;
+}
+
+const TimelineEvent *EventList::selected() const
+{
+    const QItemSelection selection = m_table->selectionModel()->selection();
+    return selection.isEmpty() ? nullptr : eventOf(m_model->idAt(selection.first().top()));
+}
+
+void EventList::select(quint64 id)
+{
+    if (id == 0)
+        return m_table->clearSelection();
+    if (m_model->rowOf(QByteArray::number(id)) < 0)
+        m_field->clear();
+    const QModelIndex index = m_model->index(m_model->rowOf(QByteArray::number(id)), 0);
+    m_table->selectionModel()->setCurrentIndex(index, QItemSelectionModel::ClearAndSelect |
+                                                          QItemSelectionModel::Rows);
+    m_table->scrollTo(index);
+}
+
+void EventList::focusField()
+{
+    m_field->setFocus(Qt::ShortcutFocusReason);
+    m_field->selectAll();
+}
+
+bool EventList::focusRows()
+{
+    if (m_model->rowCount() > 0)
+        m_table->setFocus(Qt::OtherFocusReason);
+    return m_model->rowCount() > 0;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/timeline/eventlook.h"
+
+#include "ui/widgets/format.h"
+#include "ui/workspace/clocktext.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+struct EventLook
+{
+    Q_DECLARE_TR_FUNCTIONS(etcdscope::EventLook)
+};
+
+} // namespace
+
+Glyph eventGlyph(const TimelineEvent &event, EventText::Severity severity)
+{
+    using enum TimelineEvent::Kind;
+    switch (event.kind) {
+    case LeaderChanged:
+        return Glyph::Star;
+    case Election:
+        return Glyph::Flag;
+    case MemberRestarted:
+    case MemberReturned:
+        return Glyph::Refresh;
+    case Started:
+        return Glyph::Playground;
+    case MemberJoined:
+    case MemberPromoted:
+        return Glyph::Add;
+    case MemberRemoved:
+    case LargeDeletion:
+        return Glyph::Remove;
+    case ConnectionLost:
+        return Glyph::Plug;
+    case AlarmCleared:
+        return Glyph::Check;
+    case Compacted:
+        return Glyph::Compact;
+    case Defragmented:
+        return Glyph::Defragment;
+    case Restored:
+        return Glyph::History;
+    case Burst:
+        return Glyph::Rising;
+    case LeasesEnded:
+        return Glyph::Clock;
+    case OwnWrites:
+        return Glyph::Changes;
+    case OwnAction:
+        return event.words == u"snapshot" ? Glyph::Download : Glyph::User;
+    case SlowSyncs:
+    case SlowRequests:
+        return Glyph::Hourglass;
+    case LeaderLost:
+    case MemberStopped:
+    case VersionChanged:
+    case AlarmRaised:
+    case QuotaPassed:
+    case Stopping:
+    case Panic:
+        break;
+    }
+    return severity == EventText::Severity::Critical  ? Glyph::Error
+           : severity == EventText::Severity::Warning ? Glyph::Warning
+                                                      : Glyph::Information;
+}
+
+std::optional<Tone> eventTone(EventText::Severity severity)
+{
+    if (severity == EventText::Severity::Usual)
+        return std::nullopt;
+    return severity == EventText::Severity::Critical ? Tone::Error : Tone::Warning;
+}
+
+bool hasCloseTime(const TimelineEvent &event)
+{
+    constexpr qint64 close = 15'000;
+    return event.earliest != 0 && event.latest - event.earliest <= close;
+}
+
+TimeSpan extentOf(const TimelineEvent &event)
+{
+    return {event.earliest != 0 ? event.earliest : event.latest, std::max(event.latest, event.end)};
+}
+
+QString eventBeginText(const TimelineEvent &event)
+{
+    return event.earliest != 0 ? timesText({event.earliest, event.latest}) : shortEventBeginText(event);
+}
+
+QString shortEventBeginText(const TimelineEvent &event)
+{
+    if (event.latest == 0)
+        return EventLook::tr("no time");
+    return hasCloseTime(event) ? momentText(event.latest)
+                               : EventLook::tr("before %1").arg(momentText(event.latest));
+}
+
+QString revisionLabel(qint64 revision)
+{
+    return EventLook::tr("r %1").arg(formatNumber(revision));
+}
+
+} // namespace etcdscope

@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/timeline/momentpage.h"
+
+#include "ui/timeline/eventlook.h"
+#include "ui/timeline/pastkeys.h"
+#include "ui/timeline/slowrequestview.h"
+#include "ui/widgets/accessibility.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/clocktext.h"
+#include "ui/workspace/itempage.h"
+
+#include <QLabel>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <chrono>
+
+namespace etcdscope {
+
+MomentPage::MomentPage(LogSet &logs, const PastKeys &past, QAction *keys, QWidget *parent)
+    : QWidget(parent)
+    , m_past(past)
+    , m_back(new QToolButton(this))
+    , m_title(new CutLabel(this))
+    , m_facts(new FactsLabel(this))
+    , m_text(makeSentences(QStringLiteral("timelineText"), this))
+    , m_whyNot(new NoteLine(Glyph::Information, QStringLiteral("timelineWhyNoKeys"), this))
+    , m_requests(new SlowRequestView(logs, this))
+{
+    setAccessibleRole(*this, QAccessible::Grouping, m_title);
+    setObjectName(QStringLiteral("timelineMoment"));
+    m_back->setObjectName(QStringLiteral("timelineBack"));
+    m_back->setText(tr("Back"));
+    m_back->setFocusPolicy(Qt::StrongFocus);
+    m_back->hide();
+    m_title->setObjectName(QStringLiteral("timelineTitle"));
+    makeBold(m_title);
+    m_facts->setObjectName(QStringLiteral("timelineFacts"));
+    m_text->setContentsMargins(16, 10, 16, 8);
+    m_text->setAlignment(Qt::AlignTop | Qt::AlignLeading);
+    m_whyNot->setContentsMargins(16, 0, 16, 6);
+
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    head->parts().setSpacing(8);
+    head->parts().addWidget(m_back);
+    head->parts().addWidget(m_title, 1);
+    if (keys) {
+        m_keys = newActionButton(keys, this);
+        setButtonRole(*m_keys, ButtonRole::Main);
+        head->parts().addWidget(m_keys);
+    }
+    auto *const second = new FrameRow(FrameRow::Kind::Second, this);
+    second->parts().addWidget(m_facts, 1);
+
+    auto *const body = new QWidget;
+    auto *const column = new QVBoxLayout(body);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(m_text);
+    column->addWidget(m_whyNot);
+    column->addWidget(m_requests, 1);
+    column->addStretch();
+    QScrollArea *const scrolled = inScrollArea(body, this);
+    body->setBackgroundRole(QPalette::Base);
+
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(head);
+    layout->addWidget(second);
+    layout->addWidget(scrolled, 1);
+
+    connect(m_back, &QToolButton::clicked, this, &MomentPage::backRequested);
+    connect(m_facts, &FactsLabel::linkClicked, this, &MomentPage::revisionClicked);
+}
+
+void MomentPage::setTexts(const QString &title, const QString &text, bool showsRequests)
+{
+    m_title->setText(title);
+    m_text->setText(text);
+    m_text->setVisible(!text.isEmpty());
+    m_requests->setVisible(showsRequests);
+}
+
+void MomentPage::presentEvent(const TimelineEvent &event, const TimelineEvent *next)
+{
+    const auto revision = [&](const QString &words, qint64 number) {
+        return Fact{words, revisionLabel(number), m_past.whyNot(number, event.latest).isEmpty() ? number : 0};
+    };
+    const QString alone = QStringLiteral("%1");
+    QList<Fact> facts{{alone, eventBeginText(event)}};
+    if (event.isOngoing)
+        facts += Fact{tr("last seen at %1"), momentText(extentOf(event).end)};
+    else if (event.end / 1'000 > event.latest / 1'000)
+        facts += Fact{tr("to %1", "the end of a span"), momentText(event.end)};
+    if (event.firstRevision != 0)
+        facts += revision(alone, event.firstRevision);
+    if (event.firstRevision != 0 && event.lastRevision > event.firstRevision)
+        facts += revision(tr("to %1", "the end of a span"), event.lastRevision);
+    m_facts->setFacts(facts);
+
+    const EventText text = EventText::of(event);
+    QStringList lines;
+    if (!text.detail.isEmpty())
+        lines += tr("%1: %2").arg(text.title, text.detail);
+    if (!text.sentence.isEmpty())
+        lines += text.sentence;
+    // Only where it is certain which came first.
+    constexpr qint64 soon = 5 * 60'000;
+    const qint64 end = extentOf(event).end;
+    if (next && !event.isOngoing && hasCloseTime(event) && hasCloseTime(*next) && next->earliest >= end &&
+        next->latest - end <= soon) {
+        const std::chrono::seconds later((next->latest - end + 999) / 1'000);
+        lines += tr("About %1 later: %2").arg(formatDuration(later), EventText::of(*next).title);
+    }
+    if (event.file.isEmpty() || text.source != event.file)
+        lines += tr("Source: %1").arg(text.source);
+    if (!event.file.isEmpty())
+        m_requests->setEvent(event);
+    setTexts(text.title, lines.join(u'\n'), !event.file.isEmpty());
+}
+
+void MomentPage::presentTime(qint64 time, qint64 lowest, qint64 highest)
+{
+    const qint64 link = m_past.whyNot(lowest, time).isEmpty() ? lowest : 0;
+    QList<Fact> facts;
+    if (lowest != 0)
+        facts += Fact{lowest == highest ? QStringLiteral("%1") : tr("about %1"), revisionLabel(lowest), link};
+    m_facts->setFacts(facts);
+    setTexts(momentText(time),
+             lowest == 0         ? tr("The charts show their values at this time.")
+             : lowest == highest ? tr("The cluster was at %1 then.").arg(revisionLabel(lowest))
+                                 : tr("The cluster was between %1 and %2 then. etcd keeps no times, so this "
+                                      "is as exact as this tab has seen it.")
+                                       .arg(revisionLabel(lowest), revisionLabel(highest)),
+             false);
+}
+
+void MomentPage::presentSpan(TimeSpan requests)
+{
+    if (requests.end == 0) {
+        m_facts->setFacts({});
+        return setTexts(
+            tr("No event is selected"),
+            tr("Select an event, or click a time in the charts. Drag to look closer, and press Esc to go "
+               "back.") +
+                u'\n' +
+                tr("With a log of etcd for this span, the clients that sent slow requests are ranked here."),
+            false);
+    }
+    m_facts->setFacts({{QStringLiteral("%1"), momentText(requests.begin)},
+                       {tr("to %1", "the end of a span"), momentText(requests.end)}});
+    m_requests->setSpan(requests);
+    setTexts(tr("Slow requests of the whole span"), {}, true);
+}
+
+void MomentPage::setWhyNoKeys(const QString &reason)
+{
+    m_whyNot->setText(m_keys ? reason : QString());
+}
+
+void MomentPage::setCoversList(bool coversList)
+{
+    m_back->setVisible(coversList);
+    setFocusProxy(coversList ? m_back : nullptr);
+}
+
+} // namespace etcdscope

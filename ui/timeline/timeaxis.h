@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/timeline/timeline.h"
+
+#include <QString>
+
+#include <vector>
+
+namespace etcdscope {
+
+/// Lays a span of time over the pixels from `left` to `right`.
+struct TimeAxis
+{
+    struct Tick
+    {
+        qint64 time = 0;
+        QString label = {};
+    };
+
+    TimeSpan span = {};
+    double left = 0;
+    double right = 1;
+
+    /// Both stay within the axis.
+    [[nodiscard]] double xOf(qint64 time) const;
+    [[nodiscard]] qint64 timeAt(double x) const;
+    /// Round local times that are at least about `distance` pixels apart. Midnight is labelled with its date.
+    [[nodiscard]] std::vector<Tick> ticks(double distance) const;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,473 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/timeline/timelinecharts.h"
+
+#include "ui/timeline/eventlook.h"
+#include "ui/widgets/accessibility.h"
+#include "ui/widgets/announce.h"
+#include "ui/widgets/menubutton.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/clocktext.h"
+
+#include <QApplication>
+#include <QHelpEvent>
+#include <QKeyEvent>
+#include <QMenu>
+#include <QMouseEvent>
+#include <QToolTip>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <map>
+#include <tuple>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+struct ChartKindFacts
+{
+    TimelineChart::Kind kind;
+    const char *name; ///< as it is stored
+    Figure unit;
+};
+
+/// In the order in which they are shown until the user chooses.
+constexpr std::array chartKindFacts{
+    ChartKindFacts{TimelineChart::Kind::DatabaseSize, "database", Figure::DatabaseSize},
+    ChartKindFacts{TimelineChart::Kind::WrittenBytes, "written", Figure::Sent},
+    ChartKindFacts{TimelineChart::Kind::SlowestRequest, "slowest", Figure::Commit},
+    ChartKindFacts{TimelineChart::Kind::Memory, "memory", Figure::Memory},
+    ChartKindFacts{TimelineChart::Kind::LogSync, "logSync", Figure::LogSync},
+    ChartKindFacts{TimelineChart::Kind::Writes, "writes", Figure::Calls},
+    ChartKindFacts{TimelineChart::Kind::RoundTrip, "roundTrip", Figure::RoundTrip},
+    ChartKindFacts{TimelineChart::Kind::Commit, "commit", Figure::Commit},
+    ChartKindFacts{TimelineChart::Kind::Calls, "calls", Figure::Calls}};
+
+const ChartKindFacts &factsOfChart(TimelineChart::Kind kind)
+{
+    return *std::ranges::find(chartKindFacts, kind, &ChartKindFacts::kind);
+}
+
+/// The point that covers `time`, or else one that misses it by at most `reach`.
+const TimelineChart::Point *chartPointAt(const TimelineChart::Line &line, qint64 time, qint64 reach)
+{
+    const auto after = std::ranges::partition_point(
+        line.points, [time](const TimelineChart::Point &point) { return point.span.end < time; });
+    if (after != line.points.end() && after->span.begin - reach <= time)
+        return &*after;
+    return after != line.points.begin() && (after - 1)->span.end + reach >= time ? &*(after - 1) : nullptr;
+}
+
+const TimelineChart::Point *highestChartPoint(const TimelineChart::Line &line)
+{
+    return line.points.empty() ? nullptr
+                               : &*std::ranges::max_element(line.points, {}, &TimelineChart::Point::value);
+}
+
+} // namespace
+
+TimelineCharts::TimelineCharts(QWidget *parent)
+    : QWidget(parent)
+{
+    setAccessibleRole(*this, QAccessible::Chart);
+    setObjectName(QStringLiteral("timelineCharts"));
+    setAccessibleName(tr("Charts and events over time"));
+    setFocusPolicy(Qt::StrongFocus);
+    setMouseTracking(true);
+    setAttribute(Qt::WA_OpaquePaintEvent);
+    for (size_t row = 0; row < m_maxCharts; ++row) {
+        m_names.push_back(new MenuButton(
+            QStringLiteral("timelineChart%1").arg(row + 1),
+            [this, row](QMenu &menu) { fillChartMenu(menu, row); }, this));
+        m_names.back()->setAccessibleName(tr("Choose another chart"));
+        m_names.back()->setToolTip(tr("Choose another chart"));
+    }
+    setOrder({});
+}
+
+void TimelineCharts::setExcerpt(std::shared_ptr<const TimelineExcerpt> excerpt, bool isLive)
+{
+    m_rows.clear();
+    m_excerpt = std::move(excerpt);
+    m_isLive = isLive;
+    rebuild();
+}
+
+void TimelineCharts::setSelection(quint64 event, qint64 time)
+{
+    if (m_selected != event || m_chosenTime != time)
+        m_hoverTime = 0;
+    m_selected = event;
+    m_chosenTime = time;
+    describe();
+}
+
+void TimelineCharts::setMaxCharts(int count)
+{
+    const size_t most = std::min(size_t(count), m_names.size());
+    if (std::exchange(m_maxCharts, most) != most)
+        rebuild();
+}
+
+QStringList TimelineCharts::order() const
+{
+    QStringList names;
+    for (const TimelineChart::Kind kind : m_order)
+        names += QLatin1String(factsOfChart(kind).name);
+    return names;
+}
+
+void TimelineCharts::setOrder(const QStringList &names)
+{
+    m_order.clear();
+    for (const ChartKindFacts &facts : chartKindFacts)
+        m_order.push_back(facts.kind);
+    std::ranges::stable_sort(m_order, {}, [&names](TimelineChart::Kind kind) {
+        const qsizetype place = names.indexOf(QLatin1String(factsOfChart(kind).name));
+        return place < 0 ? names.size() : place;
+    });
+    rebuild();
+}
+
+int TimelineCharts::points() const
+{
+    constexpr int pixelsInStep = 4;
+    return std::max(int(axis().right - axis().left) / pixelsInStep, 50);
+}
+
+// --- what is drawn ---
+
+void TimelineCharts::rebuild()
+{
+    m_rows.clear();
+    for (const TimelineChart::Kind kind : m_order) {
+        const auto chart = std::ranges::find(m_excerpt->charts, kind, &TimelineChart::kind);
+        if (chart == m_excerpt->charts.end() || m_rows.size() == m_maxCharts)
+            continue;
+        Row row{.chart = &*chart};
+        double highest = 0;
+        for (const TimelineChart::Line &line : chart->lines) {
+            if (const auto *const peak = highestChartPoint(line);
+                peak && (!row.highest || peak->value > highest)) {
+                highest = peak->value;
+                row.highest = &line;
+            }
+        }
+        row.scale = ChartScale::fit(factsOfChart(kind).unit, highest, chart->limit);
+        if (row.highest)
+            m_rows.push_back(row);
+    }
+    for (size_t row = 0; row < m_names.size(); ++row) {
+        MenuButton &name = *m_names[row];
+        if (row >= m_rows.size()) {
+            name.hide();
+            continue;
+        }
+        name.setWords(EventText::titleOf(m_rows[row].chart->kind));
+        name.setGeometry(10, int(row) * rowHeight() + 4, std::min(name.sizeHint().width(), namesWidth() - 10),
+                         fontMetrics().height() + 6);
+        name.show();
+    }
+    setFixedHeight(marksArea().bottom() + fontMetrics().height() + 11);
+    placeMarks();
+    describe();
+}
+
+void TimelineCharts::placeMarks()
+{
+    // Making the words of thousands of events would take too long.
+    std::map<std::tuple<TimelineEvent::Kind, TimelineEvent::Source, bool>, EventText::Severity> severities;
+    const std::vector<TimelineEvent> &events = m_excerpt->events;
+    const TimeAxis line = axis();
+    const int distance = markWidth();
+    m_marks.clear();
+    for (size_t i = 0; i < events.size(); ++i) {
+        const TimelineEvent &event = events[i];
+        if (event.latest == 0)
+            continue;
+        const auto [known, isNew] = severities.try_emplace({event.kind, event.source, event.isOngoing});
+        if (isNew)
+            known->second = EventText::of(event).severity;
+        const double x = line.xOf(event.latest);
+        // A count needs more room than a glyph.
+        if (m_marks.empty() ||
+            x - m_marks.back().x >= distance * (m_marks.back().last > m_marks.back().first ? 1.6 : 1.2))
+            m_marks.push_back({x, i, i, known->second});
+        m_marks.back().last = i;
+        m_marks.back().severity = std::min(m_marks.back().severity, known->second);
+    }
+}
+
+void TimelineCharts::fillChartMenu(QMenu &menu, size_t row)
+{
+    if (row >= m_rows.size())
+        return;
+    const TimelineChart::Kind shown = m_rows[row].chart->kind;
+    for (const TimelineChart &chart : m_excerpt->charts) {
+        addChoice(menu, EventText::titleOf(chart.kind), chart.kind == shown,
+                  [this, shown, kind = chart.kind] {
+                      std::iter_swap(std::ranges::find(m_order, shown), std::ranges::find(m_order, kind));
+                      rebuild();
+                  });
+    }
+}
+
+void TimelineCharts::resizeEvent(QResizeEvent *)
+{
+    rebuild();
+}
+
+// --- the cursor ---
+
+qint64 TimelineCharts::cursorTime() const
+{
+    const qint64 time = m_drag ? m_drag->end : m_hoverTime != 0 ? m_hoverTime : m_chosenTime;
+    return time >= m_excerpt->span.begin && time <= m_excerpt->span.end ? time : 0;
+}
+
+const TimelineEvent *TimelineCharts::selectedEvent() const
+{
+    if (m_selected == 0)
+        return nullptr;
+    const auto found = std::ranges::find(m_excerpt->events, m_selected, &TimelineEvent::id);
+    return found == m_excerpt->events.end() ? nullptr : &*found;
+}
+
+/// Of the member of the selected event, or else of the member with the highest peak.
+TimelineCharts::Readout TimelineCharts::readoutOf(const Row &row) const
+{
+    constexpr qint64 stillCurrent = 30'000;
+    const bool hasBars = row.chart->kind == TimelineChart::Kind::SlowestRequest;
+    const qint64 time = cursorTime();
+    const qint64 reach = (m_excerpt->span.end - m_excerpt->span.begin) / points() / 2;
+    const TimelineEvent *const event = selectedEvent();
+    const bool showsPeak = time == 0 && (hasBars || !m_isLive);
+    const auto pointOf = [&](const TimelineChart::Line &line) {
+        return showsPeak   ? highestChartPoint(line)
+               : time != 0 ? chartPointAt(line, time, reach)
+                           : chartPointAt(line, m_excerpt->span.end, stillCurrent);
+    };
+    Readout readout{.line = row.highest};
+    bool isOfEvent = false;
+    for (const TimelineChart::Line &line : row.chart->lines) {
+        if (event && !hasBars && line.member == event->member) {
+            readout.line = &line;
+            isOfEvent = true;
+        }
+    }
+    readout.point = pointOf(*readout.line);
+    if (hasBars || (!readout.point && !isOfEvent)) {
+        for (const TimelineChart::Line &line : row.chart->lines) {
+            if (const auto *const point = pointOf(line);
+                point && (!readout.point || point->value > readout.point->value)) {
+                readout.line = &line;
+                readout.point = point;
+            }
+        }
+    }
+    readout.value =
+        readout.point ? EventText::figureOf(row.chart->kind, readout.point->value) : QStringLiteral("–");
+    const QString member = readout.point || isOfEvent ? readout.line->member : QString();
+    if (showsPeak)
+        readout.note = member.isEmpty() ? tr("highest") : tr("highest, of %1").arg(member);
+    else if (!member.isEmpty())
+        readout.note = tr("of %1", "a member").arg(member);
+    return readout;
+}
+
+void TimelineCharts::describe()
+{
+    const TimeSpan span =
+        m_drag ? TimeSpan{std::min(m_drag->begin, m_drag->end), std::max(m_drag->begin, m_drag->end)}
+               : m_excerpt->span;
+    const QString range = tr("From %1 to %2").arg(momentText(span.begin), momentText(span.end));
+    QStringList lines;
+    if (cursorTime() != 0 && !m_drag)
+        lines += momentText(cursorTime());
+    else if (span.end != 0)
+        lines += range;
+    for (const Row &row : m_rows) {
+        const Readout readout = readoutOf(row);
+        lines +=
+            tr("%1: %2 %3").arg(EventText::titleOf(row.chart->kind), readout.value, readout.note).trimmed();
+    }
+    for (const TimeSpan &unseen : m_excerpt->unseen) {
+        constexpr qsizetype maxLines = 10;
+        const bool isMeant =
+            cursorTime() == 0 || (unseen.begin <= cursorTime() && cursorTime() <= unseen.end);
+        if (isMeant && lines.size() < maxLines)
+            lines += tr("Not recorded from %1 to %2").arg(momentText(unseen.begin), momentText(unseen.end));
+    }
+    setAccessibleDescription(lines.join(u'\n'));
+    update();
+}
+
+// --- the mouse ---
+
+const TimelineCharts::Mark *TimelineCharts::markAt(const QPointF &place) const
+{
+    if (m_marks.empty() || place.y() < marksArea().top() || place.y() > marksArea().bottom())
+        return nullptr;
+    const auto distance = [&place](const Mark &mark) { return std::abs(mark.x - place.x()); };
+    const Mark &nearest = *std::ranges::min_element(m_marks, {}, distance);
+    return distance(nearest) <= markWidth() * 0.7 ? &nearest : nullptr;
+}
+
+QString TimelineCharts::tipAt(const QPoint &place) const
+{
+    constexpr size_t maxLines = 8;
+    QStringList lines;
+    if (const Mark *const mark = markAt(place)) {
+        for (size_t i = mark->first; i <= mark->last && i < mark->first + maxLines; ++i)
+            lines += tr("%1: %2").arg(shortEventBeginText(m_excerpt->events[i]),
+                                      EventText::of(m_excerpt->events[i]).title);
+        if (mark->last >= mark->first + maxLines)
+            lines += tr("%1 more").arg(mark->last + 1 - mark->first - maxLines);
+    } else if (const auto row = size_t(place.y() / rowHeight());
+               row < m_rows.size() && place.x() >= axis().left) {
+        const TimelineChart &chart = *m_rows[row].chart;
+        for (const TimelineChart::Line &line : chart.lines) {
+            if (const auto *const point = chartPointAt(line, axis().timeAt(place.x()), 0);
+                point && chart.lines.size() > 1)
+                lines += tr("%1: %2").arg(line.member, EventText::figureOf(chart.kind, point->value));
+        }
+    }
+    return lines.join(u'\n');
+}
+
+bool TimelineCharts::event(QEvent *event)
+{
+    if (event->type() == QEvent::FontChange)
+        rebuild();
+    if (event->type() == QEvent::FocusOut && m_drag && !m_pressX) {
+        m_drag.reset();
+        describe();
+    }
+    if (event->type() != QEvent::ToolTip)
+        return QWidget::event(event);
+    const auto *const help = static_cast<QHelpEvent *>(event);
+    if (const QString tip = tipAt(help->pos()); !tip.isEmpty())
+        QToolTip::showText(help->globalPos(), plainToolTip(tip), this);
+    else
+        QToolTip::hideText();
+    return true;
+}
+
+void TimelineCharts::mousePressEvent(QMouseEvent *event)
+{
+    const double x = event->position().x();
+    if (m_excerpt->span.end == 0 || x < axis().left - markWidth())
+        return;
+    m_drag.reset();
+    if (event->button() == Qt::LeftButton)
+        m_pressX = x;
+    else if (event->button() == Qt::RightButton) // for the context menu
+        emit timeChosen(axis().timeAt(x));
+}
+
+void TimelineCharts::mouseMoveEvent(QMouseEvent *event)
+{
+    const double x = event->position().x();
+    if (m_pressX && (m_drag || std::abs(x - *m_pressX) >= QApplication::startDragDistance()))
+        m_drag = TimeSpan{m_drag ? m_drag->begin : axis().timeAt(*m_pressX), axis().timeAt(x)};
+    m_hoverTime = x < axis().left ? 0 : axis().timeAt(x);
+    describe();
+}
+
+void TimelineCharts::mouseReleaseEvent(QMouseEvent *event)
+{
+    if (event->button() != Qt::LeftButton || !std::exchange(m_pressX, {}))
+        return;
+    m_hoverTime = 0;
+    if (const std::optional<TimeSpan> drag = std::exchange(m_drag, {})) {
+        emit spanChosen({std::min(drag->begin, drag->end), std::max(drag->begin, drag->end)});
+    } else if (const Mark *const mark = markAt(event->position())) {
+        // Each further click on a count goes to its next event.
+        size_t next = mark->first;
+        for (size_t i = mark->first; i < mark->last; ++i)
+            next = m_excerpt->events[i].id == m_selected ? i + 1 : next;
+        emit eventChosen(m_excerpt->events[next].id);
+    } else {
+        emit timeChosen(axis().timeAt(event->position().x()));
+    }
+}
+
+void TimelineCharts::leaveEvent(QEvent *)
+{
+    m_hoverTime = 0;
+    describe();
+}
+
+// --- the keyboard ---
+
+void TimelineCharts::moveCursor(qint64 time, bool extends)
+{
+    time = std::clamp(time, m_excerpt->span.begin, m_excerpt->span.end);
+    if (extends) {
+        m_drag = TimeSpan{m_drag              ? m_drag->begin
+                          : cursorTime() != 0 ? cursorTime()
+                                              : m_excerpt->span.end,
+                          time};
+        describe();
+    } else {
+        m_drag.reset();
+        emit timeChosen(time);
+    }
+    announce(*this, accessibleDescription());
+}
+
+void TimelineCharts::stepToEvent(bool isForward)
+{
+    const std::vector<TimelineEvent> &events = m_excerpt->events;
+    const qint64 time = cursorTime() != 0 ? cursorTime() : m_excerpt->span.end;
+    const TimelineEvent *const selected = selectedEvent();
+    const auto later =
+        std::ranges::partition_point(events, [time](const TimelineEvent &one) { return one.latest <= time; });
+    const qint64 next = selected ? selected - events.data() + (isForward ? 1 : -1)
+                                 : later - events.begin() - (isForward ? 0 : 1);
+    if (next < 0 || size_t(next) >= events.size())
+        return;
+    const TimelineEvent event = events[size_t(next)];
+    m_drag.reset();
+    emit eventChosen(event.id);
+    announce(*this, tr("%1: %2").arg(shortEventBeginText(event), EventText::of(event).title));
+}
+
+void TimelineCharts::keyPressEvent(QKeyEvent *event)
+{
+    const TimeSpan span = m_excerpt->span;
+    const qint64 step = std::max<qint64>((span.end - span.begin) / 100, 1'000);
+    const qint64 time = cursorTime() != 0 ? cursorTime() : span.end;
+    const bool extends = event->modifiers() & Qt::ShiftModifier;
+    switch (span.end == 0 ? 0 : event->key()) {
+    case Qt::Key_Left:
+        return moveCursor(time - step, extends);
+    case Qt::Key_Right:
+        return moveCursor(time + step, extends);
+    case Qt::Key_Home:
+        return moveCursor(span.begin, extends);
+    case Qt::Key_End:
+        return moveCursor(span.end, extends);
+    case Qt::Key_PageUp:
+    case Qt::Key_PageDown:
+        return stepToEvent(event->key() == Qt::Key_PageDown);
+    case Qt::Key_Return:
+    case Qt::Key_Enter:
+        if (const std::optional<TimeSpan> drag = std::exchange(m_drag, {}))
+            emit spanChosen({std::min(drag->begin, drag->end), std::max(drag->begin, drag->end)});
+        else
+            emit activated();
+        return;
+    case Qt::Key_Escape:
+        m_pressX.reset();
+        if (std::exchange(m_drag, {}))
+            return describe();
+        [[fallthrough]];
+    default:
+        QWidget::keyPressEvent(event);
+    }
+}
+
+} // namespace etcdscope

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/timeline/timeline.h"
+#include "core/timeline/timelineexcerpt.h"
+#include "ui/clustertext/chartscale.h"
+#include "ui/timeline/timeaxis.h"
+#include "ui/timelinetext/eventtext.h"
+
+#include <QStringList>
+#include <QWidget>
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+class QMenu;
+class QPainter;
+
+namespace etcdscope {
+
+class MenuButton;
+
+/// A few charts and the marks of events on one time axis, with one cursor. The cursor follows the mouse, and
+/// otherwise rests at the chosen time or at the selected event. The owner decides what is selected and
+/// chosen.
+///
+/// Left, Right, Home and End choose a time, and with Shift a span, which Enter confirms. Page Up and Page
+/// Down go from event to event.
+class TimelineCharts final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(TimelineCharts)
+
+public:
+    explicit TimelineCharts(QWidget *parent);
+
+    /// `isLive`: the span ends now.
+    void setExcerpt(std::shared_ptr<const TimelineExcerpt> excerpt, bool isLive);
+    /// `event` is an id and `time` the place of the cursor; 0 = none.
+    void setSelection(quint64 event, qint64 time);
+    /// At most four.
+    void setMaxCharts(int count);
+    /// The names of all kinds of chart. The first that have data are shown.
+    [[nodiscard]] QStringList order() const;
+    void setOrder(const QStringList &names);
+    /// How many points of a line are worth drawing.
+    [[nodiscard]] int points() const;
+    [[nodiscard]] TimeAxis axis() const;
+
+signals:
+    void eventChosen(quint64 id);
+    void timeChosen(qint64 time);
+    void spanChosen(etcdscope::TimeSpan span);
+    /// Enter was pressed without a span.
+    void activated();
+
+protected:
+    bool event(QEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+    void mousePressEvent(QMouseEvent *event) override;
+    void mouseMoveEvent(QMouseEvent *event) override;
+    void mouseReleaseEvent(QMouseEvent *event) override;
+    void leaveEvent(QEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    struct Row
+    {
+        const TimelineChart *chart = nullptr;
+        ChartScale scale = {};
+        const TimelineChart::Line *highest = nullptr;
+    };
+    /// What stands at the left of a chart.
+    struct Readout
+    {
+        const TimelineChart::Line *line = nullptr;
+        const TimelineChart::Point *point = nullptr; ///< null = not known
+        QString value = {};
+        QString note = {};
+    };
+    /// The events from `first` to `last` of the excerpt, which are too close for marks of their own.
+    struct Mark
+    {
+        double x = 0;
+        size_t first = 0;
+        size_t last = 0;
+        EventText::Severity severity = EventText::Severity::Usual;
+    };
+
+    void rebuild();
+    void placeMarks();
+    void fillChartMenu(QMenu &menu, size_t row);
+    void describe();
+    void stepToEvent(bool isForward);
+    void moveCursor(qint64 time, bool extends);
+    [[nodiscard]] qint64 cursorTime() const;
+    [[nodiscard]] const TimelineEvent *selectedEvent() const;
+    [[nodiscard]] const Mark *markAt(const QPointF &place) const;
+    [[nodiscard]] Readout readoutOf(const Row &row) const;
+    [[nodiscard]] QString tipAt(const QPoint &place) const;
+
+    // These are in timelinechartspainting.cpp.
+    [[nodiscard]] int rowHeight() const;
+    [[nodiscard]] int namesWidth() const;
+    [[nodiscard]] int markWidth() const;
+    [[nodiscard]] QFont smallFont() const;
+    [[nodiscard]] QRect marksArea() const;
+    void paintBands(QPainter &painter) const;
+    void paintScale(QPainter &painter, const Row &row, const QRectF &plot) const;
+    void paintChart(QPainter &painter, const Row &row, int top) const;
+    void paintMarks(QPainter &painter) const;
+    void paintAxis(QPainter &painter) const;
+
+    std::shared_ptr<const TimelineExcerpt> m_excerpt = std::make_shared<TimelineExcerpt>();
+    std::vector<TimelineChart::Kind> m_order;
+    std::vector<Row> m_rows; // point into m_excerpt
+    std::vector<Mark> m_marks;
+    std::vector<MenuButton *> m_names;
+    size_t m_maxCharts = 4;
+    bool m_isLive = false;
+    quint64 m_selected = 0;
+    qint64 m_chosenTime = 0;
+    qint64 m_hoverTime = 0;
+    std::optional<double> m_pressX;
+    std::optional<TimeSpan> m_drag; // from where it began, so it may run backwards
+};
+
+} // namespace etcdscope

@@ -1,0 +1,409 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/timeline/timelinepage.h"
+
+#include "core/keys/revisionclock.h"
+#include "core/session/session.h"
+#include "core/timeline/logset.h"
+#include "core/timeline/timelinerecorder.h"
+#include "ui/report/savereport.h"
+#include "ui/timeline/eventlist.h"
+#include "ui/timeline/eventlook.h"
+#include "ui/timeline/logbar.h"
+#include "ui/timeline/momentpage.h"
+#include "ui/timeline/pastkeys.h"
+#include "ui/timeline/spanchooser.h"
+#include "ui/timeline/timelinecharts.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/listandpage.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/clocktext.h"
+#include "ui/workspace/itempage.h"
+#include "ui/workspace/workspace.h"
+
+#include <QAction>
+#include <QJsonArray>
+#include <QKeyEvent>
+#include <QSplitter>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+TimelinePage::TimelinePage(Session &session, ActionRegistry &registry, QWidget *parent)
+    : QWidget(parent)
+    , m_session(&session)
+    , m_recorder(TimelineRecorder::of(session))
+    , m_logs(m_recorder->logs())
+    , m_past(new PastKeys(&session.firstLink()->keys(), &m_recorder->timeline(), this))
+{
+    buildActions(registry);
+    buildParts(registry);
+    connectParts();
+    connect(&m_recorder->timeline(), &Timeline::eventsChanged, this, &TimelinePage::refreshSoon);
+}
+
+TimelinePage::TimelinePage(LogSet &logs, ActionRegistry &registry, QWidget *parent)
+    : QWidget(parent)
+    , m_logs(logs)
+    , m_past(new PastKeys(nullptr, nullptr, this))
+{
+    buildActions(registry);
+    buildParts(registry);
+    connectParts();
+}
+
+TimelinePage::~TimelinePage()
+{
+    // These borrow from the recorder, which would go first.
+    m_logs.disconnect(this);
+    m_list->disconnect(this);
+    delete m_parts;
+    delete m_logBar;
+    delete m_past;
+}
+
+void TimelinePage::buildActions(ActionRegistry &registry)
+{
+    const QString group = tr("Timeline");
+    if (m_session) {
+        m_keys = registry.add(this, {.id = "timeline.keys",
+                                     .text = tr("&Keys at This Time"),
+                                     .group = group,
+                                     .effect = ActionRegistry::Effect::Reads});
+        ActionRegistry::setUnavailable(m_keys, tr("Select an event or a time in the timeline first."));
+        connect(m_keys, &QAction::triggered, this, [this] { showKeysAt(m_revision); });
+    }
+    m_find = registry.add(this, {.id = "timeline.find",
+                                 .text = tr("&Find Events"),
+                                 .group = group,
+                                 .shortcuts = {QKeySequence::Find}});
+    m_requests =
+        registry.add(this, {.id = "timeline.requests", .text = tr("Slow Re&quests"), .group = group});
+    m_requests->setIcon(glyphIcon(Glyph::Hourglass));
+    ActionRegistry::setUnavailable(m_requests, tr("The timeline shows no log."));
+    m_back =
+        registry.add(this, {.id = "timeline.back", .text = tr("&Back to the Span Before"), .group = group});
+    ActionRegistry::setUnavailable(m_back, tr("Drag in the charts to choose a span first."));
+    m_report =
+        registry.add(m_session && parentWidget() ? parentWidget() : this,
+                     {.id = "timeline.saveReport",
+                      .text = tr("Save &Report…"),
+                      .group = group,
+                      .effect = m_session ? ActionRegistry::Effect::Reads : ActionRegistry::Effect::Local});
+    m_report->setIcon(glyphIcon(Glyph::Download));
+}
+
+void TimelinePage::buildParts(ActionRegistry &registry)
+{
+    setObjectName(QStringLiteral("timelinePage"));
+    m_head = new FrameRow(FrameRow::Kind::Head, this);
+    m_span = new SpanChooser(m_session != nullptr, m_head);
+    m_since = new CutLabel(m_head);
+    m_since->setObjectName(QStringLiteral("timelineSince"));
+    m_since->setForegroundRole(QPalette::PlaceholderText);
+    m_logBar = new LogBar(m_logs, registry, m_head);
+    m_reportButton = newHeadButton(m_report, m_head);
+    m_head->parts().setContentsMargins(8, 0, 8, 1);
+    m_head->parts().addWidget(m_span->button());
+    m_head->parts().addSpacing(4);
+    m_head->parts().addWidget(m_since, 1);
+    m_head->parts().addWidget(m_logBar);
+    m_head->parts().addWidget(m_reportButton);
+    m_head->parts().addWidget(newMoreButton(QStringLiteral("timelineMore"),
+                                            tr("More actions for the timeline"),
+                                            {m_logBar->pasteAction(), m_requests, m_back, m_find}, m_head));
+
+    const QList<QAction *> ofMoment = m_keys ? QList{m_keys} : QList<QAction *>();
+    m_charts = new TimelineCharts(this);
+    m_charts->setContextMenuPolicy(Qt::ActionsContextMenu);
+    m_charts->addActions(ofMoment + QList{m_back});
+    m_list = new EventList(*m_past, m_requests, ofMoment, this);
+    m_page = new MomentPage(m_logs, *m_past, m_keys, this);
+    m_parts = new ListAndPage(QStringLiteral("timelineSplitter"), m_list, m_page, this);
+    m_parts->setLeastWidths(590, 440);
+    m_parts->splitter().setStretchFactor(0, 3);
+    m_parts->splitter().setStretchFactor(1, 2);
+    m_parts->splitter().setSizes({732, 488});
+
+    m_layout = new QVBoxLayout(this);
+    m_layout->setContentsMargins(0, 0, 0, 0);
+    m_layout->setSpacing(0);
+    m_layout->addWidget(m_head);
+    m_layout->addWidget(m_logBar->messageBar());
+    m_layout->addWidget(m_charts);
+    m_layout->addWidget(m_parts, 1);
+    m_usualState = saveState();
+}
+
+void TimelinePage::connectParts()
+{
+    m_timer.setSingleShot(true);
+    connect(&m_timer, &QTimer::timeout, this, &TimelinePage::refresh);
+    connect(&m_logs, &LogSet::changed, this, &TimelinePage::refreshSoon);
+    connect(m_span, &SpanChooser::changed, this, &TimelinePage::refresh);
+    connect(m_past, &PastKeys::changed, this, &TimelinePage::refreshSoon);
+
+    connect(m_find, &QAction::triggered, this, [this] {
+        m_parts->turnToList();
+        m_list->focusField();
+    });
+    connect(m_requests, &QAction::triggered, this, [this] {
+        chooseTime(0);
+        openPage();
+    });
+    connect(m_back, &QAction::triggered, m_span, &SpanChooser::goBack);
+    connect(m_report, &QAction::triggered, this, [this] {
+        const TimeSpan shown = isVisible() ? span() : TimeSpan();
+        m_session ? saveReport(*m_session, shown, this) : saveReport(m_logs, shown, this);
+    });
+
+    connect(m_charts, &TimelineCharts::spanChosen, m_span, &SpanChooser::choose);
+    connect(m_charts, &TimelineCharts::timeChosen, this, &TimelinePage::chooseTime);
+    connect(m_charts, &TimelineCharts::eventChosen, m_list, &EventList::select);
+    connect(m_charts, &TimelineCharts::activated, this,
+            [this] { m_keys && m_keys->isEnabled() && m_chosenTime != 0 ? m_keys->trigger() : openPage(); });
+    connect(m_list, &EventList::selectionChanged, this, &TimelinePage::showSelection);
+    connect(m_list, &EventList::activated, this, &TimelinePage::openPage);
+    connect(m_list, &EventList::revisionClicked, this, &TimelinePage::showKeysAt);
+    connect(m_list, &EventList::emptyButtonClicked, this,
+            [this] { m_span->isDragged() ? m_span->goBack() : m_logBar->addFileAction()->trigger(); });
+    connect(m_page, &MomentPage::revisionClicked, this, &TimelinePage::showKeysAt);
+    connect(m_page, &MomentPage::backRequested, this, &TimelinePage::closePage);
+}
+
+void TimelinePage::addToHead(QWidget *control)
+{
+    m_head->parts().insertWidget(0, control);
+    m_head->parts().insertSpacing(1, 8);
+}
+
+void TimelinePage::addBar(QWidget *bar)
+{
+    m_layout->insertWidget(1, bar);
+}
+
+void TimelinePage::reachBackTo(qint64 time)
+{
+    m_span->reachBackTo(time);
+}
+
+QJsonObject TimelinePage::saveState() const
+{
+    const QJsonObject state{{QStringLiteral("minutes"), m_span->minutes()},
+                            {QStringLiteral("charts"), QJsonArray::fromStringList(m_charts->order())}};
+    return state == m_usualState ? QJsonObject() : state;
+}
+
+void TimelinePage::restoreState(const QJsonObject &state)
+{
+    m_charts->setOrder(state[u"charts"].toVariant().toStringList());
+    m_span->setMinutes(state[u"minutes"].toInt(-1));
+}
+
+// --- showing ---
+
+TimelineSources TimelinePage::sources() const
+{
+    return m_recorder ? m_recorder->sources() : TimelineSources{.logs = m_digest.get()};
+}
+
+void TimelinePage::refreshSoon()
+{
+    constexpr int delay = 250;
+    if (isVisible() && (!m_timer.isActive() || m_timer.remainingTime() > delay))
+        m_timer.start(delay);
+}
+
+void TimelinePage::refresh()
+{
+    constexpr int interval = 2'000;
+    if (!isVisible())
+        return;
+    if (m_session)
+        m_timer.start(interval);
+    if (m_digest != m_logs.digest()) {
+        m_digest = m_logs.digest();
+        m_span->followLogs(sources());
+        if (m_list->selected() && m_list->selected()->source == TimelineEvent::Source::Log)
+            m_list->select(0); // its id may now be that of another event
+    }
+    m_past->check();
+    const TimelineSources from = sources();
+    m_excerpt = std::make_shared<TimelineExcerpt>(excerptOf(from, m_span->spanOf(from), m_charts->points()));
+    if (m_chosenTime < span().begin || m_chosenTime > span().end)
+        m_chosenTime = 0;
+    m_charts->setExcerpt(m_excerpt, m_span->endsNow());
+    m_charts->setVisible(span().end != 0);
+    m_list->setExcerpt(m_excerpt);
+    ActionRegistry::setUnavailableIf(
+        m_back, {{!m_span->isDragged(), tr("Drag in the charts to choose a span first.")}});
+    ActionRegistry::setUnavailableIf(m_requests,
+                                     {{spanOfRequests().end == 0, tr("The timeline shows no log.")}});
+    if (!m_session)
+        ActionRegistry::setUnavailableIf(m_report, {{!m_digest, tr("The timeline shows no log.")}});
+    showRecording();
+    showSelection();
+}
+
+/// Says how much is known. "Nothing has happened" is only said of a time in which somebody looked.
+void TimelinePage::showRecording()
+{
+    const std::vector<TimeSpan> none;
+    const std::vector<TimeSpan> &seen = m_recorder ? m_recorder->timeline().seen() : none;
+    m_since->setText(seen.empty() ? QString() : tr("recorded since %1").arg(momentText(seen.front().begin)));
+    if (m_recorder)
+        m_since->setToolTip(
+            plainToolTip(m_recorder->isKept()
+                             ? tr("Recorded while this tab is connected, and kept for the next start.")
+                             : tr("Recorded while this tab is connected, and forgotten when it closes.")));
+
+    const QString addLog = ActionRegistry::plainTextOf(m_logBar->addFileAction());
+    const QString aboutLogs =
+        tr("A log of etcd fills in the past: elections, starts, panics and slow requests.");
+    const qint64 lookedSince = seen.empty() ? 0 : std::max(seen.back().begin, span().begin);
+    if (m_logs.isReading())
+        m_list->setEmptyText(tr("Reading the logs…"), {});
+    else if (m_span->isDragged())
+        m_list->setEmptyText(tr("No events are known in this span"), {}, ActionRegistry::plainTextOf(m_back));
+    else if (m_span->endsNow() && !seen.empty() && seen.back().end >= span().end - 30'000 &&
+             m_excerpt->droppedEvents == 0)
+        m_list->setEmptyText(tr("Nothing has happened since %1.").arg(momentText(lookedSince)), aboutLogs,
+                             addLog);
+    else if (m_session || m_digest)
+        m_list->setEmptyText(tr("No events are known in this span"), aboutLogs, addLog);
+    else
+        m_list->setEmptyText(tr("No log has been added"), aboutLogs, addLog);
+}
+
+/// The part of the span that logs cover. Each other span has the logs read again, so one that moves with the
+/// time moves by whole minutes.
+TimeSpan TimelinePage::spanOfRequests() const
+{
+    const TimeSpan logs = wholeSpanOf({.logs = m_digest.get()});
+    TimeSpan shown = span();
+    if (m_span->endsNow())
+        shown = {shown.begin / 60'000 * 60'000, (shown.end / 60'000 + 1) * 60'000};
+    const TimeSpan both{std::max(logs.begin, shown.begin), std::min(logs.end, shown.end)};
+    return logs.end != 0 && both.begin <= both.end ? both : TimeSpan();
+}
+
+void TimelinePage::showSelection()
+{
+    const TimelineEvent *const event = m_list->selected();
+    if (event)
+        m_chosenTime = 0;
+    const qint64 time = event ? event->latest : m_chosenTime;
+    const RevisionClock *const clock = sources().clock;
+    const RevisionClock::Revisions then = clock && time != 0
+                                              ? clock->revisionAt(time).value_or(RevisionClock::Revisions())
+                                              : RevisionClock::Revisions();
+    m_revision = event && event->firstRevision != 0 ? event->firstRevision
+                 : !event || hasCloseTime(*event)   ? then.lowest
+                                                    : 0;
+    const QString whyNot = event || time != 0 ? m_past->whyNot(m_revision, time) : QString();
+    if (m_keys)
+        ActionRegistry::setUnavailable(
+            m_keys, event || time != 0 ? whyNot : tr("Select an event or a time in the timeline first."));
+    m_charts->setSelection(event ? event->id : 0, time);
+    m_page->setWhyNoKeys(whyNot);
+    if (event) {
+        const std::vector<TimelineEvent> &events = m_excerpt->events;
+        const auto next = std::ranges::upper_bound(events, extentOf(*event).end, {}, &TimelineEvent::latest);
+        m_page->presentEvent(*event, next == events.end() ? nullptr : &*next);
+    } else if (time != 0) {
+        m_page->presentTime(time, then.lowest, then.highest);
+    } else {
+        m_page->presentSpan(spanOfRequests());
+    }
+}
+
+// --- acting ---
+
+void TimelinePage::chooseTime(qint64 time)
+{
+    m_chosenTime = time;
+    m_list->select(0);
+    showSelection();
+}
+
+void TimelinePage::openPage()
+{
+    if (!m_parts->isNarrow())
+        return;
+    m_parts->turnToPage();
+    m_page->setFocus(Qt::OtherFocusReason);
+}
+
+void TimelinePage::closePage()
+{
+    m_parts->turnToList();
+    setFocus(Qt::OtherFocusReason);
+}
+
+void TimelinePage::showKeysAt(qint64 revision)
+{
+    const TimelineEvent *const event = m_list->selected();
+    Workspace::lead(this, {.workspace = "keys",
+                           .item = event && !event->isFolder ? event->key : QByteArray(),
+                           .revision = revision});
+}
+
+void TimelinePage::showEvent(QShowEvent *)
+{
+    refresh();
+}
+
+void TimelinePage::hideEvent(QHideEvent *)
+{
+    m_timer.stop();
+}
+
+void TimelinePage::resizeEvent(QResizeEvent *)
+{
+    constexpr int linesForFourCharts = 40;
+    constexpr int digitsForWords = 135;
+    m_charts->setMaxCharts(height() < linesForFourCharts * fontMetrics().height() ? 2 : 4);
+    m_reportButton->setToolButtonStyle(width() < digitsForWords * fontMetrics().horizontalAdvance(u'0')
+                                           ? Qt::ToolButtonIconOnly
+                                           : Qt::ToolButtonTextBesideIcon);
+    // The first time, the parts get their size after this page.
+    QMetaObject::invokeMethod(
+        this,
+        [this] {
+            m_list->setShowsSource(!m_parts->isNarrow());
+            m_page->setCoversList(m_parts->isNarrow());
+        },
+        Qt::QueuedConnection);
+    refreshSoon();
+}
+
+void TimelinePage::focusInEvent(QFocusEvent *)
+{
+    if (m_list->isHidden())
+        m_page->setFocus(Qt::OtherFocusReason);
+    else if (!m_list->focusRows())
+        m_charts->isHidden() ? m_list->focusField() : m_charts->setFocus(Qt::OtherFocusReason);
+}
+
+void TimelinePage::keyPressEvent(QKeyEvent *event)
+{
+    if (event->matches(QKeySequence::Paste))
+        m_logBar->paste();
+    else if (event->key() != Qt::Key_Escape)
+        QWidget::keyPressEvent(event);
+    else if (m_list->isHidden())
+        closePage();
+    else if (m_span->isDragged())
+        m_span->goBack();
+    else
+        chooseTime(0);
+}
+
+} // namespace etcdscope
