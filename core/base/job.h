@@ -28,6 +28,7 @@ public:
         Comparison,
         Usage,
         ObjectCheck,
+        MemberDiff,
     };
     enum class State {
         Ready, ///< not started

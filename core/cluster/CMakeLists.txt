@@ -9,10 +9,14 @@ etcdscope_room(
   clustermonitorstate.cpp
   clusterstate.cpp
   clusterstate.h
+  differingkeys.cpp
+  differingkeys.h
   findings.cpp
   findings.h
   forecast.cpp
   forecast.h
+  memberdiff.cpp
+  memberdiff.h
   metrics.cpp
   metrics.h
   releasedata.cpp

@@ -14,6 +14,10 @@ etcdscope_room(
   clusterworkspace.cpp
   clusterworkspace.h
   clusterworkspacemembers.cpp
+  diff/difflist.cpp
+  diff/difflist.h
+  diff/diffpage.cpp
+  diff/diffpage.h
   findinglist.cpp
   findinglist.h
   maintenance/alarmspage.cpp
@@ -43,6 +47,8 @@ etcdscope_room(
   USES
   base
   net
+  values
+  preferences
   store
   keys
   cluster

@@ -18,6 +18,7 @@ struct ClusterActions
     QAction *showMember = nullptr;
     QAction *showBoard = nullptr;
     QAction *compareHashes = nullptr;
+    QAction *findDifferingKeys = nullptr;
     QAction *readLocally = nullptr;
     QAction *pause = nullptr;
     QAction *metrics = nullptr;

@@ -145,8 +145,8 @@ void ClusterBoard::buildLayout(const ClusterActions &actions)
     head->parts().addWidget(
         newMoreButton(QStringLiteral("clusterMore"), tr("More actions for the cluster"),
                       {actions.add, actions.showMember, actions.promote, actions.update, actions.remove,
-                       actions.space, actions.downgrade, actions.compareHashes, actions.readLocally,
-                       actions.metrics, actions.exportCsv, actions.exportPng},
+                       actions.space, actions.downgrade, actions.compareHashes, actions.findDifferingKeys,
+                       actions.readLocally, actions.metrics, actions.exportCsv, actions.exportPng},
                       head));
 
     auto *const content = new QWidget;

@@ -6,6 +6,7 @@
 #include "core/session/session.h"
 #include "core/usage/sessionusage.h"
 #include "ui/cluster/clusterboard.h"
+#include "ui/cluster/diff/diffpage.h"
 #include "ui/cluster/maintenance/maintenancetools.h"
 #include "ui/cluster/memberpage.h"
 #include "ui/cluster/snapshotworkspace.h"
@@ -113,26 +114,28 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
             return file.data();
         });
     };
-    m_actions = {.add = add("add", tr("&Add Member…"), Writes,
-                            [this] { ask(isV3() && state().hasLearners() ? AddLearner : AddVoter); }),
-                 .moveLeader = add("moveLeader", tr("Move &Leader…"), Writes, [this] { ask(MoveLeader); }),
-                 .promote = add("promote", tr("&Promote…"), Writes, [this] { ask(Promote); }),
-                 .update = add("update", tr("Change Peer A&ddresses…"), Writes, [this] { ask(Update); }),
-                 .remove = add("remove", tr("&Remove Member…"), Writes, [this] { ask(Remove); }),
-                 .showMember = add("showMember", tr("Show &Member"), Reads, [this] { showMember(true); }),
-                 .showBoard =
-                     add("showBoard", tr("&Back to All Members"), Local, [this] { showMember(false); }),
-                 .compareHashes = add("compareHashes", tr("Compare &Hashes"), Reads, compareHashes),
-                 .readLocally =
-                     add("readLocally", tr("Read Keys from the C&onnected Member Alone"), Reads, readLocally),
-                 .pause = add("pause", tr("Pa&use Charts"), Local, [this] { refresh(); }),
-                 .metrics = add("metrics", tr("Set the Address of Me&trics…"), Reads, editMetrics),
-                 .exportCsv = add("exportCsv", tr("Export Charts as &CSV…"), Local,
-                                  [this] {
-                                      exportTo(QStringLiteral("cluster.csv"),
-                                               std::bind_front(historyAsCsv, state().members));
-                                  }),
-                 .exportPng = add("exportPng", tr("Export Charts as P&NG…"), Local, exportPng)};
+    m_actions = {
+        .add = add("add", tr("&Add Member…"), Writes,
+                   [this] { ask(isV3() && state().hasLearners() ? AddLearner : AddVoter); }),
+        .moveLeader = add("moveLeader", tr("Move &Leader…"), Writes, [this] { ask(MoveLeader); }),
+        .promote = add("promote", tr("&Promote…"), Writes, [this] { ask(Promote); }),
+        .update = add("update", tr("Change Peer A&ddresses…"), Writes, [this] { ask(Update); }),
+        .remove = add("remove", tr("&Remove Member…"), Writes, [this] { ask(Remove); }),
+        .showMember = add("showMember", tr("Show &Member"), Reads, [this] { showMember(true); }),
+        .showBoard = add("showBoard", tr("&Back to All Members"), Local, [this] { showMember(false); }),
+        .compareHashes = add("compareHashes", tr("Compare &Hashes"), Reads, compareHashes),
+        .findDifferingKeys =
+            add("findDifferingKeys", tr("&Find Differing Keys…"), Reads, [this] { showDifferingKeys(); }),
+        .readLocally =
+            add("readLocally", tr("Read Keys from the C&onnected Member Alone"), Reads, readLocally),
+        .pause = add("pause", tr("Pa&use Charts"), Local, [this] { refresh(); }),
+        .metrics = add("metrics", tr("Set the Address of Me&trics…"), Reads, editMetrics),
+        .exportCsv = add("exportCsv", tr("Export Charts as &CSV…"), Local,
+                         [this] {
+                             exportTo(QStringLiteral("cluster.csv"),
+                                      std::bind_front(historyAsCsv, state().members));
+                         }),
+        .exportPng = add("exportPng", tr("Export Charts as P&NG…"), Local, exportPng)};
     m_actions.readLocally->setCheckable(true);
     m_actions.pause->setCheckable(true);
     m_actions.add->setIcon(glyphIcon(Glyph::Add));
@@ -147,6 +150,8 @@ QIcon ClusterWorkspace::icon() const
 
 void ClusterWorkspace::showJob(const Job &job)
 {
+    if (job.type() == Job::Type::MemberDiff)
+        return showDifferingKeys();
     showPage(job.type() == Job::Type::ObjectCheck ? m_objectCheck->page() : m_tools->pageOf(job));
 }
 
@@ -342,6 +347,8 @@ void ClusterWorkspace::updateActions()
                                     unlisted,
                                     {isSilent, tr("No voter answers.")},
                                     {state().hashes.open > 0, tr("The hashes are being compared.")}});
+    offer(m_actions.findDifferingKeys,
+          {v2, unopened, unlisted, {state().quorum().voters < 2, tr("There is no other voter.")}});
     for (QAction *action : {m_actions.pause, m_actions.exportCsv, m_actions.exportPng})
         offer(action, {unopened});
     m_tools->updateActions(selected() ? selected()->member.id : 0);
@@ -376,6 +383,8 @@ void ClusterWorkspace::takeStep(const FindingText &finding)
         if (const std::optional<Destination> destination = finding.destination())
             emit itemRequested(*destination);
         return;
+    case FindingText::Step::FindDifferingKeys:
+        return trigger(m_actions.findDifferingKeys);
     case FindingText::Step::ShowDowngrade:
         return trigger(m_actions.downgrade);
     case FindingText::Step::Defragment:
@@ -457,6 +466,15 @@ void ClusterWorkspace::sayHashes()
                     m_monitor.trust(address);
                 m_actions.compareHashes->trigger();
             });
+}
+
+void ClusterWorkspace::showDifferingKeys()
+{
+    if (!m_diff) {
+        m_diff = new DiffPage(m_session, m_actions.showBoard);
+        connect(m_diff, &DiffPage::messageRequested, this, &Workspace::messageRequested);
+    }
+    showPage(m_diff);
 }
 
 /// `contents` is called on a worker.

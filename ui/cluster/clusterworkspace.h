@@ -21,6 +21,7 @@ class QShowEvent;
 namespace etcdscope {
 
 class ClusterBoard;
+class DiffPage;
 class MaintenanceTools;
 class MemberPage;
 class MemberSheet;
@@ -81,6 +82,7 @@ private:
     void copy(const QString &command);
     void setMetricsAddresses(const QString &text);
     void sayHashes();
+    void showDifferingKeys();
     void exportTo(const QString &suggestedName, const std::function<QByteArray()> &contents);
     void ask(MemberChange::Kind kind);
     void send(MemberSheet &sheet);
@@ -96,7 +98,8 @@ private:
     QWidget *m_front = nullptr;      // the page in place of the board
     ClusterBoard *m_board = nullptr; // both are made when they are needed
     MemberPage *m_page = nullptr;
-    quint64 m_opened = 0; // the member whose page is in front
+    DiffPage *m_diff = nullptr; // made when it is needed
+    quint64 m_opened = 0;       // the member whose page is in front
     QString m_metricsText;
     QHash<QString, Newcomer> m_newcomers; // by peer address
     QString m_awaitedPeer;                // of the member whose page opens when it is listed

@@ -5,6 +5,8 @@ etcdscope_room(
   alerttext.h
   chartscale.cpp
   chartscale.h
+  difftext.cpp
+  difftext.h
   findingtext.cpp
   findingtext.h
   findingtextcheckup.cpp

@@ -98,6 +98,8 @@ QString FindingText::button() const
         return finding.isFolder ? tr("Watch Folder") : tr("Watch Key");
     case Step::OpenKey:
         return tr("Open Key");
+    case Step::FindDifferingKeys:
+        return tr("Find Differing Keys…");
     case Step::ShowDowngrade:
         return tr("Show Downgrade");
     case Step::Defragment:
@@ -171,7 +173,8 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
         return {tr("The members have different data."),
                 tr("Their hashes differ at revision %1. The page of each member shows its hash. Replace the "
                    "member that differs from the others.")
-                    .arg(formatNumber(state.hashes.at.value))};
+                    .arg(formatNumber(state.hashes.at.value)),
+                Step::FindDifferingKeys};
     case LeaderChanges:
         return {tr("The leader changes again and again."),
                 tr("It changed %1 times in 15 minutes, and writes stall each time. Check the disks and the "
@@ -287,16 +290,26 @@ FindingText FindingText::ofMember(const ClusterFinding &finding, const ClusterSt
         return FindingText{headline.arg(name), advice, one ? Step::ShowMember : Step::None};
     };
     switch (finding.kind) {
-    case Corrupt:
+    case Corrupt: {
+        const bool canCompare = state.quorum().voters > 1;
+        if (finding.memberId == 0 && canCompare && std::ranges::any_of(state.members, &MemberState::answers))
+            return {tr("The alarm CORRUPT is raised."),
+                    tr("The cluster refuses writes. etcd does not name the member that differs."),
+                    Step::FindDifferingKeys};
         if (finding.memberId == 0)
             return {tr("The alarm CORRUPT is raised."),
                     tr("The cluster refuses writes. A user with the role root can see which member has to be "
                        "replaced."),
                     Step::SignIn};
-        return say(tr("%1 has raised the alarm CORRUPT."),
-                   one ? tr("The cluster refuses writes. Remove this member, add it again with an empty data "
-                            "directory, and disarm the alarm.")
-                       : tr("The cluster refuses writes. That member is gone, so disarm the alarm."));
+        FindingText text =
+            say(tr("%1 has raised the alarm CORRUPT."),
+                one ? tr("The cluster refuses writes. Remove this member, add it again with an empty data "
+                         "directory, and disarm the alarm.")
+                    : tr("The cluster refuses writes. That member is gone, so disarm the alarm."));
+        if (one && canCompare)
+            text.step = Step::FindDifferingKeys;
+        return text;
+    }
     case CaughtUp:
         return say(tr("The learner %1 has caught up."), tr("It can be promoted to a voter."));
     case MemberDown:

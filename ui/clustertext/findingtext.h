@@ -25,6 +25,7 @@ public:
         Compact,
         Watch,
         OpenKey,
+        FindDifferingKeys,
         ShowDowngrade,
         Defragment,
         ShowMember,

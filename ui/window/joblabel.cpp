@@ -48,6 +48,8 @@ JobLabel JobLabel::of(const Job &job)
         return {JobText::tr("Measuring the database"), "usage"};
     case Job::Type::ObjectCheck:
         return {JobText::tr("Checking objects"), "cluster"};
+    case Job::Type::MemberDiff:
+        return {JobText::tr("Comparing members"), "cluster"};
     case Job::Type::Comparison: // never listed, because nothing is lost with it
         break;
     }

@@ -199,15 +199,29 @@ const QSet<QByteArray> clusterActionsThatWrite{"cluster.add",
                                                "access.assign",
                                                "access.enable",
                                                "access.disable"};
-const QSet<QByteArray> clusterActionsThatDoNot{
-    "view.cluster",          "cluster.showMember",    "cluster.showBoard",
-    "cluster.compareHashes", "cluster.readLocally",   "cluster.pause",
-    "cluster.metrics",       "cluster.exportCsv",     "cluster.exportPng",
-    "view.access",           "maintenance.snapshot",  "maintenance.space",
-    "maintenance.alarms",    "maintenance.downgrade", "maintenance.showWork",
-    "access.filter",         "access.refresh",        "view.usage",
-    "usage.measure",         "usage.refresh",         "usage.stop",
-    "usage.culprit"};
+const QSet<QByteArray> clusterActionsThatDoNot{"view.cluster",
+                                               "cluster.showMember",
+                                               "cluster.showBoard",
+                                               "cluster.compareHashes",
+                                               "cluster.findDifferingKeys",
+                                               "cluster.readLocally",
+                                               "cluster.pause",
+                                               "cluster.metrics",
+                                               "cluster.exportCsv",
+                                               "cluster.exportPng",
+                                               "view.access",
+                                               "maintenance.snapshot",
+                                               "maintenance.space",
+                                               "maintenance.alarms",
+                                               "maintenance.downgrade",
+                                               "maintenance.showWork",
+                                               "access.filter",
+                                               "access.refresh",
+                                               "view.usage",
+                                               "usage.measure",
+                                               "usage.refresh",
+                                               "usage.stop",
+                                               "usage.culprit"};
 /// These end what is being swept, or its being read-only; they have tests of their own.
 const QSet<QByteArray> actionsThatEndIt{"file.closeTab", "file.quit", "session.readOnly"};
 

@@ -1,0 +1,278 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/memberdiff.h"
+
+#include "core/base/chained.h"
+#include "core/base/foreachcall.h"
+#include "core/base/joblist.h"
+#include "core/base/onworker.h"
+#include "core/cluster/clusterstate.h"
+
+#include <QPointer>
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int revisionAttempts = 4;
+constexpr int revisionPause = 350; // milliseconds
+constexpr int revisionDeadline = 5'000;
+constexpr int maxCompactionsInARow = 3;
+// etcd up to 3.5 counts the rest of the range for each page, so pages must not be small. But a member builds
+// a page in its memory, and the next values may be far larger than the last.
+constexpr qint64 maxPageKeys = 10'000;
+
+/// Why an answer cannot stand for this member.
+std::optional<Error> faultOfAnswer(Listing &listing, const ListQuery &query, quint64 memberId, bool hasMore)
+{
+    const auto fault = [](const QString &detail) {
+        return Error{.kind = ErrorKind::Protocol, .fate = RequestFate::Answered, .detail = detail};
+    };
+    if (listing.memberId() != 0 && listing.memberId() != memberId) // as behind a load balancer
+        return fault(QStringLiteral("member %1 answers at its address").arg(listing.memberId(), 0, 16));
+    const EntryBatch &entries = listing.pending();
+    const bool advances = !entries.isEmpty() && query.range.contains(entries.key(entries.size() - 1));
+    if (!listing.position().isValid() || (hasMore && !advances))
+        return fault(QStringLiteral("the answer is not complete"));
+    return std::nullopt;
+}
+
+} // namespace
+
+MemberDiff::Plan MemberDiff::Plan::of(const ClusterState &state)
+{
+    Plan plan{.hashesDifferAt = state.hashes.differs() ? state.hashes.at : Position()};
+    for (const MemberState &one : state.members) {
+        if (one.member.isLearner)
+            continue;
+        ComparedMember &member = plan.members.emplace_back();
+        member.id = one.member.id;
+        member.name = one.member.name.isEmpty() ? QString::number(one.member.id, 16) : one.member.name;
+        member.address = one.endpoint;
+        if (!one.isKnownToRun() || one.endpoint.isEmpty())
+            member.error = one.error.value_or(Error{.kind = ErrorKind::Network});
+    }
+    return plan;
+}
+
+MemberDiff::MemberDiff(KeyStore &store, Plan plan)
+    : Job(Type::MemberDiff, State::Running)
+    , m_store(store)
+    , m_usesOwnRevisions(plan.usesOwnRevisions)
+    , m_result{.members = std::move(plan.members),
+               .hashesDifferAt = plan.hashesDifferAt,
+               .isLimitedByRights = !plan.readable.covers(KeyRange::all())}
+    , m_rest(std::move(plan.readable))
+    , m_at(m_result.members.size())
+{
+    m_pause.setSingleShot(true);
+    m_pause.callOnTimeout(this, [this] {
+        if (!m_rest.isEmpty())
+            return askRevisions({}, revisionAttempts);
+        m_result.error = Error{.kind = ErrorKind::PermissionDenied};
+        end(State::Failed);
+    });
+    m_pause.start(0);
+}
+
+MemberDiff::~MemberDiff() = default;
+
+const MemberDiff *MemberDiff::lastOf(const JobList &jobs)
+{
+    const MemberDiff *last = nullptr;
+    for (const Job *job : jobs.all()) {
+        if (job->type() == Type::MemberDiff)
+            last = static_cast<const MemberDiff *>(job);
+    }
+    return last;
+}
+
+void MemberDiff::stop()
+{
+    if (isActive())
+        end(State::Stopped);
+}
+
+void MemberDiff::end(State state)
+{
+    m_pause.stop();
+    m_step.cancel();
+    m_result.isFinished = state == State::Finished;
+    setState(state);
+}
+
+/// The page's position is the one that was asked for, or else the member's newest.
+Call<ListedPage> MemberDiff::read(size_t member, ListQuery query)
+{
+    query.member = m_result.members[member].address;
+    query.serializable = true;
+    const Promise<ListedPage> promise;
+    Listing *const listing = m_store.list(query).release();
+    listing->setParent(this);
+    promise.onCancel([alive = QPointer(listing)] {
+        if (alive)
+            alive->deleteLater();
+    });
+    const auto answer = [listing, promise, query,
+                         id = m_result.members[member].id](std::optional<Error> error, bool isCut) {
+        listing->deleteLater();
+        const bool hasMore = isCut || listing->more();
+        if (!error)
+            error = faultOfAnswer(*listing, query, id, hasMore);
+        if (error)
+            return promise.finish(*error);
+        promise.finish(ListedPage{std::exchange(listing->pending(), {}), listing->total(), hasMore,
+                                  query.at.isValid() ? query.at : listing->position()});
+    };
+    connect(listing, &Listing::received, listing, [listing, answer] {
+        if (listing->pending().byteSize() >= maxPageBytes)
+            answer({}, true);
+    });
+    connect(listing, &Listing::finished, listing,
+            [answer](const std::optional<Error> &error) { answer(error, false); });
+    return promise.call();
+}
+
+/// Asks each member that has not failed. `then` gets the pages, unless the job has to end or to begin anew.
+void MemberDiff::readAll(const std::function<ListQuery(size_t)> &queryOf, std::function<void(Pages)> then)
+{
+    const auto pages = std::make_shared<Pages>(m_result.members.size());
+    const auto ask = [this, pages, queryOf](size_t member) {
+        if (m_result.members[member].error)
+            return answered<void>({});
+        return read(member, queryOf(member))
+            .transform([this, pages, member](Result<ListedPage> page) -> Result<void> {
+                if (page)
+                    (*pages)[member] = std::move(*page);
+                else if (page.error().kind == ErrorKind::Compacted)
+                    return page.error();
+                else
+                    m_result.members[member].error = page.error();
+                return {};
+            });
+    };
+    m_step = forEachCall(pages->size(), std::max<size_t>(pages->size(), 1), this, ask);
+    m_step.then(this, [this, pages, then = std::move(then)](const Result<void> &asked) {
+        if (!asked && ++m_compactions < maxCompactionsInARow)
+            return askRevisions({}, revisionAttempts);
+        if (!asked)
+            m_result.error = asked.error();
+        if (!asked || std::ranges::count_if(*pages, [](const auto &page) { return page.has_value(); }) < 2)
+            return end(State::Failed);
+        then(std::move(*pages));
+    });
+}
+
+/// The revisions come from reads, because not every user is told a member's status.
+void MemberDiff::askRevisions(Position target, int attemptsLeft)
+{
+    const QByteArray first = m_rest.front().begin;
+    const ListQuery query{.range = KeyRange::single(first.isEmpty() ? QByteArray(1, '\0') : first),
+                          .countOnly = true,
+                          .deadline = revisionDeadline};
+    readAll([query](size_t) { return query; },
+            [this, target, attemptsLeft](const Pages &pages) { takeRevisions(pages, target, attemptsLeft); });
+}
+
+/// `target` is the highest revision of the first attempt. In a busy cluster, the others reach it in a moment.
+void MemberDiff::takeRevisions(const Pages &pages, Position target, int attemptsLeft)
+{
+    std::vector<Position> revisions;
+    for (const std::optional<ListedPage> &page : pages) {
+        if (page)
+            revisions.push_back(page->position);
+    }
+    const auto [lowest, highest] = std::ranges::minmax(revisions);
+    target = target.isValid() ? std::min(target, highest) : highest;
+    if (lowest < target && attemptsLeft > 1 && !m_usesOwnRevisions) {
+        m_pause.disconnect(this);
+        m_pause.callOnTimeout(this, [this, target, attemptsLeft] { askRevisions(target, attemptsLeft - 1); });
+        return m_pause.start(revisionPause);
+    }
+    for (size_t i = 0; i < pages.size(); ++i) {
+        if (!pages[i])
+            continue;
+        ComparedMember &member = m_result.members[i];
+        member.newest = pages[i]->position;
+        member.isBehind = member.isBehind || (member.newest < target && !m_usesOwnRevisions);
+        m_at[i] = m_usesOwnRevisions ? member.newest : lowest;
+    }
+    if (!m_usesOwnRevisions) {
+        m_result.lastAt = lowest;
+        if (m_result.compared == 0)
+            m_result.at = lowest;
+    }
+    askPages();
+}
+
+void MemberDiff::askPages()
+{
+    readAll(
+        [this](size_t member) {
+            return ListQuery{.range = m_rest.front(), .limit = m_limit, .at = m_at[member]};
+        },
+        [this](Pages pages) { compare(std::move(pages)); });
+}
+
+void MemberDiff::compare(Pages pages)
+{
+    m_compactions = 0;
+    qint64 limit = std::min({4 * m_limit, maxPageKeys, qint64(m_store.pageLimit())});
+    for (const std::optional<ListedPage> &page : pages) {
+        if (!page || page->entries.isEmpty())
+            continue;
+        m_total = std::max(m_total, m_result.compared + page->total);
+        const qint64 bytesPerKey = page->entries.byteSize() / page->entries.size() + 1;
+        limit = std::min(limit, maxPageBytes / 2 / bytesPerKey);
+    }
+    m_limit = std::max<qint64>(limit, 1);
+    m_step = onWorker(
+        this, [pages = std::make_shared<const Pages>(std::move(pages))] { return comparePages(*pages); },
+        [this](ComparedPages outcome) { take(std::move(outcome)); });
+}
+
+void MemberDiff::take(ComparedPages outcome)
+{
+    m_result.compared += outcome.compared;
+    for (DifferingKey &found : outcome.keys) {
+        ++m_result.count;
+        for (size_t i = 0; i < found.members.size(); ++i)
+            m_result.members[i].oddKeys += found.isOdd(i);
+        if (m_result.keys.size() < DifferingKeys::maxKeys && m_keyBytes < DifferingKeys::maxKeyBytes) {
+            m_keyBytes += found.key.size();
+            m_result.keys.push_back(std::move(found));
+        }
+    }
+    m_rest = outcome.last ? m_rest.within(KeyRange::from(successorOf(*outcome.last)))
+                          : m_rest.without(m_rest.front());
+    if (m_rest.isEmpty())
+        return end(State::Finished);
+    askPages();
+}
+
+Call<std::optional<QByteArray>> MemberDiff::valueOf(const DifferingKey &key, size_t member)
+{
+    using Value = std::optional<QByteArray>;
+    const KeyOnMember compared = key.members[member];
+    if (compared.state != KeyOnMember::State::Present)
+        return answered<Value>(Value());
+    const auto readAt = [this, member, range = KeyRange::single(key.key), compared](Position at) {
+        return read(member, {.range = range, .at = at, .deadline = 10'000})
+            .transform([compared](const Result<ListedPage> &page) -> Result<Value> {
+                if (!page)
+                    return page.error();
+                if (page->entries.isEmpty() || page->entries.at(0).modRevision != compared.modRevision)
+                    return Error{.kind = ErrorKind::Compacted};
+                return Value(page->entries.value(0).toByteArray());
+            });
+    };
+    // A key that has not changed is still there after a compaction.
+    return chained<Value>(readAt(compared.at), this, [readAt](const Result<Value> &value) {
+        return !value && value.error().kind == ErrorKind::Compacted ? readAt({}) : answered(value);
+    });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/cluster/differingkeys.h"
+
+#include <QByteArray>
+#include <QPointer>
+#include <QWidget>
+
+class QComboBox;
+
+namespace etcdscope {
+
+class GroupedList;
+class MemberDiff;
+class Preferences;
+class ValueChangeView;
+struct ListCell;
+
+/// The keys that a MemberDiff has found, with what each member has. Below stands the difference between the
+/// values of two members, which are read when a key is chosen.
+class DiffList final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(DiffList)
+
+public:
+    /// Both are borrowed. The job has ended, and may be destroyed before the list.
+    DiffList(MemberDiff &job, const Preferences &preferences, QWidget *parent);
+
+private:
+    [[nodiscard]] ListCell cell(const QByteArray &id, int column) const;
+    [[nodiscard]] const DifferingKey *keyOf(const QByteArray &id) const;
+    void offerPairs();
+    void showValues();
+
+    QPointer<MemberDiff> m_job;
+    const Preferences &m_preferences;
+    GroupedList *m_list = nullptr;
+    QComboBox *m_pairs;
+    ValueChangeView *m_values;
+    Call<void> m_reading;
+};
+
+/// Returns the list with a line for each key and member, without values. Keys are written as printable()
+/// does. May be called on any thread.
+[[nodiscard]] QByteArray differingKeysAsCsv(const DifferingKeys &result, char separator);
+
+} // namespace etcdscope

@@ -1,0 +1,274 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/cluster/diff/diffpage.h"
+
+#include "core/base/background.h"
+#include "core/base/onworker.h"
+#include "core/base/wholefile.h"
+#include "core/cluster/clustermonitor.h"
+#include "core/cluster/memberdiff.h"
+#include "core/session/session.h"
+#include "ui/cluster/diff/difflist.h"
+#include "ui/clustertext/difftext.h"
+#include "ui/values/valuefiles.h"
+#include "ui/widgets/announce.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/jobbar.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/itempage.h"
+#include "ui/workspace/keytext.h"
+
+#include <QClipboard>
+#include <QFocusEvent>
+#include <QGuiApplication>
+#include <QLabel>
+#include <QPushButton>
+#include <QStringList>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+namespace etcdscope {
+
+DiffPage::DiffPage(Session &session, QAction *back)
+    : m_session(session)
+    , m_title(new CutLabel(this))
+    , m_state(new CutLabel(this))
+    , m_progress(new JobBar(QStringLiteral("memberDiffProgress"), this))
+    , m_copy(new QPushButton(tr("Copy List"), this))
+    , m_export(new QPushButton(tr("Export List…"), this))
+    , m_run(new QPushButton(this))
+    , m_message(new MessageBar(this))
+    , m_gaps(new NoteLine(Glyph::Warning, QStringLiteral("memberDiffGaps"), this))
+    , m_conclusions(new NoteLine(Glyph::Information, QStringLiteral("memberDiffConclusions"), this))
+    , m_belowNotes(newLine(this))
+    , m_nothing(new EmptyView(this))
+{
+    setObjectName(QStringLiteral("memberDiffPage"));
+    buildLayout(back);
+    connect(m_run, &QPushButton::clicked, this,
+            [this] { m_job && m_job->isActive() ? m_job->stop() : start(false); });
+    connect(m_nothing, &EmptyView::activated, this, [this] { start(false); });
+    connect(m_progress, &JobBar::ticked, this, &DiffPage::showProgress);
+    connect(m_gaps, &NoteLine::linkClicked, this, &DiffPage::followLink);
+    connect(m_copy, &QPushButton::clicked, this, &DiffPage::copy);
+    connect(m_export, &QPushButton::clicked, this, &DiffPage::exportList);
+    ask();
+}
+
+DiffPage::~DiffPage()
+{
+    delete m_list;
+    delete m_job;
+}
+
+void DiffPage::buildLayout(QAction *back)
+{
+    m_title->setObjectName(QStringLiteral("memberDiffTitle"));
+    makeBold(m_title);
+    m_state->setObjectName(QStringLiteral("memberDiffState"));
+    m_copy->setObjectName(QStringLiteral("memberDiffCopy"));
+    m_export->setObjectName(QStringLiteral("memberDiffExport"));
+    m_run->setObjectName(QStringLiteral("memberDiffRun"));
+    m_message->setObjectName(QStringLiteral("memberDiffMessage"));
+    m_nothing->setObjectName(QStringLiteral("memberDiffNothing"));
+    m_progress->setFixedSize(160, 8);
+
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    head->parts().addWidget(m_title, 1);
+    head->parts().addWidget(newHeadButton(back, head));
+    auto *const tools = new FrameRow(FrameRow::Kind::Tools, this);
+    tools->parts().setContentsMargins(head->parts().contentsMargins());
+    tools->parts().addWidget(m_state, 1);
+    for (QWidget *part : std::initializer_list<QWidget *>{m_progress, m_copy, m_export, m_run})
+        tools->parts().addWidget(part);
+
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(head);
+    layout->addWidget(tools);
+    layout->addWidget(m_message);
+    for (NoteLine *note : {m_gaps, m_conclusions}) {
+        note->setContentsMargins(16, 4, 12, 4);
+        layout->addWidget(note);
+    }
+    layout->addWidget(m_belowNotes);
+    layout->addWidget(m_nothing, 1);
+}
+
+void DiffPage::ask()
+{
+    qint64 bytes = 0;
+    for (const MemberState *one : m_session.monitor()->state().runningVoters()) {
+        if (one->status)
+            bytes += one->status->databaseInUse > 0 ? one->status->databaseInUse : one->status->databaseSize;
+    }
+    QStringList sentences{tr("It lists the keys whose value, revisions, version or lease differ between the "
+                             "voters. Nothing is changed, but the members have more to do meanwhile.")};
+    if (bytes > 0)
+        sentences += tr("Up to %1 are transferred.", "a size").arg(formatSize(bytes));
+    m_title->setText(tr("Find Differing Keys"));
+    m_nothing->setContent(tr("The comparison reads all keys and values from every member"),
+                          sentences.join(u'\n'), tr("Start the Comparison"));
+    m_run->hide();
+    showBody();
+}
+
+void DiffPage::start(bool usesOwnRevisions)
+{
+    if (m_session.state() != Session::State::Open)
+        return m_message->showMessage(MessageBar::Severity::Error, tr("The connection was closed."));
+    m_run->setText(tr("Stop"));
+    m_run->show();
+    m_run->setFocus(Qt::OtherFocusReason); // the widget that has it may be about to go
+    delete std::exchange(m_list, nullptr);
+    delete m_job;
+
+    Link &link = *m_session.firstLink();
+    MemberDiff::Plan plan = MemberDiff::Plan::of(m_session.monitor()->state());
+    plan.usesOwnRevisions = usesOwnRevisions;
+    if (const std::optional<AccessRights> &rights = link.rights().rights(); rights && !rights->everything)
+        plan.readable = rights->readable;
+    m_job = m_session.jobs().adopt(std::make_unique<MemberDiff>(link.keys().store(), std::move(plan)));
+    connect(m_job, &Job::finished, this, &DiffPage::showOutcome);
+    m_progress->setJob(m_job);
+
+    m_title->setText(tr("Comparing the members…"));
+    m_message->dismiss();
+    m_gaps->setText({});
+    m_conclusions->setText({});
+    m_nothing->setContent({}, tr("Keys in which the members differ will be listed here."));
+    showBody();
+    showProgress();
+}
+
+void DiffPage::showProgress()
+{
+    if (m_job && m_job->isActive())
+        m_state->setText(tr("Compared %1 so far. Differences: %2", "37,412 keys")
+                             .arg(keysText(m_job->progress()), formatNumber(m_job->result().count)));
+}
+
+void DiffPage::showOutcome()
+{
+    const DifferingKeys &result = m_job->result();
+    m_title->setText(DiffText::verdict(result));
+    m_state->setText(DiffText::scope(result));
+    m_run->setText(tr("Compare Again"));
+
+    QStringList gaps = DiffText::gaps(result);
+    QString link;
+    if (const QList<QUrl> addresses = untrustedAddresses(); !addresses.isEmpty()) {
+        gaps += tr("Your login was not sent to %1, because those addresses are not part of this connection.")
+                    .arg(QUrl::toStringList(addresses).join(tr(", ")));
+        link = tr("Sign In There");
+    } else if (std::ranges::any_of(result.members, &ComparedMember::isBehind)) {
+        link = tr("Compare Their Newest Keys");
+    }
+    m_gaps->setText(gaps.join(u'\n'), link);
+
+    const QString conclusions = DiffText::conclusions(result).join(u' ');
+    if (result.keys.empty()) {
+        m_nothing->setContent({}, conclusions);
+    } else {
+        m_conclusions->setText(conclusions);
+        m_list = new DiffList(*m_job, m_session.firstLink()->keys().preferences(), this);
+        static_cast<QVBoxLayout *>(layout())->addWidget(m_list, 1);
+        orderTabsByLayout(*this);
+    }
+    showBody();
+    if (m_list && m_run->hasFocus())
+        m_list->setFocus(Qt::OtherFocusReason);
+    if (isVisible())
+        announce(*m_title, m_title->text());
+    else
+        emit messageRequested(tr("Find Differing Keys: %1").arg(m_title->text()));
+}
+
+void DiffPage::showBody()
+{
+    m_belowNotes->setVisible(!m_gaps->isHidden() || !m_conclusions->isHidden());
+    m_nothing->setVisible(!m_list);
+    m_copy->setVisible(m_list);
+    m_export->setVisible(m_list);
+    if (m_list)
+        m_list->show();
+}
+
+void DiffPage::focusInEvent(QFocusEvent *)
+{
+    if (m_list)
+        m_list->setFocus(Qt::OtherFocusReason);
+    else if (m_run->isHidden())
+        m_nothing->focusButton();
+    else
+        m_run->setFocus(Qt::OtherFocusReason);
+}
+
+QList<QUrl> DiffPage::untrustedAddresses() const
+{
+    QList<QUrl> addresses;
+    const ClusterMonitor &monitor = *m_session.monitor();
+    for (const ComparedMember &member : m_job->result().members) {
+        if (member.error && member.error->kind == ErrorKind::Unauthenticated && monitor.state().hasLogin &&
+            !monitor.isTrusted(member.address))
+            addresses += member.address;
+    }
+    return addresses;
+}
+
+void DiffPage::followLink()
+{
+    if (!m_job)
+        return;
+    const QList<QUrl> addresses = untrustedAddresses();
+    for (const QUrl &address : addresses)
+        m_session.monitor()->trust(address);
+    start(addresses.isEmpty() && std::ranges::any_of(m_job->result().members, &ComparedMember::isBehind));
+}
+
+void DiffPage::copy()
+{
+    if (!m_job)
+        return;
+    m_copying = onWorker(
+        this, [result = m_job->result()] { return QString::fromUtf8(differingKeysAsCsv(result, '\t')); },
+        [this](const QString &text) {
+            QGuiApplication::clipboard()->setText(text);
+            emit messageRequested(tr("Copied the list"));
+        });
+}
+
+void DiffPage::exportList()
+{
+    if (!m_job)
+        return;
+    const auto result = std::make_shared<const DifferingKeys>(m_job->result());
+    askForFile(
+        this, tr("Export List"), QStringLiteral("differing-keys.csv"), [this, result](const QString &path) {
+            inBackground(
+                this,
+                [path, result] {
+                    return WholeFile(path, WholeFile::Rights::Owner).write(differingKeysAsCsv(*result, ','));
+                },
+                [this, path](const Result<void> &written) {
+                    if (written)
+                        emit messageRequested(tr("Exported to %1").arg(path));
+                    else
+                        m_message->showMessage(
+                            MessageBar::Severity::Error,
+                            tr("%1 could not be written: %2").arg(path, written.error().detail));
+                });
+        });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+
+#include <QList>
+#include <QPointer>
+#include <QString>
+#include <QUrl>
+#include <QWidget>
+
+class QAction;
+class QFocusEvent;
+class QLabel;
+class QPushButton;
+
+namespace etcdscope {
+
+class DiffList;
+class EmptyView;
+class JobBar;
+class MemberDiff;
+class MessageBar;
+class NoteLine;
+class Session;
+
+/// The page "Find Differing Keys". It says what the comparison costs, runs a MemberDiff when the user agrees,
+/// and shows the outcome. Destroying the page ends the job.
+class DiffPage final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(DiffPage)
+
+public:
+    /// Both are borrowed and must outlive the page. The session has a monitor, and `back` leaves the page.
+    DiffPage(Session &session, QAction *back);
+    ~DiffPage() override;
+
+signals:
+    void messageRequested(const QString &text);
+
+protected:
+    void focusInEvent(QFocusEvent *event) override;
+
+private:
+    void buildLayout(QAction *back);
+    void ask();
+    void start(bool usesOwnRevisions);
+    void showProgress();
+    void showOutcome();
+    void showBody();
+    /// The addresses that want a login, and to which the user has not allowed it.
+    [[nodiscard]] QList<QUrl> untrustedAddresses() const;
+    void followLink();
+    void copy();
+    void exportList();
+
+    Session &m_session;
+    QPointer<MemberDiff> m_job; // the session's list of jobs owns it
+    QLabel *m_title;
+    QLabel *m_state;
+    JobBar *m_progress;
+    QPushButton *m_copy;
+    QPushButton *m_export;
+    QPushButton *m_run; // stops, or compares again
+    MessageBar *m_message;
+    NoteLine *m_gaps;
+    NoteLine *m_conclusions;
+    QWidget *m_belowNotes; // a line
+    EmptyView *m_nothing;
+    DiffList *m_list = nullptr; // while there are keys to show
+    Call<void> m_copying;
+};
+
+} // namespace etcdscope

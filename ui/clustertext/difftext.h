@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/differingkeys.h"
+
+#include <QCoreApplication>
+#include <QString>
+#include <QStringList>
+
+namespace etcdscope {
+
+/// The outcome of a MemberDiff in words. No text has the name or the value of a key.
+struct DiffText
+{
+    Q_DECLARE_TR_FUNCTIONS(DiffText)
+
+public:
+    /// A headline. It can mislead without gaps().
+    [[nodiscard]] static QString verdict(const DifferingKeys &result);
+    /// How many keys were compared, and at which revision; empty if none were.
+    [[nodiscard]] static QString scope(const DifferingKeys &result);
+    /// Sentences on what was not compared, and why.
+    [[nodiscard]] static QStringList gaps(const DifferingKeys &result);
+    /// Sentences on which members differ from the majority, or on what equal keys mean.
+    [[nodiscard]] static QStringList conclusions(const DifferingKeys &result);
+
+    /// The names of the members that differ from the majority, or "No majority".
+    [[nodiscard]] static QString oddMembers(const DifferingKeys &result, const DifferingKey &key);
+    /// What differs, such as "value, lease".
+    [[nodiscard]] static QString aspects(const DifferingKey &key);
+    /// "12 B, revision 7", "Missing" or "Not read".
+    [[nodiscard]] static QString summary(const KeyOnMember &key);
+    /// All that is compared but the value; empty unless the member has the key.
+    [[nodiscard]] static QString details(const KeyOnMember &key);
+};
+
+} // namespace etcdscope
