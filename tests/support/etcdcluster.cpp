@@ -10,6 +10,8 @@
 #include <QRegularExpression>
 #include <QThread>
 
+#include <algorithm>
+
 namespace etcdscope {
 
 EtcdCluster::EtcdCluster(EtcdOptions options, int size)
@@ -94,6 +96,17 @@ int EtcdCluster::leader(int milliseconds)
         QThread::msleep(50);
     }
     return -1;
+}
+
+bool EtcdCluster::restoreBackup(int source)
+{
+    for (const auto &member : m_members)
+        member->kill();
+    const QString snapshot = at(source).backupPath();
+    const auto all = [this](const auto &step) { return std::ranges::all_of(m_members, step); };
+    return all([&](const auto &member) { return member->replaceData(snapshot, {}); }) &&
+           all([](const auto &member) { return member->launch(); }) &&
+           all([](const auto &member) { return member->waitUntilReady(); });
 }
 
 EtcdServer *EtcdCluster::addLearner()

@@ -35,6 +35,8 @@ public:
     void killMember(int member) { at(member).kill(); }
     /// Starts it again on its ports and data, and waits until it serves.
     [[nodiscard]] bool restartMember(int member) { return at(member).restart(); }
+    /// Ends all members, restores each from EtcdServer::saveBackup() of `source`, and waits until they serve.
+    [[nodiscard]] bool restoreBackup(int source);
 
     /// One more member, which belongs to the cluster as a learner. Null when that failed.
     [[nodiscard]] EtcdServer *addLearner();

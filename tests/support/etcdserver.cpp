@@ -207,7 +207,7 @@ void EtcdServer::thaw()
 
 bool EtcdServer::saveBackup()
 {
-    const QString file = m_directory.filePath(QStringLiteral("backup"));
+    const QString file = backupPath();
     QFile::remove(file);
     bool ok = false;
     etcdctl({"snapshot", "save", QFile::encodeName(file)}, {}, &ok);
@@ -215,6 +215,11 @@ bool EtcdServer::saveBackup()
 }
 
 bool EtcdServer::restoreBackup(const QStringList &arguments)
+{
+    return replaceData(backupPath(), arguments) && restart();
+}
+
+bool EtcdServer::replaceData(const QString &snapshot, const QStringList &arguments)
 {
     kill();
     const QString data = m_directory.filePath(QStringLiteral("data"));
@@ -224,15 +229,17 @@ bool EtcdServer::restoreBackup(const QStringList &arguments)
     const QString etcdutl =
         QStandardPaths::findExecutable(QStringLiteral("etcdutl"), {QFileInfo(etcdctlPath()).path()});
     const QString peer = QStringLiteral("http://127.0.0.1:%1").arg(m_peerPort);
+    const Membership membership =
+        m_membership.value_or(Membership{QStringLiteral("test"), QStringLiteral("test=") + peer});
     QProcess restore;
     restore.start(etcdutl.isEmpty() ? etcdctlPath() : etcdutl,
-                  QStringList{QStringLiteral("snapshot"), QStringLiteral("restore"),
-                              m_directory.filePath(QStringLiteral("backup")), QStringLiteral("--name=test"),
+                  QStringList{QStringLiteral("snapshot"), QStringLiteral("restore"), snapshot,
+                              QStringLiteral("--name=") + membership.name,
                               QStringLiteral("--data-dir=") + data,
-                              QStringLiteral("--initial-cluster=test=") + peer,
+                              QStringLiteral("--initial-cluster=") + membership.initialCluster,
                               QStringLiteral("--initial-advertise-peer-urls=") + peer} +
                       arguments);
-    return restore.waitForFinished(toolTime) && restore.exitCode() == 0 && restart();
+    return restore.waitForFinished(toolTime) && restore.exitCode() == 0;
 }
 
 bool EtcdServer::leapToRevision(qint64 revision)

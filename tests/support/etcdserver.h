@@ -98,6 +98,9 @@ private:
     };
 
     [[nodiscard]] bool launch();
+    [[nodiscard]] QString backupPath() const { return m_directory.filePath(QStringLiteral("backup")); }
+    /// Ends the server, and makes its data anew from a snapshot.
+    [[nodiscard]] bool replaceData(const QString &snapshot, const QStringList &arguments);
     [[nodiscard]] QStringList commandLine() const;
     void reportLog() const;
     void waitForEnd();

@@ -6,3 +6,5 @@ etcdscope_tests(
   LIBRARIES etcdscope_proto Qt6::Network Qt6::Widgets)
 etcdscope_test_classes(ui_timeline CLASSES checkupboard LABELS ui)
 etcdscope_test_classes(ui_timeline CLASSES clockwindow typedrevision LABELS ui)
+etcdscope_test_classes(ui_timeline CLASSES differingkeys LABELS ui integration)
+etcdscope_test_classes(ui_timeline CLASSES badhour LABELS ui integration TIMEOUT 400)
