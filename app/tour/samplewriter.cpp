@@ -21,6 +21,7 @@ constexpr std::chrono::seconds tickInterval(1);
 constexpr std::chrono::seconds clientInterval(5);
 constexpr int fillAttempts = 5; // a busy computer may cause an election
 constexpr size_t batchesAtOnce = 8;
+constexpr qint64 emptyingSecond = 8; // the tab has loaded the keys by then
 
 // Well below what etcd takes in one request, so that one write does not hold up the others.
 constexpr qsizetype batchBytes = 256 * 1024;
@@ -33,6 +34,7 @@ SampleWriter::SampleWriter(const EndpointSet &endpoints, const std::vector<TourS
     for (const TourStop &stop : stops) {
         m_keys.insert(m_keys.end(), stop.keys.begin(), stop.keys.end());
         m_deletedKeys += stop.deletedKeys;
+        m_emptiedFolders += stop.emptiedFolders;
         m_v2Keys.insert(m_v2Keys.end(), stop.v2Keys.begin(), stop.v2Keys.end());
         m_accounts.insert(m_accounts.end(), stop.accounts.begin(), stop.accounts.end());
         for (const SampleClient &client : stop.clients)
@@ -221,7 +223,15 @@ void SampleWriter::tick()
             change.success.emplace_back(RemoveStep{.range = KeyRange::single(key)});
         return withoutValue(link().keys().store().commit(change));
     };
-    m_writing = inSequence(this, {[this, now] { return grantFor(now.puts); }, commit});
+    const auto emptyFolders = [this] {
+        Transaction deletion;
+        for (const QByteArray &folder : std::as_const(m_emptiedFolders))
+            deletion.success.emplace_back(RemoveStep{.range = KeyRange::prefix(folder)});
+        return withoutValue(link().keys().store().commit(deletion));
+    };
+    const auto grant = [this, now] { return grantFor(now.puts); };
+    m_writing = m_second == emptyingSecond ? inSequence(this, {grant, commit, emptyFolders})
+                                           : inSequence(this, {grant, commit});
     m_writing.then(this, [this](const Result<void> &written) {
         if (written) {
             ++m_second;

@@ -67,6 +67,7 @@ private:
     Session m_session;
     std::vector<SampleKey> m_keys;
     QByteArrayList m_deletedKeys;
+    QByteArrayList m_emptiedFolders;
     std::vector<SampleKey> m_v2Keys;
     AccountChanges m_accounts;
     std::vector<Client> m_clients;

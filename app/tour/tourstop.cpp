@@ -122,11 +122,21 @@ TourStop changesStop()
 
 TourStop clusterStop()
 {
+    constexpr int cached = 240; // enough for the timeline to tell of their deletion
+    std::vector<SampleKey> keys;
+    keys.reserve(cached);
+    for (int i = 0; i < cached; ++i)
+        keys.push_back({"/price-cache/" + QByteArray::number(1'000 + i), "4.50"});
     return {.workspace = "cluster",
             .title = Tour::tr("Cluster"),
             .hint = Tour::tr("Click Cause Trouble at the top right. Stop the leader or\n"
                              "fill the quota, then practise the recovery.") +
-                    u'\n' + Tour::tr("Check Objects finds a broken Pod and a stuck namespace.")};
+                    u'\n' +
+                    Tour::tr("Timeline shows what has happened, and when. Somebody\n"
+                             "empties /price-cache/ just after the start: find it there.") +
+                    u'\n' + Tour::tr("Check Objects finds a broken Pod and a stuck namespace."),
+            .keys = std::move(keys),
+            .emptiedFolders = {"/price-cache/"}};
 }
 
 TourStop usageStop()

@@ -40,6 +40,7 @@ struct TourStop
     /// A key that occurs several times gets these versions, in this order.
     std::vector<SampleKey> keys = {};
     QByteArrayList deletedKeys = {};        ///< they go in one step, after all `keys` are written
+    QByteArrayList emptiedFolders = {};     ///< their keys go some seconds later, while the tab looks on
     std::vector<SampleKey> v2Keys = {};     ///< left out where the server has no v2 API
     std::vector<SampleClient> clients = {}; ///< they join their queues in this order
     AccountChanges accounts = {};

@@ -5,6 +5,7 @@
 #include "core/query/querymatcher.h"
 #include "core/session/session.h"
 #include "core/tables/slots.h"
+#include "core/timeline/timelinerecorder.h"
 #include "core/usage/sessionusage.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/timing.h"
@@ -94,6 +95,14 @@ private slots:
         QVERIFY(indexes->size() == 1 && indexes->first().field);
         if (EtcdServer::hasV2())
             QTRY_VERIFY(m_view->session().links().back()->keys().index().find("/old-shop/motto"));
+    }
+
+    void theTimelineHasSomethingToShow()
+    {
+        const auto recorder = TimelineRecorder::of(m_view->session());
+        QTRY_VERIFY_WITH_TIMEOUT(std::ranges::count(recorder->timeline().events(),
+                                                    QByteArray("/price-cache/"), &TimelineEvent::key) == 1,
+                                 patience);
     }
 
     void theQueryOfTheHintFindsAService()
