@@ -395,7 +395,7 @@ void TimelinePage::focusInEvent(QFocusEvent *)
 void TimelinePage::keyPressEvent(QKeyEvent *event)
 {
     if (event->matches(QKeySequence::Paste))
-        m_logBar->paste();
+        m_logBar->pasteAction()->trigger();
     else if (event->key() != Qt::Key_Escape)
         QWidget::keyPressEvent(event);
     else if (m_list->isHidden())

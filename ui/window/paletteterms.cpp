@@ -17,6 +17,7 @@ QHash<QByteArray, QStringList> paletteTerms()
          list(CommandPalette::tr("quorum reads, linearizable reads, serializable reads, consistency"))},
         {"cluster.add", list(CommandPalette::tr("learner"))},
         {"view.cluster", list(CommandPalette::tr("health, charts, metrics, statistics, versions"))},
+        {"timeline.show", list(CommandPalette::tr("what happened, events, restarts, slow requests"))},
         {"view.access", list(CommandPalette::tr("users, roles, permissions, authentication"))},
         {"view.changes", list(CommandPalette::tr("staged changes, what I changed"))},
         {"view.locks", list(CommandPalette::tr("elections"))},

@@ -210,6 +210,11 @@ protected:
         QVERIFY(trigger("view.cluster") && trigger("maintenance.defragment") && click("planConfirm") &&
                 waitFor("runTitle"));
         look("maintenance");
+        QVERIFY(trigger("timeline.show") && waitFor("timelineEvents"));
+        look("the timeline");
+        selectRows(0);
+        look("an event of the timeline");
+        QVERIFY(trigger("cluster.showBoard"));
     }
 
     void walkObjectCheck()

@@ -221,7 +221,15 @@ const QSet<QByteArray> clusterActionsThatDoNot{"view.cluster",
                                                "usage.measure",
                                                "usage.refresh",
                                                "usage.stop",
-                                               "usage.culprit"};
+                                               "usage.culprit",
+                                               "timeline.show",
+                                               "timeline.keys",
+                                               "timeline.find",
+                                               "timeline.requests",
+                                               "timeline.back",
+                                               "timeline.saveReport",
+                                               "timeline.addLog",
+                                               "timeline.pasteLog"};
 /// These end what is being swept, or its being read-only; they have tests of their own.
 const QSet<QByteArray> actionsThatEndIt{"file.closeTab", "file.quit", "session.readOnly"};
 
