@@ -11,9 +11,12 @@ etcdscope_room(
   clusteractions.h
   clusterboard.cpp
   clusterboard.h
+  clustertimeline.cpp
+  clustertimeline.h
   clusterworkspace.cpp
   clusterworkspace.h
   clusterworkspacemembers.cpp
+  clusterworkspacepages.cpp
   diff/difflist.cpp
   diff/difflist.h
   diff/diffpage.cpp
@@ -62,6 +65,8 @@ etcdscope_room(
   ui_objects
   ui_usagetext
   ui_clustertext
+  timeline
+  ui_timeline
   LIBRARIES
   Qt6::Gui
   Qt6::Network

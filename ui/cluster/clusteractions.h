@@ -24,6 +24,7 @@ struct ClusterActions
     QAction *metrics = nullptr;
     QAction *exportCsv = nullptr;
     QAction *exportPng = nullptr;
+    QAction *saveReport = nullptr; // the timeline makes it
     // MaintenanceTools makes these.
     QAction *snapshot = nullptr;
     QAction *compact = nullptr;

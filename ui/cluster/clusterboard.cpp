@@ -142,12 +142,12 @@ void ClusterBoard::buildLayout(const ClusterActions &actions)
     for (QAction *action : {actions.snapshot, actions.compact, actions.defragment, actions.moveLeader})
         head->parts().addWidget(m_tools.emplace_back(newHeadButton(action, head)));
     head->parts().addWidget(newHeadButton(actions.alarms, head));
-    head->parts().addWidget(
-        newMoreButton(QStringLiteral("clusterMore"), tr("More actions for the cluster"),
-                      {actions.add, actions.showMember, actions.promote, actions.update, actions.remove,
-                       actions.space, actions.downgrade, actions.compareHashes, actions.findDifferingKeys,
-                       actions.readLocally, actions.metrics, actions.exportCsv, actions.exportPng},
-                      head));
+    head->parts().addWidget(newMoreButton(
+        QStringLiteral("clusterMore"), tr("More actions for the cluster"),
+        {actions.add, actions.showMember, actions.promote, actions.update, actions.remove, actions.space,
+         actions.downgrade, actions.compareHashes, actions.findDifferingKeys, actions.readLocally,
+         actions.metrics, actions.exportCsv, actions.exportPng, actions.saveReport},
+        head));
 
     auto *const content = new QWidget;
     auto *const column = new QVBoxLayout(content);
@@ -175,6 +175,18 @@ void ClusterBoard::addNote(QWidget *note)
 {
     auto *const column = static_cast<QVBoxLayout *>(m_members->parentWidget()->layout());
     column->insertWidget(column->indexOf(m_members), note);
+}
+
+void ClusterBoard::addToHead(QWidget *control)
+{
+    QHBoxLayout &head = static_cast<FrameRow *>(m_verdict->parentWidget())->parts();
+    head.insertWidget(0, control);
+    head.insertSpacing(1, 8);
+}
+
+const std::vector<FindingText> &ClusterBoard::findings() const
+{
+    return m_findings->findings();
 }
 
 quint64 ClusterBoard::selected() const
@@ -289,7 +301,7 @@ void ClusterBoard::showLegend()
 
 void ClusterBoard::resizeEvent(QResizeEvent *)
 {
-    constexpr int digitsForWords = 135;
+    constexpr int digitsForWords = 155;
     const bool isNarrow = width() < digitsForWords * fontMetrics().horizontalAdvance(u'0');
     for (QToolButton *button : m_tools)
         button->setToolButtonStyle(isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);

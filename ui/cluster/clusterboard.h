@@ -40,6 +40,10 @@ public:
     void setWork(const QString &headline);
     /// Takes a line, and puts it between the findings and the members.
     void addNote(QWidget *note);
+    /// Takes a control, and puts it first in the head row.
+    void addToHead(QWidget *control);
+    /// As of the last refresh(), worst first.
+    [[nodiscard]] const std::vector<FindingText> &findings() const;
     [[nodiscard]] quint64 selected() const; ///< 0 = no member
     void select(quint64 member);
     /// Shows the field for the addresses of metrics, with this text.

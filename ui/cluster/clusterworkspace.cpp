@@ -6,6 +6,7 @@
 #include "core/session/session.h"
 #include "core/usage/sessionusage.h"
 #include "ui/cluster/clusterboard.h"
+#include "ui/cluster/clustertimeline.h"
 #include "ui/cluster/diff/diffpage.h"
 #include "ui/cluster/maintenance/maintenancetools.h"
 #include "ui/cluster/memberpage.h"
@@ -14,6 +15,7 @@
 #include "ui/clustertext/hashtext.h"
 #include "ui/clustertext/membertext.h"
 #include "ui/objects/objectchecktool.h"
+#include "ui/timeline/timelinepage.h"
 #include "ui/values/valuefiles.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
@@ -52,6 +54,10 @@ ClusterWorkspace::ClusterWorkspace(Session &session, ActionRegistry &registry, Q
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_sheets);
     buildActions(registry);
+    m_timeline = new ClusterTimeline(session, registry, m_actions.showBoard, *this);
+    m_actions.saveReport = m_timeline->page()->reportAction();
+    connect(m_timeline, &ClusterTimeline::pageRequested, this, &ClusterWorkspace::showPage);
+    connect(m_timeline, &ClusterTimeline::stepChosen, this, &ClusterWorkspace::takeStep);
     m_tools =
         new MaintenanceTools(session, m_monitor, m_usage.get(), *m_target, *m_sheets, m_actions, registry);
     connect(m_tools, &MaintenanceTools::pageRequested, this, &ClusterWorkspace::showPage);
@@ -157,6 +163,8 @@ void ClusterWorkspace::showJob(const Job &job)
 
 void ClusterWorkspace::showItem(const Destination &destination)
 {
+    if (destination.item == "timeline")
+        return showPage(m_timeline->page());
     QAction *const action = destination.item == "compact"      ? m_actions.compact
                             : destination.item == "defragment" ? m_actions.defragment
                             : destination.item == "recover"    ? m_actions.recover
@@ -175,16 +183,6 @@ bool ClusterWorkspace::isV3() const
     return m_session.firstLink()->api() == Api::V3;
 }
 
-QJsonObject ClusterWorkspace::saveState() const
-{
-    return m_metricsText.isEmpty() ? QJsonObject() : QJsonObject{{QStringLiteral("metrics"), m_metricsText}};
-}
-
-void ClusterWorkspace::restoreState(const QJsonObject &state)
-{
-    setMetricsAddresses(state[u"metrics"].toString());
-}
-
 // --- showing ---
 
 ClusterBoard &ClusterWorkspace::board()
@@ -192,7 +190,11 @@ ClusterBoard &ClusterWorkspace::board()
     if (!m_board) {
         m_board = new ClusterBoard(m_session, m_monitor, m_actions);
         m_board->addNote(m_objectCheck->newOffer(m_board));
+        m_board->addNote(m_timeline->newNote(m_board));
+        m_board->addToHead(m_timeline->newSwitch(m_board));
         m_sheets->setPage(m_board);
+        if (m_front)
+            m_sheets->setPage(m_front);
         connect(m_board, &ClusterBoard::selectionChanged, this, &ClusterWorkspace::updateActions);
         connect(m_board, &ClusterBoard::stepChosen, this, &ClusterWorkspace::takeStep);
         connect(m_board, &ClusterBoard::metricsAddressesEntered, this,
@@ -262,6 +264,7 @@ void ClusterWorkspace::refresh()
         return updateActions();
     board().refresh(m_usage ? m_usage->notes() : std::vector<ClusterFinding>());
     board().setWork(m_tools->headline());
+    m_timeline->refresh(board().findings());
     updateActions();
     for (const MemberState &one : state().members) {
         if (!m_awaitedPeer.isEmpty() && one.member.peerUrls.contains(m_awaitedPeer)) {

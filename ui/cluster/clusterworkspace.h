@@ -21,6 +21,7 @@ class QShowEvent;
 namespace etcdscope {
 
 class ClusterBoard;
+class ClusterTimeline;
 class DiffPage;
 class MaintenanceTools;
 class MemberPage;
@@ -48,7 +49,9 @@ public:
     void focusFirst() override;
     void showFindings() override;
     /// Opens the sheet "compact", "defragment" or "recover"; the first with the revision, if there is one.
+    /// The item "timeline" turns to that page.
     void showItem(const Destination &destination) override;
+    void bringToFront(const QWidget &part) override;
     void showJob(const Job &job) override;
     [[nodiscard]] QJsonObject saveState() const override;
     void restoreState(const QJsonObject &state) override;
@@ -95,6 +98,7 @@ private:
     ClusterActions m_actions;
     MaintenanceTools *m_tools = nullptr;
     ObjectCheckTool *m_objectCheck = nullptr;
+    ClusterTimeline *m_timeline = nullptr;
     QWidget *m_front = nullptr;      // the page in place of the board
     ClusterBoard *m_board = nullptr; // both are made when they are needed
     MemberPage *m_page = nullptr;

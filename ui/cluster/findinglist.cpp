@@ -25,11 +25,13 @@ public:
         : QWidget(parent)
         , m_headline(plainLabel({}, this))
         , m_advice(makeSentences(QStringLiteral("findingAdvice"), this))
+        , m_usage(new QPushButton(FindingText{{}, {}, FindingText::Step::ShowUsage}.button(), this))
         , m_button(new QPushButton(this))
     {
         makeBold(m_headline);
         m_headline->setMinimumWidth(1); // a long name must not widen the board
         m_advice->setMinimumWidth(200);
+        m_usage->setObjectName(QStringLiteral("findingUsage"));
         m_button->setObjectName(QStringLiteral("findingStep"));
         auto *const layout = new QHBoxLayout(this);
         layout->setContentsMargins(0, 3, 8, 4);
@@ -37,10 +39,12 @@ public:
         layout->addStrut(m_button->sizeHint().height());
         layout->addWidget(m_headline);
         layout->addWidget(m_advice, 1);
+        layout->addWidget(m_usage);
         layout->addWidget(m_button);
     }
 
     [[nodiscard]] QPushButton *button() const { return m_button; }
+    [[nodiscard]] QPushButton *usageButton() const { return m_usage; }
 
     void setFinding(const FindingText &text)
     {
@@ -72,6 +76,7 @@ protected:
 private:
     QLabel *m_headline;
     QLabel *m_advice;
+    QPushButton *m_usage;
     QPushButton *m_button;
     ClusterFinding::Severity m_severity = ClusterFinding::Severity::Note;
 };
@@ -116,14 +121,19 @@ void FindingList::showRows()
         if (i == m_rows.size()) {
             m_rows.push_back(new FindingRow(this));
             m_layout->insertWidget(int(i), m_rows[i]);
-            setTabOrder(i == 0 ? m_more : m_rows[i - 1]->button(), m_rows[i]->button());
+            setTabOrder(i == 0 ? m_more : m_rows[i - 1]->button(), m_rows[i]->usageButton());
+            setTabOrder(m_rows[i]->usageButton(), m_rows[i]->button());
             connect(m_rows[i]->button(), &QPushButton::clicked, this,
                     [this, i] { emit stepChosen(FindingText(m_findings[i])); });
+            connect(m_rows[i]->usageButton(), &QPushButton::clicked, this, [this] {
+                emit stepChosen({{}, {}, FindingText::Step::ShowUsage});
+            });
         }
         FindingText shown = m_findings[i];
         if (i > 0 && shown.advice == m_findings[i - 1].advice) // as when each member raises the same alarm
             shown.advice.clear();
         m_rows[i]->setFinding(shown);
+        m_rows[i]->usageButton()->setVisible(m_offersUsage && shown.step == FindingText::Step::Recover);
     }
     m_more->setVisible(m_length == Length::Few && m_findings.size() > few);
     m_more->setText(m_showsAll ? tr("Show fewer") : tr("%1 more").arg(m_findings.size() - count));

@@ -27,6 +27,9 @@ public:
     explicit FindingList(QWidget *parent, Length length = Length::Few);
 
     void setFindings(std::vector<FindingText> findings);
+    [[nodiscard]] const std::vector<FindingText> &findings() const { return m_findings; }
+    /// A full database also gets the step Show Usage.
+    void offerUsage() { m_offersUsage = true; }
 
 signals:
     void stepChosen(const etcdscope::FindingText &finding);
@@ -39,6 +42,7 @@ private:
     QVBoxLayout *m_layout;
     QPushButton *m_more;
     const Length m_length;
+    bool m_offersUsage = false;
     bool m_showsAll;
 };
 

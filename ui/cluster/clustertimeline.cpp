@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/cluster/clustertimeline.h"
+
+#include "core/timeline/timelinerecorder.h"
+#include "ui/cluster/findinglist.h"
+#include "ui/timeline/timelinepage.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/noteline.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/clocktext.h"
+
+#include <QAbstractButton>
+#include <QAction>
+#include <QButtonGroup>
+#include <QDateTime>
+#include <QHBoxLayout>
+#include <QStringList>
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+namespace etcdscope {
+
+ClusterTimeline::ClusterTimeline(Session &session, ActionRegistry &registry, QAction *showMembers,
+                                 QWidget &workspace)
+    : QObject(&workspace)
+    , m_recorder(TimelineRecorder::of(session))
+    , m_showMembers(showMembers)
+    , m_show(registry.add(&workspace,
+                          {.id = "timeline.show", .text = tr("Show &Timeline"), .group = tr("Timeline")}))
+    , m_page(new TimelinePage(session, registry, &workspace))
+    , m_finding(new FindingList(m_page))
+{
+    m_page->hide();
+    m_page->addToHead(newSwitch(true, m_page));
+    m_page->addBar(m_finding);
+    m_finding->setObjectName(QStringLiteral("timelineFinding"));
+    m_finding->offerUsage();
+    m_show->setIcon(glyphIcon(Glyph::Clock));
+    connect(m_show, &QAction::triggered, this, [this] { emit pageRequested(m_page); });
+    connect(m_finding, &FindingList::stepChosen, this, &ClusterTimeline::stepChosen);
+}
+
+/// Each page has a switch of its own, which always shows that page.
+QWidget *ClusterTimeline::newSwitch(bool isOnTimeline, QWidget *parent)
+{
+    auto *const control = new QWidget(parent);
+    auto *const group = new QButtonGroup(control);
+    control->setLayout(newSegments(
+        *group, {{tr("Members"), "clusterShowMembers"}, {tr("Timeline"), "clusterShowTimeline"}}, control));
+    control->layout()->setContentsMargins(0, 0, 0, 0);
+    QAbstractButton *const own = group->button(isOnTimeline ? 1 : 0);
+    own->setChecked(true);
+    connect(group->button(isOnTimeline ? 0 : 1), &QAbstractButton::clicked, this, [this, own, isOnTimeline] {
+        own->setChecked(true);
+        (isOnTimeline ? m_showMembers : m_show)->trigger();
+    });
+    return control;
+}
+
+QWidget *ClusterTimeline::newNote(QWidget *parent)
+{
+    m_note = new NoteLine(Glyph::Clock, QStringLiteral("clusterRecent"), parent);
+    m_note->setContentsMargins(12, 4, 12, 4);
+    connect(m_note, &NoteLine::linkClicked, this, [this] {
+        m_page->reachBackTo(m_recentSince);
+        m_show->trigger();
+    });
+    return m_note;
+}
+
+void ClusterTimeline::refresh(const std::vector<FindingText> &findings)
+{
+    if (!m_page->isVisible())
+        return showRecent();
+    const bool isSerious =
+        !findings.empty() && findings.front().finding.severity != ClusterFinding::Severity::Note;
+    m_finding->setFindings({findings.begin(), findings.begin() + (isSerious ? 1 : 0)});
+}
+
+void ClusterTimeline::showRecent()
+{
+    using enum TimelineEvent::Kind;
+    constexpr qint64 lately = 6 * 3'600'000;
+    const std::vector<TimelineEvent> &events = m_recorder->timeline().events();
+    std::map<TimelineEvent::Kind, int> counts;
+    qint64 last = 0;
+    m_recentSince = 0;
+    for (auto event = std::ranges::lower_bound(events, QDateTime::currentMSecsSinceEpoch() - lately, {},
+                                               &TimelineEvent::latest);
+         event != events.end(); ++event) {
+        constexpr std::array told{MemberStopped, MemberRestarted, LeaderChanged, AlarmRaised, Restored};
+        if (std::ranges::count(told, event->kind) == 0)
+            continue;
+        ++counts[event->kind];
+        m_recentSince = m_recentSince != 0 ? m_recentSince : event->latest;
+        last = event->latest;
+    }
+    QStringList parts;
+    if (const int count = counts[MemberStopped])
+        parts += tr("%n outage(s) of a member", nullptr, count);
+    if (const int count = counts[MemberRestarted])
+        parts += tr("%n restart(s)", nullptr, count);
+    if (const int count = counts[LeaderChanged])
+        parts += tr("%n leader change(s)", nullptr, count);
+    if (const int count = counts[AlarmRaised])
+        parts += tr("%n alarm(s)", nullptr, count);
+    if (const int count = counts[Restored])
+        parts += tr("%n restore(s)", nullptr, count);
+    if (m_note)
+        m_note->setText(parts.isEmpty() ? QString()
+                                        : tr("Recently: %1. The latest was noticed at %2.")
+                                              .arg(parts.join(tr(", ")), momentText(last)),
+                        tr("Show Timeline"));
+}
+
+} // namespace etcdscope

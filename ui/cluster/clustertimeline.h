@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QObject>
+
+#include <memory>
+#include <vector>
+
+class QAction;
+class QWidget;
+
+namespace etcdscope {
+
+class ActionRegistry;
+class FindingList;
+class NoteLine;
+class Session;
+class TimelinePage;
+class TimelineRecorder;
+struct FindingText;
+
+/// The timeline's place in the Cluster workspace: its page, the switch to it, the worst finding above it, and
+/// the line on Members that says what has happened lately. Recording runs for as long as this exists.
+class ClusterTimeline final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ClusterTimeline)
+
+public:
+    /// All are borrowed. `workspace` owns this object and the page. `showMembers` leads away from the page.
+    ClusterTimeline(Session &session, ActionRegistry &registry, QAction *showMembers, QWidget &workspace);
+
+    /// Hidden until the workspace shows it.
+    [[nodiscard]] TimelinePage *page() const { return m_page; }
+    /// Both are for the page of the members, and are made once.
+    [[nodiscard]] QWidget *newSwitch(QWidget *parent) { return newSwitch(false, parent); }
+    [[nodiscard]] QWidget *newNote(QWidget *parent);
+
+    /// Brings the note and the bar up to date. `findings` are those of the cluster, worst first.
+    void refresh(const std::vector<FindingText> &findings);
+
+signals:
+    void pageRequested(QWidget *page);
+    void stepChosen(const etcdscope::FindingText &finding);
+
+private:
+    [[nodiscard]] QWidget *newSwitch(bool isOnTimeline, QWidget *parent);
+    void showRecent();
+
+    std::shared_ptr<TimelineRecorder> m_recorder;
+    QAction *m_showMembers;
+    QAction *m_show;
+    TimelinePage *m_page;
+    FindingList *m_finding;
+    NoteLine *m_note = nullptr;
+    qint64 m_recentSince = 0;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Which page a ClusterWorkspace has in front, and what it remembers.
+#include "ui/cluster/clustertimeline.h"
+#include "ui/cluster/clusterworkspace.h"
+#include "ui/timeline/timelinepage.h"
+#include "ui/workspace/sheetstack.h"
+
+#include <QJsonObject>
+
+namespace etcdscope {
+
+void ClusterWorkspace::bringToFront(const QWidget &part)
+{
+    if (TimelinePage *const page = m_timeline->page(); page->isAncestorOf(&part) && !page->isVisible())
+        showPage(page);
+}
+
+QJsonObject ClusterWorkspace::saveState() const
+{
+    QJsonObject state;
+    if (!m_metricsText.isEmpty())
+        state[u"metrics"] = m_metricsText;
+    if (m_front == m_timeline->page())
+        state[u"page"] = QLatin1String("timeline");
+    if (const QJsonObject timeline = m_timeline->page()->saveState(); !timeline.isEmpty())
+        state[u"timeline"] = timeline;
+    return state;
+}
+
+void ClusterWorkspace::restoreState(const QJsonObject &state)
+{
+    setMetricsAddresses(state[u"metrics"].toString());
+    m_timeline->page()->restoreState(state[u"timeline"].toObject());
+    if (state[u"page"].toString() != u"timeline")
+        return;
+    // Not showPage(), which would take the keyboard from the workspace in front.
+    m_front = m_timeline->page();
+    m_sheets->setPage(m_front);
+    refresh();
+}
+
+} // namespace etcdscope
