@@ -72,15 +72,6 @@ add_library(
   verbs/manifests.h
   verbs/report.cpp
   verbs/report.h
-  verbs/reportdocument.h
-  verbs/reportfacts.cpp
-  verbs/reportfacts.h
-  verbs/reportlogs.cpp
-  verbs/reportlogs.h
-  verbs/reportmarkdown.cpp
-  verbs/reportmarkdown.h
-  verbs/reportoutput.cpp
-  verbs/reportoutput.h
   verbs/sourceoptions.cpp
   verbs/sourceoptions.h
   verbs/terminal.cpp
@@ -146,6 +137,7 @@ target_link_libraries(
           etcdscope_ui_changes
           etcdscope_ui_transfer
           etcdscope_ui_clustertext
+          etcdscope_ui_report
           etcdscope_ui_cluster
           etcdscope_ui_usage
           etcdscope_ui_access

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/verbs/findtext.h"
 
-#include "app/verbs/terminaltext.h"
 #include "core/query/query.h"
 #include "core/query/querytally.h"
 #include "ui/query/querysentences.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/textcolumns.h"
 
 #include <QChar>
 #include <QCoreApplication>

@@ -2,9 +2,6 @@
 #include "app/verbs/report.h"
 
 #include "app/verbs/console.h"
-#include "app/verbs/reportfacts.h"
-#include "app/verbs/reportmarkdown.h"
-#include "app/verbs/reportoutput.h"
 #include "app/verbs/sourceoptions.h"
 #include "app/verbs/terminaltext.h"
 #include "app/verbs/verbsource.h"
@@ -16,15 +13,17 @@
 #include "core/cluster/clustermonitor.h"
 #include "core/cluster/clusterstate.h"
 #include "core/logs/logdigest.h"
-#include "core/session/link.h"
 #include "core/session/session.h"
+#include "core/usage/sessionusage.h"
+#include "core/usage/usagesurvey.h"
+#include "ui/report/reportfacts.h"
+#include "ui/report/reportmarkdown.h"
+#include "ui/report/reportoutput.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/textfaultsentence.h"
-#include "ui/workspace/tunneltext.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
-#include <QDateTime>
 #include <QElapsedTimer>
 #include <QObject>
 #include <QProcessEnvironment>
@@ -60,7 +59,7 @@ void markSilentMembers(ClusterState &state, const QList<QUrl> &endpoints)
     }
 }
 
-/// Reads the logs, then asks the cluster, and prints the report.
+/// Reads the logs, then asks the cluster and surveys its keys, and prints the report.
 class ReportRun final : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(ReportVerb)
@@ -71,7 +70,8 @@ public:
     {
         QStringList logs = {};
         std::optional<SourceRequest> source = {}; ///< empty = only the logs
-        int keyLevels = ReportFacts().keyLevels;
+        int keyLevels = KeyLevel().levels;
+        bool withUsage = false;
         bool isJson = false;
     };
 
@@ -79,7 +79,8 @@ public:
         : m_choice(std::move(choice))
         , m_console(console)
     {
-        m_facts.keyLevels = m_choice.keyLevels;
+        m_facts.isOfVerb = true;
+        m_facts.keyLevel.levels = m_choice.keyLevels;
         m_choice.logs.isEmpty() ? openCluster() : readLogs();
     }
 
@@ -107,7 +108,8 @@ private:
                                       (file.fault ? textFaultSentence(*file.fault)
                                                   : tr("The file has no line of etcd's log.")));
         }
-        m_facts.logs = std::move(logs);
+        m_facts.logs = std::make_shared<const LogDigest>(std::move(logs));
+        m_facts.takeTimeline({.logs = m_facts.logs.get()}, {});
         m_choice.source ? openCluster() : print();
     }
 
@@ -144,6 +146,7 @@ private:
         });
         if (m_asking.elapsed() < patience)
             return !isWaiting && state.isListed && state.leaderId != 0 &&
+                   state.authentication != AuthenticationState::Asking &&
                    std::ranges::all_of(state.members, &MemberState::answers);
         // Without a leader nobody can sign in, so the list may never come.
         const bool isListSettled = state.isListed || state.listError || state.isProxy || state.isLeaderless();
@@ -161,25 +164,34 @@ private:
     {
         m_monitor->disconnect(this);
         m_monitor->setActive(false);
-        const Session &session = m_source->session();
-        ClusterState state = m_monitor->state();
-        if (!hasAnswer(state))
+        Session &session = m_source->session();
+        m_facts.takeSession(session);
+        if (const ClusterState &state = m_monitor->state(); !hasAnswer(state))
             return m_console.fail(m_source->failureText(
                 session.lastError().value_or(state.listError.value_or(Error{.kind = ErrorKind::Timeout}))));
-        markSilentMembers(state, session.settings().endpoints.urls());
-        for (const MemberState &one : state.members) {
-            if (session.settings().login.isSet() && !m_monitor->isTrusted(one.endpoint))
-                m_facts.withoutLogin += one.member.id;
-        }
-        m_facts.cluster = std::move(state);
-        m_facts.endpoint = endpointVia(session);
-        m_facts.hasAlarms = m_source->link().api() == Api::V3;
-        print();
+        markSilentMembers(*m_facts.cluster, session.settings().endpoints.urls());
+        m_choice.withUsage &&m_facts.isV3 ? survey() : print();
+    }
+
+    void survey()
+    {
+        m_usage = SessionUsage::of(m_source->session());
+        m_usage->refresh();
+        m_console.showProgress([this] {
+            return tr("Keys read: %1")
+                .arg(formatNumber(m_usage->survey() ? m_usage->survey()->progress() : 0));
+        });
+        connect(m_usage.get(), &SessionUsage::surveyChanged, this, [this] {
+            if (m_usage->survey() && m_usage->survey()->isActive())
+                return;
+            m_usage->disconnect(this);
+            m_facts.takeUsage(*m_usage);
+            print();
+        });
     }
 
     void print()
     {
-        m_facts.time = QDateTime::currentDateTimeUtc();
         const std::vector<ReportFinding> findings = reportFindings(m_facts);
         const ExitStatus status = seriousCount(findings) > 0 ? ExitStatus::Warning : ExitStatus::Success;
         m_writing =
@@ -197,7 +209,8 @@ private:
     Console &m_console;
     ReportFacts m_facts;
     std::unique_ptr<VerbSource> m_source;
-    ClusterMonitor *m_monitor = nullptr; // of the source's session
+    std::shared_ptr<SessionUsage> m_usage; // ends before the session
+    ClusterMonitor *m_monitor = nullptr;   // of the source's session
     QElapsedTimer m_asking;
     Call<void> m_reading;
     Call<Console::Reader> m_writing;
@@ -206,7 +219,9 @@ private:
 /// The detail of an error is a sentence for the user.
 Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
 {
-    ReportRun::Choice choice{.logs = parser.values(u"log"_s), .isJson = parser.isSet(u"json"_s)};
+    ReportRun::Choice choice{.logs = parser.values(u"log"_s),
+                             .withUsage = parser.isSet(u"usage"_s),
+                             .isJson = parser.isSet(u"json"_s)};
     choice.logs.removeDuplicates();
     if (parser.positionalArguments().size() > 1) // not repeated: it may be a password
         return Error::local(ReportRun::tr("report takes only options. Give each log with --log."));
@@ -214,7 +229,8 @@ Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
         return Error::local(ReportRun::tr(
             "A snapshot has no members to ask. “etcdscope usage --snapshot” says what fills it."));
     if (parser.isSet(u"prefix"_s) || parser.isSet(u"rev"_s))
-        return Error::local(ReportRun::tr("--prefix and --rev do not apply: a report reads no keys."));
+        return Error::local(
+            ReportRun::tr("--prefix and --rev do not apply: a report is about the whole cluster, now."));
     if (choice.logs.contains(QString()))
         return Error::local(ReportRun::tr("--log needs the name of a file."));
     if (parser.isSet(u"key-levels"_s)) {
@@ -224,11 +240,11 @@ Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
             return Error::local(ReportRun::tr("--key-levels needs a number from 0 on."));
     }
     const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    if (choice.logs.isEmpty() || isSourceGiven(parser, environment)) {
+    if (choice.logs.isEmpty() || choice.withUsage || isSourceGiven(parser, environment)) {
         Result<SourceRequest> request = readSourceOptions(parser, environment);
         if (!request)
             return request.error();
-        request->readsKeys = false;
+        request->readsKeys = choice.withUsage;
         choice.source = std::move(*request);
     }
     return choice;
@@ -252,6 +268,7 @@ Verb reportVerb()
         {u"log"_s, ReportRun::tr("Adds this log of etcd, packed or not. Can be repeated."), u"FILE"_s},
         {u"key-levels"_s,
          ReportRun::tr("Names keys down to this many levels. The default is 2, and 0 names none."), u"N"_s},
+        {u"usage"_s, ReportRun::tr("Adds an estimate of what fills the database. That reads all keys.")},
         {u"json"_s, ReportRun::tr("Prints one JSON object with the findings.")}};
     const QStringList refused{u"prefix"_s, u"rev"_s, u"snapshot"_s}; // known, to be refused clearly
     for (QCommandLineOption option : sourceOptions()) {

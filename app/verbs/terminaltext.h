@@ -6,8 +6,6 @@
 
 namespace etcdscope {
 
-/// How many columns of a terminal the text takes.
-[[nodiscard]] qsizetype columnsOf(const QString &text);
 /// JSON lets DEL and the controls from U+0080 on stand as they are, but a terminal may obey them.
 [[nodiscard]] QByteArray withEscapedControls(const QByteArray &json);
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/verbs/usageoutput.h"
 
-#include "app/verbs/terminaltext.h"
 #include "core/base/printable.h"
 #include "core/usage/usageculprit.h"
 #include "core/usage/usagereport.h"
@@ -9,6 +8,7 @@
 #include "core/values/textconversion.h"
 #include "ui/usagetext/usagesentences.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/textcolumns.h"
 
 #include <QByteArrayList>
 #include <QCoreApplication>

@@ -1,16 +1,46 @@
 etcdscope_room(
   ui_report
   SOURCES
+  reportcharts.cpp
+  reportcharts.h
+  reportdialog.cpp
+  reportdialog.h
+  reportdocument.h
+  reportfacts.cpp
+  reportfacts.h
+  reportfindings.cpp
+  reportfindings.h
+  reporthtml.cpp
+  reporthtml.h
+  reportlogs.cpp
+  reportmarkdown.cpp
+  reportmarkdown.h
+  reportmembers.cpp
+  reportoutput.cpp
+  reportoutput.h
+  reportpreview.cpp
+  reportpreview.h
+  reportprivacy.cpp
+  reportprivacy.h
+  reportsections.h
+  reporttimeline.cpp
+  reportusage.cpp
+  savereport.cpp
+  savereport.h
   USES
   base
+  net
   logs
   store
+  keys
   cluster
   session
   usage
   timeline
   widgets
   ui_workspace
+  ui_usagetext
+  ui_clustertext
   ui_timelinetext
   LIBRARIES
   Qt6::Gui

@@ -107,6 +107,8 @@ etcdscope_room(
   syntaxcolours.h
   taborder.cpp
   taborder.h
+  textcolumns.cpp
+  textcolumns.h
   textdirection.h
   textfaultsentence.cpp
   textfaultsentence.h

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "app/verbs/reportdocument.h"
-#include "app/verbs/reportfacts.h"
+#include "ui/report/reportdocument.h"
+#include "ui/report/reportfindings.h"
 
 #include <QByteArray>
 
@@ -10,10 +10,8 @@
 
 namespace etcdscope {
 
-/// How many findings are more than notes.
-[[nodiscard]] int seriousCount(const std::vector<ReportFinding> &findings);
+// `findings` are reportFindings() of `facts`. Both may be called on any thread.
 
-/// `findings` are reportFindings() of `facts`.
 [[nodiscard]] ReportDocument reportAsDocument(const ReportFacts &facts,
                                               const std::vector<ReportFinding> &findings);
 /// The object that docs/command-line.md promises.

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/verbs/reportmarkdown.h"
+#include "ui/report/reportmarkdown.h"
 
-#include "app/verbs/reportdocument.h"
-#include "app/verbs/terminaltext.h"
-#include "core/base/printable.h"
+#include "ui/report/reportdocument.h"
+#include "ui/report/reportprivacy.h"
+#include "ui/widgets/textcolumns.h"
 
-#include <QChar>
 #include <QList>
 #include <QRegularExpression>
 #include <QStringList>
@@ -22,30 +21,23 @@ namespace {
 QString withEscapedMarkup(const QString &text)
 {
     static const QRegularExpression markup(uR"([\\`*_\[\]<>|&~#$])"_s);
-    QString visible;
-    for (const char32_t character : text.toUcs4()) {
-        const QChar::Category category = QChar::category(character);
-        const QString one = QString::fromUcs4(&character, 1);
-        const bool isHidden = category == QChar::Other_Control || category == QChar::Other_Format ||
-                              category == QChar::Separator_Line || category == QChar::Separator_Paragraph;
-        visible += isHidden ? printable(one.toUtf8()) : one;
-    }
     QString escaped;
     qsizetype done = 0;
-    for (const QRegularExpressionMatch &match : markup.globalMatch(visible)) {
-        escaped += visible.mid(done, match.capturedStart() - done) + u'\\';
+    for (const QRegularExpressionMatch &match : markup.globalMatch(text)) {
+        escaped += text.mid(done, match.capturedStart() - done) + u'\\';
         done = match.capturedStart();
     }
-    return escaped + visible.mid(done);
+    return escaped + text.mid(done);
 }
 
 /// Renderers make links of bare addresses, and of mail addresses even if they are escaped. They leave code
 /// alone.
-QString inlineMarkdown(const QString &text)
+QString inlineMarkdown(const QString &plain)
 {
     static const QRegularExpression word(uR"([\w.+:/@%-]*[\w/@])"_s);
     static const QRegularExpression address(uR"(://|www(\.|$)|@)"_s,
                                             QRegularExpression::CaseInsensitiveOption);
+    const QString text = publishedText(plain);
     QString markdown;
     qsizetype done = 0;
     for (const QRegularExpressionMatch &match : word.globalMatch(text)) {
@@ -105,6 +97,11 @@ QString blockMarkdown(const ReportDocument::Table &table)
     return markdown;
 }
 
+QString blockMarkdown(const ReportDocument::Drawing &drawing)
+{
+    return drawing.inWords.rows.isEmpty() ? QString() : blockMarkdown(drawing.inWords);
+}
+
 } // namespace
 
 QString markdownOf(const ReportDocument &document)
@@ -112,6 +109,7 @@ QString markdownOf(const ReportDocument &document)
     QStringList blocks;
     for (const auto &block : document.blocks)
         blocks += std::visit([](const auto &one) { return blockMarkdown(one); }, block);
+    blocks.removeAll(QString());
     return blocks.join(u'\n');
 }
 

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/report/reportdialog.h"
+
+#include "core/base/onworker.h"
+#include "core/base/result.h"
+#include "core/base/wholefile.h"
+#include "core/usage/sessionusage.h"
+#include "core/usage/usagesurvey.h"
+#include "ui/report/reportdocument.h"
+#include "ui/report/reporthtml.h"
+#include "ui/report/reportmarkdown.h"
+#include "ui/report/reportoutput.h"
+#include "ui/report/reportpreview.h"
+#include "ui/widgets/jobbar.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
+
+#include <QComboBox>
+#include <QDialogButtonBox>
+#include <QDir>
+#include <QFileDialog>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include <utility>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+ReportDialog::ReportDialog(ReportFacts facts, std::shared_ptr<SessionUsage> usage, QWidget *parent)
+    : QDialog(parent)
+    , m_facts(std::move(facts))
+    , m_usage(std::move(usage))
+    , m_format(new QComboBox(this))
+    , m_level(new QComboBox(this))
+    , m_usageBar(new MessageBar(this))
+    , m_progress(new JobBar(u"reportProgress"_s, this))
+    , m_errorBar(new MessageBar(this))
+    , m_preview(new ReportPreview(this))
+{
+    setObjectName(u"reportDialog"_s);
+    setWindowTitle(tr("Save Report"));
+    m_usageBar->setObjectName(u"reportUsage"_s);
+    m_usageBar->setClosable(false);
+    m_errorBar->setObjectName(u"reportError"_s);
+    auto *const buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    buttons->button(QDialogButtonBox::Cancel)->setObjectName(u"reportCancel"_s);
+    m_save = buttons->addButton(tr("&Save…"), QDialogButtonBox::AcceptRole);
+    m_save->setObjectName(u"reportSave"_s);
+    m_save->setDefault(true);
+    connect(buttons, &QDialogButtonBox::accepted, this, &ReportDialog::chooseFile);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    QLabel *const note = makeSentences(u"reportNote"_s, this);
+    note->setText(
+        tr("A report has no values, passwords or tokens. It has the names and addresses of members, "
+           "and the addresses of slow clients."));
+
+    auto *const layout = new QVBoxLayout(this);
+    layout->addLayout(buildChoices());
+    layout->addWidget(note);
+    layout->addWidget(m_usageBar);
+    layout->addWidget(m_progress);
+    layout->addWidget(m_preview, 1);
+    layout->addWidget(m_errorBar);
+    layout->addWidget(buttons);
+    resize(1'040, 660);
+
+    if (m_usage) {
+        connect(m_usage.get(), &SessionUsage::surveyChanged, this, &ReportDialog::followUsage);
+        connect(m_usage.get(), &SessionUsage::reportChanged, this, &ReportDialog::followUsage);
+    }
+    m_usage ? followUsage() : preview();
+}
+
+QLayout *ReportDialog::buildChoices()
+{
+    constexpr int maxLevel = 6;
+    m_format->addItems({u"HTML"_s, u"Markdown"_s});
+    m_level->addItem(tr("None", "names of keys"), 0);
+    for (int level = 1; level <= maxLevel; ++level)
+        m_level->addItem(tr("Down to level %1").arg(level), level);
+    m_level->addItem(tr("Whole names"), KeyLevel::all);
+    m_level->setCurrentIndex(m_level->findData(m_facts.keyLevel.levels));
+
+    auto *const row = new QHBoxLayout;
+    const auto add = [this, row](const QString &text, QComboBox *box, const QString &name) {
+        QLabel *const label = plainLabel(text, this);
+        label->setBuddy(box);
+        box->setObjectName(name);
+        box->setAccessibleName(withoutMnemonic(text));
+        row->addWidget(label);
+        row->addWidget(box);
+        row->addSpacing(16);
+        connect(box, &QComboBox::currentIndexChanged, this, &ReportDialog::preview);
+    };
+    add(tr("&Format"), m_format, u"reportFormat"_s);
+    add(tr("Names of &keys"), m_level, u"reportLevel"_s);
+    row->addStretch();
+    return row;
+}
+
+bool ReportDialog::isHtml() const
+{
+    return m_format->currentIndex() == 0;
+}
+
+void ReportDialog::followUsage()
+{
+    using enum MessageBar::Severity;
+    m_facts.takeUsage(*m_usage);
+    const UsageSurvey *const survey = m_usage->survey();
+    const bool isSurveying = survey && survey->isActive();
+    m_progress->setJob(survey);
+    m_hasStartedSurvey = m_hasStartedSurvey && isSurveying;
+    if (isSurveying) {
+        m_usageBar->showMessage(Information, tr("The keys are being read for the usage…"));
+    } else if (m_facts.usage && !m_facts.isUsageOld) {
+        m_usageBar->dismiss();
+    } else {
+        const bool hasFailed = !m_facts.usageFailure.isEmpty();
+        m_usageBar->showMessage(
+            hasFailed ? Warning : Information,
+            hasFailed       ? m_facts.usageFailure
+            : m_facts.usage ? tr("The usage in this report is old. Finding it out again reads all keys.")
+                            : tr("The report has no usage yet. Finding it out reads all keys."));
+        QPushButton *const start = m_usageBar->addButton(tr("&Read All Keys"), u"reportSurvey"_s);
+        start->setAutoDefault(false);
+        // Queued, because the next message removes the button.
+        connect(
+            start, &QPushButton::clicked, this,
+            [this] {
+                m_preview->setFocus();
+                m_usage->refresh();
+                m_hasStartedSurvey = true;
+            },
+            Qt::QueuedConnection);
+    }
+    preview();
+}
+
+void ReportDialog::preview()
+{
+    struct Made
+    {
+        ReportDocument document;
+        QString text;
+    };
+    m_facts.keyLevel.levels = m_level->currentData().toInt();
+    m_save->setEnabled(false);
+    m_making = onWorker(
+        this,
+        [facts = m_facts, asHtml = isHtml()] {
+            const ReportDocument document = reportAsDocument(facts, reportFindings(facts));
+            return Made{document, asHtml ? htmlOf(document) : markdownOf(document)};
+        },
+        [this](const Made &made) {
+            isHtml() ? m_preview->showDocument(made.document) : m_preview->showSource(made.text);
+            m_bytes = made.text.toUtf8();
+            m_save->setEnabled(true);
+        });
+}
+
+void ReportDialog::chooseFile()
+{
+    const QString ending = isHtml() ? u"html"_s : u"md"_s;
+    auto *const dialog = new QFileDialog(this, tr("Save Report"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->setDefaultSuffix(ending);
+    dialog->selectFile(
+        u"etcd-report-%1.%2"_s.arg(m_facts.time.toLocalTime().toString(u"yyyy-MM-dd-HHmm"), ending));
+    connect(dialog, &QFileDialog::fileSelected, this, &ReportDialog::save);
+    dialog->open();
+}
+
+void ReportDialog::save(const QString &path)
+{
+    m_errorBar->dismiss();
+    m_writing = onWorker(
+        this, [path, bytes = m_bytes] { return WholeFile(path, WholeFile::Rights::Owner).write(bytes); },
+        [this, path](const Result<void> &written) {
+            if (written)
+                return accept();
+            m_errorBar->showMessage(
+                MessageBar::Severity::Error,
+                tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(path), written.error().detail));
+        });
+}
+
+void ReportDialog::done(int result)
+{
+    if (m_usage)
+        m_usage->disconnect(this);
+    if (std::exchange(m_hasStartedSurvey, false) && m_usage->survey())
+        m_usage->survey()->stop();
+    QDialog::done(result);
+}
+
+} // namespace etcdscope

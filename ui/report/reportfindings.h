@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/findings.h"
+
+#include <QString>
+
+#include <vector>
+
+namespace etcdscope {
+
+struct ReportFacts;
+
+struct ReportFinding
+{
+    QString id = {}; ///< scripts rely on it
+    ClusterFinding::Severity severity = ClusterFinding::Severity::Note;
+    QString text = {};
+};
+
+/// The findings of the cluster, its usage and the logs, worst first. The verb leaves out those that need two
+/// readings.
+[[nodiscard]] std::vector<ReportFinding> reportFindings(const ReportFacts &facts);
+
+/// How many findings are more than notes.
+[[nodiscard]] int seriousCount(const std::vector<ReportFinding> &findings);
+
+} // namespace etcdscope

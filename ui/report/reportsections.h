@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+namespace etcdscope {
+
+struct ReportDocument;
+struct ReportFacts;
+
+// Each adds nothing where its subject does not apply. Where it applies and is not known, it says so.
+
+void addSnapshotSection(ReportDocument &document, const ReportFacts &facts);
+/// With their versions, the comparison of their data, and their certificates.
+void addMemberSection(ReportDocument &document, const ReportFacts &facts);
+void addTimelineSection(ReportDocument &document, const ReportFacts &facts);
+/// The files, and the slow requests in the span of the timeline.
+void addLogSection(ReportDocument &document, const ReportFacts &facts);
+void addUsageSection(ReportDocument &document, const ReportFacts &facts);
+
+} // namespace etcdscope

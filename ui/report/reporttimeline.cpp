@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/timeline/timelineexcerpt.h"
+#include "ui/report/reportcharts.h"
+#include "ui/report/reportdocument.h"
+#include "ui/report/reportfacts.h"
+#include "ui/report/reportsections.h"
+#include "ui/timelinetext/eventtext.h"
+#include "ui/widgets/format.h"
+
+#include <QCoreApplication>
+#include <QStringList>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct ReportTimelineText
+{
+    Q_DECLARE_TR_FUNCTIONS(ReportTimelineText)
+
+public:
+    static QStringList row(const ReportFacts &facts, const TimelineEvent &event, qint64 number)
+    {
+        const EventText text = EventText::of(facts.shown(event));
+        const bool lasts = event.end != 0 && facts.timeText(event.end) != facts.timeText(event.latest);
+        return {QString::number(number),
+                facts.timesText(event.earliest, event.latest),
+                event.isOngoing ? tr("ongoing")
+                : lasts         ? facts.timeText(event.end)
+                                : QString(),
+                text.detail.isEmpty() ? text.title
+                                      : tr("%1: %2", "an event, its detail").arg(text.title, text.detail),
+                event.firstRevision > 0 ? formatNumber(event.firstRevision) : QString(),
+                text.source};
+    }
+
+    /// The times when nobody looked stand among the events, where the reader would miss an event.
+    static ReportDocument::Table table(const ReportFacts &facts)
+    {
+        ReportDocument::Table table{{{tr("No."), true},
+                                     {tr("Time")},
+                                     {tr("Until")},
+                                     {.title = tr("Event"), .isProse = true},
+                                     {tr("Revision"), true},
+                                     {tr("Source")}}};
+        auto unseen = facts.timeline.unseen.begin();
+        const auto addUnseenBefore = [&](qint64 time) {
+            for (; unseen != facts.timeline.unseen.end() && unseen->begin < time; ++unseen) {
+                table.rows += {QString(),
+                               facts.timeText(unseen->begin),
+                               facts.timeText(unseen->end),
+                               tr("Not observed. Events of this time may be missing."),
+                               QString(),
+                               QString()};
+                table.inks += ReportDocument::Ink::Muted;
+            }
+        };
+        qint64 number = 0;
+        for (const TimelineEvent &event : facts.timeline.events) {
+            addUnseenBefore(event.latest);
+            table.rows += row(facts, event, ++number);
+            table.inks += inkOf(event);
+        }
+        addUnseenBefore(facts.timeline.span.end + 1);
+        return table;
+    }
+};
+
+} // namespace
+
+void addTimelineSection(ReportDocument &document, const ReportFacts &facts)
+{
+    using Text = ReportTimelineText;
+    if (facts.snapshot)
+        return;
+    const TimelineExcerpt &timeline = facts.timeline;
+    document.addHeading(2, Text::tr("Timeline"));
+    if (facts.isOfVerb && !facts.logs)
+        return document.addParagraph(
+            Text::tr("One reading does not tell what has happened. --log adds the events of etcd's logs."));
+    if (timeline.span.end == 0 && timeline.events.empty())
+        return document.addParagraph(Text::tr("No time was observed, so what has happened is unknown."));
+    if (timeline.span.end != 0)
+        document.addParagraph(Text::tr("From %1 to %2 (%3).")
+                                  .arg(facts.timeText(timeline.span.begin), facts.timeText(timeline.span.end),
+                                       zoneText(facts.utcOffset)));
+    if (timeline.span.end > timeline.span.begin && !(timeline.charts.empty() && timeline.events.empty()))
+        document.blocks.emplace_back(chartsOf(facts));
+
+    document.addHeading(3, Text::tr("Events"));
+    if (timeline.droppedEvents > 0)
+        document.addParagraph(
+            Text::tr("Older events that are left out: %1.").arg(formatNumber(timeline.droppedEvents)));
+    if (timeline.events.empty())
+        document.addParagraph(Text::tr("No event was seen in this time."));
+    if (!timeline.events.empty() || !timeline.unseen.empty())
+        document.addTable(Text::table(facts));
+    if (std::ranges::count(timeline.events, TimelineEvent::Source::You, &TimelineEvent::source) > 0)
+        document.addParagraph(Text::tr("“You” is the person who made this report."));
+}
+
+} // namespace etcdscope
