@@ -65,6 +65,7 @@ etcdscope_room(
   ui_objects
   ui_usagetext
   ui_clustertext
+  ui_report
   timeline
   ui_timeline
   LIBRARIES

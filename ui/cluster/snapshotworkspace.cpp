@@ -5,6 +5,7 @@
 #include "core/session/link.h"
 #include "core/session/session.h"
 #include "ui/objects/objectchecktool.h"
+#include "ui/report/savereport.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/formlayout.h"
@@ -37,10 +38,15 @@ SnapshotWorkspace::SnapshotWorkspace(Session &session, ActionRegistry &registry,
                                       .text = tr("Sho&w Usage"),
                                       .group = tr("Snapshot"),
                                       .effect = ActionRegistry::Effect::Reads}))
+    , m_saveReport(registry.add(this, {.id = "timeline.saveReport",
+                                       .text = tr("Save &Report…"),
+                                       .group = tr("Snapshot"),
+                                       .effect = ActionRegistry::Effect::Reads}))
     , m_pages(new PageStack(this))
 {
     setObjectName(QStringLiteral("snapshotWorkspace"));
     m_showUsage->setIcon(glyphIcon(Glyph::Usage));
+    m_saveReport->setIcon(glyphIcon(Glyph::Download));
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_pages);
@@ -53,6 +59,7 @@ SnapshotWorkspace::SnapshotWorkspace(Session &session, ActionRegistry &registry,
     connect(m_objectCheck, &ObjectCheckTool::pageRequested, this, &SnapshotWorkspace::showPage);
     connect(m_showUsage, &QAction::triggered, this,
             [this] { emit itemRequested({.workspace = "usage", .item = {}}); });
+    connect(m_saveReport, &QAction::triggered, this, [this, &session] { saveReport(session, {}, this); });
     m_listing = m_link.members()->list().then(this, [this](Result<std::vector<Member>> members) {
         if (members)
             m_members = std::move(*members);
@@ -82,6 +89,7 @@ QWidget *SnapshotWorkspace::buildOverview()
     makeBold(title);
     head->parts().addWidget(title, 1);
     head->parts().addWidget(newHeadButton(m_showUsage, head));
+    head->parts().addWidget(newHeadButton(m_saveReport, head));
 
     auto *const section = new FrameRow(FrameRow::Kind::Section, page);
     auto *const caption = new CutLabel(section);

@@ -49,6 +49,7 @@ private:
 
     Link &m_link;
     QAction *m_showUsage;
+    QAction *m_saveReport;
     PageStack *m_pages; // the overview is the first
     ObjectCheckTool *m_objectCheck = nullptr;
     NoteLine *m_learnerNote = nullptr;

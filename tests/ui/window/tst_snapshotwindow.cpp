@@ -20,6 +20,7 @@
 #include <QProcess>
 #include <QSemaphore>
 #include <QTcpServer>
+#include <QTextEdit>
 #include <QThreadPool>
 
 using namespace etcdscope;
@@ -160,6 +161,11 @@ private slots:
         ETCDSCOPE_SOON(shows(u"127.0.0.1:%1"_s.arg(m_server.peerPort())) &&
                        shows(u"The SHA-256 matches."_s) && shows(u"1 to 6."_s));
         QCOMPARE(namelessWidgets(*m_run->window) + misnamedButtons(*m_run->window), QString());
+        action("timeline.saveReport")->trigger();
+        ETCDSCOPE_SOON(part<QTextEdit>("reportPreview") &&
+                       part<QTextEdit>("reportPreview")->toPlainText().contains(u"/app/colour"));
+        QVERIFY(part<QTextEdit>("reportPreview")->toPlainText().contains(u"The SHA-256 matches."));
+        part("reportDialog")->close();
         action("maintenance.space")->trigger();
         ETCDSCOPE_SOON(view()->workspace("usage")->isVisible() && shows(u"Exact at r 6"_s));
 
