@@ -42,6 +42,12 @@ void ClusterMonitor::refresh()
     askAll();
 }
 
+void ClusterMonitor::confirm()
+{
+    refresh();
+    QTimer::singleShot(timeToAnswer, this, &ClusterMonitor::conclude);
+}
+
 void ClusterMonitor::tick()
 {
     const qint64 number = m_ticks++;
@@ -147,10 +153,12 @@ void ClusterMonitor::list()
     m_listedMark = membershipMark();
     const MemberState *const substitute = m_state.find(m_state.substituteId);
     m_listing = m_sources.members.list(substitute ? substitute->endpoint : QUrl())
-                    .then(this, [this](Result<std::vector<Member>> members) {
+                    .then(this, [this, sentAt = steadyNow()](Result<std::vector<Member>> members) {
                         m_state.listError = members ? std::nullopt : std::optional(members.error());
-                        if (members)
-                            takeList(std::move(*members));
+                        if (!members)
+                            return;
+                        m_state.listedAt = sentAt;
+                        takeList(std::move(*members));
                     });
 }
 
@@ -239,10 +247,13 @@ void ClusterMonitor::ask(const QUrl &address)
                                              probe.status->alarms != status->alarms
                                        : !probe.error;
             probe.error = status ? std::nullopt : std::optional(status.error());
-            if (status || probe.isRefused())
+            if (status || probe.isRefused()) {
                 probe.answeredAt = steadyNow();
-            else if (isNews && probe.memberId != 0)
-                list(); // the member may have been removed
+            } else {
+                probe.unansweredAt = probe.sentAt;
+                if (isNews && probe.memberId != 0)
+                    list(); // the member may have been removed
+            }
             if (status) {
                 probe.memberId = status->memberId;
                 probe.roundTrip = double(clock.nsecsElapsed()) / 1e9;

@@ -74,6 +74,8 @@ public:
     void setWatched(bool isWatched);
     /// Asks everybody now.
     void refresh();
+    /// Like refresh(), and changed() follows even if no answer has news.
+    void confirm();
     [[nodiscard]] const ClusterState &state() const { return m_state; }
 
     /// Further addresses with metrics, such as those of --listen-metrics-urls. The metrics say whose they
@@ -98,6 +100,8 @@ public:
     /// Sends a change once. If the answer is lost, reads whether it has happened. If that does not show the
     /// change, the error keeps RequestFate::MaybeSent.
     [[nodiscard]] Call<void> apply(const MemberChange &change);
+    /// See Maintenance::setAlarm().
+    [[nodiscard]] Call<void> setAlarm(const Alarm &alarm, bool isRaised);
 
 signals:
     /// state() is new.
@@ -105,6 +109,11 @@ signals:
     /// The history of the members has grown.
     void recorded();
     void hashesCompared();
+    /// apply() or setAlarm() is sending its request.
+    void changeSent(const etcdscope::MemberChange &change);
+    void alarmSent(const etcdscope::Alarm &alarm, bool isRaised);
+    /// That request has certainly changed nothing.
+    void requestRefused();
 
 private:
     struct Probe
@@ -112,6 +121,7 @@ private:
         Call<MemberStatus> call;
         qint64 sentAt = 0;
         qint64 answeredAt = 0;
+        qint64 unansweredAt = 0;
         double roundTrip = 0;
         quint64 memberId = 0; ///< from the status, or from the metrics if that is refused; 0 = not known
         bool isIdle = false;  ///< it is not asked, so `status` is old

@@ -99,12 +99,26 @@ QUrl ClusterMonitor::endpointFor(const MemberChange &change) const
 
 Call<void> ClusterMonitor::apply(const MemberChange &change)
 {
+    emit changeSent(change);
     return chained<void>(m_sources.members.change(change, endpointFor(change)), this,
                          [this, change](const Result<void> &result) {
+                             if (!result && !result.error().mayHaveHappened())
+                                 emit requestRefused();
                              refresh();
                              return result || !result.error().mayHaveHappened()
                                         ? answered<void>(result)
                                         : settle(change, result.error(), 4);
+                         });
+}
+
+Call<void> ClusterMonitor::setAlarm(const Alarm &alarm, bool isRaised)
+{
+    emit alarmSent(alarm, isRaised);
+    return chained<void>(m_sources.maintenance.setAlarm(alarm, isRaised), this,
+                         [this](const Result<void> &result) {
+                             if (!result && !result.error().mayHaveHappened())
+                                 emit requestRefused();
+                             return answered<void>(result);
                          });
 }
 

@@ -32,8 +32,10 @@ void ClusterMonitor::conclude()
     m_state.isEndpointRefusing = false;
     for (auto &[address, probe] : m_probes) {
         if (probe.call.isActive() &&
-            now - probe.sentAt > (m_isWatched ? longestSilence : longestUnwatchedSilence))
+            now - probe.sentAt > (m_isWatched ? longestSilence : longestUnwatchedSilence)) {
             probe.error = Error{.kind = ErrorKind::Timeout, .fate = RequestFate::MaybeSent};
+            probe.unansweredAt = probe.sentAt;
+        }
         if (probe.status && (m_state.listError || probe.status->leaderId == 0))
             addUnlisted(probe.memberId, probe.status->isLearner);
         m_state.isEndpointRefusing |= probe.isRefused() && m_sources.endpoints().contains(address);
@@ -142,6 +144,7 @@ void ClusterMonitor::locate(MemberState &one) const
 
     const auto probe = m_probes.find(one.endpoint);
     one.error = probe == m_probes.end() ? std::nullopt : probe->second.error;
+    one.unansweredAt = probe == m_probes.end() ? 0 : probe->second.unansweredAt;
     if (one.isKnownToRun())
         one.answeredAt = probe->second.answeredAt;
     if (!one.answers())

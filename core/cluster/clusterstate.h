@@ -103,6 +103,7 @@ struct MemberState
     QStringList unreachableUrls;        ///< those of its client URLs that do not lead to it from here
     std::optional<MemberStatus> status; ///< the last one
     qint64 answeredAt = 0;
+    qint64 unansweredAt = 0;                        ///< when the last question was sent that got no answer
     std::optional<Error> error;                     ///< why it does not answer
     Reading now;                                    ///< a member that is down keeps its sizes
     std::deque<Reading> history;                    ///< oldest first
@@ -162,6 +163,7 @@ struct ClusterState
 {
     std::vector<MemberState> members; ///< by name
     bool isListed = false; ///< otherwise `members` has only those that answer at the session's endpoints
+    qint64 listedAt = 0;   ///< when the question was sent that brought the last list
     std::optional<Error> listError;
     bool isProxy = false;              ///< a gRPC proxy lists itself in place of the members
     bool listHidesLearners = false;    ///< v2 lists them like voters; their metrics tell them apart

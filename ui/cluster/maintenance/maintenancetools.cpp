@@ -279,8 +279,8 @@ void MaintenanceTools::askToRaise()
             .danger = tr("From then on: %1").arg(AlarmsPage::effectOf(kind->currentText().toLatin1()))};
     });
     present(sheet, tr("The alarm is raised"), [this, kind, member] {
-        return maintenance().setAlarm({member->currentData().toULongLong(), kind->currentText().toLatin1()},
-                                      true);
+        return m_monitor.setAlarm({member->currentData().toULongLong(), kind->currentText().toLatin1()},
+                                  true);
     });
 }
 
@@ -301,8 +301,7 @@ void MaintenanceTools::askToDisarm()
         return {.text = tr("Other alarms stay."),
                 .danger = tr("If this member was not replaced, it will serve wrong data.")};
     });
-    present(sheet, tr("The alarm is disarmed"),
-            [this, alarm] { return maintenance().setAlarm(*alarm, false); });
+    present(sheet, tr("The alarm is disarmed"), [this, alarm] { return m_monitor.setAlarm(*alarm, false); });
 }
 
 void MaintenanceTools::showDowngrade()
