@@ -6,6 +6,7 @@
 #include <QBuffer>
 #include <QFile>
 #include <QFileInfo>
+#include <QStringDecoder>
 
 #include <algorithm>
 #include <utility>
@@ -144,10 +145,22 @@ struct TextInput::State
                 charset = proposed;
         }
         facts.charset = charset.value_or(Charset::Utf8);
+        if (options.acceptsAnyBytes && (charset == Charset::Utf16Le || charset == Charset::Utf16Be))
+            decoder.emplace(charset == Charset::Utf16Le ? QStringDecoder::Utf16LE : QStringDecoder::Utf16BE);
+    }
+
+    [[nodiscard]] bool isChecked() const
+    {
+        return !options.acceptsAnyBytes || (facts.charset != Charset::Utf8 && !decoder);
     }
 
     QByteArray decodePiece()
     {
+        if (!isChecked()) {
+            hasEnded = isDry || stop;
+            const QByteArray bytes = std::exchange(unpacked, {});
+            return decoder ? QString(decoder->decode(bytes)).toUtf8() : QByteArray(bytes);
+        }
         const Recoded recoded = recodeToUtf8(unpacked, facts.charset);
         if (!recoded.ok() && (!recoded.isCutOff || isDry) && !stop) {
             const qint64 line = lineEnds + lineEndsIn(held + recoded.bytes) + 1;
@@ -192,7 +205,8 @@ struct TextInput::State
         }
         if (!options.keepsLineEnds && text.contains('\r'))
             text.replace("\r\n", "\n").replace('\r', '\n');
-        lineEnds += lineEndsIn(text);
+        if (isChecked())
+            lineEnds += lineEndsIn(text);
         ready += text;
     }
 
@@ -206,6 +220,7 @@ struct TextInput::State
     TextOptions options;
     std::unique_ptr<QIODevice> device;
     std::unique_ptr<Unpacker> unpacker;
+    std::optional<QStringDecoder> decoder; // for UTF-16 that is not checked
     QByteArray packed;
     QByteArrayView packedLeft;
     QByteArray unpacked;
@@ -219,7 +234,7 @@ struct TextInput::State
     qint64 size = 0;
     qint64 bytesRead = 0;
     qint64 unpackedBytes = 0;
-    qint64 lineEnds = 0; // that have come into `ready`
+    qint64 lineEnds = 0; // that have come into `ready`, for the place of a wrong character
     qint64 line = 0;
     std::optional<TextFault> stop; // becomes `fault` when the text before it has been asked for
     std::optional<TextFault> fault;

@@ -44,6 +44,9 @@ struct TextOptions
     qint64 limit = -1;          ///< of the file, and of what it unpacks to; -1 = none
     bool keepsLineEnds = false; ///< false: CRLF and CR become LF
     std::shared_ptr<std::atomic<bool>> isCancelled = {};
+    /// For UTF-8 and UTF-16: bytes outside the character set are no fault. UTF-8 comes unchecked, and may be
+    /// cut inside a character. In UTF-16, they become U+FFFD.
+    bool acceptsAnyBytes = false;
 };
 
 /// What was undone on the way in.
