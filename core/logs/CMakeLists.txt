@@ -17,11 +17,15 @@ etcdscope_room(
   logline.h
   logmessage.cpp
   logmessage.h
+  logquote.cpp
+  logquote.h
   logscan.h
   logtime.cpp
   logtime.h
   logwriters.cpp
   logwriters.h
+  requesthistory.cpp
+  requesthistory.h
   requestranking.cpp
   requestranking.h
   slowrequests.cpp

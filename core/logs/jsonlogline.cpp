@@ -4,6 +4,7 @@
 #include "core/logs/logjson.h"
 #include "core/logs/logscan.h"
 
+#include <algorithm>
 #include <array>
 
 namespace etcdscope::logscan {
@@ -53,6 +54,16 @@ void readJsonMessage(std::string_view level, std::string_view message, JsonMembe
             buffers.key, line);
     } else if (message == "slow fdatasync") {
         readSlowSync(valuesOfMembers(members, "took")[0], line);
+    } else if (message == "alarm raised" || message == "alarm disarmed") {
+        const auto [alarm, from] = valuesOfMembers(members, "alarm", "from");
+        readAlarm(message == "alarm raised" ? LogLine::Kind::AlarmRaised : LogLine::Kind::AlarmCleared, alarm,
+                  idOf(from), line);
+    } else if (message == "finished scheduled compaction") {
+        readCompaction(valuesOfMembers(members, "compact-revision")[0], line);
+    } else if (message == "finished defragmenting directory" || message == "defragmented") {
+        std::string_view change = valuesOfMembers(members, "current-db-size-bytes-diff")[0];
+        line.kind = LogLine::Kind::Defragmented;
+        line.bytes = take(change, "-") ? std::max<qint64>(0, takeNumber<qint64>(change).value_or(0)) : 0;
     } else if (message == "starting an etcd server") {
         const auto [version, name] = valuesOfMembers(members, "etcd-version", "name");
         line.kind = LogLine::Kind::Started;

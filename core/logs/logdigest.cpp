@@ -6,8 +6,7 @@
 #include "core/logs/logwriters.h"
 #include "core/logs/slowrequests.h"
 
-#include <QFile>
-#include <QFileInfo>
+#include <QByteArrayList>
 
 #include <algorithm>
 
@@ -32,44 +31,37 @@ std::optional<LogEvent::Kind> eventKindOf(LogLine::Kind kind)
         return LogEvent::Kind::SlowSyncs;
     case LogLine::Kind::Panic:
         return LogEvent::Kind::Panic;
+    case LogLine::Kind::AlarmRaised:
+        return LogEvent::Kind::AlarmRaised;
+    case LogLine::Kind::AlarmCleared:
+        return LogEvent::Kind::AlarmCleared;
+    case LogLine::Kind::Compacted:
+        return LogEvent::Kind::Compacted;
+    case LogLine::Kind::Defragmented:
+        return LogEvent::Kind::Defragmented;
     default:
         return std::nullopt;
     }
 }
 
-/// Whether the two are one file, or one is a copy of the other.
-bool areSameLog(const QFileInfo &one, const QFileInfo &other, const LogOptions &options)
-{
-    if (one.filePath() == other.filePath())
-        return true;
-    if (!one.isFile() || !other.isFile() || one.size() != other.size())
-        return false;
-    if (one.canonicalFilePath() == other.canonicalFilePath())
-        return true;
-    QFile first(one.filePath());
-    QFile second(other.filePath());
-    if (one.size() == 0 || !first.open(QIODevice::ReadOnly) || !second.open(QIODevice::ReadOnly))
-        return false;
-    while (!first.atEnd()) {
-        const QByteArray piece = first.read(64 * 1024);
-        if (piece.isEmpty() || piece != second.read(piece.size()) ||
-            (options.isCancelled && *options.isCancelled))
-            return false;
-    }
-    return true;
-}
-
 class LogDigester final
 {
 public:
-    LogFileFacts read(const QString &path, const LogOptions &options)
+    explicit LogDigester(const LogOptions &options)
+        : m_options(options)
+        , m_requests(m_events, options.requestTimes)
     {
-        LogFileFacts facts{.path = path};
-        LogLineReader reader(options.utcOffset);
-        m_writers.beginFile(path);
-        facts.fault = readLogFile(path, options, [&](std::optional<QByteArrayView> line) {
+    }
+
+    LogFileFacts read(const LogSource &source)
+    {
+        LogFileFacts facts{.path = source.path};
+        LogLineReader reader(source.utcOffset.value_or(m_options.utcOffset), source.year);
+        m_writers.beginFile(source.path, source.member);
+        facts.fault = readLogFile(source, m_options, [&](std::optional<QByteArrayView> line) {
             add(line ? reader.read(*line) : LogLine(), facts);
         });
+        facts.isZoneAssumed = facts.isZoneAssumed && !source.utcOffset;
         m_requests.endFile();
         return facts;
     }
@@ -109,33 +101,50 @@ private:
                           .begin = time,
                           .end = time,
                           .leaderId = line.leaderId,
+                          .alarmedId = line.alarmedId,
                           .term = line.term,
                           .slowestSeconds = line.seconds,
                           .words = (kind == LogEvent::Kind::Started ? line.version : line.words).left(200),
+                          .revision = line.revision,
+                          .bytes = line.bytes,
                           .hasFraction = line.hasFraction});
         }
     }
 
+    const LogOptions &m_options;
     LogWriters m_writers;
     LogEvents m_events;
-    SlowRequests m_requests{m_events};
+    SlowRequests m_requests;
 };
 
 } // namespace
 
 LogDigest digestOfLogs(const QStringList &paths, const LogOptions &options)
 {
+    std::vector<LogSource> sources;
+    sources.reserve(size_t(paths.size()));
+    for (const QString &path : paths)
+        sources.push_back({.path = path});
+    return digestOfSources(sources, options);
+}
+
+LogDigest digestOfSources(const std::vector<LogSource> &sources, const LogOptions &options)
+{
     LogDigest digest;
-    LogDigester digester;
-    QList<QFileInfo> seen;
-    for (const QString &path : paths) {
-        const QFileInfo file(path);
-        if (std::ranges::none_of(seen,
-                                 [&](const QFileInfo &other) { return areSameLog(file, other, options); })) {
-            seen.append(file);
-            digest.files.push_back(digester.read(path, options));
+    LogDigester digester(options);
+    QByteArrayList heads; // they spare opening each log again for each other one
+    for (size_t i = 0; i < sources.size(); ++i) {
+        const bool isCancelled = options.isCancelled && *options.isCancelled;
+        heads.append(sources.size() > 1 && !isCancelled ? headOfLog(sources[i], 1'024) : QByteArray());
+        const auto isOriginal = [&](const LogFileFacts &file) {
+            return heads[qsizetype(file.source)] == heads.last() &&
+                   areSameLog(sources[file.source], sources[i], options);
+        };
+        if (isCancelled || std::ranges::none_of(digest.files, isOriginal)) {
+            digest.files.push_back(digester.read(sources[i]));
+            digest.files.back().source = i;
         } else if (options.bytesRead) {
-            *options.bytesRead += file.size();
+            *options.bytesRead += sizeOfLog(sources[i]);
         }
     }
     digester.finish(digest);

@@ -26,7 +26,11 @@ struct LogEvent
         LeaderLost,
         SlowSyncs,
         SlowRequests,
-        Panic
+        Panic,
+        AlarmRaised,  ///< `words` is "NOSPACE" or "CORRUPT"; `member` is the member that has the alarm
+        AlarmCleared, ///< the same
+        Compacted,    ///< at `revision`
+        Defragmented, ///< the file has shrunk by `bytes`
     };
 
     Kind kind = Kind::Started;
@@ -42,6 +46,8 @@ struct LogEvent
     qint64 count = 1;
     double slowestSeconds = 0;
     QString words = {}; ///< the version, the signal, or the message of a panic
+    qint64 revision = 0;
+    qint64 bytes = 0; ///< 0 also where the line does not tell
 };
 
 /// The slow requests of one client, call and folder.
@@ -56,9 +62,56 @@ struct SlowRequestGroup
     qint64 bytes = 0;
 };
 
+/// The slow requests that one member has logged from `begin` to `end`, which may be the same millisecond.
+struct SlowRequestPoint
+{
+    qint64 begin = 0;
+    qint64 end = 0;
+    double slowestSeconds = 0;
+    double fastestSeconds = 0;
+};
+
+/// The slowest request of one member over time. A point covers at most a second; in a long log, more.
+struct SlowRequestSeries
+{
+    QString member = {};                       ///< as LogEvent::member
+    std::vector<SlowRequestPoint> points = {}; ///< oldest first; no slow request was logged between them
+};
+
+/// Single requests, for rankSlowRequests().
+struct KeptRequests
+{
+    struct Request
+    {
+        qint64 time = 0;
+        double seconds = 0;
+        qint64 bytes = 0;
+        int member = 0; ///< index in `members`
+        int group = 0;  ///< index in `groups`
+    };
+
+    std::vector<Request> requests = {};
+    QStringList members = {};
+    std::vector<SlowRequestGroup> groups = {}; ///< only their names
+    /// With too many requests, those that took at most this long are not kept. Negative = all are.
+    double cutoffSeconds = -1;
+    bool hasRequestsWithoutTime = false; ///< also among those that are not kept
+};
+
+/// A log, with what the user has said about it.
+struct LogSource
+{
+    QString path = {};                   ///< for pasted text, only a name
+    std::optional<QByteArray> text = {}; ///< read in place of a file
+    QString member = {};                 ///< for lines whose writer is not known
+    std::optional<int> utcOffset = {};   ///< for times without a zone, in place of LogOptions::utcOffset
+    int year = 0;                        ///< of the first line, if that has none
+};
+
 struct LogFileFacts
 {
     QString path = {};
+    size_t source = 0; ///< its place among the logs that were given; a copy of an earlier one has no facts
     std::optional<TextFault> fault = {}; ///< what was read before it still counts
     qint64 lines = 0;                    ///< without blank ones
     qint64 notUnderstood = 0;
@@ -77,7 +130,20 @@ struct LogDigest
     qint64 droppedEvents = 0;          ///< the oldest, beyond the limit
     /// The most time first. A request that has both kinds of line counts once.
     std::vector<SlowRequestGroup> slowRequests = {};
-    SlowRequestGroup otherRequests = {}; ///< the sum of those beyond the limit of groups
+    SlowRequestGroup otherRequests = {};         ///< the sum of those beyond the limit of groups
+    std::vector<SlowRequestSeries> slowest = {}; ///< by name; none is empty; about 20,000 points in all
+    KeptRequests kept = {};
+};
+
+/// Which slow requests or lines are meant. Both times are included; 0 stands for lines without a time.
+struct LogFilter
+{
+    qint64 begin = 0;
+    qint64 end = 0;
+    QString member = {}; ///< as LogEvent::member; empty = all
+
+    [[nodiscard]] bool covers(qint64 time) const { return time >= begin && time <= end; }
+    bool operator==(const LogFilter &) const = default;
 };
 
 struct LogOptions
@@ -85,9 +151,25 @@ struct LogOptions
     int utcOffset = 0; ///< see LogLineReader
     std::shared_ptr<std::atomic<bool>> isCancelled = {};
     std::shared_ptr<std::atomic<qint64>> bytesRead = {}; ///< of the files as they are stored
+    std::optional<LogFilter> requestTimes =
+        {}; ///< slow requests of other times are ignored; all members count
 };
 
 /// Reads files, packed or not. No line is fatal, whatever its bytes or its length. Blocks.
 [[nodiscard]] LogDigest digestOfLogs(const QStringList &paths, const LogOptions &options = {});
+[[nodiscard]] LogDigest digestOfSources(const std::vector<LogSource> &sources,
+                                        const LogOptions &options = {});
+
+struct SlowRequestRanking
+{
+    std::vector<SlowRequestGroup> groups = {}; ///< the most time first; at most 1,000
+    SlowRequestGroup others = {};              ///< the sum of the groups beyond these
+    /// Requests of at most this many seconds are missing, also in `others`. Nothing = none is missing.
+    /// Reading again with LogOptions::requestTimes keeps more of them.
+    std::optional<double> cutoffSeconds = {};
+};
+
+/// Ranks the slow requests of one event or span. Takes up to some tens of milliseconds for the largest logs.
+[[nodiscard]] SlowRequestRanking rankSlowRequests(const LogDigest &digest, const LogFilter &filter);
 
 } // namespace etcdscope

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 
 namespace etcdscope {
@@ -21,6 +22,11 @@ constexpr qint64 eventGap = 60'000;
 bool isSlowness(EventKind kind)
 {
     return kind == EventKind::SlowSyncs || kind == EventKind::SlowRequests;
+}
+
+bool isOfAlarm(EventKind kind)
+{
+    return kind == EventKind::AlarmRaised || kind == EventKind::AlarmCleared;
 }
 
 bool areNear(const EventEntry &one, const EventEntry &other)
@@ -73,6 +79,8 @@ public:
             addLeader(entry);
         else if (entry.kind == EventKind::LeaderLost)
             addLoss(entry);
+        else if (isOfAlarm(entry.kind) || entry.kind == EventKind::Compacted)
+            addOfCluster(entry);
         else
             addOfMember(entry);
     }
@@ -174,7 +182,32 @@ private:
             m_losses[key] = append(entry);
     }
 
+    /// Every member logs these when it applies them. A member that was down does so just after its start.
+    void addOfCluster(const EventEntry &entry)
+    {
+        const std::tuple key(entry.kind, entry.words, entry.alarmedId, entry.revision);
+        const int member = m_writers.memberOf(entry.writer);
+        const EventEntry *const start = find(m_ofMembers, std::pair(member, EventKind::Started));
+        const EventEntry *const event = find(m_ofCluster, key);
+        auto &[latest, members] = m_loggers[key];
+        // An alarm that one member logs twice was raised twice.
+        const bool isKnown = event && (members.contains(member)
+                                           ? entry.begin == latest
+                                           : entry.kind == EventKind::Compacted || areNear(*event, entry) ||
+                                                 (start && areNear(*start, entry)));
+        if (!isKnown) {
+            m_ofCluster[key] = append(entry);
+            members.clear();
+        }
+        members.insert(member);
+        latest = entry.begin;
+    }
+
+    using ClusterEventKey = std::tuple<EventKind, QByteArray, quint64, qint64>;
+
     const LogWriters &m_writers;
+    std::map<ClusterEventKey, size_t> m_ofCluster;
+    std::map<ClusterEventKey, std::pair<qint64, std::set<int>>> m_loggers; // the last time, and who logged it
     std::map<std::pair<int, EventKind>, size_t> m_ofMembers;
     std::map<int, size_t> m_candidates;
     std::map<std::pair<quint64, qint64>, size_t> m_leaders;
@@ -224,16 +257,19 @@ void LogEvents::finish(const LogWriters &writers, LogDigest &digest)
     digest.droppedEvents = m_dropped;
     for (const Entry &entry : m_entries) {
         const bool isOfLeader = entry.kind == EventKind::LeaderElected || entry.kind == EventKind::LeaderLost;
-        digest.events.push_back(
-            {.kind = entry.kind,
-             .begin = entry.begin,
-             .end = entry.end,
-             .member = isOfLeader ? writers.nameOfId(entry.leaderId) : writers.nameOf(entry.writer),
-             .file = writers.fileNameOf(entry.writer),
-             .term = entry.term,
-             .count = entry.count,
-             .slowestSeconds = entry.slowestSeconds,
-             .words = QString::fromUtf8(entry.words)});
+        const quint64 id = isOfLeader ? entry.leaderId : entry.alarmedId;
+        const bool hasId = isOfLeader || isOfAlarm(entry.kind);
+        digest.events.push_back({.kind = entry.kind,
+                                 .begin = entry.begin,
+                                 .end = entry.end,
+                                 .member = hasId ? writers.nameOfId(id) : writers.nameOf(entry.writer),
+                                 .file = writers.fileNameOf(entry.writer),
+                                 .term = entry.term,
+                                 .count = entry.count,
+                                 .slowestSeconds = entry.slowestSeconds,
+                                 .words = QString::fromUtf8(entry.words),
+                                 .revision = entry.revision,
+                                 .bytes = entry.bytes});
     }
 }
 

@@ -23,10 +23,13 @@ public:
         qint64 begin = 0;
         qint64 end = 0;
         quint64 leaderId = 0;
+        quint64 alarmedId = 0;
         qint64 term = 0;
         qint64 count = 1;
         double slowestSeconds = 0;
         QByteArray words = {};
+        qint64 revision = 0;
+        qint64 bytes = 0;
         bool hasFraction = false; ///< see LogLine
         bool isInOwnTerm = false; ///< a leader is lost in the term in which it was elected
     };

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/logs/logfile.h"
 
-#include "core/text/unpacker.h"
-
-#include <QFile>
-#include <QStringDecoder>
+#include <QFileInfo>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <cstring>
@@ -16,121 +14,47 @@ namespace etcdscope {
 namespace {
 
 constexpr qsizetype maxLogLine = 4 * 1024 * 1024;
-constexpr qsizetype logPiece = 64 * 1024;
+constexpr qsizetype recognisedHead = 256 * 1024;
 constexpr size_t piecesInBatch = 16;
 
-/// The text of a log. TextInput ends at the first byte outside its character set, and a byte order mark
-/// overrules the choice of one that has all bytes. So the file is then read again, unchecked, up to that
-/// place and beyond it.
-class LogText final
+TextInput inputOfLog(const LogSource &source, const LogOptions &options)
 {
-public:
-    LogText(const QString &path, const LogOptions &options)
-        : m_input(path, {.keepsLineEnds = true, .isCancelled = options.isCancelled})
-        , m_file(path)
-        , m_options(options)
-    {
+    const TextOptions text{
+        .keepsLineEnds = true, .isCancelled = options.isCancelled, .acceptsAnyBytes = true};
+    return source.text ? TextInput(*source.text, text) : TextInput(source.path, text);
+}
+
+/// Empty at the end and after a fault.
+std::vector<QByteArray> readLogBatch(TextInput &input, const LogOptions &options)
+{
+    const qint64 before = input.bytesRead();
+    std::vector<QByteArray> batch;
+    while (batch.size() < piecesInBatch) {
+        QByteArray piece = input.read();
+        if (piece.isEmpty())
+            break;
+        batch.push_back(std::move(piece));
     }
+    if (options.bytesRead)
+        *options.bytesRead += input.bytesRead() - before;
+    return batch;
+}
 
-    /// Empty at the end and after a fault.
-    std::vector<QByteArray> readBatch()
-    {
-        std::vector<QByteArray> batch;
-        while (!m_hasEnded && batch.size() < piecesInBatch) {
-            if (m_options.isCancelled && *m_options.isCancelled)
-                end(TextFault{TextFault::Cause::Cancelled});
-            else if (QByteArray piece = m_file.isOpen() ? uncheckedPiece() : checkedPiece(); !piece.isEmpty())
-                batch.push_back(std::move(piece));
-        }
-        const qint64 stored = std::max(m_input.bytesRead(), m_file.isOpen() ? m_file.pos() : 0);
-        if (m_options.bytesRead)
-            *m_options.bytesRead += stored - std::exchange(m_reported, stored);
-        return batch;
-    }
-
-    [[nodiscard]] const std::optional<TextFault> &fault() const { return m_fault; }
-
-private:
-    void end(std::optional<TextFault> fault)
-    {
-        m_hasEnded = true;
-        m_fault = std::move(fault);
-    }
-
-    QByteArray checkedPiece()
-    {
-        QByteArray piece = m_input.read();
-        if (!piece.isEmpty()) {
-            m_givenLines = m_input.facts().isFenced ? m_givenLines + piece.count('\n') : 0;
-            const qsizetype lineEnd = m_input.facts().isFenced ? piece.lastIndexOf('\n') : -1;
-            m_givenBytes = lineEnd < 0 ? m_givenBytes + piece.size() : piece.size() - lineEnd - 1;
-        } else if (!m_input.fault() || m_input.fault()->cause != TextFault::Cause::NotInCharset) {
-            end(m_input.fault());
-        } else if (m_file.open(QIODevice::ReadOnly)) {
-            m_unpacker = Unpacker::of(m_input.facts().packing);
-            if (const Charset charset = m_input.facts().charset; charset != Charset::Utf8)
-                m_decoder.emplace(charset == Charset::Utf16Le ? QStringDecoder::Utf16LE
-                                                              : QStringDecoder::Utf16BE);
-        } else {
-            end(TextFault{TextFault::Cause::Unreadable, m_file.errorString()});
-        }
-        return piece;
-    }
-
-    QByteArray uncheckedPiece()
-    {
-        if (m_packedLeft.isEmpty()) {
-            m_packed = m_file.read(logPiece);
-            m_packedLeft = m_packed;
-        }
-        QByteArray piece;
-        if (!m_unpacker)
-            piece.append(std::exchange(m_packedLeft, {}));
-        const bool isSound = !m_unpacker || m_unpacker->unpack(m_packedLeft, piece);
-        const bool isDry = m_packed.isEmpty() && piece.isEmpty();
-        if (m_file.error() != QFile::NoError)
-            end(TextFault{TextFault::Cause::Unreadable, m_file.errorString()});
-        else if (!isSound || (isDry && m_unpacker && !m_unpacker->isWhole()))
-            end(TextFault{TextFault::Cause::Damaged, m_input.facts().packing});
-        else if (isDry)
-            end({});
-        if (m_decoder)
-            piece = QString(m_decoder->decode(piece)).toUtf8();
-        return piece.sliced(givenPartOf(piece));
-    }
-
-    /// How many bytes at the start of `piece` TextInput has given already, or has dropped.
-    qsizetype givenPartOf(const QByteArray &piece)
-    {
-        qsizetype at = 0;
-        if (!piece.isEmpty() && !std::exchange(m_hasBegunAgain, true)) {
-            while (QByteArrayView(piece).sliced(at).startsWith("\xef\xbb\xbf"))
-                at += 3;
-        }
-        for (; m_givenLines > 0; --m_givenLines) {
-            at = piece.indexOf('\n', at) + 1;
-            if (at == 0)
-                return piece.size();
-        }
-        const qint64 bytes = std::min<qint64>(m_givenBytes, piece.size() - at);
-        m_givenBytes -= bytes;
-        return at + bytes;
-    }
-
-    TextInput m_input;
-    QFile m_file;
-    const LogOptions &m_options;
-    std::unique_ptr<Unpacker> m_unpacker;
-    std::optional<QStringDecoder> m_decoder;
-    QByteArray m_packed;
-    QByteArrayView m_packedLeft;
-    qint64 m_givenLines = 0; // counted only in a code fence, whose removal keeps lines but not offsets
-    qint64 m_givenBytes = 0; // after those lines
-    qint64 m_reported = 0;
-    bool m_hasBegunAgain = false;
-    bool m_hasEnded = false;
-    std::optional<TextFault> m_fault;
-};
+/// Many programs log with zap or in Go, and "name = x" is also a line of a file of keys.
+bool isTellingLine(const LogLine &line, QByteArrayView bytes)
+{
+    using enum LogLine::Kind;
+    static const QRegularExpression mark(QStringLiteral(
+        R"(etcd|(caller\\?":\\?"| \| )(embed|mvcc|rafthttp|v3rpc|traceutil|wal|backend|membership|fileutil)[/:])"));
+    if (line.kind == Blank || line.kind == NotUnderstood)
+        return false;
+    if (line.kind != Other && line.kind != Identity && line.kind != Panic)
+        return true;
+    const QString text = QString::fromLatin1(bytes);
+    if (!line.time && !line.lacksYear)
+        return line.kind == Other && text.contains(u"go.etcd.io/etcd") && text.contains(u".go:");
+    return line.kind == Identity || text.contains(mark);
+}
 
 class LogSplitter final
 {
@@ -215,20 +139,65 @@ private:
 
 } // namespace
 
-std::optional<TextFault> readLogFile(const QString &path, const LogOptions &options,
+std::optional<TextFault> readLogFile(const LogSource &source, const LogOptions &options,
                                      const std::function<void(std::optional<QByteArrayView>)> &take)
 {
-    LogText text(path, options);
+    TextInput input = inputOfLog(source, options);
     LogSplitter splitter(take);
-    for (std::vector<QByteArray> batch = text.readBatch(); !batch.empty();) {
-        // Unpacking and checking cost as much as parsing. The caller may hold the last thread of the pool.
-        auto next = std::async(std::launch::async, &LogText::readBatch, &text);
+    for (std::vector<QByteArray> batch = readLogBatch(input, options); !batch.empty();) {
+        // Unpacking costs as much as parsing. The caller may hold the last thread of the pool.
+        auto next = std::async(std::launch::async, [&] { return readLogBatch(input, options); });
         for (const QByteArray &piece : batch)
             splitter.add(piece);
         batch = next.get();
     }
-    splitter.finish(!text.fault());
-    return text.fault();
+    splitter.finish(!input.fault());
+    return input.fault();
+}
+
+QByteArray headOfLog(const LogSource &source, qsizetype size)
+{
+    return inputOfLog(source, {}).peek(size);
+}
+
+bool areSameLog(const LogSource &one, const LogSource &other, const LogOptions &options)
+{
+    if (!one.text && !other.text) {
+        const QString file = QFileInfo(one.path).canonicalFilePath();
+        if (one.path == other.path || (!file.isEmpty() && file == QFileInfo(other.path).canonicalFilePath()))
+            return true;
+    }
+    TextInput first = inputOfLog(one, options);
+    TextInput second = inputOfLog(other, options);
+    QByteArray ahead; // of the second
+    bool hasText = false;
+    for (QByteArray piece = first.read(); !piece.isEmpty(); piece = first.read()) {
+        while (ahead.size() < piece.size() && !second.peek(1).isEmpty())
+            ahead += second.read();
+        if (!ahead.startsWith(piece))
+            return false;
+        ahead = ahead.sliced(piece.size());
+        hasText = true;
+    }
+    return hasText && ahead.isEmpty() && second.read().isEmpty() && !first.fault() && !second.fault();
+}
+
+qint64 sizeOfLog(const LogSource &source)
+{
+    return source.text ? source.text->size() : QFileInfo(source.path).size();
+}
+
+bool isLogOfEtcd(const LogSource &source)
+{
+    LogLineReader reader;
+    bool isFound = false;
+    const std::function<void(std::optional<QByteArrayView>)> take = [&](std::optional<QByteArrayView> line) {
+        isFound = isFound || (line && isTellingLine(reader.read(*line), *line));
+    };
+    LogSplitter splitter(take);
+    splitter.add(headOfLog(source, recognisedHead));
+    splitter.finish(true);
+    return isFound;
 }
 
 } // namespace etcdscope

@@ -7,11 +7,20 @@
 
 namespace etcdscope {
 
-/// Calls `take` with every line of the file that is not empty, without its line end, and with the bytes that
+/// Calls `take` with every line of the log that is not empty, without its line end, and with the bytes that
 /// it has. `take` gets nothing in the place of a run of NULs, of a line above 4 MiB, and of a line that a
 /// fault cuts off. Returns that fault. Blocks.
 [[nodiscard]] std::optional<TextFault>
-readLogFile(const QString &path, const LogOptions &options,
+readLogFile(const LogSource &source, const LogOptions &options,
             const std::function<void(std::optional<QByteArrayView>)> &take);
+
+/// The first `size` bytes of its text, or fewer. Blocks.
+[[nodiscard]] QByteArray headOfLog(const LogSource &source, qsizetype size);
+/// Whether the two are one file, or have the same text, however they are packed. Blocks.
+[[nodiscard]] bool areSameLog(const LogSource &one, const LogSource &other, const LogOptions &options);
+/// In bytes, as it is stored. Blocks.
+[[nodiscard]] qint64 sizeOfLog(const LogSource &source);
+/// Whether its start has a line that only etcd writes, in any frame and packing that is read here. Blocks.
+[[nodiscard]] bool isLogOfEtcd(const LogSource &source);
 
 } // namespace etcdscope

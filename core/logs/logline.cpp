@@ -7,6 +7,7 @@
 
 #include <cmath>
 #include <cstdlib>
+#include <string_view>
 
 namespace etcdscope {
 namespace {
@@ -29,6 +30,8 @@ logscan::Time inZoneOfFrame(logscan::Time own, const logscan::Time &ofFrame)
 struct LogLineReader::State
 {
     int utcOffset = 0;
+    int year = 0;
+    std::string_view text = {};
     logscan::FrameReader frames = {};
     logscan::Buffers buffers = {};
     std::optional<qint64> lastTime = {};
@@ -39,8 +42,10 @@ struct LogLineReader::State
 void LogLineReader::State::setTime(std::optional<logscan::Time> time, const logscan::Frame &frame,
                                    LogLine &line)
 {
-    if (!time)
-        time = frame.yearlessTime && lastTime ? frame.yearlessTime->following(*lastTime) : frame.time;
+    if (!time && frame.yearlessTime && (lastTime || year != 0))
+        time = lastTime ? frame.yearlessTime->following(*lastTime) : frame.yearlessTime->inYear(year);
+    else if (!time)
+        time = frame.time;
     else if (!time->hasZone && frame.time && frame.time->hasZone)
         time = inZoneOfFrame(*time, *frame.time);
     line.lacksYear = !time && frame.yearlessTime;
@@ -56,10 +61,11 @@ void LogLineReader::State::setTime(std::optional<logscan::Time> time, const logs
     line.hasFraction = time->hasFraction;
 }
 
-LogLineReader::LogLineReader(int utcOffset)
+LogLineReader::LogLineReader(int utcOffset, int year)
     : m_state(std::make_unique<State>())
 {
     m_state->utcOffset = utcOffset;
+    m_state->year = year;
 }
 
 LogLineReader::~LogLineReader() = default;
@@ -68,6 +74,7 @@ LogLine LogLineReader::read(QByteArrayView line)
 {
     LogLine result;
     const logscan::Frame frame = m_state->frames.read({line.data(), size_t(line.size())});
+    m_state->text = frame.text;
     if (frame.isUnreadable)
         return result;
     if (frame.text.empty()) {
@@ -82,6 +89,11 @@ LogLine LogLineReader::read(QByteArrayView line)
         result.origin = logscan::wordsOf(frame.origin);
     }
     return result;
+}
+
+QByteArrayView LogLineReader::text() const
+{
+    return {m_state->text.data(), qsizetype(m_state->text.size())};
 }
 
 } // namespace etcdscope

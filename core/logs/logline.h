@@ -26,6 +26,10 @@ struct LogLine
         SlowRequest,   ///< "request stats": it has a `client`
         SlowApply,     ///< "apply request took too long": it has none, and may be the same request
         Panic,         ///< a panic or a fatal error; `words` is its message
+        AlarmRaised,   ///< the member `alarmedId` has the alarm that `words` names
+        AlarmCleared,  ///< the same
+        Compacted,     ///< the writer has finished the compaction at `revision`
+        Defragmented,  ///< the writer's file has shrunk by `bytes`
     };
 
     Kind kind = Kind::NotUnderstood;
@@ -39,7 +43,9 @@ struct LogLine
     quint64 memberId = 0; ///< of the writer
     QByteArray version = {};
     quint64 leaderId = 0;
+    quint64 alarmedId = 0;
     qint64 term = 0;
+    qint64 revision = 0;
     double seconds = 0;
     QByteArray client = {};   ///< the address without its port
     QByteArray call = {};     ///< as in gRPC: "Range", "Put", "Txn"
@@ -56,12 +62,16 @@ class LogLineReader final
     Q_DISABLE_COPY_MOVE(LogLineReader)
 
 public:
-    /// A time without a zone is taken as `utcOffset` seconds east of UTC.
-    explicit LogLineReader(int utcOffset = 0);
+    /// A time without a zone is taken as `utcOffset` seconds east of UTC. If the first time has no year, it
+    /// is taken to be in `year`, unless that is 0.
+    explicit LogLineReader(int utcOffset = 0, int year = 0);
     ~LogLineReader();
 
     /// `line` has no line end. A runtime may split a long line; then all parts but the last are Blank.
     [[nodiscard]] LogLine read(QByteArrayView line);
+    /// The line of the last read() without its frame, and with its earlier parts. Valid as long as that line,
+    /// and until the next read().
+    [[nodiscard]] QByteArrayView text() const;
 
 private:
     struct State;

@@ -50,6 +50,15 @@ bool isCallWithKey(std::string_view call)
     return call == "Range" || call == "Put" || call == "Txn" || call == "DeleteRange";
 }
 
+/// The usual calls need no memory of their own.
+QByteArray bytesOfCall(std::string_view call)
+{
+    return call == "Range" ? QByteArrayLiteral("Range")
+           : call == "Txn" ? QByteArrayLiteral("Txn")
+           : call == "Put" ? QByteArrayLiteral("Put")
+                           : bytesOf(call);
+}
+
 void readFirstKey(std::string_view request, std::string &buffer, LogLine &line)
 {
     qint64 depth = 0;
@@ -129,7 +138,7 @@ bool readDurationAs(LogLine::Kind kind, std::string_view duration, LogLine &line
 
 bool endsWithDataWord(std::string_view text)
 {
-    QByteArray lower = bytesOf(text).toLower();
+    QByteArray lower = bytesOf(text.substr(text.size() - std::min<size_t>(text.size(), 16))).toLower();
     if (lower.endsWith('s'))
         lower.chop(1);
     for (const char *word : {"key", "value", "password", "token", "secret", "request"}) {
@@ -139,7 +148,8 @@ bool endsWithDataWord(std::string_view text)
     return false;
 }
 
-/// Whether `rest` may begin with the data of a user. `head` is what precedes it, and neither is empty.
+} // namespace
+
 bool beginsUserData(std::string_view head, std::string_view rest)
 {
     const char c = rest.front();
@@ -153,15 +163,13 @@ bool beginsUserData(std::string_view head, std::string_view rest)
     return take(rest, "[") && !takeWhile(rest, isDigit).empty() && rest.starts_with(' ');
 }
 
-} // namespace
-
 void readRequestStats(const RequestStats &stats, std::string &keyBuffer, LogLine &line)
 {
     if (!readDurationAs(LogLine::Kind::SlowRequest, stats.timeSpent, line))
         return;
     const std::string_view call = stats.method.substr(stats.method.rfind('/') + 1);
     line.client = bytesOf(addressWithoutPort(stats.remote));
-    line.call = bytesOf(call);
+    line.call = bytesOfCall(call);
     line.bytes = countOf(stats.requestSize) + countOf(stats.responseSize);
     if (isCallWithKey(call))
         readFirstKey(stats.request, keyBuffer, line);
@@ -184,6 +192,21 @@ void readApplyWarning(const ApplyWarning &warning, std::string &keyBuffer, LogLi
 void readSlowSync(std::string_view took, LogLine &line)
 {
     readDurationAs(LogLine::Kind::SlowSync, took, line);
+}
+
+void readAlarm(LogLine::Kind kind, std::string_view alarm, quint64 member, LogLine &line)
+{
+    line.kind = kind;
+    line.words = wordsOf(takeWhile(alarm, isLetter));
+    line.alarmedId = member;
+}
+
+void readCompaction(std::string_view revision, LogLine &line)
+{
+    if (const qint64 number = takeNumber<qint64>(revision).value_or(0); number > 0) {
+        line.kind = LogLine::Kind::Compacted;
+        line.revision = number;
+    }
 }
 
 bool readRaftMessage(std::string_view message, LogLine &line)

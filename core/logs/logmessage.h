@@ -39,8 +39,15 @@ void readRequestStats(const RequestStats &stats, std::string &keyBuffer, LogLine
 void readApplyWarning(const ApplyWarning &warning, std::string &keyBuffer, LogLine &line);
 void readSlowSync(std::string_view took, LogLine &line);
 
+/// `alarm` begins with the name of the alarm.
+void readAlarm(LogLine::Kind kind, std::string_view alarm, quint64 member, LogLine &line);
+/// Leaves `line` as it is where the revision cannot be read.
+void readCompaction(std::string_view revision, LogLine &line);
+
 /// Reads what raft says about elections and leaders. False, with `line` unchanged, for other messages.
 [[nodiscard]] bool readRaftMessage(std::string_view message, LogLine &line);
+/// Whether `rest` may begin with the data of a user. `head` is what precedes it, and neither is empty.
+[[nodiscard]] bool beginsUserData(std::string_view head, std::string_view rest);
 /// Keeps `message` up to where it may begin to quote a request, a key or a secret.
 void readPanic(std::string_view message, LogLine &line);
 /// The name in "{Name:m1 ClientURLs:[…]}".

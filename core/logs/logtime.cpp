@@ -119,6 +119,14 @@ std::optional<Time> YearlessTime::following(qint64 earlier) const
     return std::nullopt;
 }
 
+std::optional<Time> YearlessTime::inYear(int year) const
+{
+    const std::optional<qint64> start = startOfDate(year, month, day);
+    if (!start)
+        return std::nullopt;
+    return Time{.milliseconds = *start + ofDay.milliseconds, .hasFraction = ofDay.hasFraction};
+}
+
 std::optional<Time> takeTime(std::string_view &text)
 {
     if (text.size() < 19 || (text[4] != '-' && text[4] != '/') || text[7] != text[4] ||

@@ -25,6 +25,7 @@ struct YearlessTime
     /// Completes the year from the time of an earlier line. That line is taken to be less than eleven months
     /// older.
     [[nodiscard]] std::optional<Time> following(qint64 earlier) const;
+    [[nodiscard]] std::optional<Time> inYear(int year) const;
 };
 
 /// Takes "2020-01-02T15:04:05.123+01:00". The date may have slashes, the T may be a space, the offset may be

@@ -17,8 +17,9 @@ constexpr qsizetype maxMembersOfFile = 64;
 
 } // namespace
 
-void LogWriters::beginFile(const QString &path)
+void LogWriters::beginFile(const QString &path, const QString &member)
 {
+    m_givenNames.append(member.toUtf8());
     m_current.clear();
     m_unknown = int(m_writers.size());
     m_writers.push_back({.file = int(m_fileNames.size()), .member = -1});
@@ -80,6 +81,10 @@ void LogWriters::resolve()
             writer.id = known->second;
         if (writer.name.isEmpty())
             writer.name = m_names.value(writer.id);
+        if (writer.name.isEmpty() && writer.id == 0 && writer.origin.isEmpty()) {
+            writer.name = m_givenNames[writer.file];
+            writer.id = writer.name.isEmpty() ? 0 : m_names.key(writer.name);
+        }
         const bool isNamed = writer.id != 0 || !writer.name.isEmpty();
         const std::tuple key(writer.id, writer.id != 0 ? QByteArray() : writer.name,
                              isNamed ? Source() : sourceOf(writer));

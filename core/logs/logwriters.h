@@ -3,6 +3,7 @@
 
 #include "core/logs/logline.h"
 
+#include <QByteArrayList>
 #include <QHash>
 #include <QString>
 #include <QStringList>
@@ -16,7 +17,8 @@ namespace etcdscope {
 class LogWriters final
 {
 public:
-    void beginFile(const QString &path);
+    /// `member` is the name for its writers of which nothing is known; it may be empty.
+    void beginFile(const QString &path, const QString &member);
     /// Takes every line that was understood, in order.
     [[nodiscard]] int writerOf(const LogLine &line);
     /// Once, after the last file and before any of the functions below.
@@ -47,6 +49,7 @@ private:
 
     std::vector<Writer> m_writers;
     QStringList m_fileNames;
+    QByteArrayList m_givenNames;      // by file
     QHash<QByteArray, int> m_current; // by origin, in this file
     int m_unknown = 0;                // of this file, for writers beyond the limit
     QHash<quint64, QByteArray> m_names;

@@ -13,6 +13,8 @@ namespace {
 constexpr qsizetype maxCountedGroups = 50'000;
 constexpr size_t maxListedGroups = 1'000;
 
+} // namespace
+
 void addRequests(SlowRequestGroup &sum, const SlowRequestGroup &part)
 {
     sum.count += part.count;
@@ -22,12 +24,19 @@ void addRequests(SlowRequestGroup &sum, const SlowRequestGroup &part)
         sum.bytes = bytes;
 }
 
-} // namespace
+void makeGroupKey(const SlowRequestGroup &group, QByteArray &key)
+{
+    key.resize(group.client.size() + group.call.size() + group.folder.size() + 2);
+    char *at = std::copy_n(group.client.constData(), group.client.size(), key.data());
+    *at++ = 0;
+    at = std::copy_n(group.call.constData(), group.call.size(), at);
+    *at++ = 0;
+    std::copy_n(group.folder.constData(), group.folder.size(), at);
+}
 
 void RequestRanking::add(const SlowRequestGroup &request)
 {
-    m_key.resize(0);
-    m_key.append(request.client).append('\0').append(request.call).append('\0').append(request.folder);
+    makeGroupKey(request, m_key);
     if (const auto found = m_counters.find(m_key); found != m_counters.end())
         return addRequests(found->group, request);
     if (m_counters.size() >= maxCountedGroups)
@@ -49,7 +58,7 @@ void RequestRanking::dropLighterHalf()
     }
 }
 
-void RequestRanking::finish(LogDigest &digest) const
+SlowRequestRanking RequestRanking::finish() const
 {
     std::vector<SlowRequestGroup> groups;
     groups.reserve(size_t(m_counters.size()));
@@ -59,11 +68,11 @@ void RequestRanking::finish(LogDigest &digest) const
         return std::tie(other.seconds, one.client, one.call, one.folder) <
                std::tie(one.seconds, other.client, other.call, other.folder);
     });
-    digest.otherRequests = m_others;
+    SlowRequestGroup others = m_others;
     for (; groups.size() > maxListedGroups; groups.pop_back())
-        addRequests(digest.otherRequests, groups.back());
+        addRequests(others, groups.back());
     groups.shrink_to_fit();
-    digest.slowRequests = std::move(groups);
+    return {.groups = std::move(groups), .others = others};
 }
 
 } // namespace etcdscope

@@ -7,6 +7,11 @@
 
 namespace etcdscope {
 
+/// Adds the figures of `part` to those of `sum`.
+void addRequests(SlowRequestGroup &sum, const SlowRequestGroup &part);
+/// Makes `key` the bytes that tell the group from all others. It keeps its capacity.
+void makeGroupKey(const SlowRequestGroup &group, QByteArray &key);
+
 /// Sums up slow requests by client, call and folder, in bounded memory. When the table is full, its lighter
 /// half goes into the sum of the others. As in the Space-Saving algorithm, a new group is credited with the
 /// most time that it can have lost that way, so that a heavy group stays however late it comes. The credit is
@@ -15,8 +20,7 @@ class RequestRanking final
 {
 public:
     void add(const SlowRequestGroup &request);
-    /// Fills `slowRequests` and `otherRequests`.
-    void finish(LogDigest &digest) const;
+    [[nodiscard]] SlowRequestRanking finish() const;
 
 private:
     struct Counter

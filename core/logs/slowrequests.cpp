@@ -39,8 +39,9 @@ QByteArray requestFolderOf(const LogLine &line)
 
 } // namespace
 
-SlowRequests::SlowRequests(LogEvents &events)
+SlowRequests::SlowRequests(LogEvents &events, std::optional<LogFilter> times)
     : m_events(events)
+    , m_times(std::move(times))
 {
 }
 
@@ -119,7 +120,10 @@ void SlowRequests::endOldestWait()
 
 void SlowRequests::count(const Request &request)
 {
+    if (m_times && !m_times->covers(request.time))
+        return;
     m_ranking.add(request.group);
+    m_history.add(request.group, request.time, request.writer);
     m_events.add({.kind = LogEvent::Kind::SlowRequests,
                   .writer = request.writer,
                   .begin = request.time,
@@ -152,7 +156,10 @@ void SlowRequests::finish(const LogWriters &writers, LogDigest &digest)
         else
             m_firstRequests.erase(same);
     }
-    m_ranking.finish(digest);
+    SlowRequestRanking ranking = m_ranking.finish();
+    digest.slowRequests = std::move(ranking.groups);
+    digest.otherRequests = ranking.others;
+    m_history.finish(writers, digest);
 }
 
 } // namespace etcdscope

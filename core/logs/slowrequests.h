@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/logs/logdigest.h"
+#include "core/logs/requesthistory.h"
 #include "core/logs/requestranking.h"
 
 #include <deque>
@@ -20,8 +21,8 @@ class LogWriters;
 class SlowRequests final
 {
 public:
-    /// `events` is borrowed, and gets an entry for each request.
-    explicit SlowRequests(LogEvents &events);
+    /// `events` is borrowed, and gets an entry for each request. For `times`, see LogOptions::requestTimes.
+    SlowRequests(LogEvents &events, std::optional<LogFilter> times);
 
     /// A SlowApply or a SlowRequest.
     void add(const LogLine &line, int writer);
@@ -47,7 +48,9 @@ private:
     void count(const Request &request);
 
     LogEvents &m_events;
+    const std::optional<LogFilter> m_times;
     RequestRanking m_ranking;
+    RequestHistory m_history;
     std::map<Place, Request> m_waiting;
     std::deque<std::pair<qint64, Place>> m_arrivals; // with their times
     qint64 m_serial = 0;

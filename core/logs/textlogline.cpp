@@ -80,6 +80,16 @@ bool readTextMessage(std::string_view message, Level level, Buffers &buffers, Lo
         readApplyWarning({.took = before(message, " ")}, buffers.key, line);
     } else if (level == Level::Warning && message.starts_with("start time = ")) {
         readTextRequestStats(message, buffers, line);
+    } else if (take(message, "alarm disarmed ")) {
+        std::string_view member = after(message, "memberID:"); // decimal
+        readAlarm(LogLine::Kind::AlarmCleared, after(message, "alarm:"),
+                  takeNumber<quint64>(member).value_or(0), line);
+    } else if (message.starts_with("alarm ") && contains(message, " raised by peer ")) {
+        readAlarm(LogLine::Kind::AlarmRaised, after(message, " "), idOf(after(message, " by peer ")), line);
+    } else if (take(message, "finished scheduled compaction at ")) {
+        readCompaction(message, line);
+    } else if (message == "finished defragmenting the storage backend") {
+        line.kind = LogLine::Kind::Defragmented;
     } else if (take(message, "etcd Version: ")) {
         line.kind = LogLine::Kind::Started;
         line.version = wordsOf(message);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/logs/logline.h"
+#include "core/logs/logquote.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/logsamples.h"
 #include "tests/support/testclass.h"
@@ -18,13 +19,14 @@ class TestMutatedLogs : public QObject
     /// True if the last line is understood.
     static bool readLines(const QByteArray &bytes)
     {
-        LogLineReader reader(3600);
+        LogLineReader reader(3600, 2020);
         LogLine line;
         for (const QByteArray &text : bytes.split('\n')) {
             // A QByteArray has a null byte after its end, which would hide a read of one byte too many.
             const std::vector<char> exact(text.begin(), text.end());
             line = reader.read({exact.data(), qsizetype(exact.size())});
-            [&line] {
+            [&line, &reader] {
+                QVERIFY(coveredLogLine(reader.text(), line).size() <= 1'003);
                 QVERIFY(line.words.size() <= 200);
                 QVERIFY(std::isfinite(line.seconds) && line.seconds >= 0 && line.bytes >= 0 &&
                         line.term >= 0);
@@ -42,6 +44,16 @@ private slots:
             if (names.contains(sample.name))
                 parseMutations(sample.line, readLines);
         }
+    }
+
+    void maintenance()
+    {
+        for (const char *seed :
+             {"I | etcdserver: alarm disarmed action:DEACTIVATE memberID:12 alarm:NOSPACE",
+              "W | etcdserver: alarm NOSPACE raised by peer a1",
+              "I | mvcc: finished scheduled compaction at 7 (took 1s)",
+              "{\"level\":\"info\",\"ts\":1,\"msg\":\"defragmented\",\"current-db-size-bytes-diff\":-4096}"})
+            parseMutations(seed, readLines);
     }
 
     void frames()

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/logs/logdigest.h"
+#include "core/logs/logfile.h"
+#include "core/logs/logquote.h"
 #include "core/text/charset.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/etcdserver.h"
@@ -13,6 +15,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QProcess>
+#include <QRandomGenerator>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
@@ -88,8 +91,8 @@ QByteArray raftTextAt(int second, const QByteArray &message)
 
 QStringList eventsIn(const LogDigest &digest)
 {
-    constexpr std::array kinds{"started", "stopping", "election", "leader",
-                               "lost",    "syncs",    "requests", "panic"};
+    constexpr std::array kinds{"started",  "stopping", "election", "leader",  "lost",      "syncs",
+                               "requests", "panic",    "alarm",    "cleared", "compacted", "defragmented"};
     QStringList texts;
     for (const LogEvent &event : digest.events)
         texts << u"%1-%2 %3 %4 x%5"_s.arg((event.begin - digestEpoch) / 1000)
@@ -285,6 +288,242 @@ private Q_SLOTS:
         QCOMPARE(rankingIn(digest).first(), "late|Range|/a/|10");
         QCOMPARE(digest.otherRequests.count, 160'000 - 999);
         QCOMPARE(digest.otherRequests.bytes, 100 * digest.otherRequests.count);
+    }
+
+    void ranksAnySpanAsCountingDoes()
+    {
+        QRandomGenerator random(39);
+        struct Made
+        {
+            int second;
+            int member;
+            int milliseconds;
+        };
+        std::vector<Made> made;
+        std::array logs{startAt(0, "m0", "a0"), startAt(0, "m1", "a1")};
+        for (int second = 1; second < 3'000; second += random.bounded(20)) {
+            made.push_back({second, random.bounded(2), random.bounded(300, 5'000)});
+            logs[made.back().member] += requestAt(second, 'c' + QByteArray::number(random.bounded(5)), "/a/b",
+                                                  QByteArray::number(made.back().milliseconds) + "ms");
+        }
+        const LogDigest digest =
+            digestOfSources({{.path = u"0"_s, .text = logs[0]}, {.path = u"1"_s, .text = logs[1]}});
+        QCOMPARE(digest.slowest.size(), 2U);
+        for (int round = 0; round < 200; ++round) {
+            const int begin = random.bounded(3'000);
+            const int end = begin + random.bounded(300);
+            const int member = random.bounded(2);
+            const LogFilter filter{digestEpoch + begin * 1000, digestEpoch + end * 1000,
+                                   u"m%1"_s.arg(member)};
+            qint64 count = 0;
+            int slowest = 0;
+            for (const Made &one : made) {
+                if (one.member == member && one.second >= begin && one.second <= end) {
+                    ++count;
+                    slowest = std::max(slowest, one.milliseconds);
+                }
+            }
+            const SlowRequestRanking ranking = rankSlowRequests(digest, filter);
+            QVERIFY(!ranking.cutoffSeconds);
+            qint64 bytes = 0;
+            for (const SlowRequestGroup &group : ranking.groups)
+                bytes += group.bytes;
+            QCOMPARE(bytes, 100 * count);
+            double highest = 0;
+            for (const SlowRequestPoint &point : digest.slowest[member].points)
+                highest = std::max(highest, filter.covers(point.begin) ? point.slowestSeconds : 0);
+            QCOMPARE(qRound(highest * 1000), slowest);
+        }
+    }
+
+    void saysWhereRankingIsIncomplete()
+    {
+        QByteArray log;
+        for (int i = 1; i <= 45'000; ++i)
+            log += requestAt(i, 'c' + QByteArray::number(i), "/a/b", i <= 30'000 ? "400ms" : "2s");
+        const std::vector<LogSource> sources{{.path = u"log"_s, .text = log}};
+        const LogDigest digest = digestOfSources(sources);
+        QVERIFY(digest.slowest[0].points.size() <= 20'000);
+        QCOMPARE(digest.slowest[0].points.back().slowestSeconds, 2.0);
+        const LogFilter early{digestEpoch, digestEpoch + 10'000};
+        QCOMPARE(rankSlowRequests(digest, early).cutoffSeconds, std::optional(0.4));
+        const SlowRequestRanking late =
+            rankSlowRequests(digest, {digestEpoch + 44'991'000, digestEpoch + 50'000'000});
+        QVERIFY(!late.cutoffSeconds);
+        QCOMPARE(late.groups.size(), 10U);
+        QCOMPARE(late.groups[0].client, "c44991");
+        const SlowRequestRanking all = rankSlowRequests(digest, {digestEpoch, digestEpoch + 50'000'000});
+        QVERIFY(!all.cutoffSeconds);
+        QCOMPARE(all.others.count, 44'000);
+
+        const SlowRequestRanking again =
+            rankSlowRequests(digestOfSources(sources, {.requestTimes = early}), early);
+        QVERIFY(!again.cutoffSeconds);
+        QCOMPARE(again.groups.size(), 10U);
+    }
+
+    void takesWhatUserSaysOfLog()
+    {
+        const QByteArray log = "Dec 31 23:30:00 etcd[1]: wal: sync duration of 2s, expected less than 1s\n";
+        LogSource source{.path = u"log"_s, .text = QByteArray(log).replace(" etcd[", " host etcd[")};
+        QVERIFY(digestOfSources({source}).files[0].lacksYear);
+        source.year = 2025;
+        source.utcOffset = -1'800;
+        const LogDigest digest = digestOfSources({source});
+        QCOMPARE(eventsIn(digest), QStringList{u"0-0 syncs host x1"_s});
+        QVERIFY(!digest.files[0].lacksYear && !digest.files[0].isZoneAssumed);
+
+        QCOMPARE(eventsIn(digestOfSources({{.path = u"new"_s, .text = syncAt(2), .member = u"one"_s},
+                                           {.path = u"old"_s, .text = startAt(0, "one", "a1") + syncAt(1)}})),
+                 QStringList({u"0-0 started one x1"_s, u"1-2 syncs one x2"_s}));
+    }
+
+    void skipsPackedAndPastedCopies()
+    {
+        const QByteArray log = syncAt(1).repeated(2'000);
+        const QString path = write(u"whole.log"_s, log);
+        QCOMPARE(QProcess::execute(u"gzip"_s, {u"-k"_s, path}), 0);
+        const LogDigest digest =
+            digestOfSources({{.path = path + u".gz"_s},
+                             {.path = path},
+                             {.path = u"pasted"_s, .text = log},
+                             {.path = u"other"_s, .text = log.chopped(syncAt(1).size()) + syncAt(2)}});
+        QCOMPARE(digest.files.size(), 2U);
+        QCOMPARE(digest.files[1].source, 3U);
+    }
+
+    void tellsAlarmsAndCompactionsOnce()
+    {
+        const auto story = [](double second) {
+            const QByteArray alarm = ",'alarm':'NOSPACE','from':'a2'";
+            return lineAt(second, "alarm raised", alarm) +
+                   lineAt(second + 1, "finished scheduled compaction", ",'compact-revision':7") +
+                   lineAt(second + 2, "alarm disarmed", alarm);
+        };
+        const LogDigest digest = digestOfSources(
+            {{.path = u"1"_s, .text = startAt(0, "one", "a1") + story(100) + story(110).split('\n')[0]},
+             {.path = u"2"_s, .text = startAt(1, "two", "a2") + story(100.5)},
+             {.path = u"3"_s, .text = startAt(900, "late", "a3") + story(901)}});
+        QCOMPARE(eventsIn(digest).mid(2),
+                 QStringList({u"100-100 alarm two x1"_s, u"101-101 compacted one x1"_s,
+                              u"102-102 cleared two x1"_s, u"110-110 alarm two x1"_s,
+                              u"900-900 started late x1"_s}));
+    }
+
+    void readsMaintenanceOfRealServer_data()
+    {
+        QTest::addColumn<QString>("logger");
+        QTest::newRow("zap") << u"zap"_s;
+        QTest::newRow("text") << u"capnslog"_s;
+    }
+
+    void readsMaintenanceOfRealServer()
+    {
+        ETCDSCOPE_NEEDS_ETCD();
+        QFETCH(QString, logger);
+        QProcess version;
+        version.start(u"etcd"_s, {u"--version"_s});
+        const bool isOld = version.waitForFinished() && version.readAll().contains("etcd Version: 3.4");
+        if (logger != u"zap" && !isOld)
+            QSKIP("only etcd 3.4 has both loggers");
+        EtcdServer server({.arguments = {u"--log-level=info"_s, u"--logger="_s + logger,
+                                         u"--quota-backend-bytes=100000"_s}});
+        QVERIFY(server.start());
+        server.etcdctl({"put", "a", "1"});
+        server.etcdctl({"put", "b", QByteArray(100'000, 'v')});
+        QTRY_VERIFY(server.etcdctl({"alarm", "list"}).contains("NOSPACE"));
+        server.etcdctl({"compact", "--physical", "2"});
+        server.etcdctl({"defrag"});
+        server.etcdctl({"alarm", "disarm"});
+        server.stop();
+        const LogDigest digest = digestOf(server.log());
+        QCOMPARE(eventsOfKind(digest, LogEvent::Kind::Defragmented), 1);
+        QCOMPARE(std::ranges::count(digest.events, 2, &LogEvent::revision), 1);
+        if (!isOld && !server.log().contains("alarm raised"))
+            return;
+        for (const LogEvent::Kind kind : {LogEvent::Kind::AlarmRaised, LogEvent::Kind::AlarmCleared}) {
+            QCOMPARE(eventsOfKind(digest, kind), 1);
+            const LogEvent &event = *std::ranges::find(digest.events, kind, &LogEvent::kind);
+            QCOMPARE(event.words, u"NOSPACE"_s);
+            QCOMPARE(QStringList{event.member}, digest.files[0].members);
+        }
+    }
+
+    void recognisesLogs_data()
+    {
+        QTest::addColumn<QByteArray>("text");
+        QTest::addColumn<bool>("isLog");
+        const QByteArray line = lineAt(1, "anything");
+        const QByteArray escaped = line.trimmed().replace('"', "\\\"");
+        QTest::newRow("JSON") << line << true;
+        QTest::newRow("UTF-16") << recodeFromUtf8(line, Charset::Utf16Le).bytes << true;
+        QTest::newRow("after damage") << "\xff\xc3\n" + QByteArray(99, '\0') + line << true;
+        QTest::newRow("text") << "2026-01-01 00:00:00.1 I | mvcc: store.index: compact 5\n"_ba << true;
+        QTest::newRow("raft") << raftTextAt(1, "a1 became follower at term 2") << true;
+        QTest::newRow("journal") << "Jan  1 00:00:00 h etcd[1]: ready to serve\n"_ba << true;
+        QTest::newRow("journal as JSON")
+            << "{\"__REALTIME_TIMESTAMP\":\"1\",\"MESSAGE\":\"" + escaped + "\"}" << true;
+        QTest::newRow("Docker") << "{\"log\":\"" + QByteArray(escaped).replace("etcdserver", "mvcc") +
+                                       "\\n\",\"stream\":\"stderr\"}"
+                                << true;
+        QTest::newRow("CRI") << "2026-01-01T00:00:00Z stderr F " + line << true;
+        QTest::newRow("kubectl") << "[pod/a/b] " + line << true;
+        QTest::newRow("another program") << QByteArray(line).replace("etcdserver", "shop") << false;
+        QTest::newRow("properties") << "name = etcd\n"_ba << false;
+        QTest::newRow("a value") << "{\"/etcd/log\":\"" + escaped + "\"}" << false;
+        QTest::newRow("empty") << QByteArray() << false;
+    }
+
+    void recognisesLogs()
+    {
+        QFETCH(QByteArray, text);
+        QTEST(isLogOfEtcd({.text = text}), "isLog");
+    }
+
+    void coversValuesInLines_data()
+    {
+        QTest::addColumn<QByteArray>("line");
+        QTest::addColumn<QByteArray>("visible");
+        const QByteArray time = "2026-01-01 00:00:01.0 W | ";
+        QTest::newRow("request") << requestAt(1, "10.0.0.7", "/a/b\\' value:\\'hunter2") << "10.0.0.7"_ba;
+        QTest::newRow("unknown field") << lineAt(1, "failed", ",'new':{'a':'hunter2'}") << "failed"_ba;
+        QTest::newRow("message") << lineAt(1, "invalid auth token: hunter2") << "invalid auth"_ba;
+        QTest::newRow("URL") << lineAt(1, "dial https://u:hunter2@h") << "dial"_ba;
+        QTest::newRow("text")
+            << time + "etcdserver: request \"header:<ID:1 > put:<key:\\\"/k\\\" value:\\\"hunter2\\\" > \" "
+                      "with result \"size:4\" took too long (2s) to execute"
+            << "[Put /k, 2.000 s]"_ba;
+        QTest::newRow("panic") << syncAt(1) + "panic: bad \"hunter2\""
+                               << "panic: bad"_ba;
+        QTest::newRow("another program") << syncAt(1) + "hunter2" << QByteArray();
+    }
+
+    void coversValuesInLines()
+    {
+        QFETCH(QByteArray, line);
+        QFETCH(QByteArray, visible);
+        const std::vector<LogSource> sources{{.path = u"log"_s, .text = line}};
+        const LogQuote quote =
+            quoteOfLogs(sources, digestOfSources(sources), {digestEpoch, digestEpoch + 1'000}, false);
+        QVERIFY(!quote.lines.empty() && quote.lines.back().text.contains("hunter2"));
+        const QByteArray covered = quote.lines.back().covered;
+        QVERIFY2(!covered.contains("hunter2") && covered.contains(visible), covered.constData());
+    }
+
+    void quotesFirstLinesOfOneMember()
+    {
+        QByteArray log = startAt(0, "one", "a1");
+        for (int i = 5'000; i > 0; --i)
+            log += requestAt(i, "c", QByteArray(i == 10 ? 9'000 : 1, 'k')) + syncAt(i);
+        const std::vector<LogSource> sources{
+            {.path = u"1"_s, .text = log},
+            {.path = u"2"_s, .text = startAt(0, "two", "a2") + requestAt(10, "c", "k")}};
+        const LogQuote quote = quoteOfLogs(sources, digestOfSources(sources),
+                                           {digestEpoch + 10'000, digestEpoch + 4'000'000, u"one"_s}, true);
+        QVERIFY(quote.hasMore);
+        QCOMPARE(quote.lines.size(), 1'000U);
+        QCOMPARE(quote.lines.front().text.size(), 1'003);
+        QCOMPARE(quote.lines.back().time, digestEpoch + 1'009'000);
     }
 
     void dropsOldestEvents()

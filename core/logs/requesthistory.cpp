@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/logs/requesthistory.h"
+
+#include "core/logs/logwriters.h"
+#include "core/logs/requestranking.h"
+
+#include <algorithm>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr size_t maxRequestPoints = 20'000;
+constexpr qint64 maxPointWidth = 86'400'000LL * 365 * 10'000; // then each writer has one point
+constexpr size_t maxKeptRequests = 500'000;
+constexpr size_t maxKeptGroups = 40'000;
+
+bool lacksRequests(const LogDigest &digest, const LogFilter &filter)
+{
+    const double cutoff = digest.kept.cutoffSeconds;
+    if (cutoff < 0 || (filter.covers(0) && digest.kept.hasRequestsWithoutTime)) // these have no points
+        return cutoff >= 0;
+    return std::ranges::any_of(digest.slowest, [&](const SlowRequestSeries &series) {
+        return (filter.member.isEmpty() || filter.member == series.member) &&
+               std::ranges::any_of(series.points, [&](const SlowRequestPoint &point) {
+                   return point.fastestSeconds <= cutoff && point.begin <= filter.end &&
+                          point.end >= filter.begin;
+               });
+    });
+}
+
+} // namespace
+
+void RequestHistory::add(const SlowRequestGroup &request, qint64 time, int writer)
+{
+    if (time != 0)
+        addPoint({time, time, request.seconds, request.seconds}, writer);
+    else
+        m_kept.hasRequestsWithoutTime = true;
+    while (m_points.size() > maxRequestPoints && m_width < maxPointWidth) {
+        m_width *= 2;
+        for (const auto &[place, point] : std::exchange(m_points, {}))
+            addPoint(point, place.first);
+    }
+
+    while (m_kept.requests.size() >= maxKeptRequests || m_kept.groups.size() >= maxKeptGroups)
+        dropFasterHalf();
+    if (request.seconds <= m_kept.cutoffSeconds)
+        return;
+    makeGroupKey(request, m_key);
+    auto group = m_groups.find(m_key);
+    if (group == m_groups.end()) {
+        group = m_groups.insert(QByteArray(m_key.constData(), m_key.size()), int(m_kept.groups.size()));
+        m_kept.groups.push_back({.client = request.client, .call = request.call, .folder = request.folder});
+    }
+    m_kept.requests.push_back({time, request.seconds, request.bytes, writer, *group});
+}
+
+void RequestHistory::addPoint(const SlowRequestPoint &point, int writer)
+{
+    // The hint is right for a log that goes forward.
+    SlowRequestPoint &sum =
+        m_points.try_emplace(m_points.end(), {writer, point.begin / m_width}, point)->second;
+    sum.begin = std::min(sum.begin, point.begin);
+    sum.end = std::max(sum.end, point.end);
+    sum.slowestSeconds = std::max(sum.slowestSeconds, point.slowestSeconds);
+    sum.fastestSeconds = std::min(sum.fastestSeconds, point.fastestSeconds);
+}
+
+void RequestHistory::dropFasterHalf()
+{
+    std::vector<KeptRequests::Request> &requests = m_kept.requests;
+    const auto middle = requests.begin() + qsizetype(requests.size() / 2);
+    std::ranges::nth_element(requests, middle, {}, &KeptRequests::Request::seconds);
+    m_kept.cutoffSeconds = middle->seconds;
+    std::erase_if(requests, [this](const auto &request) { return request.seconds <= m_kept.cutoffSeconds; });
+
+    std::vector<SlowRequestGroup> former = std::exchange(m_kept.groups, {});
+    std::vector<int> places(former.size(), -1);
+    for (KeptRequests::Request &request : requests) {
+        int &place = places[request.group];
+        if (place < 0) {
+            place = int(m_kept.groups.size());
+            m_kept.groups.push_back(std::move(former[request.group]));
+        }
+        request.group = place;
+    }
+    for (int &group : m_groups)
+        group = places[group];
+    m_groups.removeIf([](QHash<QByteArray, int>::iterator group) { return *group < 0; });
+}
+
+void RequestHistory::finish(const LogWriters &writers, LogDigest &digest)
+{
+    QHash<int, int> ofWriters;
+    QHash<QString, int> ofNames;
+    const auto memberOf = [&](int writer) {
+        auto found = ofWriters.find(writer);
+        if (found == ofWriters.end()) {
+            const QString name = writers.nameOf(writer);
+            if (!ofNames.contains(name)) {
+                ofNames.insert(name, int(m_kept.members.size()));
+                m_kept.members.append(name);
+            }
+            found = ofWriters.insert(writer, ofNames.value(name));
+        }
+        return *found;
+    };
+    for (KeptRequests::Request &request : m_kept.requests)
+        request.member = memberOf(request.member);
+    for (const auto &[place, point] : std::exchange(m_points, {}))
+        addPoint(point, memberOf(place.first));
+
+    int last = -1;
+    for (const auto &[place, point] : m_points) {
+        if (std::exchange(last, place.first) != place.first)
+            digest.slowest.push_back({.member = m_kept.members[place.first]});
+        digest.slowest.back().points.push_back(point);
+    }
+    std::ranges::sort(digest.slowest, {}, &SlowRequestSeries::member);
+    m_kept.requests.shrink_to_fit();
+    digest.kept = std::move(m_kept);
+}
+
+SlowRequestRanking rankSlowRequests(const LogDigest &digest, const LogFilter &filter)
+{
+    const KeptRequests &kept = digest.kept;
+    const qsizetype member = kept.members.indexOf(filter.member);
+    const bool isIncomplete = lacksRequests(digest, filter);
+    const bool coversAll =
+        (filter.member.isEmpty() || (member == 0 && kept.members.size() == 1)) &&
+        std::ranges::all_of(digest.slowest, [&](const SlowRequestSeries &series) {
+            return filter.covers(series.points.front().begin) && filter.covers(series.points.back().end);
+        });
+    if (isIncomplete && coversAll && !kept.hasRequestsWithoutTime)
+        return {.groups = digest.slowRequests, .others = digest.otherRequests};
+
+    std::map<int, SlowRequestGroup> sums;
+    for (const KeptRequests::Request &request : kept.requests) {
+        if (filter.covers(request.time) && (filter.member.isEmpty() || request.member == member))
+            addRequests(sums.try_emplace(request.group, kept.groups[request.group]).first->second,
+                        {.count = 1,
+                         .seconds = request.seconds,
+                         .slowestSeconds = request.seconds,
+                         .bytes = request.bytes});
+    }
+    RequestRanking ranking;
+    for (const auto &[place, sum] : sums)
+        ranking.add(sum);
+    SlowRequestRanking result = ranking.finish();
+    if (isIncomplete)
+        result.cutoffSeconds = kept.cutoffSeconds;
+    return result;
+}
+
+} // namespace etcdscope
