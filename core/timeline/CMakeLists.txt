@@ -1,6 +1,7 @@
 etcdscope_room(
   timeline
   SOURCES
+  logset.cpp
   logset.h
   timeline.h
   timelineevent.h

@@ -5,10 +5,18 @@ etcdscope_room(
   eventlist.h
   eventlook.cpp
   eventlook.h
+  logbar.cpp
+  logbar.h
+  logdialog.cpp
+  logdialog.h
+  loglinesdialog.cpp
+  loglinesdialog.h
   momentpage.cpp
   momentpage.h
   pastkeys.cpp
   pastkeys.h
+  slowrequestview.cpp
+  slowrequestview.h
   spanchooser.cpp
   spanchooser.h
   timeaxis.cpp
@@ -28,6 +36,7 @@ etcdscope_room(
   timeline
   widgets
   ui_workspace
+  ui_values
   ui_clustertext
   ui_timelinetext
   ui_report

@@ -1,0 +1,282 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/timeline/logbar.h"
+
+#include "core/timeline/logset.h"
+#include "ui/timeline/logdialog.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/menubutton.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/textfaultsentence.h"
+#include "ui/workspace/actionregistry.h"
+
+#include <QAction>
+#include <QClipboard>
+#include <QFileDialog>
+#include <QFrame>
+#include <QGuiApplication>
+#include <QHBoxLayout>
+#include <QMenu>
+#include <QMimeData>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QToolButton>
+#include <QUrl>
+
+#include <algorithm>
+#include <chrono>
+#include <memory>
+#include <utility>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr size_t maxLogChips = 3;
+constexpr qsizetype maxPastedLog = 64 * 1024 * 1024;
+
+QToolButton *newLogButton(const QString &name, QWidget *parent)
+{
+    auto *const button = new QToolButton(parent);
+    button->setObjectName(name);
+    button->setAutoRaise(true);
+    button->setFocusPolicy(Qt::TabFocus);
+    button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
+    return button;
+}
+
+QIcon iconOfLog(const LogFileFacts &file)
+{
+    return glyphIcon(!LogDialog::problemOf(file).isEmpty()    ? Glyph::Error
+                     : !LogDialog::questionOf(file).isEmpty() ? Glyph::Warning
+                                                              : Glyph::File);
+}
+
+} // namespace
+
+LogBar::LogBar(LogSet &logs, ActionRegistry &registry, QWidget *parent)
+    : QWidget(parent)
+    , m_logs(logs)
+    , m_addFile(registry.add(
+          this, {.id = "timeline.addLog", .text = tr("Add &Log File…"), .group = tr("Timeline")}))
+    , m_paste(
+          registry.add(this, {.id = "timeline.pasteLog", .text = tr("&Paste Log"), .group = tr("Timeline")}))
+    , m_chips(new QHBoxLayout)
+    , m_progress(new QProgressBar(this))
+    , m_stop(newLogButton(u"logStop"_s, this))
+    , m_message(new MessageBar(this))
+{
+    setObjectName(u"logBar"_s);
+    m_message->setObjectName(u"logMessage"_s);
+    m_progress->setObjectName(u"logProgress"_s);
+    m_progress->setAccessibleName(tr("Reading the logs"));
+    m_progress->setTextVisible(false);
+    m_progress->setFixedWidth(14 * fontMetrics().averageCharWidth());
+    m_stop->setText(tr("Stop"));
+    m_stop->setAccessibleName(tr("Stop reading the logs"));
+    m_addFile->setIcon(glyphIcon(Glyph::Add));
+    m_paste->setIcon(glyphIcon(Glyph::Copy));
+
+    auto *const layout = new QHBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(4);
+    layout->addLayout(m_chips);
+    layout->addWidget(m_progress);
+    layout->addWidget(m_stop);
+    for (QAction *const action : {m_addFile, m_paste}) {
+        QToolButton *const button = newLogButton(action == m_paste ? u"logPaste"_s : u"logAdd"_s, this);
+        button->setDefaultAction(action);
+        button->setAccessibleName(ActionRegistry::plainTextOf(action));
+        if (action == m_paste)
+            button->setToolButtonStyle(Qt::ToolButtonIconOnly);
+        else
+            m_firstButton = button;
+        layout->addWidget(button);
+    }
+
+    connect(m_addFile, &QAction::triggered, this, &LogBar::chooseFiles);
+    connect(m_paste, &QAction::triggered, this, [this] {
+        if (const QString refusal = pasteInto(m_logs); !refusal.isEmpty())
+            m_message->showMessage(MessageBar::Severity::Error, refusal);
+    });
+    connect(m_stop, &QToolButton::clicked, &logs, &LogSet::stop);
+    connect(m_message, &MessageBar::closed, this, [this] {
+        m_closedMessages.insert(m_message->text());
+        showNextMessage();
+    });
+    connect(&m_clock, &QTimer::timeout, this, [this] { m_progress->setValue(int(100 * m_logs.progress())); });
+    connect(&logs, &LogSet::changed, this, &LogBar::refresh);
+    refresh();
+}
+
+QString LogBar::pasteInto(LogSet &logs)
+{
+    const QMimeData *const data = QGuiApplication::clipboard()->mimeData();
+    if (const QList<QUrl> urls = data ? data->urls() : QList<QUrl>();
+        !urls.isEmpty() && std::ranges::all_of(urls, &QUrl::isLocalFile)) {
+        QStringList paths;
+        for (const QUrl &url : urls)
+            paths += url.toLocalFile();
+        logs.addFiles(paths);
+        return {};
+    }
+    const QByteArray text = data ? data->data(u"text/plain"_s) : QByteArray();
+    if (text.isEmpty())
+        return tr("The clipboard has no text.");
+    if (text.size() > maxPastedLog)
+        return tr("The text is too large to paste. Add it as a file. %1")
+            .arg(beyondLimitSentence(text.size(), maxPastedLog));
+    logs.addText(tr("Pasted log"), text);
+    return {};
+}
+
+void LogBar::chooseFiles()
+{
+    auto *const dialog = new QFileDialog(this, tr("Add Log Files"));
+    dialog->setObjectName(u"logFileDialog"_s);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::ExistingFiles);
+    connect(dialog, &QFileDialog::filesSelected, &m_logs, &LogSet::addFiles);
+    dialog->open();
+}
+
+void LogBar::refresh()
+{
+    const bool isReading = m_logs.isReading();
+    if (!isReading && m_stop->hasFocus())
+        m_firstButton->setFocus();
+    m_progress->setValue(0);
+    m_progress->setVisible(isReading);
+    m_stop->setVisible(isReading);
+    if (isReading) {
+        m_clock.start(std::chrono::milliseconds(100));
+        m_message->dismiss();
+        return;
+    }
+    m_clock.stop();
+    // A log that is removed and added again is asked about again.
+    if (m_logs.sources().empty())
+        m_closedMessages.clear();
+    showChips();
+    showNextMessage();
+}
+
+void LogBar::showChips()
+{
+    while (const QLayoutItem *const item = m_chips->takeAt(0)) {
+        if (item->widget()->isAncestorOf(window()->focusWidget()))
+            m_firstButton->setFocus();
+        item->widget()->hide();
+        item->widget()->deleteLater(); // its click may be the cause
+        delete item;
+    }
+    const size_t count = m_logs.sources().size();
+    if (count <= maxLogChips) {
+        for (size_t index = 0; index < count; ++index)
+            addChip(index);
+    } else {
+        const auto fill = [this](QMenu &menu) {
+            for (size_t index = 0; index < m_logs.sources().size(); ++index) {
+                const LogFileFacts &file = m_logs.digest()->files[index];
+                menu.addAction(iconOfLog(file), withPlainAmpersands(LogDialog::nameOf(file.path)), this,
+                               [this, path = file.path] { showDetails(path); });
+            }
+        };
+        auto *const all = new MenuButton(u"logChips"_s, fill, this);
+        all->setWords(tr("%n log(s)", nullptr, int(count)));
+        all->setIcon(glyphIcon(Glyph::File));
+        m_chips->addWidget(all);
+    }
+    // New widgets would come last in the order of Tab. Each one is put just before Stop.
+    for (int i = 0; i < m_chips->count(); ++i) {
+        QWidget *const chip = m_chips->itemAt(i)->widget();
+        QList<QToolButton *> buttons = chip->findChildren<QToolButton *>();
+        if (auto *const button = qobject_cast<QToolButton *>(chip))
+            buttons.append(button);
+        for (QToolButton *const button : std::as_const(buttons)) {
+            setTabOrder(m_stop, button);
+            setTabOrder(button, m_stop);
+        }
+    }
+}
+
+void LogBar::addChip(size_t index)
+{
+    const LogFileFacts &file = m_logs.digest()->files[index];
+    const QString name = LogDialog::nameOf(file.path);
+    auto *const chip = new QFrame(this);
+    chip->setFrameShape(QFrame::StyledPanel);
+    chip->setBackgroundRole(QPalette::Base);
+    chip->setAutoFillBackground(true);
+
+    QToolButton *const open = newLogButton(u"logChip"_s, chip);
+    open->setIcon(iconOfLog(file));
+    open->setText(withPlainAmpersands(
+        fontMetrics().elidedText(name, Qt::ElideMiddle, 16 * fontMetrics().averageCharWidth())));
+    open->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    open->setMinimumWidth(7 * fontMetrics().averageCharWidth());
+    open->setAccessibleName(name);
+    open->setAccessibleDescription(LogDialog::factsOf(file));
+    open->setToolTip(plainToolTip(open->accessibleDescription()));
+    connect(open, &QToolButton::clicked, this, [this, path = file.path] { showDetails(path); });
+
+    QToolButton *const remove = newLogButton(u"logChipRemove"_s, chip);
+    remove->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    remove->setIcon(glyphIcon(Glyph::Close));
+    remove->setIconSize({12, 12});
+    remove->setAccessibleName(tr("Remove %1 from the timeline").arg(name));
+    remove->setToolTip(plainToolTip(remove->accessibleName()));
+    connect(remove, &QToolButton::clicked, this, [this, path = file.path] { m_logs.remove(path); });
+
+    auto *const layout = new QHBoxLayout(chip);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(open);
+    layout->addWidget(remove);
+    m_chips->addWidget(chip, 0, Qt::AlignVCenter);
+}
+
+void LogBar::showNextMessage()
+{
+    const auto tell = [this](MessageBar::Severity severity, const QString &text) {
+        if (text.isEmpty() || m_closedMessages.contains(text))
+            return false;
+        m_message->showMessage(severity, text);
+        return true;
+    };
+    const std::shared_ptr<const LogDigest> digest = m_logs.digest();
+    m_message->dismiss();
+    if (!digest)
+        return;
+    for (const LogFileFacts &file : digest->files) {
+        if (tell(MessageBar::Severity::Error, LogDialog::problemOf(file))) {
+            connect(
+                m_message->addButton(tr("Remove"), u"logMessageRemove"_s), &QPushButton::clicked, this,
+                [this, path = file.path] { m_logs.remove(path); }, Qt::QueuedConnection);
+            return;
+        }
+    }
+    for (const QString &copy : m_logs.copies()) {
+        if (tell(MessageBar::Severity::Information,
+                 tr("%1 has the same text as another log, and was left out.").arg(LogDialog::nameOf(copy))))
+            return;
+    }
+    for (const LogFileFacts &file : digest->files) {
+        if (tell(MessageBar::Severity::Warning, LogDialog::questionOf(file))) {
+            connect(m_message->addButton(tr("Specify…"), u"logMessageSpecify"_s), &QPushButton::clicked, this,
+                    [this, path = file.path] { showDetails(path); });
+            return;
+        }
+    }
+}
+
+void LogBar::showDetails(const QString &path)
+{
+    const std::vector<LogSource> &sources = m_logs.sources();
+    if (const auto found = std::ranges::find(sources, path, &LogSource::path); found != sources.end())
+        (new LogDialog(m_logs, size_t(found - sources.begin()), this))->open();
+}
+
+} // namespace etcdscope

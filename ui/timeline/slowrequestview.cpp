@@ -1,0 +1,258 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/timeline/slowrequestview.h"
+
+#include "core/base/onworker.h"
+#include "core/timeline/logset.h"
+#include "ui/timeline/loglinesdialog.h"
+#include "ui/timelinetext/eventtext.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/groupedlist.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/keytext.h"
+
+#include <QBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The lines around an event often explain it.
+constexpr qint64 timeAroundLogEvent = 2'000;
+
+QString requestTimeText(double seconds)
+{
+    return EventText::figureOf(TimelineChart::Kind::SlowestRequest, seconds);
+}
+
+QString requestText(const SlowRequestGroup &group)
+{
+    const QString call = group.call.isEmpty() ? SlowRequestView::tr("Unknown call") : shortName(group.call);
+    return group.folder.isEmpty() ? call : call + u' ' + shortName(group.folder);
+}
+
+/// Whether no request lies in one span and not in the other.
+bool hasSameRequests(const LogDigest &digest, const LogFilter &one, const LogFilter &other)
+{
+    const auto [earliestBegin, latestBegin] = std::minmax(one.begin, other.begin);
+    const auto [earliestEnd, latestEnd] = std::minmax(one.end, other.end);
+    const auto hasRequests = [&digest](qint64 begin, qint64 end) {
+        return begin != end && std::ranges::any_of(digest.slowest, [=](const SlowRequestSeries &series) {
+                   const auto next =
+                       std::ranges::lower_bound(series.points, begin, {}, &SlowRequestPoint::end);
+                   return next != series.points.end() && next->begin <= end;
+               });
+    };
+    return one.covers(0) == other.covers(0) && !hasRequests(earliestBegin, latestBegin) &&
+           !hasRequests(earliestEnd, latestEnd);
+}
+
+} // namespace
+
+SlowRequestView::SlowRequestView(LogSet &logs, QWidget *parent)
+    : QWidget(parent)
+    , m_logs(logs)
+    , m_summary(makeSentences(u"slowSummary"_s, this))
+    , m_incomplete(new NoteLine(Glyph::Warning, u"slowIncomplete"_s, this))
+    , m_list(new GroupedList(
+          {{.title = tr("Client, call and folder")},
+           {.title = tr("Requests"), .digits = 10, .isNumber = true},
+           {.title = tr("In all", "the time of some requests"), .digits = 9, .isNumber = true},
+           {.title = tr("Slowest"), .digits = 9, .isNumber = true}},
+          GroupedList::Lines::Two, [this](const QByteArray &id, int column) { return cellOf(id, column); },
+          this))
+    , m_note(makeSentences(u"slowNote"_s, this))
+    , m_lines(new QPushButton(tr("Show Log Lines"), this))
+{
+    setObjectName(u"slowRequests"_s);
+    m_summary->setContentsMargins(16, 8, 16, 8);
+    m_incomplete->setContentsMargins(16, 0, 16, 4);
+    m_list->setObjectName(u"slowList"_s);
+    m_list->setAccessibleName(tr("Slow requests"));
+    m_note->setText(tr("By default, etcd names clients only for requests over 300 ms."));
+    m_note->setForegroundRole(QPalette::PlaceholderText);
+    m_lines->setObjectName(u"slowLines"_s);
+    setButtonRole(*m_lines, ButtonRole::Link);
+
+    auto *const foot = new QHBoxLayout;
+    foot->setContentsMargins(16, 6, 12, 6);
+    foot->addWidget(m_note, 1);
+    foot->addWidget(m_lines, 0, Qt::AlignLeft);
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_summary);
+    layout->addWidget(m_incomplete);
+    layout->addWidget(m_list, 1);
+    layout->addLayout(foot);
+    layout->addStretch();
+
+    connect(m_lines, &QPushButton::clicked, this, [this] {
+        (new LogLinesDialog(m_logs, m_filter.value_or(LogFilter()), m_isOfRequests, this))->open();
+    });
+    connect(m_incomplete, &NoteLine::linkClicked, this, [this] { m_isCancelled ? rank() : rankAll(); });
+    connect(&logs, &LogSet::changed, this, [this] {
+        if (m_logs.digest() != m_digest)
+            rank();
+    });
+    rank();
+}
+
+SlowRequestView::~SlowRequestView()
+{
+    cancel();
+}
+
+void SlowRequestView::setEvent(const TimelineEvent &event)
+{
+    LogFilter filter{.begin = event.earliest, .end = std::max(event.latest, event.end)};
+    const bool isOfRequests = event.kind == TimelineEvent::Kind::SlowRequests;
+    if (isOfRequests) {
+        // The timeline may know a member by its name where the log has only its id.
+        filter.member = event.member;
+        const std::shared_ptr<const LogDigest> digest = m_logs.digest();
+        if (digest && !digest->kept.members.contains(event.member)) {
+            const auto logged = std::ranges::find_if(digest->events, [&event](const LogEvent &one) {
+                return one.kind == LogEvent::Kind::SlowRequests && one.begin == event.earliest &&
+                       one.file == event.file;
+            });
+            filter.member = logged == digest->events.end() ? event.member : logged->member;
+        }
+    } else if (filter.end != 0) {
+        filter.begin -= timeAroundLogEvent;
+        filter.end += timeAroundLogEvent;
+    }
+    choose(filter, isOfRequests);
+}
+
+void SlowRequestView::setSpan(TimeSpan span)
+{
+    choose({.begin = span.begin, .end = span.end}, true);
+}
+
+void SlowRequestView::choose(const LogFilter &filter, bool isOfRequests)
+{
+    if (m_filter == filter && m_isOfRequests == isOfRequests)
+        return;
+    // A span that follows the present moves all the time. Its rows stay until the new ones are there.
+    const bool isMoved =
+        m_filter && m_isOfRequests && isOfRequests && m_filter->member.isEmpty() && filter.member.isEmpty();
+    const bool isSame = isMoved && m_digest && hasSameRequests(*m_digest, *m_filter, filter);
+    m_filter = filter;
+    m_isOfRequests = isOfRequests;
+    if (isSame)
+        return;
+    if (!isMoved)
+        present({});
+    rank();
+}
+
+void SlowRequestView::rank()
+{
+    cancel();
+    m_digest = m_logs.digest();
+    const bool hasLogs = m_digest && m_filter;
+    const bool hasTable = hasLogs && m_isOfRequests;
+    m_summary->setVisible(hasTable);
+    m_list->setVisible(hasTable);
+    m_note->setVisible(hasTable);
+    m_lines->setVisible(hasLogs);
+    if (!hasTable)
+        return present({});
+    if (m_count == 0)
+        m_summary->clear(); // not "none" before that is known
+    m_call = onWorker(
+        this, [digest = m_digest, filter = *m_filter] { return rankSlowRequests(*digest, filter); },
+        [this](SlowRequestRanking ranking) { present(std::move(ranking)); });
+}
+
+void SlowRequestView::rankAll()
+{
+    cancel();
+    m_isCancelled = std::make_shared<std::atomic<bool>>();
+    m_incomplete->setText(tr("Reading the logs…"), tr("Stop"));
+    const LogOptions options{.isCancelled = m_isCancelled, .requestTimes = m_filter};
+    m_call = onWorker(
+        this,
+        [sources = m_logs.sources(), former = m_digest, options]() -> std::optional<SlowRequestRanking> {
+            const LogDigest digest = digestOfSources(sources, options);
+            const auto isNoShorter = [](const LogFileFacts &now, const LogFileFacts &before) {
+                return now.lines >= before.lines && now.begin == before.begin;
+            };
+            if (!std::ranges::equal(digest.files, former->files, isNoShorter))
+                return std::nullopt;
+            return rankSlowRequests(digest, *options.requestTimes);
+        },
+        [this](std::optional<SlowRequestRanking> ranking) {
+            m_isCancelled.reset();
+            present(ranking ? std::move(*ranking) : m_ranking);
+            if (!ranking)
+                m_incomplete->setText(
+                    tr("This ranking is incomplete, and a log has changed since it was added."));
+        });
+}
+
+void SlowRequestView::cancel()
+{
+    if (const auto isCancelled = std::exchange(m_isCancelled, {}))
+        *isCancelled = true;
+    m_call.cancel();
+}
+
+void SlowRequestView::present(SlowRequestRanking ranking)
+{
+    m_ranking = std::move(ranking);
+    m_count = m_ranking.others.count;
+    for (const SlowRequestGroup &group : m_ranking.groups)
+        m_count += group.count;
+    m_list->setNumberedRows(m_ranking.groups.size() + (m_ranking.others.count > 0 ? 1 : 0));
+    m_summary->setText(summary());
+    if (m_ranking.cutoffSeconds)
+        m_incomplete->setText(
+            tr("The logs have very many slow requests, so those of up to %1 are missing here.")
+                .arg(requestTimeText(*m_ranking.cutoffSeconds)),
+            tr("Read This Time Again"));
+    else
+        m_incomplete->setText({});
+}
+
+QString SlowRequestView::summary() const
+{
+    if (m_ranking.groups.empty())
+        return m_ranking.cutoffSeconds ? QString() : tr("The logs tell of no slow request at this time.");
+    const SlowRequestGroup &first = m_ranking.groups.front();
+    const QString count = formatNumber(first.count);
+    const QString time = requestTimeText(first.seconds);
+    if (first.client.isEmpty())
+        return tr("%1 took the most time: %2, in %3 of %4 slow requests. etcd did not name the client.")
+            .arg(requestText(first), time, count, formatNumber(m_count));
+    return tr("%1 from %2 took the most time: %3, in %4 of %5 slow requests.")
+        .arg(requestText(first), shortName(first.client), time, count, formatNumber(m_count));
+}
+
+ListCell SlowRequestView::cellOf(const QByteArray &id, int column) const
+{
+    const auto row = size_t(id.toULongLong());
+    const bool isRest = row >= m_ranking.groups.size();
+    const SlowRequestGroup &group = isRest ? m_ranking.others : m_ranking.groups[row];
+    if (column == 1)
+        return {.text = formatNumber(group.count),
+                .share = double(group.count) / double(std::max<qint64>(m_count, 1))};
+    if (column > 1)
+        return {.text = requestTimeText(column == 2 ? group.seconds : group.slowestSeconds)};
+    if (isRest)
+        return {.text = tr("All others"), .second = formatSize(group.bytes), .tone = Tone::Muted};
+    return {.text = group.client.isEmpty() ? tr("Client not named") : shortName(group.client),
+            .second = u"%1 · %2"_s.arg(requestText(group), formatSize(group.bytes)),
+            .tone = group.client.isEmpty() ? std::optional(Tone::Muted) : std::nullopt};
+}
+
+} // namespace etcdscope
