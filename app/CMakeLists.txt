@@ -19,6 +19,8 @@ add_library(
   healthstore.h
   language.cpp
   language.h
+  logtab.cpp
+  logtab.h
   measure/keyspart.h
   measure/measuredacts.cpp
   measure/measuredacts.h
@@ -121,6 +123,7 @@ target_link_libraries(
           etcdscope_usage
           etcdscope_diagnosis
           etcdscope_logs
+          etcdscope_timeline
           etcdscope_keychain
           etcdscope_playground
           etcdscope_models
@@ -139,6 +142,7 @@ target_link_libraries(
           etcdscope_ui_clustertext
           etcdscope_ui_report
           etcdscope_ui_cluster
+          etcdscope_ui_timeline
           etcdscope_ui_usage
           etcdscope_ui_access
           etcdscope_ui_connections

@@ -156,7 +156,7 @@ void Application::start()
         if (m_commandLine.file.isEmpty())
             m_files->openSnapshot(m_commandLine.snapshot);
         else
-            m_files->open(m_commandLine.file);
+            m_files->openAll(QStringList{m_commandLine.file} + m_commandLine.moreFiles);
         return m_window->show();
     }
     m_window->show();

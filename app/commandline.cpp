@@ -13,6 +13,7 @@
 #include <QRegularExpression>
 #include <QUrl>
 
+#include <algorithm>
 #include <array>
 #include <utility>
 
@@ -278,7 +279,11 @@ void readFileArgument(const QCommandLineParser &parser, const Options &options, 
     if (rest.isEmpty() || EtcdLink::isLink(rest.first()))
         return;
     // A desktop passes a file as a URL.
-    line.file = rest.first().startsWith(u"file://") ? QUrl(rest.first()).toLocalFile() : rest.first();
+    for (const QString &argument : rest)
+        line.moreFiles += argument.startsWith(u"file://") ? QUrl(argument).toLocalFile() : argument;
+    const bool areFiles = std::ranges::all_of(std::as_const(line.moreFiles),
+                                              [](const QString &path) { return QFileInfo(path).isFile(); });
+    line.file = line.moreFiles.takeFirst();
     static const QRegularExpression address(QStringLiteral(R"(^(https?://|unixs?:|[^/]+:\d+$))"),
                                             QRegularExpression::CaseInsensitiveOption);
     if (!QFileInfo::exists(line.file) &&
@@ -287,8 +292,8 @@ void readFileArgument(const QCommandLineParser &parser, const Options &options, 
             CommandLineText::tr("To open a cluster by its address, put --endpoint before the address."));
     else if (!QFileInfo::exists(line.file))
         refusal.add(CommandLineText::tr("Neither a link nor a file that exists: %1").arg(rest.first()));
-    else if (rest.size() > 1)
-        refusal.add(CommandLineText::tr("Only one file can be opened."));
+    else if (rest.size() > 1 && !areFiles)
+        refusal.add(CommandLineText::tr("Only one file can be opened, or several logs that exist."));
     else if (const QString other = firstOptionOfClusters(parser, options); !other.isEmpty())
         refusal.add(CommandLineText::tr("A file cannot be used together with --%1.").arg(other));
 }
@@ -403,7 +408,8 @@ ParsedCommandLine parseCommandLine(const QStringList &arguments, const QString &
     parser.addPositionalArgument(
         QStringLiteral("file"),
         CommandLineText::tr(
-            "A snapshot, a data directory, a file or folder of keys, a recording or a file of connections."),
+            "A snapshot, a data directory, a file or folder of keys, a recording, a file of connections, "
+            "or logs of etcd."),
         QStringLiteral("file]"));
 
     ParsedCommandLine parsed;

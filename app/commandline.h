@@ -29,6 +29,7 @@ struct CommandLine
     QString profile; ///< name of a saved connection; empty = not given
     bool playground = false;
     QString snapshot;                 ///< file to open; empty = not given
+    QStringList moreFiles;            ///< after `file`; then all must be logs
     QString file;                     ///< file or folder of any kind to open; empty = not given
     QString link;                     ///< etcd:// or etcds://, not parsed yet; empty = not given
     std::optional<ThemeChoice> theme; ///< std::nullopt = as saved

@@ -2,6 +2,7 @@
 #include "app/filekind.h"
 
 #include "core/base/error.h"
+#include "core/logs/logfile.h"
 #include "core/profiles/foreignconnections.h"
 #include "core/profiles/profiledocument.h"
 #include "core/profiles/profileimport.h"
@@ -85,14 +86,6 @@ bool isWriteAheadFile(const QByteArray &head)
     return hasBytesAt(head, 8, "\x08\x04\x10");
 }
 
-/// As zap writes it, and as capnslog did before etcd 3.5.
-bool isServerLogFile(const QByteArray &head)
-{
-    return headMatches(
-        head,
-        R"re("caller":"(etcdmain|etcdserver|embed|mvcc|rafthttp)/| [CEWNID] \| (etcdmain|etcdserver|embed|mvcc|rafthttp)\b)re");
-}
-
 bool isPemFile(const QByteArray &head)
 {
     return head.trimmed().startsWith("-----BEGIN ");
@@ -128,7 +121,6 @@ constexpr std::array textSignatures{
     FileSignature{FileKind::Keys, isExportFile},
     FileSignature{FileKind::Recording, isRecordingFile},
     FileSignature{FileKind::Script, isScriptExportFile},
-    FileSignature{FileKind::ServerLog, isServerLogFile},
     FileSignature{FileKind::Certificate, isPemFile},
     FileSignature{FileKind::EncryptionConfiguration, isEncryptionFile},
 };
@@ -214,6 +206,8 @@ RecognisedFile recogniseText(const QFileInfo &info, FileKind otherwise)
         if (signature.matches(head))
             return asKind(signature.kind);
     }
+    if (isLogOfEtcd({.path = path}))
+        return asKind(FileKind::ServerLog);
     const std::optional<ImportFormat> format = recogniseFormat(head, path);
     options.limit = maxConnectionsFileSize;
     if (const WholeText whole = readWholeText(path, options);

@@ -15,6 +15,7 @@ struct RecognisedFile
         Keys,      ///< in any format that can be imported
         KeyFolder, ///< a file for each key
         Recording,
+        ServerLog,
         Connections,             ///< exported by this program or another, or commands and variables
         EncryptionConfiguration, ///< of a Kubernetes API server
         // These can only be named.
@@ -22,7 +23,6 @@ struct RecognisedFile
         Script,      ///< an export as commands of etcdctl
         PlainOutput, ///< of etcdctl
         WriteAheadLog,
-        ServerLog,
         Certificate, ///< or a key
         OtherFolder, ///< of a member, without its database
         Unknown,

@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/fileopener.h"
 
+#include "app/logtab.h"
 #include "app/snapshotfaultsentence.h"
 #include "core/base/onworker.h"
+#include "core/logs/logfile.h"
 #include "core/session/session.h"
 #include "core/snapshot/snapshotopening.h"
+#include "core/timeline/timelinerecorder.h"
 #include "core/transfer/import/importchoice.h"
 #include "ui/connections/connections.h"
 #include "ui/connections/importdialog.h"
+#include "ui/timeline/logbar.h"
 #include "ui/transfer/importfaulttext.h"
 #include "ui/watch/watchworkspace.h"
 #include "ui/window/decryptionaction.h"
@@ -17,10 +21,14 @@
 #include "ui/workspace/transferrequest.h"
 #include "ui/workspace/workspace.h"
 
+#include <QClipboard>
 #include <QDir>
 #include <QDropEvent>
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QGuiApplication>
+#include <QKeyEvent>
+#include <QLineEdit>
 #include <QMimeData>
 #include <QUrl>
 
@@ -55,6 +63,7 @@ QString whyNotOpened(const RecognisedFile &file, const QString &name)
     case Keys:
     case KeyFolder:
     case Recording:
+    case ServerLog:
     case Connections:
         return {};
     case EncryptionConfiguration:
@@ -79,8 +88,6 @@ QString whyNotOpened(const RecognisedFile &file, const QString &name)
         return FileOpener::tr("%1 is a write-ahead log of etcd, which Etcdscope cannot read. To see the "
                               "keys, open the member's data directory.")
             .arg(name);
-    case ServerLog:
-        return FileOpener::tr("%1 is a log of etcd, which Etcdscope cannot show.").arg(name);
     case Certificate:
         return FileOpener::tr("%1 is a certificate or a key. Choose it on the TLS page of a connection.")
             .arg(name);
@@ -94,7 +101,15 @@ QString whyNotOpened(const RecognisedFile &file, const QString &name)
     case Unknown:
         break;
     }
-    return FileOpener::tr("%1 is not a snapshot, a recording, or a file of keys or connections.").arg(name);
+    return FileOpener::tr(
+               "%1 is not a snapshot, a recording, a log of etcd, or a file of keys or connections.")
+        .arg(name);
+}
+
+bool hasLogInClipboard()
+{
+    const QMimeData *const data = QGuiApplication::clipboard()->mimeData();
+    return data && isLogOfEtcd({.text = data->data(QStringLiteral("text/plain"))});
 }
 
 QString waitingSentence(RecognisedFile::Kind kind)
@@ -118,19 +133,33 @@ FileOpener::FileOpener(MainWindow &window, Connections &connections)
     window.setAcceptDrops(true);
     window.installEventFilter(this);
     connect(&window, &MainWindow::fileRequested, this, [this] { ask(false); });
-    connect(&window, &MainWindow::startPageMade, this, [this](const StartPage *page) {
+    connect(&window, &MainWindow::startPageMade, this, [this](StartPage *page) {
+        page->installEventFilter(this);
+        page->findChild<QLineEdit *>(QStringLiteral("start.endpoint"))->installEventFilter(this);
         connect(page, &StartPage::folderRequested, this, [this] { ask(true); });
         connect(page, &StartPage::fileCancelled, this, &FileOpener::stop);
     });
+    const QAction *const paste =
+        window.actions().add(&window, {.id = "file.pasteLog",
+                                       .text = tr("Paste a &Log of etcd"),
+                                       .group = QCoreApplication::translate("etcdscope::MainWindow", "File"),
+                                       .section = MenuSection::Open});
+    connect(paste, &QAction::triggered, this, &FileOpener::pasteLog);
     connect(&m_progress, &QTimer::timeout, this, &FileOpener::showProgress);
     connect(&window, &MainWindow::tabsChanged, this, &FileOpener::lookForCluster, Qt::QueuedConnection);
 }
 
 FileOpener::~FileOpener() = default;
 
-bool FileOpener::eventFilter(QObject * /*watched*/, QEvent *event)
+bool FileOpener::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() != QEvent::DragEnter && event->type() != QEvent::Drop)
+    // On the start page, a log is no address.
+    if (watched != &m_window && event->type() == QEvent::KeyPress &&
+        static_cast<QKeyEvent *>(event)->matches(QKeySequence::Paste) && hasLogInClipboard()) {
+        pasteLog();
+        return true;
+    }
+    if (watched != &m_window || (event->type() != QEvent::DragEnter && event->type() != QEvent::Drop))
         return false;
     auto *const drop = static_cast<QDropEvent *>(event);
     const QList<QUrl> urls = drop->mimeData()->urls();
@@ -138,10 +167,12 @@ bool FileOpener::eventFilter(QObject * /*watched*/, QEvent *event)
         return false;
     drop->setDropAction(Qt::CopyAction); // after a move, a file manager would delete the file
     drop->accept();
-    if (event->type() == QEvent::Drop && urls.size() > 1)
-        emit failed(tr("Drop one file at a time."), {});
-    else if (event->type() == QEvent::Drop)
-        open(urls.first().toLocalFile());
+    if (event->type() == QEvent::Drop) {
+        QStringList paths;
+        for (const QUrl &url : urls)
+            paths += url.toLocalFile();
+        openAll(paths);
+    }
     return true;
 }
 
@@ -150,9 +181,13 @@ void FileOpener::ask(bool forFolder)
     auto *const dialog = new QFileDialog(&m_window, forFolder ? tr("Open a Folder") : tr("Open a File"));
     dialog->setObjectName(QStringLiteral("fileDialog"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(forFolder ? QFileDialog::Directory : QFileDialog::ExistingFile);
+    dialog->setFileMode(forFolder ? QFileDialog::Directory : QFileDialog::ExistingFiles);
     dialog->setOption(QFileDialog::ShowDirsOnly, forFolder);
     connect(dialog, &QFileDialog::fileSelected, this, &FileOpener::open);
+    connect(dialog, &QFileDialog::filesSelected, this, [this](const QStringList &paths) {
+        if (paths.size() > 1) // one file comes with both signals
+            openAll(paths);
+    });
     dialog->open();
 }
 
@@ -173,6 +208,22 @@ void FileOpener::open(const QString &path)
                        [this](const Result<RecognisedFile> &file) { take(file ? *file : RecognisedFile()); });
 }
 
+void FileOpener::openAll(const QStringList &paths)
+{
+    if (paths.size() == 1)
+        return open(paths.first());
+    begin(paths.first());
+    m_recognisingAll = onWorker(
+        this,
+        [paths] {
+            QList<RecognisedFile> files;
+            for (const QString &path : paths)
+                files += recogniseFile(QDir::cleanPath(QFileInfo(path).absoluteFilePath()));
+            return files;
+        },
+        [this](const QList<RecognisedFile> &files) { takeLogs(files); });
+}
+
 void FileOpener::openSnapshot(const QString &path)
 {
     begin(path);
@@ -184,6 +235,8 @@ void FileOpener::take(const RecognisedFile &file)
     using Kind = RecognisedFile::Kind;
     if (file.kind == Kind::Snapshot || file.kind == Kind::DataDirectory || file.kind == Kind::Packed)
         return readSnapshot(file);
+    if (file.kind == Kind::ServerLog)
+        return takeLogs({file});
     stop();
     if (SessionView *const view = m_window.currentSession();
         view && file.kind == Kind::EncryptionConfiguration && DecryptionAction::useFile(*view, file.path))
@@ -202,6 +255,60 @@ void FileOpener::take(const RecognisedFile &file)
         lookForCluster();
     }
     emit offered();
+}
+
+/// Beside a log, a file of no known kind may be an empty or damaged part of it. The timeline says so.
+void FileOpener::takeLogs(const QList<RecognisedFile> &files)
+{
+    using enum RecognisedFile::Kind;
+    stop();
+    const auto mayBeLog = [](const RecognisedFile &file) {
+        return file.kind == ServerLog || file.kind == Unknown || file.kind == Packed ||
+               file.kind == Unreadable;
+    };
+    if (std::ranges::count(files, ServerLog, &RecognisedFile::kind) == 0 ||
+        !std::ranges::all_of(files, mayBeLog))
+        return emit failed(tr("Only logs of etcd can be opened together. Open other files one at a time."),
+                           {});
+    QStringList paths;
+    for (const RecognisedFile &file : files) {
+        paths += file.path;
+        if (file.kind == ServerLog)
+            emit opened(file.path, file);
+    }
+    addToTimeline([&paths](LogSet &logs) {
+        logs.addFiles(paths);
+        return QString();
+    });
+}
+
+void FileOpener::pasteLog()
+{
+    addToTimeline(&LogBar::pasteInto);
+}
+
+void FileOpener::addToTimeline(const std::function<QString(LogSet &)> &add)
+{
+    QString refusal;
+    SessionView *const view = m_window.currentSession();
+    if (Workspace *const cluster = view ? view->workspace("cluster") : nullptr;
+        cluster && !view->session().snapshot() && view->session().monitor()) {
+        const std::shared_ptr<TimelineRecorder> recorder = TimelineRecorder::of(view->session());
+        view->showWorkspace("cluster");
+        cluster->showItem({.workspace = "cluster", .item = "timeline"});
+        refusal = add(recorder->logs());
+    } else if (auto *const inFront = qobject_cast<LogTab *>(m_window.currentTab())) {
+        refusal = add(inFront->logs());
+    } else {
+        auto tab = std::make_unique<LogTab>(m_window.actions());
+        refusal = add(tab->logs());
+        if (refusal.isEmpty())
+            m_window.addPage(tab.release(), tr("Logs", "the tab of logs without a cluster"));
+    }
+    if (refusal.isEmpty())
+        emit offered();
+    else
+        emit failed(refusal, {});
 }
 
 void FileOpener::readSnapshot(const RecognisedFile &file)
@@ -284,6 +391,7 @@ void FileOpener::stop()
     m_isWaiting = false;
     disconnect(m_workspaceAdded);
     m_recognising.cancel();
+    m_recognisingAll.cancel();
     m_opening.reset();
     if (m_page) {
         m_page->disconnect(&m_progress);

@@ -7,21 +7,25 @@
 #include <QObject>
 #include <QPointer>
 #include <QString>
+#include <QStringList>
 #include <QTimer>
 
+#include <functional>
 #include <memory>
 
 namespace etcdscope {
 
 class Connections;
+class LogSet;
 class MainWindow;
 class Session;
 class SessionView;
 class SnapshotOpening;
 class StartPage;
 
-/// Opens what the user chooses, drops on the window or passes as an argument, one file at a time.
+/// Opens what the user chooses, drops on the window or passes as an argument: one file, or several logs.
 /// - A snapshot or a data directory becomes a session.
+/// - Logs join the timeline in front, or else get a tab of their own. They can also be pasted.
 /// - Connections are imported.
 /// - An EncryptionConfiguration decrypts the tab in front.
 /// - A file or folder of keys, or a recording, goes to the cluster in front, or else waits for the next one.
@@ -41,6 +45,8 @@ public:
 
     /// Starts to read the file or folder. A file that is still being read, or that waits, is cancelled.
     void open(const QString &path);
+    /// The same for one file, or for several that must be logs.
+    void openAll(const QStringList &paths);
     /// The same for a file that is said to be a snapshot.
     void openSnapshot(const QString &path);
 
@@ -61,6 +67,10 @@ private:
     void ask(bool forFolder);
     void begin(const QString &path);
     void take(const RecognisedFile &file);
+    void takeLogs(const QList<RecognisedFile> &files);
+    void pasteLog();
+    /// `add` returns why it has added nothing, or an empty text.
+    void addToTimeline(const std::function<QString(LogSet &)> &add);
     void readSnapshot(const RecognisedFile &file);
     void finishSnapshot();
     void showProgress();
@@ -74,6 +84,7 @@ private:
     QString m_name;
     RecognisedFile m_file;
     Call<RecognisedFile> m_recognising;
+    Call<void> m_recognisingAll;
     std::unique_ptr<SnapshotOpening> m_opening;
     QPointer<StartPage> m_page; // while it shows the progress, or that the file waits
     QTimer m_progress;

@@ -32,6 +32,7 @@ constexpr std::array recentKinds{
                QT_TRANSLATE_NOOP("RecentFile", "Folder of keys")},
     RecentKind{RecognisedFile::Kind::Recording, "recording",
                QT_TRANSLATE_NOOP("RecentFile", "Recording of a watch")},
+    RecentKind{RecognisedFile::Kind::ServerLog, "log", QT_TRANSLATE_NOOP("RecentFile", "Log of etcd")},
 };
 
 void writeRecentFiles(QSettings &settings, const QList<RecentFile> &files)

@@ -143,6 +143,21 @@ RestoredPage *MainWindow::addRestored(const QString &name, const Environment &en
     return page;
 }
 
+void MainWindow::addPage(QWidget *page, const QString &title)
+{
+    m_tabs->addTab(page, withPlainAmpersands(title));
+    addCloseButton(page);
+    m_tabs->setCurrentWidget(page);
+    if (m_startPage)
+        removeTab(m_startPage);
+    page->setFocus();
+}
+
+QWidget *MainWindow::currentTab() const
+{
+    return m_tabs->currentWidget();
+}
+
 QList<QWidget *> MainWindow::tabs() const
 {
     QList<QWidget *> found;

@@ -52,7 +52,10 @@ public:
     /// Adds a tab in the background for a session of an earlier run. The session is requested when the user
     /// first shows the tab.
     RestoredPage *addRestored(const QString &name, const Environment &environment);
-    /// Returns sessions, restored pages and the start page, in the order of their tabs.
+    /// Takes a page that is no session, and shows it in a new tab, in front. It replaces the start page.
+    void addPage(QWidget *page, const QString &title);
+    [[nodiscard]] QWidget *currentTab() const;
+    /// Returns sessions and all pages, in the order of their tabs.
     [[nodiscard]] QList<QWidget *> tabs() const;
     void showTab(int index);
     /// Whether the user wants the tabs to be restored at the next start.
@@ -62,7 +65,7 @@ public:
     StartPage *showStartPage();
     [[nodiscard]] StartPage *startPage() const;
 
-    /// Null while the start page or a restored page is in front.
+    /// Null while a page that is no session is in front.
     [[nodiscard]] SessionView *currentSession() const;
     [[nodiscard]] QList<SessionView *> sessions() const;
     void bringToFront(SessionView *view);

@@ -206,11 +206,11 @@ void StartPage::setFileReading(const QString &name, double share, bool isUnpacki
     const bool isReading = !name.isEmpty();
     const bool begins = isReading && m_fileCancel->isHidden();
     const bool hadFocus = m_fileCancel->hasFocus();
-    m_fileCard->setNote(
-        isReading ? (isUnpacking ? tr("Unpacking %1…") : tr("Reading %1…"))
-                        .arg(fontMetrics().elidedText(name, Qt::ElideMiddle, 160))
-                  : tr("A snapshot, a data directory, keys to import or a recording. You can also drop "
-                       "it on this window."));
+    m_fileCard->setNote(isReading ? (isUnpacking ? tr("Unpacking %1…") : tr("Reading %1…"))
+                                        .arg(fontMetrics().elidedText(name, Qt::ElideMiddle, 160))
+                                  : tr("A snapshot, a data directory, keys to import, a recording or logs of "
+                                       "etcd. You can also drop "
+                                       "it on this window."));
     m_fileProgress->setValue(int(share * m_fileProgress->maximum()));
     m_fileProgress->setVisible(isReading);
     m_fileCancel->setVisible(isReading);

@@ -451,8 +451,6 @@ private slots:
         START_SOON(said().contains(u"is a write-ahead log"));
         drop(wal.path());
         START_SOON(said().startsWith(u"wal is not a data directory"));
-        drop(fileWith(R"({"level":"info","caller":"embed/etcd.go:124","msg":"configuring peer listeners"})"));
-        START_SOON(said().contains(u"is a log of etcd"));
     }
 };
 

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/timeline/logset.h"
+
+#include <QWidget>
+
+#include <memory>
+
+namespace etcdscope {
+
+class ActionRegistry;
+class TimelinePage;
+
+/// A tab that shows the timeline of some logs, without a cluster. It is not restored at the next start.
+class LogTab final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(LogTab)
+
+public:
+    /// `registry` is borrowed.
+    explicit LogTab(ActionRegistry &registry);
+    ~LogTab() override;
+
+    [[nodiscard]] LogSet &logs() { return m_logs; }
+
+private:
+    LogSet m_logs;
+    std::unique_ptr<TimelinePage> m_page; // ends before the logs that it borrows
+};
+
+} // namespace etcdscope
