@@ -10,6 +10,7 @@ etcdscope_tests(
   edit
   profiles
   session
+  timeline
   commands
   playground
   models
