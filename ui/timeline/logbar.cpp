@@ -66,6 +66,7 @@ LogBar::LogBar(LogSet &logs, ActionRegistry &registry, QWidget *parent)
     , m_chips(new QHBoxLayout)
     , m_progress(new QProgressBar(this))
     , m_stop(newLogButton(u"logStop"_s, this))
+    , m_add(newLogButton(u"logAdd"_s, this))
     , m_message(new MessageBar(this))
 {
     setObjectName(u"logBar"_s);
@@ -77,7 +78,8 @@ LogBar::LogBar(LogSet &logs, ActionRegistry &registry, QWidget *parent)
     m_stop->setText(tr("Stop"));
     m_stop->setAccessibleName(tr("Stop reading the logs"));
     m_addFile->setIcon(glyphIcon(Glyph::Add));
-    m_paste->setIcon(glyphIcon(Glyph::Copy));
+    m_add->setDefaultAction(m_addFile);
+    m_add->setAccessibleName(ActionRegistry::plainTextOf(m_addFile));
 
     auto *const layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -85,16 +87,7 @@ LogBar::LogBar(LogSet &logs, ActionRegistry &registry, QWidget *parent)
     layout->addLayout(m_chips);
     layout->addWidget(m_progress);
     layout->addWidget(m_stop);
-    for (QAction *const action : {m_addFile, m_paste}) {
-        QToolButton *const button = newLogButton(action == m_paste ? u"logPaste"_s : u"logAdd"_s, this);
-        button->setDefaultAction(action);
-        button->setAccessibleName(ActionRegistry::plainTextOf(action));
-        if (action == m_paste)
-            button->setToolButtonStyle(Qt::ToolButtonIconOnly);
-        else
-            m_firstButton = button;
-        layout->addWidget(button);
-    }
+    layout->addWidget(m_add);
 
     connect(m_addFile, &QAction::triggered, this, &LogBar::chooseFiles);
     connect(m_paste, &QAction::triggered, this, [this] {
@@ -146,7 +139,7 @@ void LogBar::refresh()
 {
     const bool isReading = m_logs.isReading();
     if (!isReading && m_stop->hasFocus())
-        m_firstButton->setFocus();
+        m_add->setFocus();
     m_progress->setValue(0);
     m_progress->setVisible(isReading);
     m_stop->setVisible(isReading);
@@ -167,7 +160,7 @@ void LogBar::showChips()
 {
     while (const QLayoutItem *const item = m_chips->takeAt(0)) {
         if (item->widget()->isAncestorOf(window()->focusWidget()))
-            m_firstButton->setFocus();
+            m_add->setFocus();
         item->widget()->hide();
         item->widget()->deleteLater(); // its click may be the cause
         delete item;

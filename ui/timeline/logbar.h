@@ -32,7 +32,7 @@ public:
     /// shows and hides itself.
     [[nodiscard]] MessageBar *messageBar() const { return m_message; }
     [[nodiscard]] QAction *addFileAction() const { return m_addFile; }
-    [[nodiscard]] QAction *pasteAction() const { return m_paste; }
+    [[nodiscard]] QAction *pasteAction() const { return m_paste; } ///< it has no button
 
     /// Adds the text in the clipboard to `logs`, or the files that were copied. Returns why not, as a
     /// sentence; empty if it did.
@@ -52,7 +52,7 @@ private:
     QHBoxLayout *m_chips;
     QProgressBar *m_progress;
     QToolButton *m_stop;
-    QWidget *m_firstButton = nullptr;
+    QToolButton *m_add;
     MessageBar *m_message;
     QTimer m_clock;
     QSet<QString> m_closedMessages;

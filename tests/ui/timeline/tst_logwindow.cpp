@@ -139,7 +139,7 @@ private Q_SLOTS:
             QTest::keyClick(address, Qt::Key_V, Qt::ControlModifier);
             QTRY_COMPARE(logsIn(run), 1U);
             QGuiApplication::clipboard()->setText(QString::fromUtf8(logOfMember("two", {"a"})));
-            click(*run.window, u"logPaste"_s);
+            run.window->findChild<LogBar *>()->pasteAction()->trigger();
             QTRY_COMPARE(logsIn(run), 2U);
             run.window->close();
         }
