@@ -33,6 +33,7 @@ namespace {
 // In milliseconds.
 constexpr qint64 spanCheckInterval = 60'000;
 constexpr qint64 leastSpanCheckInterval = 10'000;
+constexpr qint64 compactionProbeInterval = 4'500; // five ticks
 
 constexpr qint64 noticeableBytes = 64 * 1024; // the sizes of an idle member vary by some pages
 
@@ -66,6 +67,7 @@ public:
         connect(&feed, &LiveFeed::historyReplaced, &q, [this] {
             rates->clear();
             spanCheck.cancel();
+            compactionProbe.cancel();
             oldest = lastCompaction = 0;
             isOfOtherHistory = true;
         });
@@ -86,6 +88,8 @@ public:
         rates->setWatching(feed.state() == LiveFeed::State::Live, steadyNow() - feed.staleFor());
         if (!checkedAt.isValid() && feed.state() == LiveFeed::State::Live)
             checkedAt = feed.position();
+        if (followsCompactions && oldest == 0)
+            probeCompaction();
         if (feed.state() == LiveFeed::State::Live && survey &&
             survey->step() == UsageSurvey::Step::Estimating && survey->error() &&
             survey->error()->mayPass()) {
@@ -99,9 +103,16 @@ public:
             start(surveyed);
     }
 
-    /// An idle cluster is not asked. A busy one is asked each minute, and sooner when its data has shrunk.
+    /// Unless compactions are followed, an idle cluster is not asked. A busy one is asked each minute, and
+    /// sooner when its data has shrunk.
     void tick()
     {
+        if (followsCompactions) {
+            if (steadyNow() - probedTime >= compactionProbeInterval && !compactionProbe.isActive())
+                probeCompaction();
+            emit q.ticked();
+            return;
+        }
         const MemberState *const member = q.fullestMember();
         const qint64 inUse = member ? member->status->databaseInUse : 0;
         mostInUse = std::max(mostInUse, inUse);
@@ -114,6 +125,34 @@ public:
         emit q.ticked();
     }
 
+    /// Otherwise the address may lead to another history by now.
+    [[nodiscard]] bool isHistoryConfirmed() const
+    {
+        const LiveFeed &feed = keys.feed();
+        return (feed.state() == LiveFeed::State::Live || feed.isPolling()) && !feed.ranges().isEmpty();
+    }
+
+    void probeCompaction()
+    {
+        if (spanCheck.isActive() || !isHistoryConfirmed())
+            return;
+        probedTime = steadyNow();
+        if (oldest == 0)
+            return checkSpan(false);
+        compactionProbe = keys.store().get(
+            probeKey(keys.store(), keys.feed().ranges().front()),
+            {.at = {oldest}, .serializable = true, .isAutomatic = true, .positionOnly = true});
+        compactionProbe.then(&q, [this, probed = oldest, askedAt = QDateTime::currentMSecsSinceEpoch()](
+                                     const Result<ReadResult> &read) {
+            if (!isHistoryConfirmed())
+                return;
+            if (read)
+                emit q.historySpanRead(probed, read->position.value, askedAt);
+            else if (read.error().kind == ErrorKind::Compacted && !spanCheck.isActive())
+                checkSpan(false);
+        });
+    }
+
     void checkSpan(bool refreshesIfMoved)
     {
         if (keys.feed().ranges().isEmpty())
@@ -122,10 +161,13 @@ public:
         checkedAt = keys.feed().position();
         mostInUse = 0;
         spanCheck = readHistorySpan(keys.store(), keys.feed().ranges().front(), oldest);
-        spanCheck.then(&q, [this, refreshesIfMoved](const Result<HistorySpan> &span) {
+        spanCheck.then(&q, [this, refreshesIfMoved,
+                            askedAt = QDateTime::currentMSecsSinceEpoch()](const Result<HistorySpan> &span) {
             if (!span)
                 return;
             noteOldest(span->oldest);
+            if (isHistoryConfirmed())
+                emit q.historySpanRead(span->oldest, span->newest, askedAt);
             if (refreshesIfMoved && !isSurveying() && isStale())
                 q.refresh();
         });
@@ -277,6 +319,9 @@ public:
 
     // Times are as steadyNow(), but for lastCompaction.
     Call<HistorySpan> spanCheck;
+    Call<ReadResult> compactionProbe;
+    bool followsCompactions = false;
+    qint64 probedTime = 0;
     Position checkedAt;
     qint64 checkedTime = steadyNow();
     qint64 mostInUse = 0; // since that check
@@ -447,6 +492,18 @@ QByteArray SessionUsage::managerOf(const QByteArray &key)
 qint64 SessionUsage::lastCompaction() const
 {
     return d->lastCompaction;
+}
+
+void SessionUsage::followCompactions()
+{
+    d->followsCompactions = !isFile();
+    checkCompaction();
+}
+
+void SessionUsage::checkCompaction()
+{
+    if (!isFile())
+        d->probeCompaction();
 }
 
 std::vector<ClusterFinding> SessionUsage::notes() const

@@ -71,6 +71,11 @@ public:
     /// When the oldest revision was last seen to move, in milliseconds since 1970; 0 = not since the session
     /// opened.
     [[nodiscard]] qint64 lastCompaction() const;
+    /// From now on, asks every five seconds whether the cluster has compacted. That is one read of one key,
+    /// which the member in use answers alone. historySpanRead() tells the answers.
+    void followCompactions();
+    /// Asks that now.
+    void checkCompaction();
     /// The notes of usageNotes() as they are now.
     [[nodiscard]] std::vector<ClusterFinding> notes() const;
 
@@ -81,6 +86,8 @@ signals:
     void reportChanged();
     /// About each second: rates, sizes and notes may have changed.
     void ticked();
+    /// The history began at `oldest` at some moment from `askedAt` on, in milliseconds since 1970.
+    void historySpanRead(qint64 oldest, qint64 newest, qint64 askedAt);
 
 private:
     class Private;
