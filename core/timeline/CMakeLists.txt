@@ -1,12 +1,29 @@
 etcdscope_room(
   timeline
   SOURCES
+  compactionlog.cpp
+  compactionlog.h
+  foldertally.cpp
+  foldertally.h
+  keysobserver.cpp
+  keysobserver.h
   logset.cpp
   logset.h
+  ownwrites.cpp
+  ownwrites.h
+  rangedeletions.cpp
+  rangedeletions.h
+  revisionchanges.cpp
+  revisionchanges.h
+  surgedetector.cpp
+  surgedetector.h
   timeline.h
   timelineevent.h
+  timelineexcerpt.cpp
   timelineexcerpt.h
   timelinerecorder.h
+  writeobserver.cpp
+  writeobserver.h
   USES
   base
   text
@@ -19,5 +36,6 @@ etcdscope_room(
   maintenance
   session
   usage
+  net
   LIBRARIES
   Qt6::Network)

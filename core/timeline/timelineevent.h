@@ -25,12 +25,12 @@ struct TimelineEvent
         AlarmRaised,     ///< `words` is "NOSPACE" or "CORRUPT", of `member`; lasts
         AlarmCleared,    ///< `words`
         QuotaPassed,     ///< the file of `member` has passed `count` percent of its quota, and has `bytes`
-        Compacted,       ///< history now starts at revision `count`
+        Compacted,       ///< history now starts at revision `count`; `words` is "repeated" for several
         Defragmented,    ///< the file of `member` has shrunk by `bytes`
         Restored,        ///< the cluster has another history; it was at revision `count`
         Burst,           ///< `count` writes of `bytes` below `key`; lasts
         LargeDeletion,   ///< `count` keys below `key`
-        LeasesEnded,     ///< `count` leases, with keys below `key`
+        LeasesEnded,     ///< `count` leases, at least if `words` is "more", with keys below `key`
         OwnWrites,       ///< `count` keys; `words` is "put", "delete" or "mixed"; `key` is the key or folder
         OwnAction,       ///< one that no other kind tells of: `words` is "snapshot" (`bytes`) or "access"
         Started,         ///< `member`, in version `words`
@@ -65,6 +65,8 @@ struct TimelineEvent
     qint64 bytes = 0;
     double seconds = 0;
     QString words = {};
+    /// Of OwnWrites: "undo", or "unknown" if an answer was lost. Of an event from the watch: "usual" if it
+    /// ends only because its rate has become the usual one.
     QString formerWords = {};
     QString file = {}; ///< the log that tells of it, without its folder
 };

@@ -1,12 +1,15 @@
 etcdscope_room(
   ui_timelinetext
   SOURCES
+  eventtext.cpp
   eventtext.h
   USES
   base
   timeline
   widgets
   ui_workspace
+  cluster
+  ui_clustertext
   LIBRARIES
   Qt6::Gui
   Qt6::Network

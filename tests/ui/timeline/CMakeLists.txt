@@ -1,6 +1,6 @@
 etcdscope_tests(
   ui_timeline
-  USES base net logs values store keys edit cluster profiles session usage timeline playground models widgets
+  USES base net logs values store keys diagnosis maintenance edit cluster profiles session usage timeline playground models widgets
        ui_workspace ui_changes ui_watch ui_transfer ui_keys ui_clustertext ui_timelinetext ui_report ui_timeline ui_cluster ui_connections ui_window app keysaccess
        testdoubles testsupport
   LIBRARIES etcdscope_proto Qt6::Network Qt6::Widgets)
@@ -11,3 +11,5 @@ etcdscope_test_classes(ui_timeline CLASSES badhour LABELS ui integration TIMEOUT
 etcdscope_test_classes(ui_timeline CLASSES timelinepage LABELS ui)
 etcdscope_test_classes(ui_timeline CLASSES savereport LABELS ui)
 etcdscope_test_classes(ui_timeline CLASSES logwindow LABELS ui)
+etcdscope_test_classes(ui_timeline CLASSES eventtext LABELS ui)
+etcdscope_test_classes(ui_timeline CLASSES writeobserver LABELS integration)

@@ -1,0 +1,276 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/timeline/keysobserver.h"
+
+#include "core/base/steadytime.h"
+#include "core/edit/keyspace.h"
+#include "core/keys/livefeed.h"
+#include "core/store/leases.h"
+#include "core/timeline/timeline.h"
+
+#include <QDateTime>
+#include <QString>
+
+#include <algorithm>
+#include <cstddef>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+// What five seconds must have beyond the usual.
+constexpr ChangeAmount minBurst{.count = 100, .weight = 1024 * 1024}; // writes, bytes
+constexpr qint64 minEndedLeases = 5;
+
+constexpr qint64 maxTickGap = 3'000; // milliseconds; after a longer one, changes come in a lump
+
+TimelineEvent eventOfSurge(TimelineEvent::Kind kind, const Surge &surge, const FolderTally::Share &share)
+{
+    return {.kind = kind,
+            .source = TimelineEvent::Source::Watch,
+            .earliest = surge.changes.begin.earliest,
+            .latest = surge.changes.begin.latest,
+            .end = surge.changes.end,
+            .isOngoing = surge.isOngoing,
+            .firstRevision = surge.changes.firstRevision,
+            .lastRevision = surge.changes.lastRevision,
+            .key = share.folder,
+            .isFolder = true,
+            .count = share.amount.count,
+            .formerWords = surge.hasBecomeUsual ? QStringLiteral("usual") : QString()};
+}
+
+} // namespace
+
+KeysObserver::KeysObserver(KeySpace &keys, Timeline &timeline, bool isMain)
+    : m_keys(keys)
+    , m_timeline(timeline)
+    , m_isMain(isMain)
+    , m_queue(keys.index())
+    , m_ownWrites(keys.index().separator())
+    , m_rangeDeletions(keys.index().separator())
+    , m_puts(minBurst, keys.index().separator(), [this](const Surge &surge) { takeBurst(surge); })
+    , m_deletes({RangeDeletions::minKeys, minEndedLeases}, keys.index().separator(),
+                [this](const Surge &surge) { takeDeletions(surge); })
+    , m_tickedAt(steadyNow())
+    , m_wasWatched(keys.feed().state() == LiveFeed::State::Live)
+{
+    const LiveFeed &feed = keys.feed();
+    connect(&feed, &LiveFeed::changesTaken, this, &KeysObserver::takeWatched);
+    connect(&feed, &LiveFeed::historyReplaced, this, &KeysObserver::forgetHistory);
+    connect(&feed, &LiveFeed::stateChanged, this,
+            [this] { m_wasWatched = m_wasWatched && m_keys.feed().state() == LiveFeed::State::Live; });
+
+    const auto skipEarlierRuns = [this] {
+        for (const auto &[id, run] : m_keys.journal().runs())
+            m_ownWrites.skip(run);
+    };
+    skipEarlierRuns();
+    connect(&keys.journal(), &Journal::restored, this, skipEarlierRuns);
+    connect(&keys.journal(), &Journal::added, this, [this](quint64 id) {
+        if (const JournalRun *const run = m_keys.journal().find(id)) {
+            m_ownWrites.note(*run, run->time);
+            noteOwnRevision(run->summary().position.value);
+        }
+    });
+}
+
+void KeysObserver::noteOwnRevision(qint64 revision)
+{
+    constexpr size_t maxOwnRevisions = 20'000;
+    m_ownRevisions.insert(revision);
+    if (m_ownRevisions.size() > maxOwnRevisions)
+        m_ownRevisions.erase(m_ownRevisions.begin());
+}
+
+void KeysObserver::takeWatched(const WatchedChanges &changes)
+{
+    constexpr size_t maxWaiting = 4'000; // which also bounds the work of a tick
+    const qint64 steady = steadyNow();
+    const bool isLate = m_keys.feed().state() != LiveFeed::State::Live || steady - m_tickedAt > maxTickGap ||
+                        steady < m_lateUntil;
+    m_queue.add(changes, QDateTime::currentMSecsSinceEpoch(), isLate);
+    while (m_queue.pending().size() > maxWaiting)
+        judgeOldest();
+}
+
+void KeysObserver::judgeOldest()
+{
+    RevisionChanges changes = std::move(m_queue.pending().front());
+    m_queue.pending().pop_front();
+    changes.dateBy(m_keys.feed().clock());
+    m_bytes += changes.bytes;
+    if (changes.isLate)
+        m_bytesSince = 0;
+    if (m_ownRevisions.contains(changes.revision)) {
+        m_ownWrites.noteWatched(changes);
+        return;
+    }
+    if (changes.puts > 0)
+        m_puts.add(changes, {changes.puts, changes.bytes});
+    const bool isLarge = changes.deletes >= RangeDeletions::minKeys;
+    if (isLarge && changes.times.latest > 0)
+        publish(m_rangeDeletions.add(changes));
+    if (const ChangeAmount rest{isLarge ? 0 : changes.deletes, changes.lease != 0 ? 1 : 0};
+        rest.count + rest.weight > 0)
+        m_deletes.add(changes, rest);
+}
+
+void KeysObserver::tick(qint64 now, qint64 undecidedSince)
+{
+    const qint64 steady = steadyNow();
+    if (steady - std::exchange(m_tickedAt, steady) > maxTickGap) {
+        m_lateUntil = steady + maxTickGap;
+        m_wasWatched = false;
+    }
+    const bool wasWatched = std::exchange(m_wasWatched, m_keys.feed().state() == LiveFeed::State::Live);
+    const auto publishOwn = [this](TimelineEvent &event) { publish(event); };
+
+    m_ownWrites.flush(now, publishOwn);
+    // A time that lies ahead is from before the computer's clock was set back.
+    while (!m_queue.pending().empty() &&
+           (m_queue.pending().front().arrived < undecidedSince || m_queue.pending().front().arrived > now))
+        judgeOldest();
+    m_ownWrites.flush(now, publishOwn);
+    m_puts.tick(now, wasWatched);
+    m_deletes.tick(now, wasWatched);
+    checkLeases(now);
+
+    if (!wasWatched)
+        m_bytesSince = 0;
+    else
+        addWrittenBytes(undecidedSince);
+}
+
+void KeysObserver::addWrittenBytes(qint64 upTo)
+{
+    constexpr qint64 period = 4'500; // five ticks
+    const KeyRange everything =
+        m_keys.store().features().explicitDirectories ? KeyRange::prefix("/") : KeyRange::all();
+    if (!m_isMain || !m_keys.feed().ranges().covers(everything)) {
+        m_bytesSince = 0;
+        return;
+    }
+    if (m_bytesSince > 0 && upTo >= m_bytesSince) {
+        if (upTo - m_bytesSince < period)
+            return;
+        m_timeline.addFigure(TimelineChart::Kind::WrittenBytes, {}, {m_bytesSince, upTo},
+                             double(m_bytes) * 1'000 / double(upTo - m_bytesSince));
+    }
+    m_bytesSince = upTo;
+    m_bytes = 0;
+}
+
+void KeysObserver::takeBurst(const Surge &surge)
+{
+    constexpr qint64 minWrites = 10; // a few large values are no burst
+    if (std::exchange(m_burstNumber, surge.number) != surge.number)
+        m_burstId = 0;
+    if (surge.changes.folders.total().count < minWrites)
+        return;
+    const FolderTally::Share share =
+        surge.changes.folders.largest(surge.isHighCount ? &ChangeAmount::count : &ChangeAmount::weight);
+    TimelineEvent event = eventOfSurge(TimelineEvent::Kind::Burst, surge, share);
+    event.id = m_burstId;
+    event.bytes = share.amount.weight;
+    publish(event);
+    m_burstId = event.id;
+}
+
+void KeysObserver::takeDeletions(const Surge &surge)
+{
+    if (m_deletions.empty() || m_deletions.back().surge.number != surge.number)
+        m_deletions.push_back({surge});
+    else
+        m_deletions.back().surge = surge;
+    // The first answer about the leases decides which kind of event this is.
+    Deletions &deletions = m_deletions.back();
+    if (deletions.eventId != 0 || qint64(surge.changes.leases.size()) < minEndedLeases || !m_keys.leases() ||
+        surge.changes.leases.size() == deletions.askedLeases)
+        publishDeletions(deletions);
+}
+
+/// One list of all leases answers for any number of them.
+void KeysObserver::checkLeases(qint64 now)
+{
+    constexpr qint64 minInterval = 4'500;
+    const auto needsCheck = [this](const Deletions &deletions) {
+        const size_t leases = deletions.surge.changes.leases.size();
+        return m_keys.leases() && qint64(leases) >= minEndedLeases && leases > deletions.askedLeases;
+    };
+    if (m_leaseCheck.isActive())
+        return;
+    std::erase_if(m_deletions,
+                  [&](const Deletions &one) { return !one.surge.isOngoing && !needsCheck(one); });
+    const auto next = std::ranges::find_if(m_deletions, needsCheck);
+    if (next == m_deletions.end() || (now >= m_leasesAskedAt && now - m_leasesAskedAt < minInterval))
+        return;
+    m_leasesAskedAt = now;
+    m_leaseCheck = m_keys.leases()->list();
+    m_leaseCheck.then(
+        this, [this, place = size_t(next - m_deletions.begin()),
+               asked = next->surge.changes.leases](const Result<std::vector<qint64>> &existing) {
+            Deletions &deletions = m_deletions[place];
+            deletions.askedLeases = asked.size();
+            if (existing) {
+                deletions.endedLeases =
+                    qint64(asked.size()) -
+                    std::ranges::count_if(*existing, [&asked](qint64 id) { return asked.contains(id); });
+            }
+            publishDeletions(deletions);
+        });
+}
+
+void KeysObserver::publishDeletions(Deletions &deletions)
+{
+    using enum TimelineEvent::Kind;
+    const Surge &surge = deletions.surge;
+    const ChangeAmount total = surge.changes.folders.total();
+    // Some leases may end by chance while a client deletes many keys.
+    const bool isOfLeases = deletions.endedLeases >= minEndedLeases &&
+                            (!surge.isHighCount || 2 * surge.changes.leasedCount >= total.count) &&
+                            2 * deletions.endedLeases >= qint64(deletions.askedLeases);
+    if (!isOfLeases && !surge.isHighCount && deletions.eventId == 0)
+        return;
+    TimelineEvent event = eventOfSurge(
+        isOfLeases ? LeasesEnded : LargeDeletion, surge,
+        surge.changes.folders.largest(isOfLeases ? &ChangeAmount::weight : &ChangeAmount::count));
+    event.id = deletions.eventId;
+    if (isOfLeases) {
+        event.count = deletions.endedLeases;
+        if (surge.changes.leases.size() == ChangeStretch::maxLeases)
+            event.words = QStringLiteral("more");
+    }
+    publish(event);
+    deletions.eventId = event.id;
+}
+
+void KeysObserver::publish(TimelineEvent &event)
+{
+    TimelineEvent shown = event;
+    if (!m_isMain || !m_hasRevisions)
+        shown.firstRevision = shown.lastRevision = 0;
+    if (event.id == 0)
+        event.id = m_timeline.add(std::move(shown));
+    else
+        m_timeline.update(shown);
+}
+
+/// The clock has forgotten that history already, so changes that still wait have the time of their arrival.
+void KeysObserver::forgetHistory()
+{
+    m_hasRevisions = false;
+    m_ownWrites.flush(QDateTime::currentMSecsSinceEpoch(), [this](TimelineEvent &event) { publish(event); });
+    while (!m_queue.pending().empty())
+        judgeOldest();
+    m_puts.finish();
+    m_deletes.finish();
+    m_hasRevisions = true;
+    m_leaseCheck.cancel();
+    m_deletions.clear();
+    m_ownRevisions.clear();
+    m_ownWrites.finish();
+    m_rangeDeletions.clear();
+}
+
+} // namespace etcdscope

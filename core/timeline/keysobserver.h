@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/timeline/ownwrites.h"
+#include "core/timeline/rangedeletions.h"
+#include "core/timeline/revisionchanges.h"
+#include "core/timeline/surgedetector.h"
+#include "core/timeline/timelineevent.h"
+
+#include <QObject>
+
+#include <cstddef>
+#include <set>
+#include <vector>
+
+namespace etcdscope {
+
+class KeySpace;
+class Timeline;
+
+/// The part of a WriteObserver for the keys of one API: the events from their watch and their journal.
+///
+/// The watch may bring a write of this session before its answer does. So changes wait for a second or two,
+/// until it is known whose they are.
+class KeysObserver final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(KeysObserver)
+
+public:
+    /// The revisions of a timeline and its figure WrittenBytes are those of the keys that are `isMain`.
+    KeysObserver(KeySpace &keys, Timeline &timeline, bool isMain);
+
+    [[nodiscard]] const KeySpace &keys() const { return m_keys; }
+    /// This session has made `revision`.
+    void noteOwnRevision(qint64 revision);
+    /// Call this once a second. Changes that arrived from `undecidedSince` on may still turn out to be of
+    /// this session. Both times are milliseconds since 1970.
+    void tick(qint64 now, qint64 undecidedSince);
+
+private:
+    /// A surge of deletions, with what the store has said about its leases.
+    struct Deletions
+    {
+        Surge surge;
+        quint64 eventId = 0;
+        size_t askedLeases = 0;
+        qint64 endedLeases = 0;
+    };
+
+    void takeWatched(const WatchedChanges &changes);
+    void judgeOldest();
+    void addWrittenBytes(qint64 upTo);
+    void takeBurst(const Surge &surge);
+    void takeDeletions(const Surge &surge);
+    void checkLeases(qint64 now);
+    void publishDeletions(Deletions &deletions);
+    void publish(TimelineEvent &event);
+    void forgetHistory();
+
+    KeySpace &m_keys;
+    Timeline &m_timeline;
+    const bool m_isMain;
+    RevisionQueue m_queue;
+    std::set<qint64> m_ownRevisions;
+    OwnWrites m_ownWrites;
+    RangeDeletions m_rangeDeletions;
+    SurgeDetector m_puts;
+    SurgeDetector m_deletes;
+    quint64 m_burstNumber = 0;
+    quint64 m_burstId = 0;
+    std::vector<Deletions> m_deletions; // that go on, or whose leases are still to be checked
+    Call<std::vector<qint64>> m_leaseCheck;
+    qint64 m_leasesAskedAt = 0;
+
+    qint64 m_tickedAt = 0;  // as steadyNow()
+    qint64 m_lateUntil = 0; // likewise; this program has stood still
+    bool m_wasWatched = false;
+    bool m_hasRevisions = true; // false while the events of a former history are ended
+    qint64 m_bytesSince = 0;    // 0 = m_bytes is not all that was written
+    qint64 m_bytes = 0;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/timeline/surgedetector.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int surgeWindow = 5; // seconds
+constexpr int usualRateSeconds = 300;
+constexpr double surgeFactor = 4;
+constexpr qint64 maxSurgePause = 10'000; // milliseconds
+constexpr qint64 maxSurgeTime = 3'600'000;
+
+} // namespace
+
+void ChangeStretch::add(const RevisionChanges &changes, ChangeAmount amount)
+{
+    if (isEmpty()) {
+        begin = changes.times;
+        firstRevision = changes.revision;
+    }
+    end = std::max(end, changes.times.latest);
+    firstRevision = std::min(firstRevision, changes.revision); // each range has its own watch
+    lastRevision = std::max(lastRevision, changes.revision);
+    folders.add(changes.folder, amount);
+    leasedCount += changes.lease != 0 ? amount.count : 0;
+    if (changes.lease != 0 && leases.size() < maxLeases)
+        leases.insert(changes.lease);
+}
+
+void ChangeStretch::add(const ChangeStretch &later)
+{
+    if (later.isEmpty())
+        return;
+    if (isEmpty() || later.firstRevision < firstRevision) {
+        begin = later.begin;
+        firstRevision = later.firstRevision;
+    }
+    end = std::max(end, later.end);
+    lastRevision = std::max(lastRevision, later.lastRevision);
+    folders.add(later.folders);
+    leasedCount += later.leasedCount;
+    for (auto lease = later.leases.begin(); lease != later.leases.end() && leases.size() < maxLeases; ++lease)
+        leases.insert(*lease);
+}
+
+SurgeDetector::SurgeDetector(ChangeAmount minimum, char separator, std::function<void(const Surge &)> changed)
+    : m_minimum(minimum)
+    , m_separator(separator)
+    , m_changed(std::move(changed))
+    , m_second(emptyStretch())
+    , m_pause(emptyStretch())
+    , m_late(emptyStretch())
+{
+}
+
+void SurgeDetector::add(const RevisionChanges &changes, ChangeAmount amount)
+{
+    if (changes.isLate)
+        m_ticksSinceLate = 0;
+    if (changes.times.latest > 0)
+        (changes.isLate ? m_late : m_second).add(changes, amount);
+}
+
+SurgeDetector::Excess SurgeDetector::excessOf(ChangeAmount amount, double seconds, double share) const
+{
+    if (m_usualSeconds < surgeWindow)
+        return {};
+    const auto isHigh = [&](qint64 sum, qint64 minimum, double usual) {
+        return double(sum) * surgeWindow >=
+               share * seconds * (double(minimum) + surgeFactor * surgeWindow * usual);
+    };
+    return {isHigh(amount.count, m_minimum.count, m_usualCount),
+            isHigh(amount.weight, m_minimum.weight, m_usualWeight)};
+}
+
+void SurgeDetector::tick(qint64 now, bool wasWatched)
+{
+    const bool tookLate = takeLate();
+    const bool hasGrown = takeSecond(wasWatched) || tookLate;
+    if (!m_surge)
+        return;
+    const ChangeStretch &changes = m_surge->changes;
+    if (const qint64 lasted = changes.end - changes.begin.latest; hasGrown && lasted >= maxSurgeTime) {
+        m_usualCount = double(changes.folders.total().count) * 1'000 / double(lasted);
+        m_usualWeight = double(changes.folders.total().weight) * 1'000 / double(lasted);
+        m_surge->hasBecomeUsual = true;
+        endSurge();
+    } else if (!m_isLateHigh && std::abs(now - changes.end) > maxSurgePause) {
+        endSurge();
+    } else if (hasGrown) {
+        m_changed(*m_surge);
+    }
+}
+
+bool SurgeDetector::takeLate()
+{
+    const double seconds = std::max<double>(double(m_late.end - m_late.begin.earliest) / 1'000, surgeWindow);
+    const Excess excess = excessOf(m_late.folders.total(), seconds, 1);
+    const bool isTaken = !m_late.isEmpty() && (excess || m_isLateHigh);
+    if (isTaken) {
+        extend(std::exchange(m_late, emptyStretch()), excess);
+        m_isLateHigh = true;
+    }
+    if (m_ticksSinceLate++ >= 2) {
+        m_ticksSinceLate = 2;
+        m_late = emptyStretch();
+        m_isLateHigh = false;
+    }
+    return isTaken;
+}
+
+bool SurgeDetector::takeSecond(bool wasWatched)
+{
+    m_window.push_back({std::exchange(m_second, emptyStretch()), wasWatched && !m_surge});
+    if (m_window.size() > surgeWindow) {
+        if (const Second &oldest = m_window.front(); oldest.isUsual) {
+            m_usualSeconds = std::min(m_usualSeconds + 1, usualRateSeconds);
+            const ChangeAmount amount = oldest.changes.folders.total();
+            m_usualCount += (double(amount.count) - m_usualCount) / m_usualSeconds;
+            m_usualWeight += (double(amount.weight) - m_usualWeight) / m_usualSeconds;
+        }
+        m_window.pop_front();
+    }
+
+    ChangeAmount sum;
+    for (const Second &second : m_window)
+        sum += second.changes.folders.total();
+    const Excess toBegin = excessOf(sum, surgeWindow, 1);
+    const bool isHigh = bool(m_surge ? excessOf(sum, surgeWindow, 0.5) : toBegin);
+    bool hasGrown = false;
+    // A surge that begins takes the seconds of the window from the first high one on.
+    for (auto second = m_surge ? m_window.end() - 1 : m_window.begin(); second != m_window.end(); ++second) {
+        const bool isRaised = isHigh && excessOf(second->changes.folders.total(), 1, 0.5);
+        if (!m_surge && !isRaised)
+            continue;
+        second->isUsual = false;
+        m_pause.add(second->changes);
+        if (isRaised) {
+            extend(std::exchange(m_pause, emptyStretch()), toBegin);
+            hasGrown = true;
+        }
+    }
+    return hasGrown;
+}
+
+void SurgeDetector::extend(const ChangeStretch &changes, Excess excess)
+{
+    if (m_surge && changes.begin.earliest - m_surge->changes.end > maxSurgePause) {
+        m_surge->isOngoing = false;
+        m_changed(*m_surge);
+        m_surge.reset();
+    }
+    if (!m_surge)
+        m_surge = Surge{.changes = emptyStretch(), .number = ++m_lastNumber};
+    m_surge->changes.add(changes);
+    m_surge->isHighCount |= excess.ofCount;
+}
+
+void SurgeDetector::endSurge()
+{
+    m_surge->isOngoing = false;
+    m_changed(*m_surge);
+    m_surge.reset();
+    m_window.clear();
+    m_pause = emptyStretch();
+    m_isLateHigh = false;
+}
+
+void SurgeDetector::finish()
+{
+    (void)takeLate();
+    (void)takeSecond(false);
+    if (m_surge)
+        endSurge();
+    m_window.clear();
+    m_late = emptyStretch();
+}
+
+} // namespace etcdscope

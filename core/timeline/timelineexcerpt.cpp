@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/timeline/timelineexcerpt.h"
+
+#include "core/keys/revisionclock.h"
+#include "core/logs/logdigest.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr quint64 firstLogEventId = quint64(1) << 48; // no timeline counts so far
+
+TimelineEvent::Kind timelineKindOf(LogEvent::Kind kind)
+{
+    using enum TimelineEvent::Kind;
+    switch (kind) {
+    case LogEvent::Kind::Started:
+        return Started;
+    case LogEvent::Kind::Stopping:
+        return Stopping;
+    case LogEvent::Kind::Election:
+        return Election;
+    case LogEvent::Kind::LeaderElected:
+        return LeaderChanged;
+    case LogEvent::Kind::LeaderLost:
+        return LeaderLost;
+    case LogEvent::Kind::SlowSyncs:
+        return SlowSyncs;
+    case LogEvent::Kind::SlowRequests:
+        return SlowRequests;
+    case LogEvent::Kind::AlarmRaised:
+        return AlarmRaised;
+    case LogEvent::Kind::AlarmCleared:
+        return AlarmCleared;
+    case LogEvent::Kind::Compacted:
+        return Compacted;
+    case LogEvent::Kind::Defragmented:
+        return Defragmented;
+    case LogEvent::Kind::Panic:
+        break;
+    }
+    return Panic;
+}
+
+TimelineEvent timelineEventOf(const LogEvent &logged, size_t place, const RevisionClock *clock)
+{
+    TimelineEvent event{.kind = timelineKindOf(logged.kind),
+                        .source = TimelineEvent::Source::Log,
+                        .id = firstLogEventId + place,
+                        .earliest = logged.begin,
+                        .latest = logged.begin,
+                        .end = logged.end,
+                        .member = logged.member,
+                        .term = logged.term,
+                        .count = logged.kind == LogEvent::Kind::Compacted ? logged.revision : logged.count,
+                        .bytes = logged.bytes,
+                        .seconds = logged.slowestSeconds,
+                        .words = logged.words,
+                        .file = logged.file};
+    if (!clock || logged.begin == 0)
+        return event;
+    const auto first = clock->revisionAt(logged.begin);
+    const auto last = clock->revisionAt(std::max(logged.begin, logged.end));
+    if (first && last) {
+        event.firstRevision = first->lowest;
+        event.lastRevision = last->highest;
+    }
+    return event;
+}
+
+/// An alarm that was on at the first look has no earliest time.
+qint64 knownBeginOf(const TimelineEvent &event)
+{
+    return event.earliest != 0 ? event.earliest : event.latest;
+}
+
+/// Apart from the time.
+bool tellTheSame(const TimelineEvent &seen, const LogEvent &logged)
+{
+    using enum LogEvent::Kind;
+    if (seen.kind == TimelineEvent::Kind::MemberRestarted)
+        return logged.kind == Started && logged.member == seen.member;
+    if (seen.kind != timelineKindOf(logged.kind))
+        return false;
+    switch (logged.kind) {
+    case LeaderElected: // a term has one leader, whom a log may know only by its id
+        return seen.term > 0 ? logged.term == seen.term : logged.member == seen.member;
+    case AlarmRaised:
+    case AlarmCleared:
+        return logged.words == seen.words;
+    case Compacted:
+        return logged.revision == seen.count;
+    default:
+        return logged.member == seen.member;
+    }
+}
+
+/// The place of the nearest event of the logs that tells the same, and is not `taken`. Terms and revisions
+/// come again after a restore, so the times must fit too.
+std::optional<size_t> twinInLogs(const TimelineEvent &seen, const std::vector<LogEvent> &logged,
+                                 const std::vector<bool> &taken)
+{
+    constexpr qint64 maxClockOffset = 30'000;
+    if (seen.source == TimelineEvent::Source::Watch || seen.words == u"repeated")
+        return std::nullopt;
+    const qint64 earliest = knownBeginOf(seen);
+    std::optional<size_t> best;
+    qint64 bestDistance = maxClockOffset + 1;
+    for (auto one = std::ranges::lower_bound(logged, earliest - maxClockOffset, {}, &LogEvent::begin);
+         one != logged.end() && one->begin < seen.latest + bestDistance; ++one) {
+        const auto place = size_t(one - logged.begin());
+        const qint64 distance = std::max({earliest - one->begin, one->begin - seen.latest, qint64(0)});
+        if (distance < bestDistance && !taken[place] && tellTheSame(seen, *one)) {
+            best = place;
+            bestDistance = distance;
+        }
+    }
+    return best;
+}
+
+bool touchesSpan(qint64 begin, qint64 end, TimeSpan span)
+{
+    return begin <= span.end && end >= span.begin;
+}
+
+void addExcerptEvents(TimelineExcerpt &excerpt, const TimelineSources &sources)
+{
+    static const std::vector<LogEvent> none;
+    const std::vector<LogEvent> &logged = sources.logs ? sources.logs->events : none;
+    std::vector<bool> taken(logged.size());
+    if (sources.timeline) {
+        for (const TimelineEvent &seen : sources.timeline->events()) {
+            const std::optional<size_t> twin = twinInLogs(seen, logged, taken);
+            if (twin)
+                taken[*twin] = true;
+            const qint64 end = seen.isOngoing ? std::max(seen.end, excerpt.span.begin) : seen.end;
+            if (!touchesSpan(knownBeginOf(seen), std::max(seen.latest, end), excerpt.span))
+                continue;
+            TimelineEvent &event = excerpt.events.emplace_back(seen);
+            if (!twin)
+                continue;
+            event.file = logged[*twin].file;
+            if (const qint64 time = logged[*twin].begin; time >= knownBeginOf(seen) && time <= seen.latest)
+                event.earliest = event.latest = time;
+        }
+    }
+    for (size_t place = 0; place < logged.size(); ++place) {
+        const LogEvent &one = logged[place];
+        if (taken[place] ||
+            (one.begin != 0 && !touchesSpan(one.begin, std::max(one.begin, one.end), excerpt.span)))
+            continue;
+        excerpt.eventsWithoutTime += one.begin == 0 ? 1 : 0;
+        excerpt.events.push_back(timelineEventOf(one, place, sources.clock));
+    }
+    std::ranges::stable_sort(excerpt.events, {}, &TimelineEvent::latest);
+}
+
+/// `lag` is added to the last time at which somebody looked.
+std::vector<TimeSpan> coveredSpans(const TimelineSources &sources, qint64 lag)
+{
+    std::vector<TimeSpan> covered = sources.timeline ? sources.timeline->seen() : std::vector<TimeSpan>();
+    if (!covered.empty())
+        covered.back().end += lag;
+    if (sources.logs) {
+        for (const LogFileFacts &file : sources.logs->files) {
+            if (file.begin != 0)
+                covered.push_back({file.begin, file.end});
+        }
+    }
+    std::ranges::sort(covered, {}, &TimeSpan::begin);
+    return covered;
+}
+
+std::vector<TimeSpan> unseenIn(TimeSpan span, const std::vector<TimeSpan> &covered)
+{
+    std::vector<TimeSpan> unseen;
+    qint64 from = span.begin;
+    for (const TimeSpan &one : covered) {
+        if (const qint64 to = std::min(one.begin, span.end); to > from)
+            unseen.push_back({from, to});
+        from = std::max(from, one.end);
+    }
+    if (from < span.end)
+        unseen.push_back({from, span.end});
+    return unseen;
+}
+
+TimelineChart slowestRequestChart(const LogDigest &logs, TimeSpan span, int points)
+{
+    const qint64 step = (span.end - span.begin) / std::max(points, 1) + 1;
+    TimelineChart chart{.kind = TimelineChart::Kind::SlowestRequest};
+    for (const SlowRequestSeries &series : logs.slowest) {
+        TimelineChart::Line line{.member = series.member};
+        for (const SlowRequestPoint &point : series.points) {
+            if (!touchesSpan(point.begin, point.end, span))
+                continue;
+            if (line.points.empty() || line.points.back().span.begin / step != point.begin / step)
+                line.points.push_back({{point.begin, point.end}});
+            TimelineChart::Point &bar = line.points.back();
+            bar.span.end = std::max(bar.span.end, point.end);
+            bar.value = std::max(bar.value, point.slowestSeconds);
+        }
+        if (!line.points.empty())
+            chart.lines.push_back(std::move(line));
+    }
+    return chart;
+}
+
+} // namespace
+
+TimeSpan wholeSpanOf(const TimelineSources &sources)
+{
+    TimeSpan whole;
+    const auto include = [&whole](qint64 begin, qint64 end) {
+        if (begin != 0)
+            whole = {whole.begin == 0 ? begin : std::min(whole.begin, begin),
+                     std::max({whole.end, begin, end})};
+    };
+    for (const TimeSpan &one : coveredSpans(sources, 0))
+        include(one.begin, one.end);
+    if (sources.timeline) {
+        for (const TimelineEvent &event : sources.timeline->events())
+            include(knownBeginOf(event), std::max(event.latest, event.end));
+    }
+    if (sources.logs) {
+        for (const LogEvent &event : sources.logs->events)
+            include(event.begin, event.end);
+    }
+    return whole;
+}
+
+TimelineExcerpt excerptOf(const TimelineSources &sources, TimeSpan span, int points)
+{
+    constexpr qint64 seenLag = 7'000; // Timeline::seen() grows every few seconds
+    TimelineExcerpt excerpt{.span = span, .unseen = unseenIn(span, coveredSpans(sources, seenLag))};
+    addExcerptEvents(excerpt, sources);
+    if (sources.timeline) {
+        excerpt.droppedEvents = sources.timeline->droppedEvents();
+        excerpt.charts = sources.timeline->charts(span, points);
+    }
+    if (sources.logs) {
+        excerpt.droppedEvents += sources.logs->droppedEvents;
+        if (TimelineChart chart = slowestRequestChart(*sources.logs, span, points); !chart.lines.empty())
+            excerpt.charts.push_back(std::move(chart));
+    }
+    std::ranges::stable_sort(excerpt.charts, {}, &TimelineChart::kind);
+    return excerpt;
+}
+
+} // namespace etcdscope

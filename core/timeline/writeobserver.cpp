@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/timeline/writeobserver.h"
+
+#include "core/base/job.h"
+#include "core/net/networkaccess.h"
+#include "core/net/operation.h"
+#include "core/session/link.h"
+#include "core/session/session.h"
+#include "core/timeline/compactionlog.h"
+#include "core/timeline/keysobserver.h"
+#include "core/timeline/timeline.h"
+#include "core/usage/sessionusage.h"
+
+#include <QDateTime>
+#include <QList>
+#include <QPointer>
+#include <QString>
+#include <QTimer>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The API whose keys the request may change.
+std::optional<Api> apiWrittenBy(const Operation &operation)
+{
+    const QByteArray &method = operation.method;
+    if (!operation.mutates)
+        return std::nullopt;
+    if (method.endsWith(" /v2/keys"))
+        return Api::V2;
+    if (method.endsWith("KV/Txn") || method.endsWith("KV/Put") || method.endsWith("KV/DeleteRange") ||
+        method.endsWith("/LeaseRevoke"))
+        return Api::V3;
+    return std::nullopt;
+}
+
+bool isCompactionCall(const Operation &operation)
+{
+    return operation.method.endsWith("KV/Compact");
+}
+
+} // namespace
+
+class WriteObserver::Private
+{
+public:
+    Private(WriteObserver &observer, Session &ofSession, Timeline &toTimeline)
+        : q(observer)
+        , session(ofSession)
+        , timeline(toTimeline)
+        , compactions(toTimeline)
+    {
+        for (Link *const link : session.links())
+            follow(link);
+        connect(&session, &Session::linkAdded, &q, [this](Link *link) { follow(link); });
+        connect(&session.network(), &NetworkAccess::operationStarted, &q, [this](const Operation &operation) {
+            if (apiWrittenBy(operation))
+                writesUnderWay[operation.id] = operation.started.toMSecsSinceEpoch();
+            else if (isCompactionCall(operation))
+                ++compactionsUnderWay;
+        });
+        connect(&session.network(), &NetworkAccess::operationFinished, &q,
+                [this](const Operation &operation) { takeFinished(operation); });
+        connect(&session.jobs(), &JobList::changed, &q, [this] { takeSnapshots(); });
+        if (session.firstLink()->api() == Api::V3)
+            followCompactions();
+        connect(&timer, &QTimer::timeout, &q, [this] { tick(); });
+        timer.start(1'000);
+    }
+
+    void follow(Link *link)
+    {
+        observers[link->api()] =
+            std::make_unique<KeysObserver>(link->keys(), timeline, link == session.firstLink());
+    }
+
+    void followCompactions()
+    {
+        usage = SessionUsage::of(session);
+        usage->followCompactions();
+        const LiveFeed &feed = session.firstLink()->keys().feed();
+        connect(&feed, &LiveFeed::historyReplaced, &q, [this] { compactions.clear(); });
+        connect(usage.get(), &SessionUsage::historySpanRead, &q,
+                [this](qint64 oldest, qint64 newest, qint64 askedAt) {
+                    // Until the answer has come, a new oldest revision may be anybody's work.
+                    if (compactionsUnderWay == 0)
+                        compactions.take({oldest, newest, askedAt, QDateTime::currentMSecsSinceEpoch()});
+                });
+    }
+
+    void tick()
+    {
+        constexpr qint64 minWait = 500;
+        constexpr qint64 maxWait = 5'000;
+        const qint64 now = QDateTime::currentMSecsSinceEpoch();
+        qint64 undecidedSince = now - minWait;
+        if (!writesUnderWay.empty())
+            undecidedSince = std::clamp(writesUnderWay.begin()->second, now - maxWait, undecidedSince);
+        for (const auto &[api, observer] : observers)
+            observer->tick(now, undecidedSince);
+    }
+
+    void takeFinished(const Operation &operation)
+    {
+        const qint64 now = QDateTime::currentMSecsSinceEpoch();
+        writesUnderWay.erase(operation.id);
+        if (isCompactionCall(operation))
+            compactionsUnderWay = std::max(compactionsUnderWay - 1, 0);
+        if (!operation.mutates || operation.error || operation.cancelled)
+            return;
+        if (const std::optional<Api> api = apiWrittenBy(operation)) {
+            const auto found = observers.find(*api);
+            if (found != observers.end() && !(operation.txn && operation.txn->compareFailed))
+                found->second->noteOwnRevision(operation.revision);
+        } else if (isCompactionCall(operation) && usage) {
+            compactions.noteOwn(now);
+            usage->checkCompaction();
+        } else if (operation.method.startsWith("etcdserverpb.Auth/") ||
+                   operation.method.contains(" /v2/auth/")) {
+            noteAccessChange(now);
+        }
+    }
+
+    /// One act of the user can be several calls.
+    void noteAccessChange(qint64 now)
+    {
+        constexpr qint64 maxPause = 30'000;
+        if (access.id != 0 && now >= access.latest && now - std::max(access.latest, access.end) < maxPause) {
+            access.end = now;
+            timeline.update(access);
+            return;
+        }
+        access = ownAction(u"access"_s, now);
+        access.id = timeline.add(access);
+    }
+
+    void takeSnapshots()
+    {
+        for (Job *const job : session.jobs().all()) {
+            if (job->type() != Job::Type::Snapshot || job->state() != Job::State::Finished ||
+                toldSnapshots.contains(job))
+                continue;
+            toldSnapshots.removeAll(nullptr);
+            toldSnapshots.append(job);
+            TimelineEvent event = ownAction(u"snapshot"_s, QDateTime::currentMSecsSinceEpoch());
+            event.bytes = job->progress();
+            timeline.add(event);
+        }
+    }
+
+    [[nodiscard]] static TimelineEvent ownAction(const QString &words, qint64 now)
+    {
+        return {.kind = TimelineEvent::Kind::OwnAction,
+                .source = TimelineEvent::Source::You,
+                .earliest = now,
+                .latest = now,
+                .words = words};
+    }
+
+    WriteObserver &q;
+    Session &session;
+    Timeline &timeline;
+    std::map<Api, std::unique_ptr<KeysObserver>> observers;
+    std::map<quint64, qint64> writesUnderWay; // when each began, by its id
+    std::shared_ptr<SessionUsage> usage;      // null for v2, which keeps no history
+    CompactionLog compactions;
+    int compactionsUnderWay = 0;
+    TimelineEvent access;
+    QList<QPointer<Job>> toldSnapshots;
+    QTimer timer;
+};
+
+WriteObserver::WriteObserver(Session &session, Timeline &timeline)
+    : d(std::make_unique<Private>(*this, session, timeline))
+{
+}
+
+WriteObserver::~WriteObserver() = default;
+
+} // namespace etcdscope

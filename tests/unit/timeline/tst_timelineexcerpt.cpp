@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/keys/revisionclock.h"
+#include "core/logs/logdigest.h"
+#include "core/timeline/timeline.h"
+#include "core/timeline/timelineexcerpt.h"
+#include "tests/support/testclass.h"
+
+#include <QCoreApplication>
+#include <QTest>
+
+#include <algorithm>
+#include <set>
+#include <vector>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+class TestTimelineExcerpt final : public QObject
+{
+    Q_OBJECT
+
+    using Kind = TimelineEvent::Kind;
+    using Logged = LogEvent::Kind;
+
+    static constexpr qint64 at(qint64 second) { return 1'700'000'000'000 + second * 1'000; }
+
+private slots:
+    void nothingIsKnown()
+    {
+        QCOMPARE(wholeSpanOf({}).end, 0);
+        const TimelineExcerpt excerpt = excerptOf({}, {at(0), at(10)}, 100);
+        QVERIFY(excerpt.events.empty() && excerpt.charts.empty());
+        QCOMPARE(excerpt.unseen.size(), 1U);
+    }
+
+    void whatBothKnowIsToldOnce()
+    {
+        Timeline timeline;
+        timeline.add({.kind = Kind::LeaderChanged,
+                      .earliest = at(100),
+                      .latest = at(105),
+                      .member = u"b"_s,
+                      .term = 3});
+        timeline.add(
+            {.kind = Kind::MemberRestarted, .earliest = at(110), .latest = at(115), .member = u"a"_s});
+        timeline.add({.kind = Kind::Compacted, .earliest = at(120), .latest = at(125), .count = 50});
+        LogDigest logs;
+        logs.events = {
+            {.kind = Logged::Panic, .member = u"a"_s},
+            {.kind = Logged::LeaderElected, .begin = at(10), .member = u"b"_s, .term = 3}, // before a restore
+            {.kind = Logged::Started, .begin = at(95), .member = u"a"_s},
+            {.kind = Logged::LeaderElected, .begin = at(102), .member = u"8e9e"_s, .term = 3},
+            {.kind = Logged::Started, .begin = at(111), .member = u"c"_s},
+            {.kind = Logged::Started, .begin = at(116), .member = u"a"_s},
+            {.kind = Logged::Compacted, .begin = at(121), .revision = 50}};
+        const TimelineExcerpt excerpt = excerptOf({&timeline, &logs}, {at(0), at(200)}, 100);
+        std::vector<Kind> kinds;
+        std::set<quint64> ids;
+        for (const TimelineEvent &event : excerpt.events) {
+            kinds.push_back(event.kind);
+            ids.insert(event.id);
+        }
+        QVERIFY(kinds == std::vector({Kind::Panic, Kind::LeaderChanged, Kind::Started, Kind::LeaderChanged,
+                                      Kind::Started, Kind::MemberRestarted, Kind::Compacted}));
+        QCOMPARE(ids.size(), kinds.size());
+        QCOMPARE(excerpt.eventsWithoutTime, 1);
+        QVERIFY(excerpt.events[3].member == u"b" && excerpt.events[3].earliest == at(102));
+        QCOMPARE(excerpt.events[5].latest, at(115));
+
+        // The twin of an event outside of the span stays hidden.
+        QCOMPARE(excerptOf({&timeline, &logs}, {at(116), at(117)}, 100).events.size(), 1U);
+    }
+
+    void lastingEventsTouchLaterSpans()
+    {
+        Timeline timeline;
+        timeline.add({.kind = Kind::AlarmRaised, .latest = at(10), .end = at(20), .isOngoing = true});
+        timeline.add({.kind = Kind::Burst, .earliest = at(11), .latest = at(12), .end = at(30)});
+        QCOMPARE(wholeSpanOf({&timeline}).begin, at(10));
+        QCOMPARE(excerptOf({&timeline}, {at(0), at(5)}, 10).events.size(), 0U);
+        QCOMPARE(excerptOf({&timeline}, {at(25), at(26)}, 10).events.size(), 2U);
+        QCOMPARE(excerptOf({&timeline}, {at(40), at(50)}, 10).events.size(), 1U);
+    }
+
+    void logsFillUnseenTimes()
+    {
+        Timeline timeline;
+        timeline.addSeen({at(100), at(200)});
+        timeline.addSeen({at(400), at(497)});
+        LogDigest logs;
+        logs.files = {{.begin = at(150), .end = at(300)}, {}};
+        const std::vector<TimeSpan> unseen = excerptOf({&timeline, &logs}, {at(0), at(500)}, 10).unseen;
+        QCOMPARE(unseen.size(), 2U);
+        QVERIFY(unseen[0].begin == at(0) && unseen[0].end == at(100));
+        QVERIFY(unseen[1].begin == at(300) && unseen[1].end == at(400));
+    }
+
+    void slowRequestsKeepTheirPeak()
+    {
+        LogDigest logs;
+        logs.events = {{.kind = Logged::SlowRequests, .begin = at(5), .end = at(15)}};
+        logs.slowest = {{.member = u"a"_s}};
+        for (qint64 second = 0; second < 1'000; ++second)
+            logs.slowest[0].points.push_back({at(second), at(second), second == 500 ? 4.8 : 0.2});
+        RevisionClock clock;
+        clock.note({7, at(0), at(6)});
+        clock.note({9, at(10), at(20)});
+        const TimelineExcerpt excerpt = excerptOf({nullptr, &logs, &clock}, {at(0), at(1'000)}, 50);
+        QCOMPARE(excerpt.charts.size(), 1U);
+        const std::vector<TimelineChart::Point> &points = excerpt.charts[0].lines.at(0).points;
+        QVERIFY(points.size() <= 51);
+        QCOMPARE(std::ranges::max(points, {}, &TimelineChart::Point::value).value, 4.8);
+        QVERIFY(excerpt.events.at(0).firstRevision == 7 && excerpt.events.at(0).lastRevision == 9);
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestTimelineExcerpt, QCoreApplication)
+#include "tst_timelineexcerpt.moc"
