@@ -283,30 +283,6 @@ void ClusterWorkspace::refresh()
                        startCommand(*opened));
 }
 
-void ClusterWorkspace::showMember(bool isShown)
-{
-    m_opened = isShown ? board().selected() : 0;
-    if (m_opened != 0 && !m_page) {
-        m_page = new MemberPage(m_actions);
-        connect(m_page, &MemberPage::copyRequested, this, &ClusterWorkspace::copy);
-    }
-    showPage(m_opened != 0 ? m_page : nullptr);
-}
-
-/// Null shows the board.
-void ClusterWorkspace::showPage(QWidget *page)
-{
-    QWidget *const usual = &board();
-    m_front = page;
-    if (page != m_page)
-        m_opened = 0;
-    m_sheets->setPage(page ? page : usual);
-    if (page && m_sheets->sheet())
-        m_sheets->sheet()->putAside();
-    refresh();
-    focusFirst();
-}
-
 QString ClusterWorkspace::startCommand(const MemberState &one) const
 {
     if (one.reach != MemberState::Reach::NeverStarted)

@@ -1,14 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Which page a ClusterWorkspace has in front, and what it remembers.
+#include "ui/cluster/clusterboard.h"
 #include "ui/cluster/clustertimeline.h"
 #include "ui/cluster/clusterworkspace.h"
+#include "ui/cluster/memberpage.h"
 #include "ui/timeline/timelinepage.h"
+#include "ui/workspace/sheet.h"
 #include "ui/workspace/sheetstack.h"
 
 #include <QJsonObject>
 
 namespace etcdscope {
+
+void ClusterWorkspace::showMember(bool isShown)
+{
+    m_opened = isShown ? board().selected() : 0;
+    if (m_opened != 0 && !m_page) {
+        m_page = new MemberPage(m_actions);
+        connect(m_page, &MemberPage::copyRequested, this, &ClusterWorkspace::copy);
+    }
+    showPage(m_opened != 0 ? m_page : nullptr);
+}
+
+/// Null shows the board.
+void ClusterWorkspace::showPage(QWidget *page)
+{
+    QWidget *const usual = &board();
+    m_front = page;
+    if (page != m_page)
+        m_opened = 0;
+    m_sheets->setPage(page ? page : usual);
+    if (page && m_sheets->sheet())
+        m_sheets->sheet()->putAside();
+    refresh();
+    focusFirst();
+}
 
 void ClusterWorkspace::bringToFront(const QWidget &part)
 {
