@@ -6,6 +6,8 @@
 #include "core/preferences/preferences.h"
 #include "core/profiles/profilestore.h"
 #include "core/session/session.h"
+#include "core/timeline/timelinestore.h"
+#include "ui/window/messagestack.h"
 #include "ui/window/sessionview.h"
 
 #include <QCryptographicHash>
@@ -23,6 +25,7 @@ namespace etcdscope {
 namespace {
 
 constexpr QLatin1String cacheEnding("names");
+constexpr QLatin1String timelineEnding("timeline");
 
 QUuid profileOf(const QFileInfo &file)
 {
@@ -30,13 +33,13 @@ QUuid profileOf(const QFileInfo &file)
 }
 
 /// A session with prefixes has a file of its own.
-QString fileName(const SessionSettings &settings)
+QString fileName(const SessionSettings &settings, QLatin1String ending)
 {
     const QByteArray hash =
         QCryptographicHash::hash(settings.prefixes.join('\0'), QCryptographicHash::Sha256);
     const QString scope =
         settings.prefixes.isEmpty() ? QString() : u'-' + QString::fromLatin1(hash.toHex().first(8));
-    return shelfName(settings) + scope + u'.' + cacheEnding;
+    return shelfName(settings) + scope + u'.' + ending;
 }
 
 QString flawText(IndexCache::Flaw flaw)
@@ -55,11 +58,40 @@ QString flawText(IndexCache::Flaw flaw)
     return {};
 }
 
+QString timelineProblemText(TimelineStore::Problem problem)
+{
+    switch (problem) {
+    case TimelineStore::Problem::Damaged:
+        return CacheShelf::tr(
+            "The timeline from last time could not be read. Its file was renamed, and a new "
+            "timeline begins.");
+    case TimelineStore::Problem::Newer:
+        return CacheShelf::tr(
+            "The timeline from last time was saved by a newer version of Etcdscope. Its file "
+            "was renamed, and a new timeline begins.");
+    case TimelineStore::Problem::NotWritten:
+        return CacheShelf::tr("The timeline cannot be saved to disk. It lasts until this tab is closed.");
+    }
+    return {};
+}
+
+/// A program that is killed while it writes may leave a file with a longer ending.
+bool isLeftOver(const QFileInfo &file)
+{
+    const QString ending = file.completeSuffix();
+    if (ending.endsWith(u".lock")) // its owner removes it, or else the next one
+        return false;
+    const bool isWhole = ending == cacheEnding || ending == timelineEnding ||
+                         file.suffix().startsWith(u"damaged") || file.suffix().startsWith(u"newer");
+    return file.lastModified().secsTo(QDateTime::currentDateTime()) > (isWhole ? 30 * 86'400 : 60);
+}
+
 } // namespace
 
 CacheShelf::CacheShelf(const QString &stateFolder, const ProfileStore &profiles, QObject *parent)
     : QObject(parent)
     , m_folder(QDir(stateFolder).filePath(QStringLiteral("names")))
+    , m_timelines(QDir(stateFolder).filePath(QStringLiteral("timelines")))
     , m_preferences(QDir(stateFolder).filePath(QStringLiteral("preferences")))
     , m_profiles(profiles)
 {
@@ -87,9 +119,13 @@ IndexCache *CacheShelf::provide(Session &session)
               shelfName({.name = {}, .endpoints = settings.endpoints, .tunnel = settings.tunnel})});
         return nullptr;
     }
-    IndexCache &cache = session.cacheKeysIn(QDir(m_folder).filePath(fileName(settings)));
-    if (!settings.profile.isNull())
+    IndexCache &cache = session.cacheKeysIn(QDir(m_folder).filePath(fileName(settings, cacheEnding)));
+    auto *const store =
+        new TimelineStore(QDir(m_timelines).filePath(fileName(settings, timelineEnding)), &session);
+    if (!settings.profile.isNull()) {
         m_caches.insert(settings.profile, &cache);
+        m_stores.insert(settings.profile, store);
+    }
     return &cache;
 }
 
@@ -98,6 +134,12 @@ void CacheShelf::tellOf(const IndexCache &cache, SessionView &view)
     connect(&cache, &IndexCache::ignored, &view, [&view](IndexCache::Flaw flaw, const QString &detail) {
         view.showIgnoredCache(flawText(flaw), detail);
     });
+    connect(view.session().findChild<TimelineStore *>(), &TimelineStore::problemFound, &view,
+            [&view](TimelineStore::Problem problem, const QString &detail) {
+                view.messages().show("timeline file", {.severity = MessageBar::Severity::Warning,
+                                                       .text = timelineProblemText(problem),
+                                                       .details = detail});
+            });
 }
 
 void CacheShelf::tidy(const QStringList &unwanted)
@@ -114,18 +156,21 @@ void CacheShelf::tidy(const QStringList &unwanted)
         if (*one && !m_consenting.contains(one.key()))
             (*one)->withdrawConsent();
     }
-    QThreadPool::globalInstance()->start([folder = m_folder, consenting = m_consenting, unwanted] {
-        for (const QFileInfo &file : QDir(folder).entryInfoList(QDir::Files)) {
-            const QUuid profile = profileOf(file);
-            const auto isNamed = [&](const QString &name) { return file.baseName().startsWith(name); };
-            const qint64 age = file.lastModified().secsTo(QDateTime::currentDateTime());
-            // A program that is killed while it writes may leave a file with a longer ending.
-            const qint64 longestAge = file.completeSuffix() == cacheEnding ? 30 * 86'400 : 60;
-            if (std::ranges::any_of(unwanted, isNamed) || age > longestAge ||
-                (!profile.isNull() && !consenting.contains(profile)))
-                QFile::remove(file.filePath());
-        }
-    });
+    for (auto one = m_stores.cbegin(); one != m_stores.cend(); ++one) {
+        if (*one && !m_consenting.contains(one.key()))
+            (*one)->withdrawConsent();
+    }
+    QThreadPool::globalInstance()->start(
+        [names = m_folder, timelines = m_timelines, consenting = m_consenting, unwanted] {
+            for (const QFileInfo &file :
+                 QDir(names).entryInfoList(QDir::Files) + QDir(timelines).entryInfoList(QDir::Files)) {
+                const QUuid profile = profileOf(file);
+                const auto isNamed = [&](const QString &name) { return file.baseName().startsWith(name); };
+                if (std::ranges::any_of(unwanted, isNamed) || isLeftOver(file) ||
+                    (!profile.isNull() && !consenting.contains(profile)))
+                    QFile::remove(file.filePath());
+            }
+        });
 }
 
 } // namespace etcdscope

@@ -14,10 +14,12 @@ class IndexCache;
 class ProfileStore;
 class Session;
 class SessionView;
+class TimelineStore;
 
-/// The folder with the key names of all connections, a file for each; see IndexCache. A file is deleted as
-/// soon as its connection keeps nothing on disk or is removed, and after 30 days without a change. The
-/// shelf also deletes the recent keys of such a connection, and the preferences of a removed one.
+/// The folders with the key names and the timelines of all connections, a file for each; see IndexCache and
+/// TimelineStore. A file is deleted as soon as its connection keeps nothing on disk or is removed, and after
+/// 30 days without a change. The shelf also deletes the recent keys of such a connection, and the preferences
+/// of a removed one.
 class CacheShelf final : public QObject
 {
     Q_OBJECT
@@ -28,9 +30,10 @@ public:
     CacheShelf(const QString &stateFolder, const ProfileStore &profiles, QObject *parent = nullptr);
     ~CacheShelf() override;
 
-    /// Gives a session that is not open yet its cache. Without consent, deletes its file and returns null.
+    /// Gives a session that is not open yet its cache and the store of its timeline. Without consent, deletes
+    /// its files and returns null.
     [[nodiscard]] IndexCache *provide(Session &session);
-    /// Lets the view say why its cache was not used.
+    /// Lets the view say why its cache was not used, and what is wrong with the file of its timeline.
     static void tellOf(const IndexCache &cache, SessionView &view);
 
 private:
@@ -38,12 +41,14 @@ private:
     void tidy(const QStringList &unwanted = {});
 
     const QString m_folder;
+    const QString m_timelines;   // a folder
     const QString m_preferences; // a folder
     const ProfileStore &m_profiles;
     QSet<QUuid> m_removed;
     QSet<QUuid> m_known;
     QSet<QUuid> m_consenting;
     QMultiHash<QUuid, QPointer<IndexCache>> m_caches; // by profile
+    QMultiHash<QUuid, QPointer<TimelineStore>> m_stores;
 };
 
 } // namespace etcdscope

@@ -1,12 +1,17 @@
 etcdscope_room(
   timeline
   SOURCES
+  clusterobserver.cpp
+  clusterobserver.h
+  clusterobservermembers.cpp
+  clusterobserverraft.cpp
   compactionlog.cpp
   compactionlog.h
   foldertally.cpp
   foldertally.h
   keysobserver.cpp
   keysobserver.h
+  knowncluster.h
   logset.cpp
   logset.h
   ownwrites.cpp
@@ -15,13 +20,23 @@ etcdscope_room(
   rangedeletions.h
   revisionchanges.cpp
   revisionchanges.h
+  samehistory.cpp
+  samehistory.h
+  savedtimeline.cpp
+  savedtimeline.h
   surgedetector.cpp
   surgedetector.h
+  timeline.cpp
   timeline.h
   timelineevent.h
   timelineexcerpt.cpp
   timelineexcerpt.h
+  timelinekeeper.cpp
+  timelinekeeper.h
+  timelinerecorder.cpp
   timelinerecorder.h
+  timelinestore.cpp
+  timelinestore.h
   writeobserver.cpp
   writeobserver.h
   USES

@@ -6,6 +6,7 @@
 #include <QObject>
 #include <QString>
 
+#include <functional>
 #include <memory>
 #include <vector>
 
@@ -49,6 +50,22 @@ struct TimelineChart
     double limit = 0; ///< 0 = none
 };
 
+/// All that a Timeline has. A plain value.
+struct TimelineContents
+{
+    struct Series
+    {
+        TimelineChart::Kind kind = TimelineChart::Kind::DatabaseSize;
+        TimelineChart::Line line = {};
+    };
+
+    std::vector<TimelineEvent> events = {};
+    qint64 droppedEvents = 0;
+    std::vector<TimeSpan> seen = {};
+    std::vector<Series> series = {}; ///< by kind and member
+    double quota = 0;
+};
+
 /// What was seen of one cluster: events, figures, and the times when somebody looked. It is bounded: old
 /// figures become coarser, and the oldest events leave.
 class Timeline final : public QObject
@@ -57,6 +74,11 @@ class Timeline final : public QObject
     Q_DISABLE_COPY_MOVE(Timeline)
 
 public:
+    static constexpr size_t maxEvents = 10'000;
+    static constexpr size_t maxSeenSpans = 2'000;
+    static constexpr size_t maxSeries = 96;
+    static constexpr size_t maxPoints = 4'096; ///< in a series
+
     explicit Timeline(QObject *parent = nullptr);
     ~Timeline() override;
 
@@ -69,7 +91,18 @@ public:
     void addFigure(TimelineChart::Kind kind, const QString &member, TimeSpan span, double value);
     /// Somebody looked during this span.
     void addSeen(TimeSpan span);
+    /// The lowest quota of the members, in bytes.
+    void setQuota(double bytes);
+    /// Calls `change` for each event. It must leave `id` and `latest` as they are.
+    void changeEvents(const std::function<void(TimelineEvent &)> &change);
+    /// The cluster has another history: sets the revisions of all events to 0.
+    void forgetRevisions();
+    /// Adds what an earlier session has seen. Its events get consecutive ids; returns the first.
+    quint64 takeEarlier(TimelineContents earlier);
 
+    [[nodiscard]] const TimelineContents &contents() const;
+    /// Null if there is no such event. Valid until the events change.
+    [[nodiscard]] const TimelineEvent *find(quint64 id) const;
     [[nodiscard]] const std::vector<TimelineEvent> &events() const; ///< by `latest`, oldest first
     [[nodiscard]] qint64 droppedEvents() const;
     /// Oldest first. Nobody looked before, between and after them.

@@ -14,6 +14,7 @@ namespace etcdscope {
 class Session;
 
 /// Fills the timeline of a session from its monitor, its watch and its own work, whichever page is shown.
+/// If the session has a TimelineStore as its child, the timeline goes on from the one that is saved there.
 class TimelineRecorder final : public QObject
 {
     Q_OBJECT
@@ -34,6 +35,9 @@ public:
     [[nodiscard]] TimelineSources sources() const;
     /// The timeline is saved on disk, and comes back at the next start.
     [[nodiscard]] bool isKept() const;
+
+signals:
+    void keptChanged();
 
 private:
     class Private;

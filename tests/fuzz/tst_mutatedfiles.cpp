@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/savedwork.h"
 #include "core/keys/indexfile.h"
+#include "core/timeline/savedtimeline.h"
 #include "core/transfer/copyjob.h"
 #include "core/watch/watchevent.h"
 #include "places.h"
@@ -106,6 +107,18 @@ private slots:
         parseMutations(file.sliced(head.size() + sha256Size), [&](const QByteArray &body) {
             const Result<SavedWork> read = SavedWork::fromBytes(head + withSha256(body));
             if (read && !SavedWork::fromBytes(read->toBytes()))
+                QTest::qFail("what was read cannot be saved again", __FILE__, __LINE__);
+            return bool(read);
+        });
+    }
+
+    void savedTimeline()
+    {
+        const QByteArray file = releasedFile(u"../timeline-1/cluster.timeline"_s);
+        const QByteArray head = firstLine(file);
+        parseMutations(file.sliced(head.size() + sha256Size), [&](const QByteArray &body) {
+            const Result<SavedTimeline> read = SavedTimeline::fromBytes(head + withSha256(body));
+            if (read && !SavedTimeline::fromBytes(read->toBytes()))
                 QTest::qFail("what was read cannot be saved again", __FILE__, __LINE__);
             return bool(read);
         });

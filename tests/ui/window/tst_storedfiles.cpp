@@ -5,6 +5,7 @@
 #include "core/models/keytreemodel.h"
 #include "core/preferences/preferences.h"
 #include "core/profiles/profiledocument.h"
+#include "core/timeline/savedtimeline.h"
 #include "core/transfer/copyjob.h"
 #include "core/watch/replay.h"
 #include "tests/support/keysaccess.h"
@@ -246,6 +247,31 @@ private slots:
         replay.resume();
         QTRY_VERIFY(replay.state() == EventSource::State::Ended);
         QCOMPARE(log.end(), 6);
+    }
+
+    void timelineOfVersion1()
+    {
+        using enum TimelineEvent::Kind;
+        const QByteArray bytes = bytesOf(storedPath(u"timeline-1/cluster.timeline"_s));
+        const Result<SavedTimeline> saved = SavedTimeline::fromBytes(bytes);
+        QVERIFY(saved);
+        const std::vector<TimelineEvent> &events = saved->contents.events;
+        QVERIFY(std::ranges::equal(events, std::array{AlarmRaised, MemberRestarted, Burst, OwnAction}, {},
+                                   &TimelineEvent::kind));
+        QVERIFY(events[0].isOngoing && events[0].earliest == 0 && events[0].words == u"NOSPACE");
+        QVERIFY(events[1].member == u"zürich" && events[1].seconds == 12.5);
+        QVERIFY(events[2].key == "/shop/\xff/" && events[2].isFolder && events[2].count == 860);
+        QVERIFY(events[2].firstRevision == 41 && events[2].lastRevision == 900);
+        QVERIFY(events[3].source == TimelineEvent::Source::You && events[3].bytes == 4'096);
+        QCOMPARE(saved->contents.series.at(0).line.points.at(1).value, 40'960);
+        QVERIFY(saved->contents.series.at(1).kind == TimelineChart::Kind::RoundTrip);
+        QCOMPARE(saved->contents.seen.at(0).end, 1'760'000'060'000);
+        const KnownMember &member = saved->cluster.members.at(0);
+        QVERIFY(member.version == "3.5.21" && member.presence == KnownMember::Presence::Runs);
+        QVERIFY(saved->cluster.leaderId == member.id && member.isNearQuota && member.raftIndex == 950);
+        QVERIFY(saved->witness.change.key == "/shop/a" && saved->witness.change.modRevision == 899);
+        QCOMPARE(saved->marks.at(1).revision, 900);
+        QCOMPARE(saved->toBytes(), bytes);
     }
 };
 

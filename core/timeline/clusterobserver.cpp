@@ -1,0 +1,381 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/timeline/clusterobserver.h"
+
+#include "core/cluster/clustermonitor.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstdlib>
+#include <utility>
+
+namespace etcdscope {
+
+ClusterObserver::ClusterObserver(Timeline &timeline)
+    : m_timeline(timeline)
+{
+}
+
+quint64 ClusterObserver::recall(KnownCluster known, TimelineContents contents)
+{
+    using enum TimelineEvent::Kind;
+    m_known = std::move(known);
+    for (const KnownMember &member : m_known.members)
+        m_tracks[member.id].wasUnseen = true;
+    const quint64 count = contents.events.size();
+    const quint64 firstId = m_timeline.takeEarlier(std::move(contents));
+    // The next look shows whether these go on. All others have ended with that session.
+    m_timeline.changeEvents([&](TimelineEvent &event) {
+        if (!event.isOngoing || event.id < firstId || event.id >= firstId + count)
+            return;
+        const auto member = std::ranges::find(m_known.members, event.member,
+                                              [this](const KnownMember &one) { return nameOf(one.id); });
+        if (event.kind == AlarmRaised)
+            m_alarmEvents[event.words] = event.id;
+        else if (event.kind == LeaderLost)
+            m_leaderlessEvent = event.id;
+        else if (event.kind == MemberStopped && member != m_known.members.end())
+            m_tracks[member->id].stopEvent = event.id;
+        else
+            event.isOngoing = false;
+    });
+    m_wasLeaderless = m_leaderlessEvent != 0;
+    return firstId;
+}
+
+void ClusterObserver::look(const ClusterState &state, Moment now, Connection connection)
+{
+    followClock(now);
+    m_isInDoubt = false;
+    if (connection.revision > 0 && now.steady - m_restoreSeenAt > 10'000)
+        m_restoreSeenAt = 0;
+
+    qint64 answeredAt = 0;
+    for (const MemberState &one : state.members)
+        answeredAt = isFresh(one) ? std::max(answeredAt, one.answeredAt) : answeredAt;
+    if (answeredAt == 0) {
+        doubt(m_answersSince);
+        if (std::ranges::none_of(state.members, &MemberState::isKnownToRun))
+            followSilence(state, connection.answers);
+        return;
+    }
+    m_silentSince = 0;
+    const qint64 lastReached = m_known.reachedAt;
+    noteReached(answeredAt);
+    if (hasOtherHistory(state)) {
+        tellRestore(m_known.revision, lastReached - ClusterMonitor::readingInterval);
+        m_restoreSeenAt = now.steady;
+        return;
+    }
+    if (!isAheadOfKeys())
+        m_known.revision = std::max(m_known.revision, connection.revision);
+    for (const MemberState &one : state.members) {
+        if (!isFresh(one) || !one.answers())
+            continue;
+        m_known.id = m_known.id == 0 ? one.status->clusterId : m_known.id;
+        m_known.revision = std::max(m_known.revision, one.status->position.value);
+    }
+
+    followList(state);
+    for (const MemberState &one : state.members) {
+        if (KnownMember *const known = findKnown(one.member.id))
+            followMember(state, one, *known);
+    }
+    followLeader(state);
+    followAlarms(state);
+    addFigures(state);
+}
+
+// --- telling ---
+
+qint64 ClusterObserver::askedAt(const MemberState &one) const
+{
+    const double roundTrip = one.now[Figure::RoundTrip];
+    return wallOf(one.answeredAt) -
+           (one.answers() && roundTrip > 0 ? qint64(std::ceil(roundTrip * 1'000)) : 0);
+}
+
+bool ClusterObserver::isFresh(const MemberState &one) const
+{
+    return one.isKnownToRun() && one.answeredAt > m_answersSince;
+}
+
+const Metrics *ClusterObserver::freshMetrics(const MemberState &one) const
+{
+    return !one.metrics.empty() && one.metrics.back().first > m_answersSince ? &one.metrics.back().second
+                                                                             : nullptr;
+}
+
+KnownMember *ClusterObserver::findKnown(quint64 id)
+{
+    const auto found = std::ranges::find(m_known.members, id, &KnownMember::id);
+    return found == m_known.members.end() ? nullptr : &*found;
+}
+
+QString ClusterObserver::nameOf(quint64 id)
+{
+    const KnownMember *const known = findKnown(id);
+    return known && !known->name.isEmpty() ? known->name : id == 0 ? QString() : QString::number(id, 16);
+}
+
+TimelineEvent ClusterObserver::eventSince(TimelineEvent::Kind kind, qint64 earliest, quint64 memberId)
+{
+    return {.kind = kind, .earliest = earliest, .latest = m_now.wall, .member = nameOf(memberId)};
+}
+
+void ClusterObserver::expect(const Request &request)
+{
+    constexpr size_t maxRequests = 32;
+    if (m_requests.size() == maxRequests)
+        m_requests.erase(m_requests.begin());
+    m_requests.push_back(request);
+}
+
+void ClusterObserver::dropLastRequest()
+{
+    if (!m_requests.empty())
+        m_requests.pop_back();
+}
+
+void ClusterObserver::attribute(TimelineEvent &event, quint64 memberId, const QStringList &peerUrls)
+{
+    const auto isCause = [&](const Request &request) {
+        return request.kind == event.kind && request.memberId == memberId &&
+               std::ranges::is_permutation(request.peerUrls, peerUrls) &&
+               (request.alarm.isEmpty() || request.alarm == event.words) && request.sentAt <= event.latest &&
+               event.latest - request.sentAt < 60'000;
+    };
+    const auto cause = std::ranges::find_if(m_requests, isCause);
+    if (cause == m_requests.end())
+        return;
+    event.source = TimelineEvent::Source::You;
+    event.earliest = std::max(event.earliest, cause->sentAt);
+    std::erase_if(m_requests, isCause);
+}
+
+quint64 ClusterObserver::tell(TimelineEvent event)
+{
+    if (event.earliest > event.latest ||
+        event.earliest < 0) // the clock was set back since an earlier session
+        event.earliest = 0;
+    if (event.isOngoing)
+        event.end = m_now.wall;
+    if (event.latest - event.earliest <= longestExactSpan && event.kind != TimelineEvent::Kind::Restored)
+        event.firstRevision = event.lastRevision = m_known.revision;
+    return m_timeline.add(std::move(event));
+}
+
+void ClusterObserver::prolong(quint64 id)
+{
+    const TimelineEvent *const found = m_timeline.find(id);
+    if (!found || found->end >= m_now.wall)
+        return;
+    TimelineEvent event = *found;
+    event.end = m_now.wall;
+    event.lastRevision = event.firstRevision == 0 ? 0 : m_known.revision;
+    m_timeline.update(event);
+}
+
+void ClusterObserver::conclude(quint64 &id, qint64 end)
+{
+    if (const TimelineEvent *const found = m_timeline.find(std::exchange(id, 0))) {
+        TimelineEvent event = *found;
+        event.isOngoing = false;
+        event.end = end == 0 ? event.end : std::max(end, event.latest);
+        m_timeline.update(event);
+    }
+}
+
+void ClusterObserver::doubt(qint64 since)
+{
+    m_isInDoubt |= since != 0 && m_now.steady - since < longestDoubt;
+}
+
+// --- looking and not looking ---
+
+void ClusterObserver::followClock(Moment now)
+{
+    const Moment before = std::exchange(m_now, now);
+    if (before.steady == 0)
+        return;
+    const qint64 passed = now.steady - before.steady;
+    const qint64 leap = now.wall - before.wall - passed;
+    if (passed <= ClusterMonitor::longestReadingInterval && std::abs(leap) < 1'000)
+        return;
+    interrupt();
+    conclude(m_lostEvent);
+    m_answersSince = now.steady;
+    m_silentSince = 0;
+    if (leap > -1'000) // a leap forward may be sleep, where the steady clock stands still on some systems
+        return;
+    const auto shift = [leap](std::initializer_list<qint64 *> times) {
+        for (qint64 *time : times)
+            *time += *time == 0 ? 0 : leap;
+    };
+    shift({&m_known.reachedAt, &m_known.listAt, &m_known.leaderAt, &m_known.alarmsAt});
+    for (KnownMember &one : m_known.members)
+        shift(
+            {&one.presenceAt, &one.versionAt, &one.processAt, &one.processSince, &one.sizeAt, &one.quotaAt});
+}
+
+void ClusterObserver::interrupt()
+{
+    m_wasInterrupted = true;
+    m_reachedSince = m_seenUntil = m_leaderlessSince = m_healthSince = 0;
+    m_readingAt = {};
+    for (auto &[id, track] : m_tracks) {
+        track.wasUnseen = true;
+        track.isStopTimed = false;
+        track.silenceNoticedAt = track.backAt = 0;
+        track.readingAt = {};
+        if (track.comeback)
+            track.returnEvent = tell(*std::exchange(track.comeback, std::nullopt));
+    }
+}
+
+void ClusterObserver::noteReached(qint64 answeredAt)
+{
+    m_wasReached = true;
+    conclude(m_lostEvent, wallOf(answeredAt));
+    if (m_reachedSince == 0)
+        m_reachedSince = m_now.steady;
+    m_known.reachedAt = wallOf(answeredAt);
+    m_timeline.addSeen({m_seenUntil == 0 ? m_now.wall : m_seenUntil, m_now.wall});
+    m_seenUntil = m_now.wall;
+}
+
+/// No member answers.
+void ClusterObserver::followSilence(const ClusterState &state, bool isEndpointAnswering)
+{
+    if (m_silentSince == 0) {
+        m_silentSince = m_now.steady;
+        m_unansweredAt = 0;
+        for (const MemberState &one : state.members)
+            m_unansweredAt = std::max(m_unansweredAt, one.unansweredAt);
+    }
+    if (!state.members.empty())
+        doubt(m_silentSince);
+    constexpr qint64 endpointDelay = 4'000; // the session needs up to 3 s to notice a silence
+    if (isEndpointAnswering) {
+        if (state.members.empty() || m_now.steady - m_silentSince > endpointDelay) {
+            m_unansweredAt = 0;
+            noteReached(m_now.steady - endpointDelay);
+        }
+        return;
+    }
+    if (m_lostEvent != 0)
+        return prolong(m_lostEvent);
+    // A computer that wakes up needs a moment to find its network.
+    if (!m_wasReached || m_now.steady - m_silentSince < 1'000 || m_now.steady - m_answersSince < 5'000)
+        return;
+    TimelineEvent lost = eventSince(TimelineEvent::Kind::ConnectionLost, m_known.reachedAt);
+    if (m_unansweredAt > m_answersSince)
+        lost.latest = std::clamp(wallOf(m_unansweredAt), std::min(lost.earliest, lost.latest), lost.latest);
+    lost.isOngoing = true;
+    interrupt();
+    m_lostEvent = tell(lost);
+}
+
+// --- restores ---
+
+/// The log of a member never goes back within one history, and a restore begins it anew.
+bool ClusterObserver::hasOtherHistory(const ClusterState &state)
+{
+    bool hasOtherId = false;
+    bool hasSameId = false;
+    for (const MemberState &one : state.members) {
+        if (!isFresh(one) || !one.answers())
+            continue;
+        const MemberStatus &status = *one.status;
+        if (m_known.id != 0 && status.clusterId != 0)
+            (status.clusterId == m_known.id ? hasSameId : hasOtherId) = true;
+        // Only a question that was sent after the former answer came is sure to get a newer one.
+        const KnownMember *const known = findKnown(one.member.id);
+        if (known && status.leaderId != 0 && askedAt(one) > wallOf(m_tracks[known->id].answeredAt) &&
+            ((status.term != 0 && status.term < known->term) ||
+             (status.raftIndex != 0 && status.raftIndex < known->raftIndex)))
+            return true;
+    }
+    if (hasSameId || hasOtherId)
+        return !hasSameId;
+    return state.isListed && m_known.listAt != 0 && !m_known.members.empty() &&
+           std::ranges::none_of(m_known.members, [&](const KnownMember &one) { return state.find(one.id); });
+}
+
+void ClusterObserver::noteOtherHistory(qint64 revision, qint64 seenAt, Moment now)
+{
+    followClock(now);
+    if (std::exchange(m_restoreSeenAt, 0) == 0)
+        tellRestore(revision, seenAt);
+    else
+        m_timeline.forgetRevisions(); // the keys may have brought more events since
+}
+
+/// The next look is a first one, except for the processes: those of a restored cluster have restarted.
+void ClusterObserver::tellRestore(qint64 revision, qint64 seenAt)
+{
+    TimelineEvent restored = eventSince(TimelineEvent::Kind::Restored, seenAt);
+    restored.count = revision;
+    m_timeline.forgetRevisions();
+    tell(restored);
+    conclude(m_leaderlessEvent);
+    m_known = {
+        .reachedAt = m_known.reachedAt, .members = std::move(m_known.members), .alarmsAt = m_known.alarmsAt};
+    for (KnownMember &one : m_known.members) {
+        one.term = 0;
+        one.raftIndex = one.size = one.quotaAt = 0;
+    }
+    m_removed.clear();
+    m_leaderEvent = 0;
+    m_wasLeaderless = false;
+    m_leaderlessSince = m_alarmsIndex = 0;
+    m_readingAt = {};
+    m_answersSince = m_restoredAt = m_now.steady;
+    m_isInDoubt = true;
+}
+
+// --- figures ---
+
+void ClusterObserver::addFigures(const ClusterState &state)
+{
+    using Kind = TimelineChart::Kind;
+    if (!state.isListed && !state.listError) // the names are still to come
+        return;
+    // A span begins exactly where the former one has ended, however the two clocks drift.
+    const auto advance = [this](Moment &before, qint64 time) {
+        const Moment former = std::exchange(before, {wallOf(time), time});
+        const bool follows =
+            former.steady != 0 && time - former.steady <= ClusterMonitor::longestReadingInterval;
+        return TimeSpan{follows ? former.wall : before.wall, before.wall};
+    };
+    qint64 readingAt = 0;
+    double quota = 0;
+    for (const MemberState &one : state.members) {
+        if (one.now[Figure::Quota] > 0 && (quota == 0 || one.now[Figure::Quota] < quota))
+            quota = one.now[Figure::Quota];
+        if (one.history.empty() || !findKnown(one.member.id))
+            continue;
+        const Reading &reading = one.history.back();
+        Moment &before = m_tracks[one.member.id].readingAt;
+        if (reading.time <= std::max(before.steady, m_reachedSince - 1))
+            continue;
+        readingAt = reading.time;
+        const TimeSpan span = advance(before, reading.time);
+        for (const auto &[kind, figure] : {std::pair{Kind::DatabaseSize, Figure::DatabaseSize},
+                                           {Kind::Memory, Figure::Memory},
+                                           {Kind::LogSync, Figure::LogSync},
+                                           {Kind::Commit, Figure::Commit},
+                                           {Kind::Calls, Figure::Calls},
+                                           {Kind::RoundTrip, Figure::RoundTrip}})
+            m_timeline.addFigure(kind, nameOf(one.member.id), span, reading[figure]);
+    }
+    if (quota > 0)
+        m_timeline.setQuota(quota);
+    if (readingAt <= m_readingAt.steady || m_known.revision == 0)
+        return;
+    const TimeSpan span = advance(m_readingAt, readingAt);
+    const qint64 writes = m_known.revision - std::exchange(m_readingRevision, m_known.revision);
+    if (span.end > span.begin)
+        m_timeline.addFigure(Kind::Writes, {}, span, double(writes) * 1'000 / double(span.end - span.begin));
+}
+
+} // namespace etcdscope

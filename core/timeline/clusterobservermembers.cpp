@@ -1,0 +1,351 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// What a ClusterObserver tells of single members.
+#include "core/cluster/clustermonitor.h"
+#include "core/timeline/clusterobserver.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+// In milliseconds.
+constexpr qint64 peerReportAge = 3 * ClusterMonitor::readingInterval; // of what members say of their peers
+constexpr qint64 memberListAge = 3 * ClusterMonitor::readingInterval + 1'000;
+constexpr qint64 metricsPatience = ClusterMonitor::readingInterval + 500;
+
+constexpr double notedQuotaShare = 0.8;
+constexpr qsizetype longestMemberText = 256;
+
+} // namespace
+
+// --- the list ---
+
+void ClusterObserver::followList(const ClusterState &state)
+{
+    using enum TimelineEvent::Kind;
+    const bool isListNew = state.isListed && state.listedAt > m_restoredAt;
+    if (!isListNew && state.isListed && !state.listError)
+        return doubt(m_restoredAt); // these are the members of the former history
+    // A member without a leader may not know of the last changes.
+    const bool isCutOff = state.leaderId == 0 && std::ranges::any_of(state.members, &MemberState::answers);
+    const qint64 earliest = m_known.listAt;
+    const bool compares = isListNew && earliest != 0;
+    if (isListNew && !(compares && isCutOff))
+        followRemovals(state, earliest);
+
+    for (const MemberState &one : state.members) {
+        const Member &member = one.member;
+        KnownMember *known = findKnown(member.id);
+        if (!known && ((earliest != 0 && !isListNew) || std::ranges::count(m_removed, member.id) > 0))
+            continue;
+        const bool hasJoined = !known && compares;
+        if (!known)
+            known =
+                &m_known.members.emplace_back(KnownMember{.id = member.id, .isLearner = member.isLearner});
+        Track &track = m_tracks[member.id];
+        if (!member.name.isEmpty() && known->name != member.name)
+            known->name = member.name.left(longestMemberText);
+
+        if (hasJoined) {
+            known->presence = KnownMember::Presence::New;
+            TimelineEvent joined = eventSince(MemberJoined, earliest, member.id);
+            joined.words = member.isLearner ? QStringLiteral("learner") : QString();
+            attribute(joined, 0, member.peerUrls);
+            track.joinEvent = tell(joined);
+        }
+        if (const TimelineEvent *const told =
+                known->name.isEmpty() ? nullptr : m_timeline.find(std::exchange(track.joinEvent, 0))) {
+            TimelineEvent named = *told;
+            named.member = known->name;
+            m_timeline.update(named);
+        }
+
+        if (state.listHidesLearners ? !freshMetrics(one) : !isListNew)
+            continue;
+        if (!compares || (member.isLearner && state.listHidesLearners)) {
+            known->isLearner = member.isLearner;
+        } else if (known->isLearner && !member.isLearner) {
+            known->isLearner = false;
+            TimelineEvent promoted = eventSince(MemberPromoted, earliest, member.id);
+            attribute(promoted, member.id);
+            tell(promoted);
+        }
+    }
+
+    if (!isListNew || (compares && isCutOff))
+        return;
+    // The monitor does not list again while the raft log shows that the members are the same.
+    const bool isFollowed = !state.listError && m_now.steady - m_reachedSince > memberListAge;
+    m_known.listAt =
+        std::max({m_known.listAt, isFollowed ? m_now.wall - memberListAge : 0,
+                  state.listedAt > m_answersSince || earliest == 0 ? wallOf(state.listedAt) : 0});
+}
+
+/// Without an earlier list, those that are not listed are only forgotten.
+void ClusterObserver::followRemovals(const ClusterState &state, qint64 earliest)
+{
+    constexpr size_t maxRemoved = 64;
+    const auto isGone = [&state](const KnownMember &one) { return !state.find(one.id); };
+    for (const KnownMember &known : m_known.members) {
+        if (!isGone(known))
+            continue;
+        conclude(m_tracks[known.id].stopEvent);
+        m_tracks.erase(known.id);
+        if (earliest == 0)
+            continue;
+        TimelineEvent removed = eventSince(TimelineEvent::Kind::MemberRemoved, earliest, known.id);
+        attribute(removed, known.id);
+        tell(removed);
+        if (m_removed.size() == maxRemoved)
+            m_removed.erase(m_removed.begin());
+        m_removed.push_back(known.id);
+    }
+    std::erase_if(m_known.members, isGone);
+}
+
+// --- stops and starts ---
+
+void ClusterObserver::followMember(const ClusterState &state, const MemberState &one, KnownMember &known)
+{
+    using enum MemberState::Reach;
+    Track &track = m_tracks[known.id];
+    if (one.reach == NeverStarted)
+        known.presence = KnownMember::Presence::New;
+    if (one.reach == Down)
+        followAbsence(state, one, known);
+    else if (one.reach == Hidden && (!m_wasInterrupted || m_now.steady - m_reachedSince > longestDoubt))
+        notePresence(known, m_now.wall - peerReportAge, m_now.steady);
+    if (!isFresh(one)) {
+        if (track.comeback)
+            track.returnEvent = tell(*std::exchange(track.comeback, std::nullopt));
+        return;
+    }
+
+    const qint64 asked = askedAt(one);
+    notePresence(known, asked, one.answeredAt);
+    followProcess(one, known);
+    followSize(one, known);
+    followQuota(one, known);
+    // The monitor may put a status of the pulse in place of this answer, which is not exactly as old.
+    const bool isNewAnswer = std::exchange(track.answeredAt, one.answeredAt) != one.answeredAt;
+    if (!one.answers())
+        return;
+    if (isNewAnswer && one.status->leaderId != 0) {
+        known.term = one.status->term;
+        known.raftIndex = one.status->raftIndex;
+    }
+    const QByteArray version = one.status->version.left(longestMemberText);
+    if (version.isEmpty() || !isNewAnswer)
+        return;
+    if (!known.version.isEmpty() && known.version != version) {
+        TimelineEvent changed = eventSince(TimelineEvent::Kind::VersionChanged, known.versionAt, known.id);
+        changed.words = QString::fromUtf8(version);
+        changed.formerWords = QString::fromUtf8(known.version);
+        tell(changed);
+    }
+    known.version = version;
+    known.versionAt = asked;
+}
+
+/// A silence counts once another member has answered after it. Otherwise it may be the connection.
+void ClusterObserver::followAbsence(const ClusterState &state, const MemberState &one, KnownMember &known)
+{
+    using enum KnownMember::Presence;
+    Track &track = m_tracks[known.id];
+    const bool isAsked = one.unansweredAt != 0 && (one.answeredAt != 0 || !known.version.isEmpty());
+    // Of a member that cannot be reached from here only its peers tell, and they may be the ones cut off.
+    if (known.presence == New || (!isAsked && state.leaderId == 0))
+        return;
+    if (state.isListed && state.listedAt <= m_restoredAt && !state.listError)
+        return;
+    // After an interruption, each member needs a new connection first.
+    const qint64 judgedFrom = m_wasInterrupted ? m_reachedSince + 3'000 : 0;
+    if ((isAsked ? one.unansweredAt : m_now.steady) < judgedFrom)
+        return doubt(known.presence == Away ? 0 : m_reachedSince);
+
+    if (known.presence != Away) {
+        if (track.silenceNoticedAt == 0) {
+            track.silenceNoticedAt = m_now.steady;
+            track.silentSince = isAsked ? one.unansweredAt : m_now.steady;
+        }
+        const bool hasWitness = std::ranges::any_of(state.members, [&](const MemberState &other) {
+            return isFresh(other) && other.answeredAt > track.silenceNoticedAt;
+        });
+        const qint64 patience = isAsked ? 500 : ClusterMonitor::readingInterval + 500;
+        if (!hasWitness || m_now.steady - track.silenceNoticedAt < patience)
+            return doubt(isAsked && known.presence == Runs ? track.silenceNoticedAt : 0);
+        if (known.presence == Runs) {
+            TimelineEvent stopped =
+                eventSince(TimelineEvent::Kind::MemberStopped, known.presenceAt, known.id);
+            stopped.latest = std::clamp(wallOf(track.silentSince), std::min(stopped.earliest, stopped.latest),
+                                        stopped.latest);
+            stopped.isOngoing = true;
+            track.stopEvent = tell(stopped);
+            track.isStopTimed = !track.wasUnseen;
+        }
+        known.presence = Away;
+        track.silenceNoticedAt = track.backAt = 0;
+        track.returnEvent = 0;
+    }
+    known.presenceAt =
+        std::max(known.presenceAt, isAsked ? wallOf(one.unansweredAt) : m_now.wall - peerReportAge);
+    prolong(track.stopEvent);
+}
+
+/// The member ran at `trueAt` or later. That became known at the steady time `seenAt`.
+void ClusterObserver::notePresence(KnownMember &known, qint64 trueAt, qint64 seenAt)
+{
+    Track &track = m_tracks[known.id];
+    const bool wasAway = known.presence == KnownMember::Presence::Away;
+    const bool wasUnseen = std::exchange(track.wasUnseen, false);
+    if (std::exchange(track.silenceNoticedAt, 0) != 0 || wasUnseen || wasAway)
+        track.backAt = seenAt;
+    if (wasAway) {
+        TimelineEvent back = eventSince(TimelineEvent::Kind::MemberReturned, known.presenceAt, known.id);
+        back.latest = wallOf(seenAt);
+        const TimelineEvent *const stopped = m_timeline.find(track.stopEvent);
+        if (stopped && std::exchange(track.isStopTimed, false))
+            back.seconds = double(back.latest - stopped->latest) / 1'000;
+        conclude(track.stopEvent, wasUnseen ? 0 : back.latest);
+        track.comeback = back;
+    }
+    known.presence = KnownMember::Presence::Runs;
+    known.presenceAt = std::max(known.presenceAt, trueAt);
+}
+
+/// Only the metrics tell a restart from a pause. They come a moment after the status, so a return waits for
+/// them. If they come later still, its event is mended.
+void ClusterObserver::followProcess(const MemberState &one, KnownMember &known)
+{
+    using enum TimelineEvent::Kind;
+    Track &track = m_tracks[known.id];
+    const Metrics *const metrics = freshMetrics(one);
+    const qint64 metricsAt = metrics ? one.metrics.back().first : 0;
+    if (metricsAt <= std::max(track.metricsAt, one.unansweredAt)) {
+        if (track.comeback && (known.processAt == 0 || m_now.steady - track.backAt >= metricsPatience))
+            track.returnEvent = tell(*std::exchange(track.comeback, std::nullopt));
+        doubt(track.comeback ? track.backAt : 0);
+        if (track.backAt != 0 && one.metrics.empty() && !track.comeback &&
+            (known.processAt == 0 || m_now.steady - track.backAt >= metricsPatience)) {
+            track.backAt = known.size = 0; // it may have come back with another file
+        }
+        return;
+    }
+
+    track.metricsAt = metricsAt;
+    const qint64 backAt = std::exchange(track.backAt, 0);
+    const TimelineEvent *const returned = m_timeline.find(std::exchange(track.returnEvent, 0));
+    std::optional<TimelineEvent> back = std::exchange(track.comeback, std::nullopt);
+    const bool hasRestarted =
+        known.processAt != 0 && isOtherProcess(*metrics, known, backAt != 0 || returned);
+    if (hasRestarted && returned) {
+        TimelineEvent mended = *returned;
+        mended.kind = MemberRestarted;
+        m_timeline.update(mended);
+    } else if (hasRestarted && !back) {
+        back = eventSince(MemberRestarted, known.processAt, known.id);
+        back->latest =
+            wallOf(backAt != 0 && metricsAt - backAt < 1'000 ? std::min(backAt, metricsAt) : metricsAt);
+    }
+    if (back) {
+        back->kind = hasRestarted ? MemberRestarted : MemberReturned;
+        tell(*back);
+    }
+    if (hasRestarted || known.processAt == 0)
+        known.processSince = wallOf(metricsAt);
+    // A member that has fallen this far behind is sent the file of its leader, which may be smaller.
+    constexpr qint64 catchUpEntries = 5'000;
+    if (hasRestarted ||
+        (back && (!one.answers() || one.status->raftIndex - known.raftIndex >= catchUpEntries)))
+        known.size = 0;
+    known.startTime = metrics->startTime;
+    known.calls = metrics->calls;
+    known.processAt = wallOf(metricsAt);
+}
+
+/// The start time of a process moves when the clock of its machine is set, so that alone proves nothing.
+bool ClusterObserver::isOtherProcess(const Metrics &metrics, const KnownMember &known, bool wasAway) const
+{
+    const bool countsAnew = metrics.calls < known.calls;
+    if (metrics.startTime == 0 || known.startTime == 0)
+        return countsAnew && wasAway;
+    const double later = metrics.startTime - known.startTime;
+    if (std::abs(later) <= 1)
+        return false;
+    // A new process has started after the old one was last seen. Within one round, it cannot have counted
+    // more calls than an old one has in a minute.
+    const double watchedSeconds = double(known.processAt - known.processSince) / 1'000;
+    return countsAnew || (later >= watchedSeconds - 1 && (wasAway || watchedSeconds < 60));
+}
+
+// --- sizes ---
+
+/// The file of a running member shrinks only when it is defragmented.
+void ClusterObserver::followSize(const MemberState &one, KnownMember &known)
+{
+    const Track &track = m_tracks[known.id];
+    const Metrics *const metrics = freshMetrics(one);
+    const qint64 size = one.answers() ? one.status->databaseSize
+                        : metrics     ? qint64(metrics->databaseSize)
+                                      : 0;
+    const qint64 asked = one.answers() ? askedAt(one) : wallOf(track.metricsAt);
+    constexpr qint64 drift = 10; // between the two clocks
+    if (size <= 0 || track.backAt != 0 || track.defragmentingSince != 0 || asked < known.sizeAt - drift ||
+        (one.answers() && one.status->raftIndex < known.raftIndex))
+        return;
+    if (size < known.size) {
+        if (metrics && wallOf(track.metricsAt) < asked - 500) // it may be another process
+            return;
+        TimelineEvent shrunk = eventSince(TimelineEvent::Kind::Defragmented, known.sizeAt, known.id);
+        shrunk.bytes = known.size - size;
+        tell(shrunk);
+    }
+    known.size = size;
+    known.sizeAt = asked;
+}
+
+void ClusterObserver::followQuota(const MemberState &one, KnownMember &known)
+{
+    const double size = one.now[Figure::DatabaseSize];
+    const double share = size / one.now[Figure::Quota];
+    if (!qIsFinite(share) || (!one.answers() && !freshMetrics(one)))
+        return;
+    const bool isNear = share >= notedQuotaShare - (known.isNearQuota ? 0.05 : 0);
+    if (isNear && !known.isNearQuota && known.quotaAt != 0) {
+        TimelineEvent passed = eventSince(TimelineEvent::Kind::QuotaPassed, known.quotaAt, known.id);
+        passed.count = std::lround(notedQuotaShare * 100);
+        passed.bytes = qint64(size);
+        tell(passed);
+    }
+    known.isNearQuota = isNear;
+    known.quotaAt = one.answers() ? askedAt(one) : wallOf(one.metrics.back().first);
+}
+
+void ClusterObserver::beginDefragmentation(quint64 memberId, Moment now)
+{
+    if (qint64 &since = m_tracks[memberId].defragmentingSince; since == 0)
+        since = now.wall;
+}
+
+void ClusterObserver::endDefragmentation(quint64 memberId, std::optional<qint64> freedBytes, Moment now)
+{
+    const auto track = m_tracks.find(memberId);
+    const qint64 since = track == m_tracks.end() ? 0 : std::exchange(track->second.defragmentingSince, 0);
+    if (since == 0 || !freedBytes)
+        return;
+    followClock(now);
+    TimelineEvent done = eventSince(TimelineEvent::Kind::Defragmented, since, memberId);
+    done.source = TimelineEvent::Source::You;
+    done.bytes = std::max<qint64>(*freedBytes, 0);
+    tell(done);
+    if (KnownMember *const known = findKnown(memberId)) {
+        known->size = 0;
+        known->sizeAt = now.wall;
+    }
+}
+
+} // namespace etcdscope

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// What a ClusterObserver tells of the things that the members agree on: the leader and the alarms.
+#include "core/cluster/clustermonitor.h"
+#include "core/timeline/clusterobserver.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+/// A member names a new leader a moment before it reports the new term. So only a new term counts, unless the
+/// members tell none.
+void ClusterObserver::followLeader(const ClusterState &state)
+{
+    const MemberState *witness = nullptr;
+    qint64 trueAt = m_now.wall;
+    qint64 leaderlessAt = 0;
+    bool isAgreed = true;
+    bool hasUnnamedLeader = false;
+    for (const MemberState &one : state.members) {
+        if (!isFresh(one) || one.member.isLearner) // a learner does not notice that its leader is gone
+            continue;
+        if (!one.answers()) {
+            const Metrics *const metrics = freshMetrics(one);
+            hasUnnamedLeader |= metrics && metrics->hasLeader > 0;
+            leaderlessAt = metrics ? std::max(leaderlessAt, one.metrics.back().first) : leaderlessAt;
+        } else if (one.status->leaderId == 0) {
+            leaderlessAt = std::max(leaderlessAt, one.answeredAt);
+        } else {
+            isAgreed &= !witness || witness->status->leaderId == one.status->leaderId;
+            witness = !witness || one.status->term > witness->status->term ? &one : witness;
+            trueAt = std::min(trueAt, askedAt(one));
+        }
+    }
+    if (!witness && !hasUnnamedLeader)
+        return followLeaderless(leaderlessAt);
+    m_leaderlessSince = 0;
+    if (!witness) {
+        conclude(m_leaderlessEvent);
+        if (m_known.leaderId == 0)
+            m_known.leaderAt = m_now.wall - 2 * ClusterMonitor::readingInterval;
+        return;
+    }
+
+    const quint64 id = witness->status->leaderId;
+    const quint64 term = witness->status->term;
+    if (term == 0 ? !isAgreed : term < m_known.term)
+        return;
+    if (term != 0 && term == m_known.term && id != m_known.leaderId) {
+        // v2 tells leader and term in two answers, and an election can come between them.
+        const TimelineEvent *const told = m_timeline.find(m_leaderEvent);
+        if (isAgreed && told && told->member == told->words && m_now.wall - told->latest < longestDoubt) {
+            TimelineEvent mended = *told;
+            mended.member = nameOf(m_known.leaderId = id);
+            m_timeline.update(mended);
+        }
+        return;
+    }
+
+    const bool isNew = term == 0 || m_known.term == 0 ? id != m_known.leaderId : term > m_known.term;
+    if (isNew && (m_known.leaderId != 0 || m_wasLeaderless)) {
+        TimelineEvent changed = eventSince(TimelineEvent::Kind::LeaderChanged, m_known.leaderAt, id);
+        changed.term = qint64(term);
+        changed.words = nameOf(m_known.leaderId);
+        attribute(changed, id);
+        m_leaderEvent = tell(changed);
+    } else if (!isNew && term != 0) { // it has led all the time, and those who said otherwise were cut off
+        m_timeline.remove(std::exchange(m_leaderlessEvent, 0));
+    }
+    conclude(m_leaderlessEvent);
+    m_wasLeaderless = false;
+    m_known.leaderId = id;
+    m_known.term = term;
+    m_known.leaderAt = std::max(m_known.leaderAt, trueAt);
+}
+
+/// `saidAt` is the last answer that names no leader. An ordinary election is over before that counts.
+void ClusterObserver::followLeaderless(qint64 saidAt)
+{
+    if (saidAt == 0)
+        return;
+    if (m_leaderlessSince == 0)
+        m_leaderlessSince = m_now.steady;
+    if (!m_wasLeaderless && saidAt - m_leaderlessSince < 1'500)
+        return doubt(m_leaderlessSince);
+    if (!std::exchange(m_wasLeaderless, true) && m_known.leaderAt != 0) {
+        TimelineEvent lost = eventSince(TimelineEvent::Kind::LeaderLost, m_known.leaderAt, m_known.leaderId);
+        lost.latest = wallOf(m_leaderlessSince);
+        lost.isOngoing = true;
+        m_leaderlessEvent = tell(lost);
+    }
+    prolong(m_leaderlessEvent);
+    m_known.leaderAt = std::max(m_known.leaderAt, wallOf(saidAt) - 1'000);
+}
+
+/// The member that has applied most is believed, because one that lags may name an alarm that is over.
+void ClusterObserver::followAlarms(const ClusterState &state)
+{
+    const MemberState *witness = nullptr;
+    for (const MemberState &one : state.members) {
+        // Before etcd 3.4 and in v2, a status has neither the size in use nor the alarms.
+        if (isFresh(one) && one.answers() && one.status->databaseInUse > 0 &&
+            (!witness || std::pair(one.status->appliedIndex, one.answeredAt) >
+                             std::pair(witness->status->appliedIndex, witness->answeredAt)))
+            witness = &one;
+    }
+    if (witness || !state.isEndpointRefusing || std::ranges::any_of(state.members, &MemberState::answers)) {
+        m_healthSince = 0;
+        if (witness && witness->status->appliedIndex >= m_alarmsIndex) {
+            m_alarmsIndex = witness->status->appliedIndex;
+            takeAlarms(witness->status->alarms, askedAt(*witness), true);
+        }
+        return;
+    }
+    // The monitor reads /health instead, at least in every second round.
+    constexpr qint64 healthAge = 2 * ClusterMonitor::readingInterval + 1'000;
+    if (m_healthSince == 0)
+        m_healthSince = m_now.steady;
+    if (m_now.steady - m_healthSince >= healthAge)
+        takeAlarms(state.alarms, m_now.wall - healthAge, false);
+}
+
+/// An alarm that several members raise is one event. /health names one alarm at most, and no member.
+void ClusterObserver::takeAlarms(const std::vector<Alarm> &alarms, qint64 trueAt, bool isWhole)
+{
+    constexpr size_t maxKinds = 4; // etcd has two
+    const auto kindOf = [](const Alarm &alarm) { return QString::fromLatin1(alarm.kind.left(32)); };
+    for (auto &[kind, id] : m_alarmEvents) {
+        const TimelineEvent *const raised = m_timeline.find(id);
+        if (std::ranges::count(alarms, kind, kindOf) > 0) {
+            prolong(id);
+        } else if (isWhole || !raised || (alarms.empty() && raised->member.isEmpty())) {
+            TimelineEvent cleared = eventSince(TimelineEvent::Kind::AlarmCleared, m_known.alarmsAt);
+            cleared.words = kind;
+            attribute(cleared, 0);
+            conclude(id);
+            tell(cleared);
+        }
+    }
+    std::erase_if(m_alarmEvents, [](const auto &one) { return one.second == 0; });
+    for (const Alarm &alarm : alarms) {
+        if (m_alarmEvents.contains(kindOf(alarm)) || m_alarmEvents.size() >= maxKinds)
+            continue;
+        TimelineEvent raised = eventSince(TimelineEvent::Kind::AlarmRaised, m_known.alarmsAt, alarm.memberId);
+        raised.words = kindOf(alarm);
+        raised.isOngoing = true;
+        attribute(raised, 0);
+        m_alarmEvents[raised.words] = tell(raised);
+    }
+    m_known.alarmsAt = std::max(m_known.alarmsAt, trueAt);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArray>
+#include <QString>
+
+#include <vector>
+
+namespace etcdscope {
+
+/// What was last known of a member. A field that ends with "At" says when the fact before it was last seen to
+/// be true, in milliseconds since 1970. What is not known is empty or 0.
+struct KnownMember
+{
+    enum class Presence {
+        Unknown,
+        New, ///< it has joined, and has not run yet
+        Runs,
+        Away,
+    };
+
+    quint64 id = 0;
+    QString name = {};
+    bool isLearner = false;
+    Presence presence = Presence::Unknown;
+    qint64 presenceAt = 0;
+    QByteArray version = {};
+    qint64 versionAt = 0;
+    double startTime = 0; ///< as Metrics::startTime, by the member's clock
+    double calls = 0;     ///< as Metrics::calls
+    qint64 processAt = 0;
+    qint64 processSince = 0; ///< when this process was first seen
+    quint64 term = 0;
+    qint64 raftIndex = 0;
+    qint64 size = 0; ///< of its file, in bytes
+    qint64 sizeAt = 0;
+    bool isNearQuota = false;
+    qint64 quotaAt = 0;
+};
+
+/// What was last known of a cluster, with times as in KnownMember. The next state is compared with it, also
+/// after a restart of the program. What lasts, such as an alarm, is an ongoing event in the timeline.
+struct KnownCluster
+{
+    quint64 id = 0;
+    qint64 revision = 0;
+    qint64 reachedAt = 0;
+    std::vector<KnownMember> members = {};
+    qint64 listAt = 0; ///< 0 = there may be other members
+    quint64 leaderId = 0;
+    quint64 term = 0;
+    qint64 leaderAt = 0;
+    qint64 alarmsAt = 0;
+};
+
+} // namespace etcdscope

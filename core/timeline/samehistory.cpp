@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/timeline/samehistory.h"
+
+#include "core/base/chained.h"
+#include "core/store/keystore.h"
+
+namespace etcdscope {
+
+namespace {
+
+Call<ReadResult> readWitness(KeyStore &store, const QByteArray &key, qint64 revision)
+{
+    return store.get(key, {.at = Position{revision}, .isAutomatic = true, .needsQuorum = true});
+}
+
+bool showsChange(const std::optional<Entry> &entry, const KeyIndex::NewestChange &change)
+{
+    return change.isDelete
+               ? !entry
+               : entry && entry->modRevision == change.modRevision && entry->version == change.version;
+}
+
+/// Any other history lacks a deleted key too, so the key also has to be there just before.
+Call<bool> hadChange(KeyStore &store, const KeyIndex::NewestChange &change, QObject *context)
+{
+    const auto judge = [&store, change, context](const Result<ReadResult> &then) {
+        if (!then)
+            return answered<bool>(then.error());
+        if (!change.isDelete || then->entry)
+            return answered<bool>(showsChange(then->entry, change));
+        return chained<bool>(readWitness(store, change.key, change.modRevision - 1), context,
+                             [](const Result<ReadResult> &before) {
+                                 return before ? answered<bool>(before->entry.has_value())
+                                               : answered<bool>(before.error());
+                             });
+    };
+    return chained<bool>(readWitness(store, change.key, change.modRevision), context, judge);
+}
+
+} // namespace
+
+Call<bool> isSameHistory(KeyStore &store, const HistoryWitness &witness, const QByteArray &readableKey,
+                         QObject *context)
+{
+    const bool hasChange = witness.change.modRevision != 0 && !witness.change.key.isEmpty();
+    const auto judge = [&store, witness, hasChange, context](const Result<ReadResult> &now) {
+        const KeyIndex::NewestChange &change = witness.change;
+        if (!now)
+            return answered<bool>(now.error());
+        if (now->position.value < witness.revision ||
+            (hasChange && now->entry && now->entry->modRevision < change.modRevision))
+            return answered<bool>(false);
+        // A key that is unchanged is a witness also after a compaction.
+        if (hasChange && !change.isDelete
+                ? showsChange(now->entry, change)
+                : now->position.value == witness.revision && (!hasChange || !now->entry))
+            return answered<bool>(true);
+        if (!hasChange || !store.features().history)
+            return answered<bool>(Error{.kind = ErrorKind::Compacted});
+        return hadChange(store, change, context);
+    };
+    return chained<bool>(readWitness(store, hasChange ? witness.change.key : readableKey, 0), context, judge);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/result.h"
+#include "core/keys/keyindex.h"
+#include "core/keys/revisionclock.h"
+#include "core/timeline/knowncluster.h"
+#include "core/timeline/timeline.h"
+
+#include <QByteArray>
+
+#include <vector>
+
+namespace etcdscope {
+
+/// What tells one history of a store from another. See isSameHistory().
+struct HistoryWitness
+{
+    quint64 clusterId = 0;
+    qint64 revision = 0; ///< that the store had reached; 0 = there is no witness
+    qint64 seenAt = 0;   ///< in milliseconds since 1970
+    KeyIndex::NewestChange change = {};
+};
+
+/// The file of a timeline, in the format "timeline 1". A plain value; its functions may run on any thread.
+struct SavedTimeline
+{
+    static constexpr qint64 maxBytes = 64 * 1024 * 1024;
+
+    TimelineContents contents = {};
+    KnownCluster cluster = {};
+    HistoryWitness witness = {}; ///< of the history that the marks and the events' revisions belong to
+    std::vector<RevisionClock::Mark> marks = {};
+    qint64 savedAt = 0; ///< in milliseconds since 1970
+
+    [[nodiscard]] QByteArray toBytes() const;
+    /// Fails with ErrorKind::Unsupported for the file of a newer release, and with Local for a damaged one.
+    [[nodiscard]] static Result<SavedTimeline> fromBytes(const QByteArray &bytes);
+};
+
+} // namespace etcdscope

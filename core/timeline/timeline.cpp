@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/timeline/timeline.h"
+
+#include <algorithm>
+#include <iterator>
+#include <tuple>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+using FigurePoints = std::vector<TimelineChart::Point>;
+
+/// Appends a point that begins no earlier than the last one. Points that overlap, or begin in the same
+/// interval of `width` milliseconds, become one.
+void appendToInterval(FigurePoints &points, const TimelineChart::Point &point, qint64 width)
+{
+    if (points.empty() || (points.back().span.begin / width != point.span.begin / width &&
+                           points.back().span.end <= point.span.begin)) {
+        points.push_back(point);
+        return;
+    }
+    points.back().span.end = std::max(points.back().span.end, point.span.end);
+    points.back().value = std::max(points.back().value, point.value);
+}
+
+/// What stays is 2 hours in steps of 5 seconds, a day in steps of 2 minutes, and two weeks in steps of 15.
+void coarsenFigures(FigurePoints &points, qint64 now)
+{
+    constexpr qint64 hour = 3'600'000;
+    constexpr size_t keptPoints = Timeline::maxPoints - 512; // leaves room, so that this is seldom done
+    FigurePoints coarse;
+    coarse.reserve(Timeline::maxPoints + 1);
+    for (const TimelineChart::Point &point : points) {
+        const qint64 age = now - point.span.begin;
+        appendToInterval(coarse, point, age < 2 * hour ? 5'000 : age < 24 * hour ? 120'000 : hour / 4);
+    }
+    if (coarse.size() > keptPoints)
+        coarse.erase(coarse.begin(), coarse.end() - keptPoints);
+    points = std::move(coarse);
+}
+
+} // namespace
+
+class Timeline::Private final
+{
+public:
+    void insert(TimelineEvent event)
+    {
+        auto &events = contents.events;
+        const auto place = std::ranges::upper_bound(events, event.latest, {}, &TimelineEvent::latest);
+        events.insert(place, std::move(event));
+        if (events.size() > maxEvents) {
+            const auto oldest = std::ranges::find(events, false, &TimelineEvent::isOngoing);
+            events.erase(oldest == events.end() ? events.begin() : oldest);
+            ++contents.droppedEvents;
+        }
+    }
+
+    /// The events that still change are mostly the newest.
+    std::vector<TimelineEvent>::iterator find(quint64 id)
+    {
+        auto &events = contents.events;
+        const auto found = std::find_if(events.rbegin(), events.rend(),
+                                        [id](const TimelineEvent &one) { return one.id == id; });
+        return found == events.rend() ? events.end() : std::prev(found.base());
+    }
+
+    /// Null if there is no room, because all lines still grow.
+    FigurePoints *pointsOf(TimelineChart::Kind kind, const QString &member, qint64 now)
+    {
+        auto &series = contents.series;
+        const auto placeOf = [&] {
+            return std::ranges::partition_point(series, [&](const TimelineContents::Series &one) {
+                return std::tie(one.kind, one.line.member) < std::tie(kind, member);
+            });
+        };
+        if (const auto found = placeOf();
+            found != series.end() && found->kind == kind && found->line.member == member)
+            return &found->line.points;
+        if (series.size() >= maxSeries) {
+            const auto endOf = [](const TimelineContents::Series &one) {
+                return one.line.points.empty() ? 0 : one.line.points.back().span.end;
+            };
+            const auto stalest = std::ranges::min_element(series, {}, endOf);
+            if (now - endOf(*stalest) < 60'000)
+                return nullptr;
+            series.erase(stalest);
+        }
+        return &series.insert(placeOf(), {.kind = kind, .line = {.member = member}})->line.points;
+    }
+
+    void addSeen(TimeSpan span)
+    {
+        auto &seen = contents.seen;
+        const auto first = std::ranges::lower_bound(seen, span.begin, {}, &TimeSpan::end);
+        const auto last = std::ranges::upper_bound(seen, span.end, {}, &TimeSpan::begin);
+        if (first < last)
+            span = {std::min(span.begin, first->begin), std::max(span.end, std::prev(last)->end)};
+        seen.insert(seen.erase(first, last), span);
+        if (seen.size() > maxSeenSpans)
+            seen.erase(seen.begin());
+    }
+
+    TimelineContents contents;
+    quint64 nextId = 1;
+};
+
+Timeline::Timeline(QObject *parent)
+    : QObject(parent)
+    , d(std::make_unique<Private>())
+{
+}
+
+Timeline::~Timeline() = default;
+
+quint64 Timeline::add(TimelineEvent event)
+{
+    const quint64 id = event.id = d->nextId++;
+    d->insert(std::move(event));
+    emit eventsChanged();
+    return id;
+}
+
+void Timeline::update(const TimelineEvent &event)
+{
+    const auto found = d->find(event.id);
+    if (found == d->contents.events.end())
+        return;
+    if (found->latest == event.latest) {
+        *found = event;
+    } else {
+        TimelineEvent moved = event;
+        d->contents.events.erase(found);
+        d->insert(std::move(moved));
+    }
+    emit eventsChanged();
+}
+
+void Timeline::remove(quint64 id)
+{
+    if (const auto found = d->find(id); found != d->contents.events.end()) {
+        d->contents.events.erase(found);
+        emit eventsChanged();
+    }
+}
+
+void Timeline::addFigure(TimelineChart::Kind kind, const QString &member, TimeSpan span, double value)
+{
+    if (!qIsFinite(value) || span.end < span.begin)
+        return;
+    FigurePoints *const found = d->pointsOf(kind, member, span.end);
+    if (!found)
+        return;
+    FigurePoints &points = *found;
+    // It is not the last one if the clock was set back.
+    const auto place = std::ranges::upper_bound(
+        points, span.begin, {}, [](const TimelineChart::Point &one) { return one.span.begin; });
+    points.insert(place, {span, value});
+    if (points.size() >= maxPoints)
+        coarsenFigures(points, span.end);
+    emit figuresChanged();
+}
+
+void Timeline::addSeen(TimeSpan span)
+{
+    if (span.end < span.begin)
+        return;
+    d->addSeen(span);
+    emit figuresChanged();
+}
+
+void Timeline::setQuota(double bytes)
+{
+    if (std::exchange(d->contents.quota, bytes) != bytes)
+        emit figuresChanged();
+}
+
+void Timeline::changeEvents(const std::function<void(TimelineEvent &)> &change)
+{
+    std::ranges::for_each(d->contents.events, change);
+    emit eventsChanged();
+}
+
+void Timeline::forgetRevisions()
+{
+    changeEvents([](TimelineEvent &event) { event.firstRevision = event.lastRevision = 0; });
+}
+
+quint64 Timeline::takeEarlier(TimelineContents earlier)
+{
+    const quint64 firstId = d->nextId;
+    for (TimelineEvent &event : earlier.events)
+        event.id = d->nextId++;
+    if (!std::ranges::is_sorted(earlier.events, {}, &TimelineEvent::latest))
+        std::ranges::stable_sort(earlier.events, {}, &TimelineEvent::latest);
+    TimelineContents own = std::exchange(d->contents, std::move(earlier));
+
+    d->contents.droppedEvents += own.droppedEvents;
+    for (TimelineEvent &event : own.events)
+        d->insert(std::move(event));
+    for (const TimeSpan &span : own.seen)
+        d->addSeen(span);
+    for (const TimelineContents::Series &series : own.series) {
+        for (const TimelineChart::Point &point : series.line.points)
+            addFigure(series.kind, series.line.member, point.span, point.value);
+    }
+    if (own.quota > 0)
+        d->contents.quota = own.quota;
+    emit eventsChanged();
+    emit figuresChanged();
+    return firstId;
+}
+
+const TimelineContents &Timeline::contents() const
+{
+    return d->contents;
+}
+
+const TimelineEvent *Timeline::find(quint64 id) const
+{
+    const auto found = id == 0 ? d->contents.events.end() : d->find(id);
+    return found == d->contents.events.end() ? nullptr : &*found;
+}
+
+const std::vector<TimelineEvent> &Timeline::events() const
+{
+    return d->contents.events;
+}
+
+qint64 Timeline::droppedEvents() const
+{
+    return d->contents.droppedEvents;
+}
+
+const std::vector<TimeSpan> &Timeline::seen() const
+{
+    return d->contents.seen;
+}
+
+std::vector<TimelineChart> Timeline::charts(TimeSpan span, int points) const
+{
+    const qint64 width = std::max<qint64>(span.end - span.begin, 0) / std::max(points, 1) + 1;
+    std::vector<TimelineChart> charts;
+    for (const TimelineContents::Series &series : d->contents.series) {
+        TimelineChart::Line line{.member = series.line.member};
+        for (const TimelineChart::Point &point : series.line.points) {
+            if (point.span.begin > span.end)
+                break;
+            if (point.span.end >= span.begin)
+                appendToInterval(line.points, point, width);
+        }
+        if (line.points.empty())
+            continue;
+        if (charts.empty() || charts.back().kind != series.kind)
+            charts.push_back(
+                {.kind = series.kind,
+                 .limit = series.kind == TimelineChart::Kind::DatabaseSize ? d->contents.quota : 0});
+        charts.back().lines.push_back(std::move(line));
+    }
+    return charts;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/timeline/timelinekeeper.h"
+
+#include "core/cluster/storepulse.h"
+#include "core/edit/keyspace.h"
+#include "core/keys/livefeed.h"
+#include "core/timeline/clusterobserver.h"
+#include "core/timeline/samehistory.h"
+#include "core/timeline/timelinestore.h"
+
+#include <QDateTime>
+
+#include <utility>
+
+namespace etcdscope {
+
+TimelineKeeper::EventRevisions TimelineKeeper::Earlier::revisionsOf(quint64 id) const
+{
+    return id >= firstId && id - firstId < revisions.size() ? revisions[id - firstId] : EventRevisions();
+}
+
+TimelineKeeper::TimelineKeeper(TimelineStore &store, Timeline &timeline, ClusterObserver &observer,
+                               KeySpace &keys)
+    : m_store(store)
+    , m_timeline(timeline)
+    , m_observer(observer)
+    , m_keys(keys)
+{
+    connect(&store, &TimelineStore::opened, this, &TimelineKeeper::load);
+    connect(&store, &TimelineStore::tookOver, this, &TimelineKeeper::takeOver);
+    connect(&keys.feed(), &LiveFeed::stateChanged, this, &TimelineKeeper::checkHistory);
+    connect(&m_timer, &QTimer::timeout, this, &TimelineKeeper::saveIfDue);
+    m_timer.start(60'000);
+    store.open();
+}
+
+TimelineKeeper::~TimelineKeeper()
+{
+    save();
+}
+
+void TimelineKeeper::load(SavedTimeline &saved)
+{
+    Earlier earlier{
+        .witness = std::move(saved.witness), .marks = std::move(saved.marks), .revisions = {}, .firstId = 0};
+    earlier.revisions.reserve(saved.contents.events.size());
+    for (TimelineEvent &event : saved.contents.events) {
+        earlier.revisions.push_back(
+            {std::exchange(event.firstRevision, 0), std::exchange(event.lastRevision, 0)});
+    }
+    earlier.firstId = m_observer.recall(std::move(saved.cluster), std::move(saved.contents));
+    if (earlier.witness.revision > 0)
+        m_earlier = std::move(earlier);
+    m_knownUntil = saved.savedAt;
+    m_loadedAt = QDateTime::currentMSecsSinceEpoch();
+    m_isLoaded = true;
+    emit loaded();
+    checkHistory();
+}
+
+/// Both tabs have seen the cluster. Only the other one knows its own work, and the last writes before this
+/// one was opened.
+void TimelineKeeper::takeOver(const SavedTimeline &saved)
+{
+    using enum TimelineEvent::Kind;
+    for (TimelineEvent event : saved.contents.events) {
+        const bool isOnlyTheirs = event.kind == OwnWrites || event.kind == OwnAction ||
+                                  (event.source == TimelineEvent::Source::Watch && event.latest < m_loadedAt);
+        if (event.latest <= m_knownUntil || !isOnlyTheirs)
+            continue;
+        event.isOngoing = false;
+        event.firstRevision = event.lastRevision = 0; // nothing confirms their history
+        m_timeline.add(std::move(event));
+    }
+}
+
+void TimelineKeeper::dropEarlierRevisions()
+{
+    m_check.cancel();
+    m_earlier.reset();
+}
+
+/// Not before the keys are live: until then the feed may still empty its clock.
+void TimelineKeeper::checkHistory()
+{
+    const LiveFeed &feed = m_keys.feed();
+    if (!m_earlier || m_check.isActive() || (feed.state() != LiveFeed::State::Live && !feed.isPolling()))
+        return;
+    const HistoryWitness &witness = m_earlier->witness;
+    const bool isOtherCluster =
+        witness.clusterId != 0 && feed.clusterId() != 0 && witness.clusterId != feed.clusterId();
+    m_check = isOtherCluster ? answered<bool>(false)
+                             : isSameHistory(m_keys.store(), witness, feed.readableKey(), this);
+    m_check.then(this, [this](const Result<bool> &isSame) {
+        if (isSame)
+            judge(*isSame);
+        else if (!isSame.error().mayPass())
+            m_earlier.reset();
+    });
+}
+
+void TimelineKeeper::judge(bool isSame)
+{
+    const Earlier earlier = *std::exchange(m_earlier, std::nullopt);
+    if (!isSame)
+        return emit otherHistoryFound(earlier.witness);
+    m_keys.feed().clock().takeEarlier(earlier.marks);
+    m_timeline.changeEvents([&earlier](TimelineEvent &event) {
+        if (const EventRevisions revisions = earlier.revisionsOf(event.id);
+            revisions.first != 0 || revisions.last != 0) {
+            event.firstRevision = revisions.first;
+            event.lastRevision = revisions.last;
+        }
+    });
+}
+
+void TimelineKeeper::saveIfDue()
+{
+    checkHistory();
+    const qint64 events = qint64(m_timeline.events().size()) + m_timeline.droppedEvents();
+    if (std::exchange(m_savedEvents, events) != events || ++m_unsavedMinutes >= 10)
+        save();
+}
+
+void TimelineKeeper::save()
+{
+    m_unsavedMinutes = 0;
+    if (!m_isLoaded || !m_store.isWriter() || (m_timeline.seen().empty() && m_timeline.events().empty()))
+        return;
+    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    SavedTimeline saved{.contents = m_timeline.contents(), .cluster = m_observer.known(), .savedAt = now};
+    const LiveFeed &feed = m_keys.feed();
+    if (m_earlier) { // a file has the revisions of one history only
+        saved.witness = m_earlier->witness;
+        saved.marks = m_earlier->marks;
+        for (TimelineEvent &event : saved.contents.events) {
+            event.firstRevision = m_earlier->revisionsOf(event.id).first;
+            event.lastRevision = m_earlier->revisionsOf(event.id).last;
+        }
+    } else if (!m_observer.isAheadOfKeys() && !feed.isFromCache()) {
+        saved.witness = {.clusterId = feed.clusterId(),
+                         .revision = feed.position().value,
+                         .seenAt = now - feed.staleFor() - StorePulse::longestSilence,
+                         .change = m_keys.index().newestChange()};
+        saved.marks = feed.clock().marks();
+    }
+    m_store.save(std::move(saved));
+}
+
+} // namespace etcdscope

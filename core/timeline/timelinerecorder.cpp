@@ -1,0 +1,265 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/timeline/timelinerecorder.h"
+
+#include "core/base/steadytime.h"
+#include "core/cluster/clustermonitor.h"
+#include "core/keys/livefeed.h"
+#include "core/maintenance/maintenancerun.h"
+#include "core/session/session.h"
+#include "core/timeline/clusterobserver.h"
+#include "core/timeline/timelinekeeper.h"
+#include "core/timeline/timelinestore.h"
+#include "core/timeline/writeobserver.h"
+
+#include <QDateTime>
+#include <QTimer>
+#include <QVariant>
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+ClusterObserver::Moment presentMoment()
+{
+    return {.wall = QDateTime::currentMSecsSinceEpoch(), .steady = steadyNow()};
+}
+
+std::optional<TimelineEvent::Kind> eventKindOf(MemberChange::Kind kind)
+{
+    switch (kind) {
+    case MemberChange::Kind::AddLearner:
+    case MemberChange::Kind::AddVoter:
+        return TimelineEvent::Kind::MemberJoined;
+    case MemberChange::Kind::Promote:
+        return TimelineEvent::Kind::MemberPromoted;
+    case MemberChange::Kind::Remove:
+        return TimelineEvent::Kind::MemberRemoved;
+    case MemberChange::Kind::MoveLeader:
+        return TimelineEvent::Kind::LeaderChanged;
+    case MemberChange::Kind::Update:
+        break;
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+class TimelineRecorder::Private final
+{
+public:
+    Private(TimelineRecorder &recorder, Session &ofSession)
+        : q(recorder)
+        , session(ofSession)
+        , link(*ofSession.firstLink())
+        , feed(link.keys().feed())
+        , monitor(*ofSession.monitor())
+        , store(ofSession.findChild<TimelineStore *>(Qt::FindDirectChildrenOnly))
+    {
+        if (store)
+            followStore();
+        followMonitor();
+        followFeed();
+        followRequests();
+        connect(&session.jobs(), &JobList::changed, &q, [this] { followJobs(); });
+        writes.emplace(session, timeline); // last, so that it hears of a restore after the timeline has
+    }
+
+    void followStore()
+    {
+        keeper.emplace(*store, timeline, observer, link.keys());
+        connect(store, &TimelineStore::keptChanged, &q, &TimelineRecorder::keptChanged);
+        connect(&*keeper, &TimelineKeeper::loaded, &q, [this] { look(); });
+        connect(&*keeper, &TimelineKeeper::otherHistoryFound, &q, [this](const HistoryWitness &witness) {
+            observer.noteOtherHistory(witness.revision, witness.seenAt, presentMoment());
+            confirmSoon();
+        });
+    }
+
+    void followMonitor()
+    {
+        connect(&monitor, &ClusterMonitor::changed, &q, [this] { look(); });
+        connect(&monitor, &ClusterMonitor::recorded, &q, [this] { look(); });
+        confirming.setSingleShot(true);
+        connect(&confirming, &QTimer::timeout, &q, [this] {
+            if (session.state() != Session::State::Open || !observer.isInDoubt())
+                return;
+            confirmedAt = steadyNow();
+            monitor.confirm();
+        });
+        const auto followSession = [this] { monitor.setActive(session.state() == Session::State::Open); };
+        connect(&session, &Session::stateChanged, &q, followSession);
+        followSession();
+    }
+
+    void followFeed()
+    {
+        // The feed has forgotten its position by the time it tells of another history.
+        connect(&feed, &LiveFeed::positionChanged, &q, [this] { noteFeed(); });
+        connect(&feed, &LiveFeed::stateChanged, &q, [this] { noteFeed(); });
+        connect(&feed, &LiveFeed::historyReplaced, &q, [this] {
+            if (keeper)
+                keeper->dropEarlierRevisions();
+            observer.noteOtherHistory(liveRevision, liveAt, presentMoment());
+            confirmSoon();
+        });
+        noteFeed();
+    }
+
+    void noteFeed()
+    {
+        if (feed.state() != LiveFeed::State::Live && !feed.isPolling())
+            return;
+        liveRevision = feed.position().value;
+        liveAt = QDateTime::currentMSecsSinceEpoch() - std::max(link.silence(), feed.staleFor());
+    }
+
+    void followRequests()
+    {
+        connect(&monitor, &ClusterMonitor::changeSent, &q, [this](const MemberChange &change) {
+            const std::optional<TimelineEvent::Kind> kind = eventKindOf(change.kind);
+            isRequestExpected = kind.has_value();
+            if (kind) {
+                observer.expect({.kind = *kind,
+                                 .memberId = change.adds() ? 0 : change.id,
+                                 .peerUrls = change.adds() ? change.peerUrls : QStringList(),
+                                 .sentAt = presentMoment().wall});
+            }
+        });
+        connect(&monitor, &ClusterMonitor::alarmSent, &q, [this](const Alarm &alarm, bool isRaised) {
+            isRequestExpected = true;
+            expectAlarm(QString::fromLatin1(alarm.kind), isRaised);
+        });
+        connect(&monitor, &ClusterMonitor::requestRefused, &q, [this] {
+            if (std::exchange(isRequestExpected, false))
+                observer.dropLastRequest();
+        });
+    }
+
+    void expectAlarm(const QString &kind, bool isRaised)
+    {
+        observer.expect(
+            {.kind = isRaised ? TimelineEvent::Kind::AlarmRaised : TimelineEvent::Kind::AlarmCleared,
+             .alarm = kind,
+             .sentAt = presentMoment().wall});
+    }
+
+    void followJobs()
+    {
+        using enum MaintenanceStep::State;
+        const MaintenanceStep *active = nullptr;
+        std::optional<qint64> freed;
+        const auto jobs = session.jobs().all();
+        for (Job *job : jobs) {
+            const auto *const run = qobject_cast<MaintenanceRun *>(job);
+            for (size_t i = 0; run && i < run->plan().steps.size(); ++i) {
+                const MaintenanceStep &step = run->plan().steps[i];
+                if (run->isActive() && (step.state == Working || step.state == Recovering))
+                    active = &step;
+                else if (&step == workingStep && step.state == Done)
+                    freed = step.sizeAfter > 0 ? step.sizeBefore - step.sizeAfter : 0;
+                else if (&step == workingStep && step.kind == MaintenanceStep::Kind::Disarm)
+                    dropDisarming(step);
+            }
+        }
+        if (std::exchange(workingStep, active) == active)
+            return;
+        if (defragmented != 0)
+            observer.endDefragmentation(std::exchange(defragmented, 0), freed, presentMoment());
+        if (active && active->kind == MaintenanceStep::Kind::Defragment)
+            observer.beginDefragmentation(defragmented = active->memberId, presentMoment());
+        else if (active && active->kind == MaintenanceStep::Kind::Disarm)
+            expectAlarm(QStringLiteral("NOSPACE"), false);
+    }
+
+    void dropDisarming(const MaintenanceStep &step)
+    {
+        if (step.error && !step.error->mayHaveHappened())
+            observer.dropLastRequest();
+    }
+
+    void look()
+    {
+        if (session.state() != Session::State::Open || (keeper && !keeper->isLoaded()))
+            return;
+        noteFeed();
+        const StorePulse &pulse = link.pulse();
+        const bool answers = (pulse.status() || pulse.refusal()) && !pulse.error() &&
+                             pulse.silence() <= StorePulse::longestSilence;
+        observer.look(
+            monitor.state(), presentMoment(),
+            {.answers = answers, .revision = feed.state() == LiveFeed::State::Live ? liveRevision : 0});
+        if (keeper && observer.isAheadOfKeys())
+            keeper->dropEarlierRevisions();
+        confirmSoon();
+    }
+
+    void confirmSoon()
+    {
+        constexpr qint64 interval = 800; // milliseconds
+        if (observer.isInDoubt() && !confirming.isActive())
+            confirming.start(int(std::max<qint64>(20, confirmedAt + interval - steadyNow())));
+    }
+
+    TimelineRecorder &q;
+    Session &session;
+    Link &link;
+    LiveFeed &feed;
+    ClusterMonitor &monitor;
+    TimelineStore *const store; // null = nothing is kept
+    Timeline timeline;
+    LogSet logs;
+    ClusterObserver observer{timeline};
+    std::optional<TimelineKeeper> keeper;
+    std::optional<WriteObserver> writes; // ends before the keeper saves
+    QTimer confirming;
+    qint64 confirmedAt = 0;
+    qint64 liveRevision = 0;
+    qint64 liveAt = 0;
+    const MaintenanceStep *workingStep = nullptr; // only compared: its run may be gone
+    quint64 defragmented = 0;
+    bool isRequestExpected = false;
+};
+
+std::shared_ptr<TimelineRecorder> TimelineRecorder::of(Session &session)
+{
+    const char *const property = "timelineRecorder";
+    auto recorder = session.property(property).value<std::weak_ptr<TimelineRecorder>>().lock();
+    if (!recorder) {
+        recorder = std::make_shared<TimelineRecorder>(session);
+        session.setProperty(property, QVariant::fromValue(std::weak_ptr(recorder)));
+    }
+    return recorder;
+}
+
+TimelineRecorder::TimelineRecorder(Session &session)
+    : d(std::make_unique<Private>(*this, session))
+{
+}
+
+TimelineRecorder::~TimelineRecorder() = default;
+
+Timeline &TimelineRecorder::timeline()
+{
+    return d->timeline;
+}
+
+LogSet &TimelineRecorder::logs()
+{
+    return d->logs;
+}
+
+TimelineSources TimelineRecorder::sources() const
+{
+    return {.timeline = &d->timeline, .logs = d->logs.digest().get(), .clock = &d->feed.clock()};
+}
+
+bool TimelineRecorder::isKept() const
+{
+    return d->store && d->store->isKept();
+}
+
+} // namespace etcdscope
