@@ -57,7 +57,7 @@ public:
         , link(*ofSession.firstLink())
         , feed(link.keys().feed())
         , monitor(*ofSession.monitor())
-        , store(ofSession.findChild<TimelineStore *>(Qt::FindDirectChildrenOnly))
+        , store(ofSession.findChild<TimelineStore *>())
     {
         if (store)
             followStore();

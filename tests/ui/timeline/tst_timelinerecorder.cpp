@@ -220,7 +220,8 @@ private slots:
         const QDir shelf(folder.filePath(u"timelines"_s));
         const auto saveProfile = [&](bool keepsWork) {
             write(folder.filePath(u"profiles.json"_s),
-                  "{\"version\":1,\"profiles\":[{\"id\":\"50a1940c-ecce-4eb7-823b-d03615880cc6\",\"name\":"
+                  "{\"format\":\"etcdscope-profiles\",\"version\":1,\"profiles\":[{\"id\":\"50a1940c-ecce-"
+                  "4eb7-823b-d03615880cc6\",\"name\":"
                   "\"lab\","
                   "\"endpoints\":[\"" +
                       server.endpoint() + "\"],\"keepWork\":" + (keepsWork ? "true" : "false") + "}]}");
