@@ -3,6 +3,8 @@ etcdscope_room(
   SOURCES
   clientendpoints.cpp
   clientendpoints.h
+  clockprobe.cpp
+  clockprobe.h
   clustersources.cpp
   clustersources.h
   link.cpp

@@ -4,6 +4,7 @@
 #include "core/base/chained.h"
 #include "core/coordination/lockobserver.h"
 #include "core/session/clientendpoints.h"
+#include "core/session/clockprobe.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -51,6 +52,8 @@ Link::Link(Services services, const Scope &scope, QObject *parent)
     })
 {
     m_keys.useLeases(leases());
+    if (maintenance())
+        m_clockProbe = std::make_unique<ClockProbe>(m_keys.store(), m_keys.feed(), m_pulse);
     auto *const timer = new QTimer(this);
     connect(timer, &QTimer::timeout, this,
             [this, wanted = KeyRanges::prefixes(scope.prefixes)] { tryDeniedKey(*this, wanted); });

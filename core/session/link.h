@@ -15,6 +15,7 @@
 
 namespace etcdscope {
 
+class ClockProbe;
 class EndpointSet;
 class LeaseBoard;
 class LockObserver;
@@ -113,6 +114,7 @@ private:
     const Api m_api;
     StorePulse m_pulse;
     SessionRights m_rights;
+    std::unique_ptr<ClockProbe> m_clockProbe;
     std::unique_ptr<LeaseBoard> m_leaseBoard;
     std::unique_ptr<LockObserver> m_lockObserver;
     QHash<quint64, QString> m_memberNames;

@@ -48,6 +48,7 @@ struct ReadOptions
     int deadline = 10'000;     ///< milliseconds
     bool isAutomatic = false;  ///< as CallInfo::isAutomatic
     bool needsQuorum = false;  ///< old data would mislead, so KeyStore::readsLocally() does not apply
+    bool positionOnly = false; ///< the store may leave out ReadResult::entry
 };
 
 struct ReadResult

@@ -187,8 +187,9 @@ QByteArray Txn::firstKey() const
 
 Call<etcdserverpb::RangeResponse> Kv::range(const RangeQuery &query, int deadline)
 {
-    return m_channel.call<etcdserverpb::RangeResponse>(methods::range, toMessage(query),
-                                                       optionsFor(query.range.key, deadline));
+    CallOptions options = optionsFor(query.range.key, deadline);
+    options.isAutomatic = query.isAutomatic;
+    return m_channel.call<etcdserverpb::RangeResponse>(methods::range, toMessage(query), options);
 }
 
 std::unique_ptr<ServerStream> Kv::openRange(const RangeQuery &query, RangeDecoder &decoder, int deadline,

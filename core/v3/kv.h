@@ -31,6 +31,7 @@ struct RangeQuery
     qint64 maxModRevision = 0;
     qint64 minCreateRevision = 0;
     qint64 maxCreateRevision = 0;
+    bool isAutomatic = false; ///< as CallInfo::isAutomatic; only for Kv::range()
 };
 
 struct PutQuery

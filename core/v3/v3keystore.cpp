@@ -74,6 +74,8 @@ Call<ReadResult> V3KeyStore::get(const QByteArray &key, const ReadOptions &optio
     query.range = v3::Range::single(key);
     query.revision = options.at.value;
     query.serializable = isSerializable(options);
+    query.countOnly = options.positionOnly;
+    query.isAutomatic = options.isAutomatic;
     return v3::Kv(*m_channel)
         .range(query, options.deadline)
         .transform([isPinned = options.at.isValid() && !isSerializable(options)](

@@ -90,8 +90,10 @@ class TestLiveUsage final : public QObject
             adjust(settings);
         m_session.emplace(settings);
         connect(&*m_session, &Session::opened, this, [this] { m_usage = SessionUsage::of(*m_session); });
-        connect(&m_session->network(), &NetworkAccess::operationStarted, this,
-                [this](const Operation &call) { m_calls += call.method; });
+        connect(&m_session->network(), &NetworkAccess::operationStarted, this, [this](const Operation &call) {
+            if (!call.isAutomatic || call.key != QByteArray(1, '\0')) // asks only for the revision
+                m_calls += call.method;
+        });
         m_session->open();
         return QTest::qWaitFor([this] { return isLive(*m_session); }, 30'000);
     }

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/session/clockprobe.h"
+
+#include "core/cluster/storepulse.h"
+#include "core/keys/livefeed.h"
+
+#include <algorithm>
+
+namespace etcdscope {
+
+ClockProbe::ClockProbe(KeyStore &store, LiveFeed &feed, const StorePulse &pulse, QObject *parent)
+    : QObject(parent)
+    , m_store(store)
+    , m_feed(feed)
+    , m_pulse(pulse)
+{
+    connect(&feed, &LiveFeed::stateChanged, this, &ClockProbe::followFeed);
+    connect(&pulse, &StorePulse::changed, this, &ClockProbe::followPulse);
+}
+
+bool ClockProbe::isHistoryConfirmed() const
+{
+    return m_feed.state() == LiveFeed::State::Live || m_feed.isPolling();
+}
+
+void ClockProbe::followFeed()
+{
+    if (isHistoryConfirmed())
+        return askIfDue();
+    m_read.cancel(); // its answer may be of another history
+    m_isRefused = false;
+    if (m_feed.clock().marks().empty())
+        m_asked.invalidate();
+}
+
+void ClockProbe::followPulse()
+{
+    if (!isHistoryConfirmed() || m_pulse.error())
+        return;
+    if (const std::optional<MemberStatus> &status = m_pulse.status())
+        m_feed.clock().note({.revision = status->position.value, .seenBy = m_feed.clock().now()});
+    askIfDue();
+}
+
+void ClockProbe::askIfDue()
+{
+    const qint64 pause = m_store.api() == Api::V2 ? 29'000 : 3'000; // milliseconds; the next beat asks
+    const std::optional<MemberStatus> &status = m_pulse.status();
+    const bool lacksLeader = status && status->memberId != 0 && status->leaderId == 0;
+    if (!m_store.features().changes || m_read.isActive() || m_isRefused || lacksLeader ||
+        (m_asked.isValid() && m_asked.elapsed() < pause))
+        return;
+    const qint64 askedAt = m_feed.clock().now();
+    m_asked.start();
+    QByteArray key = m_feed.readableKey();
+    if (m_store.features().explicitDirectories && key.endsWith('/'))
+        key += "_probe"; // a directory would be listed
+    m_read = m_store.get(key, {.isAutomatic = true, .needsQuorum = true, .positionOnly = true});
+    m_read.then(this, [this, askedAt](const Result<ReadResult> &read) {
+        if (!read) {
+            m_isRefused = read.error().kind == ErrorKind::PermissionDenied ||
+                          read.error().kind == ErrorKind::Unauthenticated;
+            return;
+        }
+        // The computer's clock may have been set back meanwhile.
+        const qint64 now = m_feed.clock().now();
+        m_feed.clock().note({.revision = read->position.value,
+                             .seenBy = now,
+                             .notBeyondAt = std::min(askedAt, now - m_asked.elapsed())});
+    });
+}
+
+} // namespace etcdscope
