@@ -39,7 +39,7 @@ public:
     }
 
     /// The times when nobody looked stand among the events, where the reader would miss an event.
-    static ReportDocument::Table table(const ReportFacts &facts)
+    static void addEvents(ReportDocument &document, const ReportFacts &facts)
     {
         ReportDocument::Table table{{{tr("No."), true},
                                      {tr("Time")},
@@ -66,7 +66,7 @@ public:
             table.inks += inkOf(event);
         }
         addUnseenBefore(facts.timeline.span.end + 1);
-        return table;
+        document.addTable(table);
     }
 };
 
@@ -74,33 +74,33 @@ public:
 
 void addTimelineSection(ReportDocument &document, const ReportFacts &facts)
 {
-    using Text = ReportTimelineText;
     if (facts.snapshot)
         return;
     const TimelineExcerpt &timeline = facts.timeline;
-    document.addHeading(2, Text::tr("Timeline"));
+    document.addHeading(2, ReportTimelineText::tr("Timeline"));
     if (facts.isOfVerb && !facts.logs)
-        return document.addParagraph(
-            Text::tr("One reading does not tell what has happened. --log adds the events of etcd's logs."));
+        return document.addParagraph(ReportTimelineText::tr(
+            "One reading does not tell what has happened. --log adds the events of etcd's logs."));
     if (timeline.span.end == 0 && timeline.events.empty())
-        return document.addParagraph(Text::tr("No time was observed, so what has happened is unknown."));
+        return document.addParagraph(
+            ReportTimelineText::tr("No time was observed, so what has happened is unknown."));
     if (timeline.span.end != 0)
-        document.addParagraph(Text::tr("From %1 to %2 (%3).")
+        document.addParagraph(ReportTimelineText::tr("From %1 to %2 (%3).")
                                   .arg(facts.timeText(timeline.span.begin), facts.timeText(timeline.span.end),
                                        zoneText(facts.utcOffset)));
     if (timeline.span.end > timeline.span.begin && !(timeline.charts.empty() && timeline.events.empty()))
         document.blocks.emplace_back(chartsOf(facts));
 
-    document.addHeading(3, Text::tr("Events"));
+    document.addHeading(3, ReportTimelineText::tr("Events"));
     if (timeline.droppedEvents > 0)
-        document.addParagraph(
-            Text::tr("Older events that are left out: %1.").arg(formatNumber(timeline.droppedEvents)));
+        document.addParagraph(ReportTimelineText::tr("Older events that are left out: %1.")
+                                  .arg(formatNumber(timeline.droppedEvents)));
     if (timeline.events.empty())
-        document.addParagraph(Text::tr("No event was seen in this time."));
+        document.addParagraph(ReportTimelineText::tr("No event was seen in this time."));
     if (!timeline.events.empty() || !timeline.unseen.empty())
-        document.addTable(Text::table(facts));
+        ReportTimelineText::addEvents(document, facts);
     if (std::ranges::count(timeline.events, TimelineEvent::Source::You, &TimelineEvent::source) > 0)
-        document.addParagraph(Text::tr("“You” is the person who made this report."));
+        document.addParagraph(ReportTimelineText::tr("“You” is the person who made this report."));
 }
 
 } // namespace etcdscope

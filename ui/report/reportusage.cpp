@@ -65,7 +65,7 @@ public:
         return sentences.join(u' ');
     }
 
-    static ReportDocument::Table parts(const UsageReport &report)
+    static void addParts(ReportDocument &document, const UsageReport &report)
     {
         using enum UsagePart;
         ReportDocument::Table table{
@@ -75,7 +75,7 @@ public:
             table.rows += {usagePartName(part), bytes ? formatSize(*bytes) : tr("unknown"),
                            usagePartExplanation(report, part)};
         }
-        return table;
+        document.addTable(table);
     }
 
     /// A folder that may not be named is in the figures of one that may.
@@ -123,46 +123,48 @@ public:
 
 void addSnapshotSection(ReportDocument &document, const ReportFacts &facts)
 {
-    using Text = ReportUsageText;
     if (!facts.snapshot)
         return;
     const SnapshotFacts &file = facts.snapshot->facts;
-    ReportDocument::Table table{{{Text::tr("File")}, {printable(QFileInfo(file.path).fileName().toUtf8())}}};
-    table.rows = {{Text::tr("Size"), formatSize(file.fileSize)},
-                  {Text::tr("Last written"), facts.timeText(file.modified)},
-                  {Text::tr("Checksum"), Text::checksum(facts.snapshot->checksum)},
-                  {Text::tr("Oldest revision"), formatNumber(std::max<qint64>(file.compacted.value, 1))},
-                  {Text::tr("Newest revision"), formatNumber(file.position.value)},
-                  {Text::tr("Puts and deletions"), formatNumber(file.versions)},
-                  {Text::tr("Cluster version"),
-                   file.clusterVersion.isEmpty() ? Text::tr("unknown") : shortName(file.clusterVersion)}};
+    ReportDocument::Table table{
+        {{ReportUsageText::tr("File")}, {printable(QFileInfo(file.path).fileName().toUtf8())}}};
+    table.rows = {
+        {ReportUsageText::tr("Size"), formatSize(file.fileSize)},
+        {ReportUsageText::tr("Last written"), facts.timeText(file.modified)},
+        {ReportUsageText::tr("Checksum"), ReportUsageText::checksum(facts.snapshot->checksum)},
+        {ReportUsageText::tr("Oldest revision"), formatNumber(std::max<qint64>(file.compacted.value, 1))},
+        {ReportUsageText::tr("Newest revision"), formatNumber(file.position.value)},
+        {ReportUsageText::tr("Puts and deletions"), formatNumber(file.versions)},
+        {ReportUsageText::tr("Cluster version"),
+         file.clusterVersion.isEmpty() ? ReportUsageText::tr("unknown") : shortName(file.clusterVersion)}};
     for (const Alarm &alarm : file.alarms)
-        table.rows +=
-            {Text::tr("Alarm"),
-             Text::tr("%1 of the member %2").arg(shortName(alarm.kind), QString::number(alarm.memberId, 16))};
-    document.addHeading(2, Text::tr("Snapshot"));
+        table.rows += {ReportUsageText::tr("Alarm"),
+                       ReportUsageText::tr("%1 of the member %2")
+                           .arg(shortName(alarm.kind), QString::number(alarm.memberId, 16))};
+    document.addHeading(2, ReportUsageText::tr("Snapshot"));
     document.addTable(table);
 }
 
 void addUsageSection(ReportDocument &document, const ReportFacts &facts)
 {
-    using Text = ReportUsageText;
     if (!facts.cluster && !facts.snapshot)
         return;
-    document.addHeading(2, Text::tr("Usage"));
+    document.addHeading(2, ReportUsageText::tr("Usage"));
     if (!facts.usage)
-        return document.addParagraph(Text::absence(facts));
+        return document.addParagraph(ReportUsageText::absence(facts));
     const UsageReport &report = *facts.usage;
     document.addParagraph(
-        QString(culpritSentence(report, Text::culpritDownTo(report, facts.keyLevel), 0).text() + u' ' +
-                Text::origin(facts))
+        QString(culpritSentence(report, ReportUsageText::culpritDownTo(report, facts.keyLevel), 0).text() +
+                u' ' + ReportUsageText::origin(facts))
             .trimmed());
-    document.addTable(Text::parts(report));
+    ReportUsageText::addParts(document, report);
     document.addParagraph(compactionSentence(report, report.at.value) + u' ' +
                           defragmentationSentence(report, report.at.value));
     if (facts.keyLevel.levels > 0) {
-        Text::addLargest(document, Text::tr("Largest folders"), report.largestFolders, facts.keyLevel);
-        Text::addLargest(document, Text::tr("Largest keys"), report.largestKeys, facts.keyLevel);
+        ReportUsageText::addLargest(document, ReportUsageText::tr("Largest folders"), report.largestFolders,
+                                    facts.keyLevel);
+        ReportUsageText::addLargest(document, ReportUsageText::tr("Largest keys"), report.largestKeys,
+                                    facts.keyLevel);
     }
 }
 
