@@ -8,7 +8,6 @@
 #include "ui/workspace/keytext.h"
 
 #include <QLocale>
-#include <QRegularExpression>
 #include <QStringList>
 
 #include <algorithm>
@@ -131,22 +130,13 @@ public:
             return slow(tr("%1 slow request(s) on %2", nullptr, plural()), Usual);
         case Panic:
             return {.title = tr("Panic or fatal error on %1").arg(m_member),
-                    .detail = printable(withoutQuotedData(m_event.words).toUtf8()),
+                    .detail = printable(m_event.words.toUtf8()),
                     .severity = Critical};
         }
         return {};
     }
 
 private:
-    /// The message of a panic may go on to quote a request, with its key and its value.
-    static QString withoutQuotedData(const QString &message)
-    {
-        static const QRegularExpression data(uR"(["'`{<]|(?<![\w.])/|\b(key|value)\s*[:=])"_s,
-                                             QRegularExpression::CaseInsensitiveOption);
-        const qsizetype begin = message.indexOf(data);
-        return begin < 0 ? message : message.left(begin) + u'…';
-    }
-
     static QString joined(QStringList parts)
     {
         parts.removeAll(QString());

@@ -57,14 +57,14 @@ private slots:
         QCOMPARE(line({.member = u"%1"_s, .words = u"%2"_s}), u"Leader changed | from %2 to %1 | Cluster"_s);
     }
 
-    void aPanicQuotesNoData()
+    void aPanicHasItsMessage()
     {
         QCOMPARE(line({.kind = Kind::Panic,
                        .source = Source::Log,
                        .member = u"a"_s,
-                       .words = u"failed to apply key:/secret value:hidden"_s,
+                       .words = u"cannot open /var/lib/etcd"_s,
                        .file = u"a.log"_s}),
-                 u"Panic or fatal error on a | failed to apply … | a.log"_s);
+                 u"Panic or fatal error on a | cannot open /var/lib/etcd | a.log"_s);
     }
 
     void figuresHaveUnits()
