@@ -64,9 +64,10 @@ private slots:
                 const qsizetype statuses = methods.count("etcdserverpb.Maintenance/Status");
                 const qsizetype lists = methods.count("etcdserverpb.Cluster/MemberList");
                 const qsizetype metrics = methods.count("GET /metrics");
-                const qsizetype reads = methods.count("etcdserverpb.KV/Range"); // for the clock of revisions
+                // For the clock of revisions, and for compactions.
+                const qsizetype reads = methods.count("etcdserverpb.KV/Range");
                 QVERIFY2(statuses + lists + metrics + reads == methods.size(), methods.join(' ').constData());
-                QVERIFY2(reads <= (pulse > 0 ? clock.elapsed() / 3'000 + 1 : 0),
+                QVERIFY2(reads <= (pulse > 0 ? clock.elapsed() / 3'000 + clock.elapsed() / 4'500 + 2 : 0),
                          methods.join(' ').constData());
                 QVERIFY2(metrics >= 2 && metrics <= allowed, methods.join(' ').constData());
                 QVERIFY2(statuses + lists - pulse <= allowed, methods.join(' ').constData());
