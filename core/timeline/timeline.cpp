@@ -52,7 +52,13 @@ public:
         const auto place = std::ranges::upper_bound(events, event.latest, {}, &TimelineEvent::latest);
         events.insert(place, std::move(event));
         if (events.size() > maxEvents) {
-            const auto oldest = std::ranges::find(events, false, &TimelineEvent::isOngoing);
+            // A client that writes in bursts all day must not push out the elections and alarms.
+            constexpr auto watch = TimelineEvent::Source::Watch;
+            const bool isFlooded =
+                size_t(std::ranges::count(events, watch, &TimelineEvent::source)) > maxEvents / 2;
+            const auto oldest = std::ranges::find_if(events, [isFlooded](const TimelineEvent &one) {
+                return !one.isOngoing && (!isFlooded || one.source == watch);
+            });
             events.erase(oldest == events.end() ? events.begin() : oldest);
             ++contents.droppedEvents;
         }

@@ -410,6 +410,17 @@ private slots:
         timeline.remove(ongoing);
         QVERIFY(!timeline.find(ongoing));
     }
+
+    void burstsDoNotPushOutTheEventsOfTheCluster()
+    {
+        c->elect(2);
+        c->run();
+        for (size_t i = 0; i < Timeline::maxEvents + 5; ++i)
+            c->timeline->add(
+                {.kind = Kind::Burst, .source = TimelineEvent::Source::Watch, .latest = c->now.wall});
+        QCOMPARE(told(), u"leader m2"_s);
+        QCOMPARE(c->timeline->droppedEvents(), 6);
+    }
 };
 
 ETCDSCOPE_TEST_MAIN(TestClusterObserver, QCoreApplication)
