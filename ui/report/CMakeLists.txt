@@ -3,8 +3,8 @@ etcdscope_room(
   SOURCES
   reportcharts.cpp
   reportcharts.h
-  reportdialog.cpp
-  reportdialog.h
+  savereportdialog.cpp
+  savereportdialog.h
   reportdocument.h
   reportfacts.cpp
   reportfacts.h

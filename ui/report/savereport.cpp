@@ -5,8 +5,8 @@
 #include "core/timeline/logset.h"
 #include "core/timeline/timelinerecorder.h"
 #include "core/usage/sessionusage.h"
-#include "ui/report/reportdialog.h"
 #include "ui/report/reportfacts.h"
+#include "ui/report/savereportdialog.h"
 
 #include <QDateTime>
 
@@ -20,7 +20,7 @@ namespace {
 QDialog *openReportDialog(ReportFacts facts, std::shared_ptr<SessionUsage> usage, QWidget *parent)
 {
     facts.utcOffset = QDateTime::currentDateTime().offsetFromUtc();
-    auto *const dialog = new ReportDialog(std::move(facts), std::move(usage), parent);
+    auto *const dialog = new SaveReportDialog(std::move(facts), std::move(usage), parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->open();
     return dialog;

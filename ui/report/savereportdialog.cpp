@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/report/reportdialog.h"
+#include "ui/report/savereportdialog.h"
 
 #include "core/base/onworker.h"
 #include "core/base/result.h"
@@ -30,7 +30,7 @@ namespace etcdscope {
 
 using namespace Qt::StringLiterals;
 
-ReportDialog::ReportDialog(ReportFacts facts, std::shared_ptr<SessionUsage> usage, QWidget *parent)
+SaveReportDialog::SaveReportDialog(ReportFacts facts, std::shared_ptr<SessionUsage> usage, QWidget *parent)
     : QDialog(parent)
     , m_facts(std::move(facts))
     , m_usage(std::move(usage))
@@ -51,7 +51,7 @@ ReportDialog::ReportDialog(ReportFacts facts, std::shared_ptr<SessionUsage> usag
     m_save = buttons->addButton(tr("&Save…"), QDialogButtonBox::AcceptRole);
     m_save->setObjectName(u"reportSave"_s);
     m_save->setDefault(true);
-    connect(buttons, &QDialogButtonBox::accepted, this, &ReportDialog::chooseFile);
+    connect(buttons, &QDialogButtonBox::accepted, this, &SaveReportDialog::chooseFile);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     QLabel *const note = makeSentences(u"reportNote"_s, this);
     note->setText(
@@ -69,13 +69,13 @@ ReportDialog::ReportDialog(ReportFacts facts, std::shared_ptr<SessionUsage> usag
     resize(1'040, 660);
 
     if (m_usage) {
-        connect(m_usage.get(), &SessionUsage::surveyChanged, this, &ReportDialog::followUsage);
-        connect(m_usage.get(), &SessionUsage::reportChanged, this, &ReportDialog::followUsage);
+        connect(m_usage.get(), &SessionUsage::surveyChanged, this, &SaveReportDialog::followUsage);
+        connect(m_usage.get(), &SessionUsage::reportChanged, this, &SaveReportDialog::followUsage);
     }
     m_usage ? followUsage() : preview();
 }
 
-QLayout *ReportDialog::buildChoices()
+QLayout *SaveReportDialog::buildChoices()
 {
     constexpr int maxLevel = 6;
     m_format->addItems({u"HTML"_s, u"Markdown"_s});
@@ -94,7 +94,7 @@ QLayout *ReportDialog::buildChoices()
         row->addWidget(label);
         row->addWidget(box);
         row->addSpacing(16);
-        connect(box, &QComboBox::currentIndexChanged, this, &ReportDialog::preview);
+        connect(box, &QComboBox::currentIndexChanged, this, &SaveReportDialog::preview);
     };
     add(tr("&Format"), m_format, u"reportFormat"_s);
     add(tr("Names of &keys"), m_level, u"reportLevel"_s);
@@ -102,12 +102,12 @@ QLayout *ReportDialog::buildChoices()
     return row;
 }
 
-bool ReportDialog::isHtml() const
+bool SaveReportDialog::isHtml() const
 {
     return m_format->currentIndex() == 0;
 }
 
-void ReportDialog::followUsage()
+void SaveReportDialog::followUsage()
 {
     using enum MessageBar::Severity;
     m_facts.takeUsage(*m_usage);
@@ -141,7 +141,7 @@ void ReportDialog::followUsage()
     preview();
 }
 
-void ReportDialog::preview()
+void SaveReportDialog::preview()
 {
     struct Made
     {
@@ -163,7 +163,7 @@ void ReportDialog::preview()
         });
 }
 
-void ReportDialog::chooseFile()
+void SaveReportDialog::chooseFile()
 {
     const QString ending = isHtml() ? u"html"_s : u"md"_s;
     auto *const dialog = new QFileDialog(this, tr("Save Report"));
@@ -172,11 +172,11 @@ void ReportDialog::chooseFile()
     dialog->setDefaultSuffix(ending);
     dialog->selectFile(
         u"etcd-report-%1.%2"_s.arg(m_facts.time.toLocalTime().toString(u"yyyy-MM-dd-HHmm"), ending));
-    connect(dialog, &QFileDialog::fileSelected, this, &ReportDialog::save);
+    connect(dialog, &QFileDialog::fileSelected, this, &SaveReportDialog::save);
     dialog->open();
 }
 
-void ReportDialog::save(const QString &path)
+void SaveReportDialog::save(const QString &path)
 {
     m_errorBar->dismiss();
     m_writing = onWorker(
@@ -190,7 +190,7 @@ void ReportDialog::save(const QString &path)
         });
 }
 
-void ReportDialog::done(int result)
+void SaveReportDialog::done(int result)
 {
     if (m_usage)
         m_usage->disconnect(this);

@@ -21,14 +21,14 @@ class SessionUsage;
 
 /// Previews a report, and writes what it previews. The facts stay as they were given, except for the usage.
 /// It is accepted when the file is written.
-class ReportDialog final : public QDialog
+class SaveReportDialog final : public QDialog
 {
     Q_OBJECT
-    Q_DISABLE_COPY_MOVE(ReportDialog)
+    Q_DISABLE_COPY_MOVE(SaveReportDialog)
 
 public:
     /// `usage` may be null. Its session outlives the dialog.
-    ReportDialog(ReportFacts facts, std::shared_ptr<SessionUsage> usage, QWidget *parent);
+    SaveReportDialog(ReportFacts facts, std::shared_ptr<SessionUsage> usage, QWidget *parent);
 
     /// Stops a survey that was started here.
     void done(int result) override;
