@@ -369,7 +369,7 @@ private:
     void savePicture(const QString &path)
     {
         w->window.findChild<QTabBar *>()->setCurrentIndex(0);
-        QVERIFY(w->trigger("view.cluster") && w->trigger("cluster.showTimeline"));
+        QVERIFY(w->trigger("view.cluster") && w->trigger("timeline.show"));
         QTest::qWait(1'000);
         QVERIFY(w->window.grab().save(path));
     }
