@@ -236,6 +236,14 @@
         <source>Full in about %1</source>
         <translation>Voll in etwa %1</translation>
     </message>
+    <message>
+        <source>Faulty release</source>
+        <translation>Fehlerhafte Version</translation>
+    </message>
+    <message>
+        <source>it can lose data</source>
+        <translation>Daten können verloren gehen</translation>
+    </message>
 </context>
 <context>
     <name>BulkText</name>
@@ -674,6 +682,17 @@
     </message>
 </context>
 <context>
+    <name>ClockWords</name>
+    <message>
+        <source>between %1 and %2</source>
+        <translation>zwischen %1 und %2</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1 (%2)</translation>
+    </message>
+</context>
+<context>
     <name>ColumnWords</name>
     <message>
         <source>Key</source>
@@ -934,10 +953,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Weder ein Link noch eine vorhandene Datei: %1</translation>
     </message>
     <message>
-        <source>Only one file can be opened.</source>
-        <translation>Es kann nur eine Datei geöffnet werden.</translation>
-    </message>
-    <message>
         <source>A file cannot be used together with --%1.</source>
         <translation>Eine Datei kann nicht zusammen mit --%1 verwendet werden.</translation>
     </message>
@@ -950,12 +965,16 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Um einen Cluster per Adresse zu öffnen, setzen Sie --endpoint vor die Adresse.</translation>
     </message>
     <message>
-        <source>A snapshot, a data directory, a file or folder of keys, a recording or a file of connections.</source>
-        <translation>Ein Snapshot, ein Datenverzeichnis, eine Datei oder ein Ordner mit Schlüsseln, eine Aufzeichnung oder eine Datei mit Verbindungen.</translation>
-    </message>
-    <message>
         <source>Workspace to show: keys, watch, leases, locks, changes, cluster, usage, access, transfer or log.</source>
         <translation>Anzuzeigender Arbeitsbereich: keys, watch, leases, locks, changes, cluster, usage, access, transfer oder log.</translation>
+    </message>
+    <message>
+        <source>Only one file can be opened, or several logs that exist.</source>
+        <translation>Es kann nur eine Datei geöffnet werden, oder mehrere vorhandene Logs.</translation>
+    </message>
+    <message>
+        <source>A snapshot, a data directory, a file or folder of keys, a recording, a file of connections, or logs of etcd.</source>
+        <translation>Ein Snapshot, ein Datenverzeichnis, eine Datei oder ein Ordner mit Schlüsseln, eine Aufzeichnung, eine Datei mit Verbindungen oder Logs von etcd.</translation>
     </message>
 </context>
 <context>
@@ -1856,6 +1875,153 @@ Hilfe: &apos;%1 --help&apos;
     </message>
 </context>
 <context>
+    <name>DiffText</name>
+    <message>
+        <source>The members differ in %1</source>
+        <comment>3 keys</comment>
+        <translation>Unterschiede zwischen den Membern: %1</translation>
+    </message>
+    <message>
+        <source>The members differ in at least %1</source>
+        <comment>3 keys</comment>
+        <translation>Unterschiede zwischen den Membern: mindestens %1</translation>
+    </message>
+    <message>
+        <source>Not everything could be compared</source>
+        <translation>Nicht alles konnte verglichen werden</translation>
+    </message>
+    <message>
+        <source>Nothing was compared</source>
+        <translation>Nichts wurde verglichen</translation>
+    </message>
+    <message>
+        <source>The current keys are equal, but the hashes differed</source>
+        <translation>Die aktuellen Schlüssel sind gleich, aber die Hashes waren verschieden</translation>
+    </message>
+    <message>
+        <source>The members have the same current keys</source>
+        <translation>Die Member haben dieselben aktuellen Schlüssel</translation>
+    </message>
+    <message>
+        <source>Compared %1, each member at its newest revision</source>
+        <comment>3 keys</comment>
+        <translation>%1 verglichen, jeder Member bei seiner neuesten Revision</translation>
+    </message>
+    <message>
+        <source>Compared %1 at revision %2</source>
+        <comment>3 keys</comment>
+        <translation>%1 bei Revision %2 verglichen</translation>
+    </message>
+    <message>
+        <source>Compared %1 at revision %2 and, after a compaction, at revision %3</source>
+        <comment>3 keys</comment>
+        <translation>%1 bei Revision %2 und, nach einer Kompaktierung, bei Revision %3 verglichen</translation>
+    </message>
+    <message>
+        <source>A member has compacted the revision at which the members were compared.</source>
+        <translation>Ein Member hat die Revision kompaktiert, bei der die Member verglichen wurden.</translation>
+    </message>
+    <message>
+        <source>It refuses reads while the alarm CORRUPT is raised. Save its file member/snap/db, which opens here as a snapshot.</source>
+        <translation>Er lehnt das Lesen ab, solange der Alarm CORRUPT ausgelöst ist. Sichern Sie seine Datei member/snap/db; sie lässt sich hier als Snapshot öffnen.</translation>
+    </message>
+    <message>
+        <source>%1 was not read to the end. %2</source>
+        <translation>%1 wurde nicht bis zum Ende gelesen. %2</translation>
+    </message>
+    <message>
+        <source>%1 was not read. %2</source>
+        <translation>%1 wurde nicht gelesen. %2</translation>
+    </message>
+    <message>
+        <source>%1 stays behind the others, at revision %2. Later changes were not compared.</source>
+        <translation>%1 bleibt bei Revision %2 hinter den anderen zurück. Spätere Änderungen wurden nicht verglichen.</translation>
+    </message>
+    <message>
+        <source>Keys that this user may not read were not compared.</source>
+        <translation>Schlüssel, die dieser Benutzer nicht lesen darf, wurden nicht verglichen.</translation>
+    </message>
+    <message>
+        <source>The comparison has ended before the last key.</source>
+        <translation>Der Vergleich endete vor dem letzten Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The list has only the first %1.</source>
+        <comment>10,000 keys</comment>
+        <translation>Die Liste enthält nur die ersten %1.</translation>
+    </message>
+    <message>
+        <source>Keys that were being written can differ without a fault.</source>
+        <translation>Schlüssel, die gerade geschrieben wurden, können sich auch ohne Fehler unterscheiden.</translation>
+    </message>
+    <message>
+        <source>%1 differs from the majority in %2.</source>
+        <comment>m3, 3 keys</comment>
+        <translation>%1 weicht von der Mehrheit ab: %2.</translation>
+    </message>
+    <message>
+        <source>No difference was found so far. The members may still differ in what was not compared.</source>
+        <translation>Bisher wurde kein Unterschied gefunden. Die Member können sich in dem unterscheiden, was nicht verglichen wurde.</translation>
+    </message>
+    <message>
+        <source>At revision %1, the members differed in their history: in older revisions or deleted keys. Reads of the past and watches can return these until a compaction discards them. Compare the hashes again after it.</source>
+        <translation>Bei Revision %1 unterschieden sich die Member in ihrem Verlauf: in älteren Revisionen oder gelöschten Schlüsseln. Lesezugriffe auf die Vergangenheit und Watches können diese liefern, bis eine Kompaktierung sie verwirft. Vergleichen Sie danach die Hashes erneut.</translation>
+    </message>
+    <message>
+        <source>Older revisions, deleted keys, leases and users were not compared. Compare Hashes also covers older revisions and deleted keys.</source>
+        <translation>Ältere Revisionen, gelöschte Schlüssel, Leases und Benutzer wurden nicht verglichen. „Hashes vergleichen“ erfasst auch ältere Revisionen und gelöschte Schlüssel.</translation>
+    </message>
+    <message>
+        <source>No majority</source>
+        <translation>Keine Mehrheit</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message>
+        <source>existence</source>
+        <translation>Vorhandensein</translation>
+    </message>
+    <message>
+        <source>value</source>
+        <translation>Wert</translation>
+    </message>
+    <message>
+        <source>revision</source>
+        <translation>Revision</translation>
+    </message>
+    <message>
+        <source>version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>lease</source>
+        <translation>Lease</translation>
+    </message>
+    <message>
+        <source>Missing</source>
+        <translation>Fehlt</translation>
+    </message>
+    <message>
+        <source>Not read</source>
+        <translation>Nicht gelesen</translation>
+    </message>
+    <message>
+        <source>%1, revision %2</source>
+        <comment>12 B, 7</comment>
+        <translation>%1, Revision %2</translation>
+    </message>
+    <message>
+        <source>version %1, created at %2, no lease</source>
+        <translation>Version %1, angelegt bei %2, keine Lease</translation>
+    </message>
+    <message>
+        <source>version %1, created at %2, lease %3</source>
+        <translation>Version %1, angelegt bei %2, Lease %3</translation>
+    </message>
+</context>
+<context>
     <name>EffectText</name>
     <message>
         <source>%1 (encrypted with %2)</source>
@@ -2357,6 +2523,323 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Check that the cluster trusts its authority, and that its file includes any intermediate certificates.</source>
         <translation>Prüfen Sie, dass der Cluster seiner Zertifizierungsstelle vertraut und seine Datei alle Zwischenzertifikate enthält.</translation>
+    </message>
+</context>
+<context>
+    <name>EventWords</name>
+    <message>
+        <source>A member</source>
+        <translation>Ein Member</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>%1 stopped answering</source>
+        <translation>%1 antwortet nicht mehr</translation>
+    </message>
+    <message>
+        <source>It may have ended, be frozen, or be cut off from this computer.</source>
+        <translation>Er kann beendet, eingefroren oder von diesem Computer abgeschnitten sein.</translation>
+    </message>
+    <message>
+        <source>%1 answers again</source>
+        <translation>%1 antwortet wieder</translation>
+    </message>
+    <message>
+        <source>No restart was seen.</source>
+        <translation>Es wurde kein Neustart gesehen.</translation>
+    </message>
+    <message>
+        <source>%1 restarted</source>
+        <translation>%1 neu gestartet</translation>
+    </message>
+    <message>
+        <source>%1 was added to the cluster</source>
+        <translation>%1 wurde dem Cluster hinzugefügt</translation>
+    </message>
+    <message>
+        <source>as a learner</source>
+        <translation>als Learner</translation>
+    </message>
+    <message>
+        <source>%1 was promoted</source>
+        <translation>%1 wurde hochgestuft</translation>
+    </message>
+    <message>
+        <source>it votes now</source>
+        <translation>er stimmt jetzt mit ab</translation>
+    </message>
+    <message>
+        <source>%1 was removed from the cluster</source>
+        <translation>%1 wurde aus dem Cluster entfernt</translation>
+    </message>
+    <message>
+        <source>%1 runs another version</source>
+        <translation>%1 läuft in einer anderen Version</translation>
+    </message>
+    <message>
+        <source>from %1 to %2</source>
+        <translation>von %1 zu %2</translation>
+    </message>
+    <message>
+        <source>No member answered</source>
+        <translation>Kein Member hat geantwortet</translation>
+    </message>
+    <message>
+        <source>This computer reached no member. The cluster may have gone on working.</source>
+        <translation>Dieser Computer hat keinen Member erreicht. Der Cluster kann weitergearbeitet haben.</translation>
+    </message>
+    <message>
+        <source>You disarmed the alarm %1</source>
+        <translation>Sie haben den Alarm %1 aufgehoben</translation>
+    </message>
+    <message>
+        <source>Alarm %1 disarmed</source>
+        <translation>Alarm %1 aufgehoben</translation>
+    </message>
+    <message>
+        <source>The database passed %1 % of its quota</source>
+        <translation>Die Datenbank hat %1 % ihrer Quota überschritten</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 auf %2</translation>
+    </message>
+    <message>
+        <source>You defragmented %1</source>
+        <translation>Sie haben %1 defragmentiert</translation>
+    </message>
+    <message>
+        <source>%1 was defragmented</source>
+        <translation>%1 wurde defragmentiert</translation>
+    </message>
+    <message>
+        <source>its file shrank by %1</source>
+        <translation>seine Datei wurde um %1 kleiner</translation>
+    </message>
+    <message>
+        <source>The cluster has another history</source>
+        <translation>Der Cluster hat einen anderen Verlauf</translation>
+    </message>
+    <message>
+        <source>it was at r %1</source>
+        <translation>er stand bei r %1</translation>
+    </message>
+    <message>
+        <source>It was restored from a backup, or another cluster answers at this address. Revisions of earlier events no longer apply.</source>
+        <translation>Er wurde aus einem Backup wiederhergestellt, oder unter dieser Adresse antwortet ein anderer Cluster. Die Revisionen früherer Ereignisse gelten nicht mehr.</translation>
+    </message>
+    <message>
+        <source>Burst of writes</source>
+        <translation>Schreibspitze</translation>
+    </message>
+    <message>
+        <source>Writes: %1. Their values: %2.</source>
+        <translation>Schreibvorgänge: %1. Ihre Werte: %2.</translation>
+    </message>
+    <message>
+        <source>%1 deleted</source>
+        <translation>%1 gelöscht</translation>
+    </message>
+    <message>
+        <source>They were deleted by a client, or have expired.</source>
+        <translation>Sie wurden von einem Client gelöscht oder sind abgelaufen.</translation>
+    </message>
+    <message>
+        <source>You saved a snapshot</source>
+        <translation>Sie haben einen Snapshot gespeichert</translation>
+    </message>
+    <message>
+        <source>You changed users, roles or authentication</source>
+        <translation>Sie haben Benutzer, Rollen oder die Authentifizierung geändert</translation>
+    </message>
+    <message>
+        <source>%1 started</source>
+        <translation>%1 gestartet</translation>
+    </message>
+    <message>
+        <source>version %1</source>
+        <translation>Version %1</translation>
+    </message>
+    <message>
+        <source>%1 was told to stop</source>
+        <translation>%1 wurde zum Beenden aufgefordert</translation>
+    </message>
+    <message>
+        <source>signal %1</source>
+        <translation>Signal %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 slow sync(s) to disk on %2</source>
+        <translation>
+            <numerusform>%1 langsamer Sync auf die Festplatte von %2</numerusform>
+            <numerusform>%1 langsame Syncs auf die Festplatte von %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 slow request(s) on %2</source>
+        <translation>
+            <numerusform>%1 langsame Anfrage auf %2</numerusform>
+            <numerusform>%1 langsame Anfragen auf %2</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Panic or fatal error on %1</source>
+        <translation>Panic oder fataler Fehler auf %1</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>Term %1</translation>
+    </message>
+    <message>
+        <source>it was away for %1</source>
+        <translation>er war %1 lang weg</translation>
+    </message>
+    <message>
+        <source>below %1</source>
+        <translation>unter %1</translation>
+    </message>
+    <message>
+        <source>%1 It went on for over an hour, and counts as usual since then.</source>
+        <translation>%1 Das hielt über eine Stunde an und gilt seitdem als üblich.</translation>
+    </message>
+    <message>
+        <source>%1 became the leader</source>
+        <translation>%1 wurde Leader</translation>
+    </message>
+    <message>
+        <source>%1 was elected again</source>
+        <translation>%1 wurde wiedergewählt</translation>
+    </message>
+    <message>
+        <source>You moved the leader</source>
+        <translation>Sie haben den Leader gewechselt</translation>
+    </message>
+    <message>
+        <source>Leader changed</source>
+        <translation>Leader gewechselt</translation>
+    </message>
+    <message>
+        <source>it was %1</source>
+        <translation>zuvor %1</translation>
+    </message>
+    <message>
+        <source>A member lost its leader</source>
+        <translation>Ein Member hat seinen Leader verloren</translation>
+    </message>
+    <message>
+        <source>Other members may still have had a leader.</source>
+        <translation>Andere Member können noch einen Leader gehabt haben.</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>Kein Leader</translation>
+    </message>
+    <message>
+        <source>No member that answered knew a leader. Without one, etcd takes no writes.</source>
+        <translation>Kein Member, der antwortete, kannte einen Leader. Ohne Leader nimmt etcd keine Schreibvorgänge an.</translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation>auf %1</translation>
+    </message>
+    <message>
+        <source>You raised the alarm %1</source>
+        <translation>Sie haben den Alarm %1 ausgelöst</translation>
+    </message>
+    <message>
+        <source>Alarm %1</source>
+        <translation>Alarm %1</translation>
+    </message>
+    <message>
+        <source>still on</source>
+        <translation>noch aktiv</translation>
+    </message>
+    <message>
+        <source>While this alarm is on, etcd refuses every write except deletes.</source>
+        <translation>Solange dieser Alarm aktiv ist, lehnt etcd alle Schreibvorgänge außer dem Löschen ab.</translation>
+    </message>
+    <message>
+        <source>Compacted several times</source>
+        <translation>Mehrmals kompaktiert</translation>
+    </message>
+    <message>
+        <source>the last time at r %1</source>
+        <translation>zuletzt bei r %1</translation>
+    </message>
+    <message>
+        <source>Only the newest compactions are listed one by one.</source>
+        <translation>Nur die neuesten Kompaktierungen werden einzeln aufgeführt.</translation>
+    </message>
+    <message>
+        <source>You compacted</source>
+        <translation>Sie haben kompaktiert</translation>
+    </message>
+    <message>
+        <source>Compacted</source>
+        <translation>Kompaktiert</translation>
+    </message>
+    <message>
+        <source>history now starts at r %1</source>
+        <translation>der Verlauf beginnt jetzt bei r %1</translation>
+    </message>
+    <message>
+        <source>At least %1 leases ended together</source>
+        <translation>Mindestens %1 Leases endeten zugleich</translation>
+    </message>
+    <message>
+        <source>%1 leases ended together</source>
+        <translation>%1 Leases endeten zugleich</translation>
+    </message>
+    <message>
+        <source>with keys below %1</source>
+        <translation>mit Schlüsseln unter %1</translation>
+    </message>
+    <message>
+        <source>Their keys were deleted, and the leases no longer exist. etcd does not tell whether they expired or were revoked.</source>
+        <translation>Ihre Schlüssel wurden gelöscht, und die Leases bestehen nicht mehr. etcd sagt nicht, ob sie abgelaufen sind oder widerrufen wurden.</translation>
+    </message>
+    <message>
+        <source>You may have changed %1</source>
+        <translation>Sie haben möglicherweise %1 geändert</translation>
+    </message>
+    <message>
+        <source>An answer of the cluster was lost, so not every outcome is known.</source>
+        <translation>Eine Antwort des Clusters ging verloren, daher ist nicht jedes Ergebnis bekannt.</translation>
+    </message>
+    <message>
+        <source>You undid changes of %1</source>
+        <translation>Sie haben Änderungen rückgängig gemacht: %1</translation>
+    </message>
+    <message>
+        <source>You wrote %1</source>
+        <translation>Sie haben %1 geschrieben</translation>
+    </message>
+    <message>
+        <source>You deleted %1</source>
+        <translation>Sie haben %1 gelöscht</translation>
+    </message>
+    <message>
+        <source>You changed %1</source>
+        <translation>Sie haben %1 geändert</translation>
+    </message>
+    <message>
+        <source>%1 stood for election</source>
+        <translation>%1 hat kandidiert</translation>
+    </message>
+    <message>
+        <source>terms %1 to %2</source>
+        <translation>Terms %1 bis %2</translation>
+    </message>
+    <message>
+        <source>the slowest took %1</source>
+        <translation>Höchstdauer %1</translation>
     </message>
 </context>
 <context>
@@ -2965,6 +3448,198 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>Much history has not been compacted.</source>
         <translation>Viel Verlauf ist nicht kompaktiert.</translation>
+    </message>
+    <message>
+        <source>The cluster may be down, or the network between here and there.</source>
+        <translation>Der Cluster oder das Netz dorthin ist vielleicht ausgefallen.</translation>
+    </message>
+    <message>
+        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. If they are lost, copy the file member/snap/db of a survivor, and restore a new cluster from it with --skip-hash-check.</source>
+        <translation>Ein Member antwortet, aber etcd braucht ein Quorum, um ein Passwort zu prüfen. Starten Sie die fehlenden Member. Sind sie verloren, kopieren Sie die Datei member/snap/db eines verbliebenen Members, und stellen Sie daraus mit --skip-hash-check einen neuen Cluster her.</translation>
+    </message>
+    <message>
+        <source>Their hashes differ at revision %1. Replace the member that differs from the others.</source>
+        <translation>Ihre Hashes unterscheiden sich bei Revision %1. Ersetzen Sie den Member, der von den anderen abweicht.</translation>
+    </message>
+    <message>
+        <source>No endpoint of this connection answers.</source>
+        <translation>Kein Endpunkt dieser Verbindung antwortet.</translation>
+    </message>
+    <message>
+        <source>%1 answers at %2.</source>
+        <translation>%1 antwortet unter %2.</translation>
+    </message>
+    <message>
+        <source>The cluster does not accept the login.</source>
+        <translation>Der Cluster nimmt die Anmeldung nicht an.</translation>
+    </message>
+    <message>
+        <source>What is known of the members may be old.</source>
+        <translation>Was über die Member bekannt ist, kann veraltet sein.</translation>
+    </message>
+    <message>
+        <source>The server refuses Cluster.MemberList, so only the endpoints of this connection are known. %1</source>
+        <translation>Der Server verweigert Cluster.MemberList, daher sind nur die Endpunkte dieser Verbindung bekannt. %1</translation>
+    </message>
+    <message>
+        <source>Start it, or remove it.</source>
+        <translation>Starten oder entfernen Sie ihn.</translation>
+    </message>
+    <message>
+        <source>Find Differing Keys…</source>
+        <translation>Abweichende Schlüssel finden…</translation>
+    </message>
+    <message>
+        <source>Copy Link</source>
+        <translation>Link kopieren</translation>
+    </message>
+    <message>
+        <source>The cluster refuses writes. etcd does not name the member that differs.</source>
+        <translation>Der Cluster lehnt Schreibzugriffe ab. etcd nennt den abweichenden Member nicht.</translation>
+    </message>
+    <message>
+        <source>Clients need no authentication.</source>
+        <translation>Clients brauchen keine Authentifizierung.</translation>
+    </message>
+    <message>
+        <source>Whoever can reach %1 can read and change all keys. Turn authentication on, or require client certificates.</source>
+        <translation>Wer %1 erreicht, kann alle Schlüssel lesen und ändern. Schalten Sie die Authentifizierung ein, oder verlangen Sie Client-Zertifikate.</translation>
+    </message>
+    <message>
+        <source>Clients can connect without TLS.</source>
+        <translation>Clients können sich ohne TLS verbinden.</translation>
+    </message>
+    <message>
+        <source>etcd does not encrypt keys, values and passwords at %1, which is not a local address.</source>
+        <translation>etcd verschlüsselt Schlüssel, Werte und Passwörter an %1 nicht, und diese Adresse ist nicht lokal.</translation>
+    </message>
+    <message>
+        <source>A peer address has no TLS.</source>
+        <translation>Eine Peer-Adresse hat kein TLS.</translation>
+    </message>
+    <message>
+        <source>etcd does not encrypt what members send to %1, and checks no certificate there.</source>
+        <translation>etcd verschlüsselt nicht, was Member an %1 senden, und prüft dort kein Zertifikat.</translation>
+    </message>
+    <message>
+        <source>(Release data of %1.)</source>
+        <translation>(Release-Daten vom %1.)</translation>
+    </message>
+    <message>
+        <source>The certificate of a root authority</source>
+        <translation>Das Zertifikat einer Stammzertifizierungsstelle</translation>
+    </message>
+    <message>
+        <source>The certificate of an intermediate authority</source>
+        <translation>Das Zertifikat einer Zwischenzertifizierungsstelle</translation>
+    </message>
+    <message>
+        <source>Subject: “%1”. Valid until %2.</source>
+        <translation>Inhaber: „%1“. Gültig bis %2.</translation>
+    </message>
+    <message>
+        <source>From then on, the certificates that it has signed are refused. Renew it wherever it is installed.</source>
+        <translation>Von da an werden die damit signierten Zertifikate abgelehnt. Erneuern Sie es überall, wo es installiert ist.</translation>
+    </message>
+    <message>
+        <source>etcd %1 is not known to this program.</source>
+        <translation>etcd %1 ist diesem Programm nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>Its support and its faults were not checked.</source>
+        <translation>Support und Fehler dieser Version wurden nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>etcd %1 is out of support.</source>
+        <translation>etcd %1 wird nicht mehr unterstützt.</translation>
+    </message>
+    <message>
+        <source>The etcd project no longer fixes it.</source>
+        <translation>Das etcd-Projekt behebt darin keine Fehler mehr.</translation>
+    </message>
+    <message>
+        <source>etcd %1 is past its announced end of support.</source>
+        <translation>Das angekündigte Support-Ende von etcd %1 ist vorbei.</translation>
+    </message>
+    <message>
+        <source>The etcd project has promised fixes until %1.</source>
+        <translation>Das etcd-Projekt hat Korrekturen bis %1 zugesagt.</translation>
+    </message>
+    <message>
+        <source>The etcd project made its last fixes on %1.</source>
+        <translation>Die letzten Korrekturen des etcd-Projekts erschienen am %1.</translation>
+    </message>
+    <message>
+        <source>etcd %1 has a fault that can lose data.</source>
+        <translation>etcd %1 hat einen Fehler, durch den Daten verloren gehen können.</translation>
+    </message>
+    <message>
+        <source>etcd %1 has a rare fault.</source>
+        <translation>etcd %1 hat einen seltenen Fehler.</translation>
+    </message>
+    <message>
+        <source>etcd %1 has a fault that hits some clusters.</source>
+        <translation>etcd %1 hat einen Fehler, der manche Cluster trifft.</translation>
+    </message>
+    <message>
+        <source>It is fixed in %1.</source>
+        <translation>Er ist in %1 behoben.</translation>
+    </message>
+    <message>
+        <source>A member that crashes or is killed under high load can lose committed writes.</source>
+        <translation>Ein Member, der unter hoher Last abstürzt oder hart beendet wird, kann bestätigte Schreibvorgänge verlieren.</translation>
+    </message>
+    <message>
+        <source>If only one member votes, a crash can lose a write that was already confirmed.</source>
+        <translation>Gibt es nur einen Voter, kann bei einem Absturz ein schon bestätigter Schreibvorgang verloren gehen.</translation>
+    </message>
+    <message>
+        <source>With authentication on, a member that joins or catches up by a snapshot can miss later writes.</source>
+        <translation>Mit Authentifizierung kann ein Member, der per Snapshot beitritt oder aufholt, spätere Schreibvorgänge verpassen.</translation>
+    </message>
+    <message>
+        <source>With authentication on, a member that restarts after a change of users or roles can miss later writes.</source>
+        <translation>Mit Authentifizierung kann ein Member, der nach einer Änderung von Benutzern oder Rollen neu startet, spätere Schreibvorgänge verpassen.</translation>
+    </message>
+    <message>
+        <source>A member that crashes while it is defragmented can differ from the others afterwards.</source>
+        <translation>Ein Member, der beim Defragmentieren abstürzt, kann danach von den anderen abweichen.</translation>
+    </message>
+    <message>
+        <source>After a defragmentation was interrupted, the next one can bring deleted data back.</source>
+        <translation>Nach einer abgebrochenen Defragmentierung kann die nächste gelöschte Daten zurückbringen.</translation>
+    </message>
+    <message>
+        <source>A member that gets a snapshot from the leader while it is defragmented can damage its database.</source>
+        <translation>Ein Member, der beim Defragmentieren einen Snapshot vom Leader erhält, kann seine Datenbank beschädigen.</translation>
+    </message>
+    <message>
+        <source>A transaction that writes, and also reads at a compacted revision, can make the members differ.</source>
+        <translation>Eine Transaktion, die schreibt und zugleich bei einer kompaktierten Revision liest, kann die Member voneinander abweichen lassen.</translation>
+    </message>
+    <message>
+        <source>Save a snapshot, then upgrade one member at a time.</source>
+        <translation>Speichern Sie einen Snapshot, und aktualisieren Sie dann einen Member nach dem anderen.</translation>
+    </message>
+    <message>
+        <source>etcd %1 comes after that. No minor version may be skipped.</source>
+        <translation>Danach folgt etcd %1. Keine Minor-Version darf übersprungen werden.</translation>
+    </message>
+    <message>
+        <source>Before %1, all members need at least %2.</source>
+        <translation>Vor %1 brauchen alle Member mindestens %2.</translation>
+    </message>
+    <message>
+        <source>%1 has no v2 API. If --enable-v2 is set, look for v2 data with “etcdutl check v2store”, and migrate it first.</source>
+        <translation>%1 hat keine v2-API. Ist --enable-v2 gesetzt, suchen Sie mit „etcdutl check v2store“ nach v2-Daten, und migrieren Sie diese zuerst.</translation>
+    </message>
+    <message>
+        <source>With authentication on, a rolling upgrade to %1 is not supported.</source>
+        <translation>Mit Authentifizierung wird ein Rolling Upgrade auf %1 nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>The next upgrade is to etcd %1.</source>
+        <translation>Das nächste Upgrade führt zu etcd %1.</translation>
     </message>
 </context>
 <context>
@@ -3604,6 +4279,10 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>Checking objects</source>
         <translation>Objekte werden geprüft</translation>
+    </message>
+    <message>
+        <source>Comparing members</source>
+        <translation>Member werden verglichen</translation>
     </message>
 </context>
 <context>
@@ -4778,6 +5457,30 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>not signed in</source>
         <translation>nicht angemeldet</translation>
     </message>
+    <message>
+        <source>%1, subject “%2”</source>
+        <translation>%1, Inhaber „%2“</translation>
+    </message>
+    <message>
+        <source>Intermediate authority expires</source>
+        <translation>Zwischen-CA läuft ab</translation>
+    </message>
+    <message>
+        <source>Root authority expires</source>
+        <translation>Stamm-CA läuft ab</translation>
+    </message>
+    <message>
+        <source>Unused authority expires</source>
+        <translation>Ungenutzte CA läuft ab</translation>
+    </message>
+    <message>
+        <source>Your certificate expires</source>
+        <translation>Ihr Zertifikat läuft ab</translation>
+    </message>
+    <message>
+        <source>Its authority expires</source>
+        <translation>Dessen CA läuft ab</translation>
+    </message>
 </context>
 <context>
     <name>Menus</name>
@@ -5816,6 +6519,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>Folder of keys</source>
         <translation>Ordner mit Schlüsseln</translation>
     </message>
+    <message>
+        <source>Log of etcd</source>
+        <translation>Log von etcd</translation>
+    </message>
 </context>
 <context>
     <name>RemarkText</name>
@@ -6089,34 +6796,80 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     </message>
 </context>
 <context>
+    <name>ReportCharts</name>
+    <message>
+        <source>Charts</source>
+        <translation>Diagramme</translation>
+    </message>
+    <message>
+        <source>Figure</source>
+        <translation>Messwert</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>Member</translation>
+    </message>
+    <message>
+        <source>Highest</source>
+        <translation>Höchstwert</translation>
+    </message>
+    <message>
+        <source>First reached</source>
+        <translation>Zuerst erreicht</translation>
+    </message>
+    <message>
+        <source>Last</source>
+        <translation>Zuletzt</translation>
+    </message>
+    <message>
+        <source>not observed</source>
+        <translation>nicht beobachtet</translation>
+    </message>
+    <message>
+        <source>highest: %1, quota: %2</source>
+        <translation>Höchstwert: %1, Quota: %2</translation>
+    </message>
+    <message>
+        <source>highest: %1</source>
+        <translation>Höchstwert: %1</translation>
+    </message>
+    <message>
+        <source>Events, by their numbers</source>
+        <translation>Ereignisse, mit ihren Nummern</translation>
+    </message>
+</context>
+<context>
+    <name>ReportFindingText</name>
+    <message>
+        <source>Panics or fatal errors in the logs: %1.</source>
+        <translation>Panics oder fatale Fehler in den Logs: %1.</translation>
+    </message>
+    <message>
+        <source>Slow syncs to disk in the logs: %1.</source>
+        <translation>Langsame Syncs auf die Platte in den Logs: %1.</translation>
+    </message>
+    <message>
+        <source>Slow requests in the logs: %1.</source>
+        <translation>Langsame Anfragen in den Logs: %1.</translation>
+    </message>
+    <message>
+        <source>Source: %1</source>
+        <translation>Quelle: %1</translation>
+    </message>
+</context>
+<context>
+    <name>ReportHtmlText</name>
+    <message>
+        <source>en</source>
+        <comment>the code of this language in HTML</comment>
+        <translation>de</translation>
+    </message>
+</context>
+<context>
     <name>ReportLogText</name>
     <message>
         <source>unknown</source>
         <translation>unbekannt</translation>
-    </message>
-    <message>
-        <source>Started. Version: %1.</source>
-        <translation>Gestartet. Version: %1.</translation>
-    </message>
-    <message>
-        <source>Was told to stop. Signal: %1.</source>
-        <translation>Zum Beenden aufgefordert. Signal: %1.</translation>
-    </message>
-    <message>
-        <source>Became the leader. Term: %1.</source>
-        <translation>Wurde Leader. Term: %1.</translation>
-    </message>
-    <message>
-        <source>Slow syncs to disk: %1. The slowest took %2.</source>
-        <translation>Langsame Syncs auf die Platte: %1. Der langsamste dauerte %2.</translation>
-    </message>
-    <message>
-        <source>Slow requests: %1. The slowest took %2.</source>
-        <translation>Langsame Anfragen: %1. Die langsamste dauerte %2.</translation>
-    </message>
-    <message>
-        <source>Panic or fatal error: %1</source>
-        <translation>Panic oder fataler Fehler: %1</translation>
     </message>
     <message>
         <source>Logs</source>
@@ -6139,36 +6892,8 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Nicht verstanden</translation>
     </message>
     <message>
-        <source>From (UTC)</source>
-        <translation>Von (UTC)</translation>
-    </message>
-    <message>
-        <source>To (UTC)</source>
-        <translation>Bis (UTC)</translation>
-    </message>
-    <message>
         <source>Times in %1 name no time zone. UTC was assumed.</source>
         <translation>Zeiten in %1 nennen keine Zeitzone. UTC wurde angenommen.</translation>
-    </message>
-    <message>
-        <source>Events</source>
-        <translation>Ereignisse</translation>
-    </message>
-    <message>
-        <source>Older events that are left out: %1.</source>
-        <translation>Ausgelassene ältere Ereignisse: %1.</translation>
-    </message>
-    <message>
-        <source>The lines that were understood tell of no event.</source>
-        <translation>Die verstandenen Zeilen nennen kein Ereignis.</translation>
-    </message>
-    <message>
-        <source>Member</source>
-        <translation>Member</translation>
-    </message>
-    <message>
-        <source>Event</source>
-        <translation>Ereignis</translation>
     </message>
     <message>
         <source>Slow requests</source>
@@ -6203,10 +6928,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Ordner</translation>
     </message>
     <message>
-        <source>The lines that were understood tell of no slow request.</source>
-        <translation>Die verstandenen Zeilen nennen keine langsame Anfrage.</translation>
-    </message>
-    <message>
         <source>Other slow requests: %1, which took %2 together.</source>
         <translation>Weitere langsame Anfragen: %1, zusammen %2.</translation>
     </message>
@@ -6215,44 +6936,187 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Ordner werden bis zur Ebene %1 genannt und enthalten dort alle tieferen.</translation>
     </message>
     <message>
-        <source>Panics or fatal errors in the logs: %1.</source>
-        <translation>Panics oder fatale Fehler in den Logs: %1.</translation>
-    </message>
-    <message>
-        <source>Slow syncs to disk in the logs: %1.</source>
-        <translation>Langsame Syncs auf die Platte in den Logs: %1.</translation>
-    </message>
-    <message>
-        <source>Slow requests in the logs: %1.</source>
-        <translation>Langsame Anfragen in den Logs: %1.</translation>
-    </message>
-    <message>
         <source>%1 s</source>
         <translation>%1 s</translation>
-    </message>
-    <message>
-        <source>Stood for election once. Term: %1.</source>
-        <translation>Hat einmal kandidiert. Term: %1.</translation>
-    </message>
-    <message>
-        <source>Stood for election %1 times. Terms: %2 to %3.</source>
-        <translation>Hat %1-mal kandidiert. Terms: %2 bis %3.</translation>
-    </message>
-    <message>
-        <source>A member at term %1 no longer saw it as the leader.</source>
-        <translation>Ein Member in Term %1 sah ihn nicht mehr als Leader.</translation>
     </message>
     <message>
         <source>Times in %1 are unknown where its lines name no year. Export the log with journalctl -o short-iso.</source>
         <translation>Die Zeiten in %1 sind unbekannt, wo die Zeilen kein Jahr nennen. Exportieren Sie das Log mit journalctl -o short-iso.</translation>
     </message>
     <message>
-        <source>Logs are searched only for starts, stop signals, elections, changes of leader, slow syncs to disk, slow requests, panics and fatal errors. Anything else, such as alarms, timeouts and network errors, is not reported.</source>
-        <translation>Logs werden nur nach Starts, Stoppsignalen, Wahlen, Leader-Wechseln, langsamen Syncs auf die Platte, langsamen Anfragen, Panics und fatalen Fehlern durchsucht. Alles andere, etwa Alarme, Timeouts und Netzwerkfehler, wird nicht gemeldet.</translation>
-    </message>
-    <message>
         <source>Where the client is unknown, one write can count once on each member.</source>
         <translation>Wo der Client unbekannt ist, kann ein Schreibvorgang auf jedem Member einmal zählen.</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Von</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>Bis</translation>
+    </message>
+    <message>
+        <source>%1 was not read to its end.</source>
+        <translation>%1 wurde nicht bis zum Ende gelesen.</translation>
+    </message>
+    <message>
+        <source>Times in %1 name no time zone. %2 was assumed.</source>
+        <translation>Die Zeiten in %1 nennen keine Zeitzone. %2 wurde angenommen.</translation>
+    </message>
+    <message>
+        <source>Logs are searched only for starts, stop signals, elections, changes of leader, alarms, compactions, defragmentations, slow syncs to disk, slow requests, panics and fatal errors. Anything else, such as timeouts and network errors, is not reported.</source>
+        <translation>Logs werden nur nach Starts, Stoppsignalen, Wahlen, Leader-Wechseln, Alarmen, Kompaktierungen, Defragmentierungen, langsamen Syncs auf die Platte, langsamen Anfragen, Panics und fatalen Fehlern durchsucht. Alles andere, etwa Timeouts und Netzwerkfehler, wird nicht gemeldet.</translation>
+    </message>
+    <message>
+        <source>The logs have too many slow requests to keep them all. Those of at most %1 are not counted here.</source>
+        <translation>Die Logs enthalten zu viele langsame Anfragen, um alle zu behalten. Solche bis %1 sind hier nicht gezählt.</translation>
+    </message>
+    <message>
+        <source>The lines that were understood tell of no slow request in this time.</source>
+        <translation>Die verstandenen Zeilen nennen in dieser Zeit keine langsame Anfrage.</translation>
+    </message>
+    <message>
+        <source>Logs that were still being read are left out.</source>
+        <translation>Logs, die noch gelesen wurden, fehlen.</translation>
+    </message>
+</context>
+<context>
+    <name>ReportMemberText</name>
+    <message>
+        <source>Learner</source>
+        <translation>Learner</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Follower</source>
+        <translation>Follower</translation>
+    </message>
+    <message>
+        <source>Voter</source>
+        <translation>Voter</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>answers</source>
+        <translation>antwortet</translation>
+    </message>
+    <message>
+        <source>status not allowed</source>
+        <translation>Status verweigert</translation>
+    </message>
+    <message>
+        <source>not reachable here</source>
+        <translation>hier nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>never started</source>
+        <translation>nie gestartet</translation>
+    </message>
+    <message>
+        <source>does not answer</source>
+        <translation>antwortet nicht</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>Member</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rolle</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Reach</source>
+        <translation>Erreichbarkeit</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Members that differ</source>
+        <translation>Abweichende Member</translation>
+    </message>
+    <message>
+        <source>What differs</source>
+        <translation>Was abweicht</translation>
+    </message>
+    <message>
+        <source>Further keys that differ: %1.</source>
+        <translation>Weitere abweichende Schlüssel: %1.</translation>
+    </message>
+    <message>
+        <source>Last comparison of the keys</source>
+        <translation>Letzter Vergleich der Schlüssel</translation>
+    </message>
+    <message>
+        <source>The keys in which the members differ were not looked for.</source>
+        <translation>Nach den Schlüsseln, in denen die Member abweichen, wurde nicht gesucht.</translation>
+    </message>
+    <message>
+        <source>Whether the members have the same data was not checked.</source>
+        <translation>Ob die Member dieselben Daten haben, wurde nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>Verwendet von</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>Art</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>Inhaber</translation>
+    </message>
+    <message>
+        <source>Expires</source>
+        <translation>Ablauf</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>Zertifikat</translation>
+    </message>
+    <message>
+        <source>Unused authority</source>
+        <translation>Ungenutzte Zertifizierungsstelle</translation>
+    </message>
+    <message>
+        <source>Authority</source>
+        <translation>Zertifizierungsstelle</translation>
+    </message>
+    <message>
+        <source>The connection</source>
+        <translation>Die Verbindung</translation>
+    </message>
+    <message>
+        <source>Certificates</source>
+        <translation>Zertifikate</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Member</translation>
     </message>
 </context>
 <context>
@@ -6309,84 +7173,12 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Hinweis</translation>
     </message>
     <message>
-        <source>Learner</source>
-        <translation>Learner</translation>
-    </message>
-    <message>
-        <source>Leader</source>
-        <translation>Leader</translation>
-    </message>
-    <message>
-        <source>Follower</source>
-        <translation>Follower</translation>
-    </message>
-    <message>
-        <source>Voter</source>
-        <translation>Voter</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>unbekannt</translation>
-    </message>
-    <message>
-        <source>answers</source>
-        <translation>antwortet</translation>
-    </message>
-    <message>
-        <source>status not allowed</source>
-        <translation>Status verweigert</translation>
-    </message>
-    <message>
-        <source>not reachable here</source>
-        <translation>hier nicht erreichbar</translation>
-    </message>
-    <message>
-        <source>never started</source>
-        <translation>nie gestartet</translation>
-    </message>
-    <message>
-        <source>does not answer</source>
-        <translation>antwortet nicht</translation>
-    </message>
-    <message>
-        <source>Members</source>
-        <translation>Member</translation>
-    </message>
-    <message>
-        <source>Member</source>
-        <translation>Member</translation>
-    </message>
-    <message>
         <source>ID</source>
         <translation>ID</translation>
     </message>
     <message>
-        <source>Role</source>
-        <translation>Rolle</translation>
-    </message>
-    <message>
-        <source>Version</source>
-        <translation>Version</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>Adresse</translation>
-    </message>
-    <message>
-        <source>Reach</source>
-        <translation>Erreichbarkeit</translation>
-    </message>
-    <message>
         <source>etcd report: %1</source>
         <translation>etcd-Bericht: %1</translation>
-    </message>
-    <message>
-        <source>Made at %1 UTC. All times are UTC.</source>
-        <translation>Erstellt am %1 UTC. Alle Zeiten sind UTC.</translation>
-    </message>
-    <message>
-        <source>The cluster was reached at %1. This is one reading, so rates, latencies and growth were not checked.</source>
-        <translation>Der Cluster wurde unter %1 erreicht. Dies ist eine einzelne Messung, daher wurden Raten, Latenzen und Wachstum nicht geprüft.</translation>
     </message>
     <message>
         <source>Findings</source>
@@ -6399,6 +7191,284 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>Finding</source>
         <translation>Befund</translation>
+    </message>
+    <message>
+        <source>A snapshot tells neither the health of its cluster nor when something happened.</source>
+        <translation>Ein Snapshot zeigt weder den Zustand seines Clusters noch, wann etwas geschah.</translation>
+    </message>
+    <message>
+        <source>Only logs were read.</source>
+        <translation>Es wurden nur Logs gelesen.</translation>
+    </message>
+    <message>
+        <source>The snapshot is damaged</source>
+        <translation>Der Snapshot ist beschädigt</translation>
+    </message>
+    <message>
+        <source>A snapshot</source>
+        <translation>Ein Snapshot</translation>
+    </message>
+    <message>
+        <source>The report has no values, and names no keys.</source>
+        <translation>Der Bericht enthält keine Werte und nennt keine Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The report has no values, but whole names of keys.</source>
+        <translation>Der Bericht enthält keine Werte, aber ganze Schlüsselnamen.</translation>
+    </message>
+    <message>
+        <source>The report has no values, and names keys down to level %1.</source>
+        <translation>Der Bericht enthält keine Werte und nennt Schlüssel bis Ebene %1.</translation>
+    </message>
+    <message>
+        <source>Made at %1 %2. All times are in this time zone.</source>
+        <translation>Erstellt am %1 %2. Alle Zeiten gelten in dieser Zeitzone.</translation>
+    </message>
+    <message>
+        <source>The connection is called “%1”.</source>
+        <translation>Die Verbindung heißt „%1“.</translation>
+    </message>
+    <message>
+        <source>The cluster was reached at %1, through a tunnel.</source>
+        <translation>Der Cluster wurde durch einen Tunnel unter %1 erreicht.</translation>
+    </message>
+    <message>
+        <source>The cluster was reached at %1.</source>
+        <translation>Der Cluster wurde unter %1 erreicht.</translation>
+    </message>
+    <message>
+        <source>This is one reading, so rates, latencies and growth were not checked.</source>
+        <translation>Dies ist eine einzelne Messung, daher wurden Raten, Latenzen und Wachstum nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>The headline is about the present. Events in the timeline that were a warning or worse: %1.</source>
+        <translation>Die Überschrift gilt für die Gegenwart. Ereignisse in der Zeitleiste, die eine Warnung oder schlimmer waren: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>ReportTimeText</name>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>before %1</source>
+        <translation>vor %1</translation>
+    </message>
+    <message>
+        <source>between %1 and %2</source>
+        <translation>zwischen %1 und %2</translation>
+    </message>
+</context>
+<context>
+    <name>ReportTimelineText</name>
+    <message>
+        <source>ongoing</source>
+        <translation>dauert an</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>an event, its detail</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>No.</source>
+        <translation>Nr.</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Until</source>
+        <translation>Bis</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>Ereignis</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>Revision</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>Not observed. Events of this time may be missing.</source>
+        <translation>Nicht beobachtet. Ereignisse aus dieser Zeit können fehlen.</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>Zeitleiste</translation>
+    </message>
+    <message>
+        <source>One reading does not tell what has happened. --log adds the events of etcd&apos;s logs.</source>
+        <translation>Eine einzelne Messung zeigt nicht, was geschehen ist. --log ergänzt die Ereignisse aus den Logs von etcd.</translation>
+    </message>
+    <message>
+        <source>No time was observed, so what has happened is unknown.</source>
+        <translation>Es wurde keine Zeit beobachtet, daher ist unbekannt, was geschehen ist.</translation>
+    </message>
+    <message>
+        <source>From %1 to %2 (%3).</source>
+        <translation>Von %1 bis %2 (%3).</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Ereignisse</translation>
+    </message>
+    <message>
+        <source>Older events that are left out: %1.</source>
+        <translation>Ausgelassene ältere Ereignisse: %1.</translation>
+    </message>
+    <message>
+        <source>No event was seen in this time.</source>
+        <translation>In dieser Zeit wurde kein Ereignis gesehen.</translation>
+    </message>
+    <message>
+        <source>“You” is the person who made this report.</source>
+        <translation>„Sie“ ist die Person, die diesen Bericht erstellt hat.</translation>
+    </message>
+</context>
+<context>
+    <name>ReportUsageText</name>
+    <message>
+        <source>Measured at %1, at revision %2.</source>
+        <translation>Gemessen am %1, bei Revision %2.</translation>
+    </message>
+    <message>
+        <source>Estimated at %1, at revision %2. Deleted keys that were not seen count as overhead.</source>
+        <translation>Geschätzt am %1, bei Revision %2. Gelöschte Schlüssel, die nicht gesehen wurden, zählen als Overhead.</translation>
+    </message>
+    <message>
+        <source>The file is that of %1, and has %2.</source>
+        <translation>Die Datei ist die von %1 und hat %2.</translation>
+    </message>
+    <message>
+        <source>Only the keys that the connection shows and may read are counted. The others count as overhead.</source>
+        <translation>Gezählt sind nur die Schlüssel, die die Verbindung zeigt und lesen darf. Die anderen zählen als Overhead.</translation>
+    </message>
+    <message>
+        <source>The database has changed much since then.</source>
+        <translation>Die Datenbank hat sich seitdem stark verändert.</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Current</source>
+        <translation>Aktuell</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>Verlauf</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>Versionen</translation>
+    </message>
+    <message>
+        <source>The v2 API does not tell what fills the database.</source>
+        <translation>Die v2-API verrät nicht, was die Datenbank füllt.</translation>
+    </message>
+    <message>
+        <source>What fills the database could not be found out.</source>
+        <translation>Was die Datenbank füllt, ließ sich nicht ermitteln.</translation>
+    </message>
+    <message>
+        <source>Usage is left out, because it needs all keys to be read. --usage adds it.</source>
+        <translation>Die Belegung fehlt, weil dafür alle Schlüssel gelesen werden müssen. --usage ergänzt sie.</translation>
+    </message>
+    <message>
+        <source>Usage is left out, because it needs all keys to be read.</source>
+        <translation>Die Belegung fehlt, weil dafür alle Schlüssel gelesen werden müssen.</translation>
+    </message>
+    <message>
+        <source>The file has none. That is usual for the database of a member.</source>
+        <translation>Die Datei hat keine. Das ist bei der Datenbank eines Members üblich.</translation>
+    </message>
+    <message>
+        <source>The SHA-256 matches.</source>
+        <translation>Die SHA-256 stimmt.</translation>
+    </message>
+    <message>
+        <source>The SHA-256 does not match. The file is damaged.</source>
+        <translation>Die SHA-256 stimmt nicht. Die Datei ist beschädigt.</translation>
+    </message>
+    <message>
+        <source>The SHA-256 was not checked.</source>
+        <translation>Die SHA-256 wurde nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>Part</source>
+        <translation>Teil</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Größe</translation>
+    </message>
+    <message>
+        <source>Meaning</source>
+        <translation>Bedeutung</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Datei</translation>
+    </message>
+    <message>
+        <source>Last written</source>
+        <translation>Zuletzt geschrieben</translation>
+    </message>
+    <message>
+        <source>Checksum</source>
+        <translation>Prüfsumme</translation>
+    </message>
+    <message>
+        <source>Oldest revision</source>
+        <translation>Älteste Revision</translation>
+    </message>
+    <message>
+        <source>Newest revision</source>
+        <translation>Neueste Revision</translation>
+    </message>
+    <message>
+        <source>Puts and deletions</source>
+        <translation>Puts und Löschungen</translation>
+    </message>
+    <message>
+        <source>Cluster version</source>
+        <translation>Cluster-Version</translation>
+    </message>
+    <message>
+        <source>Alarm</source>
+        <translation>Alarm</translation>
+    </message>
+    <message>
+        <source>%1 of the member %2</source>
+        <translation>%1 von Member %2</translation>
+    </message>
+    <message>
+        <source>Snapshot</source>
+        <translation>Snapshot</translation>
+    </message>
+    <message>
+        <source>Usage</source>
+        <translation>Belegung</translation>
+    </message>
+    <message>
+        <source>Largest folders</source>
+        <translation>Größte Ordner</translation>
+    </message>
+    <message>
+        <source>Largest keys</source>
+        <translation>Größte Schlüssel</translation>
     </message>
 </context>
 <context>
@@ -6426,10 +7496,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>A snapshot has no members to ask. “etcdscope usage --snapshot” says what fills it.</source>
         <translation>Ein Snapshot hat keine Member, die sich fragen lassen. „etcdscope usage --snapshot“ sagt, was ihn füllt.</translation>
-    </message>
-    <message>
-        <source>--prefix and --rev do not apply: a report reads no keys.</source>
-        <translation>--prefix und --rev gelten hier nicht: Ein Bericht liest keine Schlüssel.</translation>
     </message>
     <message>
         <source>--log needs the name of a file.</source>
@@ -6463,12 +7529,63 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
 Ohne Quelle gelten die ETCDCTL_-Variablen, dann 127.0.0.1:2379. Mit --log und ohne beides wird kein Cluster gefragt.
 Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schlimmerem, 2, wenn kein Bericht möglich war.</translation>
     </message>
+    <message>
+        <source>Keys read: %1</source>
+        <translation>Gelesene Schlüssel: %1</translation>
+    </message>
+    <message>
+        <source>--prefix and --rev do not apply: a report is about the whole cluster, now.</source>
+        <translation>--prefix und --rev gelten hier nicht: Ein Bericht betrifft den ganzen Cluster, wie er jetzt ist.</translation>
+    </message>
+    <message>
+        <source>Adds an estimate of what fills the database. That reads all keys.</source>
+        <translation>Ergänzt eine Schätzung, was die Datenbank füllt. Dafür werden alle Schlüssel gelesen.</translation>
+    </message>
 </context>
 <context>
     <name>ReviewRows</name>
     <message>
         <source>changed by others</source>
         <translation>fremd geändert</translation>
+    </message>
+</context>
+<context>
+    <name>RevisionWords</name>
+    <message>
+        <source>%1 is in the future.</source>
+        <translation>%1 liegt in der Zukunft.</translation>
+    </message>
+    <message>
+        <source>etcd stores no times, and this tab has not seen any yet. Enter a number.</source>
+        <translation>etcd speichert keine Zeiten, und dieser Tab hat noch keine gesehen. Geben Sie eine Zahl ein.</translation>
+    </message>
+    <message>
+        <source>etcd stores no times, and this tab knows them only since %1, not for %2.</source>
+        <translation>etcd speichert keine Zeiten, und dieser Tab kennt sie erst seit %1, nicht für %2.</translation>
+    </message>
+    <message>
+        <source>So far this tab knows the times only until %1, not for %2.</source>
+        <translation>Bisher kennt dieser Tab die Zeiten nur bis %1, nicht für %2.</translation>
+    </message>
+    <message>
+        <source>A snapshot has no times. Enter a number.</source>
+        <translation>Ein Snapshot enthält keine Zeiten. Geben Sie eine Zahl ein.</translation>
+    </message>
+    <message>
+        <source>At %1 the cluster was at %2.</source>
+        <translation>Um %1 stand der Cluster bei %2.</translation>
+    </message>
+    <message>
+        <source>This tab did not follow the cluster from %1 to %2, when it went from %3 to %4. Enter a number.</source>
+        <translation>Dieser Tab hat den Cluster von %1 bis %2 nicht verfolgt, als er von %3 zu %4 kam. Geben Sie eine Zahl ein.</translation>
+    </message>
+    <message>
+        <source>At %1 the cluster was between %2 and %3. The earlier one is used.</source>
+        <translation>Um %1 stand der Cluster zwischen %2 und %3. Der frühere Stand wird verwendet.</translation>
+    </message>
+    <message>
+        <source>A number, or a time such as “14:00”, “yesterday 14:00” or “10 min ago”</source>
+        <translation>Eine Zahl oder eine Zeit wie „14:00“, „gestern 14:00“ oder „vor 10 min“</translation>
     </message>
 </context>
 <context>
@@ -7817,6 +8934,12 @@ The first rows of the tree are a typed table and its index.
 Oben im Baum stehen eine typisierte Tabelle und ihr Index.
 </translation>
     </message>
+    <message>
+        <source>Timeline shows what has happened, and when. Somebody
+empties /price-cache/ just after the start: find it there.</source>
+        <translation>Die Zeitleiste zeigt, was wann geschah. Kurz nach dem
+Start leert jemand /price-cache/: Finden Sie es dort.</translation>
+    </message>
 </context>
 <context>
     <name>TransferText</name>
@@ -8640,6 +9763,21 @@ Oben im Baum stehen eine typisierte Tabelle und ihr Index.
     <message>
         <source>“%1” is not a lease ID. Enter it in hexadecimal as etcdctl prints it, or the long decimal number.</source>
         <translation>„%1“ ist keine Lease-ID. Geben Sie sie hexadezimal ein, wie etcdctl sie ausgibt, oder als lange Dezimalzahl.</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <extracomment>May be typed where a revision is asked for. %1 is a duration, such as &quot;10 min&quot;.</extracomment>
+        <translation>vor %1</translation>
+    </message>
+    <message>
+        <source>yesterday %1</source>
+        <extracomment>May be typed where a revision is asked for. %1 is a time of day, such as &quot;14:00&quot;.</extracomment>
+        <translation>gestern %1</translation>
+    </message>
+    <message>
+        <source>today %1</source>
+        <extracomment>May be typed where a revision is asked for. %1 is a time of day, such as &quot;14:00&quot;.</extracomment>
+        <translation>heute %1</translation>
     </message>
 </context>
 <context>
@@ -10469,6 +11607,18 @@ Nicht verfügbar: %2</translation>
         <source>The key names from last time were not used. The user, the permissions or the separator have changed.</source>
         <translation>Die Schlüsselnamen vom letzten Mal wurden nicht verwendet. Benutzer, Rechte oder Trennzeichen haben sich geändert.</translation>
     </message>
+    <message>
+        <source>The timeline from last time could not be read. Its file was renamed, and a new timeline begins.</source>
+        <translation>Die Zeitleiste vom letzten Mal konnte nicht gelesen werden. Ihre Datei wurde umbenannt, und eine neue Zeitleiste beginnt.</translation>
+    </message>
+    <message>
+        <source>The timeline from last time was saved by a newer version of Etcdscope. Its file was renamed, and a new timeline begins.</source>
+        <translation>Die Zeitleiste vom letzten Mal wurde von einer neueren Version von Etcdscope gespeichert. Ihre Datei wurde umbenannt, und eine neue Zeitleiste beginnt.</translation>
+    </message>
+    <message>
+        <source>The timeline cannot be saved to disk. It lasts until this tab is closed.</source>
+        <translation>Die Zeitleiste kann nicht auf dem Datenträger gespeichert werden. Sie bleibt erhalten, bis dieser Tab geschlossen wird.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ChangeNote</name>
@@ -10748,6 +11898,21 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::CheckUpPanel</name>
+    <message>
+        <source>Check-up: %1</source>
+        <translation>Check-up: %1</translation>
+    </message>
+    <message>
+        <source>Show Advice and Sources</source>
+        <translation>Rat und Quellen zeigen</translation>
+    </message>
+    <message>
+        <source>Hide Advice</source>
+        <translation>Rat ausblenden</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ClusterBoard</name>
     <message>
         <source>Members</source>
@@ -10854,6 +12019,68 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The tunnel does not reach the cluster. Any figures below are old.</source>
         <translation>Der Tunnel erreicht den Cluster nicht. Alle Zahlen unten sind alt.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ClusterTimeline</name>
+    <message>
+        <source>Show &amp;Timeline</source>
+        <translation>&amp;Zeitleiste anzeigen</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>Zeitleiste</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Member</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n outage(s) of a member</source>
+        <translation>
+            <numerusform>%n Ausfall eines Members</numerusform>
+            <numerusform>%n Ausfälle eines Members</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n restart(s)</source>
+        <translation>
+            <numerusform>%n Neustart</numerusform>
+            <numerusform>%n Neustarts</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n leader change(s)</source>
+        <translation>
+            <numerusform>%n Leader-Wechsel</numerusform>
+            <numerusform>%n Leader-Wechsel</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alarm(s)</source>
+        <translation>
+            <numerusform>%n Alarm</numerusform>
+            <numerusform>%n Alarme</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n restore(s)</source>
+        <translation>
+            <numerusform>%n Wiederherstellung</numerusform>
+            <numerusform>%n Wiederherstellungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Recently: %1. The latest was noticed at %2.</source>
+        <translation>Kürzlich: %1. Zuletzt bemerkt um %2.</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message>
+        <source>Show Timeline</source>
+        <translation>Zeitleiste anzeigen</translation>
     </message>
 </context>
 <context>
@@ -11034,6 +12261,14 @@ Nicht verfügbar: %2</translation>
         <source>This store is not a cluster.</source>
         <translation>Dieser Speicher ist kein Cluster.</translation>
     </message>
+    <message>
+        <source>&amp;Find Differing Keys…</source>
+        <translation>Abweichende Schlüssel &amp;finden…</translation>
+    </message>
+    <message>
+        <source>Copied the link</source>
+        <translation>Link kopiert</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CodeEditor</name>
@@ -11201,6 +12436,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>EncryptionConfiguration, encrypted Secrets</source>
         <translation>EncryptionConfiguration, verschlüsselte Secrets</translation>
+    </message>
+    <message>
+        <source>what happened, events, restarts, slow requests</source>
+        <translation>was geschah, Ereignisse, Neustarts, langsame Anfragen</translation>
     </message>
 </context>
 <context>
@@ -12420,6 +13659,142 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::DiffList</name>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Odd one out</source>
+        <translation>Abweichler</translation>
+    </message>
+    <message>
+        <source>Keys that differ</source>
+        <translation>Abweichende Schlüssel</translation>
+    </message>
+    <message>
+        <source>Members whose values are shown</source>
+        <translation>Member, deren Werte angezeigt werden</translation>
+    </message>
+    <message>
+        <source>Differs in: %1</source>
+        <translation>Unterschied: %1</translation>
+    </message>
+    <message>
+        <source>− %1, + %2</source>
+        <translation>− %1, + %2</translation>
+    </message>
+    <message>
+        <source>Reading the values…</source>
+        <translation>Die Werte werden gelesen…</translation>
+    </message>
+    <message>
+        <source>The values could not be read</source>
+        <translation>Die Werte konnten nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>The key has changed since it was compared. Compare again.</source>
+        <translation>Der Schlüssel wurde seit dem Vergleich geändert. Vergleichen Sie erneut.</translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <translation>%1 · %2</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::DiffPage</name>
+    <message>
+        <source>Copy List</source>
+        <translation>Liste kopieren</translation>
+    </message>
+    <message>
+        <source>Export List…</source>
+        <translation>Liste exportieren…</translation>
+    </message>
+    <message>
+        <source>It lists the keys whose value, revisions, version or lease differ between the voters. Nothing is changed, but the members have more to do meanwhile.</source>
+        <translation>Er listet die Schlüssel auf, deren Wert, Revisionen, Version oder Lease sich zwischen den Votern unterscheiden. Nichts wird geändert, aber die Member haben währenddessen mehr zu tun.</translation>
+    </message>
+    <message>
+        <source>Up to %1 are transferred.</source>
+        <comment>a size</comment>
+        <translation>Bis zu %1 werden übertragen.</translation>
+    </message>
+    <message>
+        <source>Find Differing Keys</source>
+        <translation>Abweichende Schlüssel finden</translation>
+    </message>
+    <message>
+        <source>The comparison reads all keys and values from every member</source>
+        <translation>Der Vergleich liest alle Schlüssel und Werte von jedem Member</translation>
+    </message>
+    <message>
+        <source>Start the Comparison</source>
+        <translation>Vergleich starten</translation>
+    </message>
+    <message>
+        <source>The connection was closed.</source>
+        <translation>Die Verbindung wurde geschlossen.</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Anhalten</translation>
+    </message>
+    <message>
+        <source>Comparing the members…</source>
+        <translation>Die Member werden verglichen…</translation>
+    </message>
+    <message>
+        <source>Keys in which the members differ will be listed here.</source>
+        <translation>Schlüssel, in denen sich die Member unterscheiden, werden hier aufgelistet.</translation>
+    </message>
+    <message>
+        <source>Compared %1 so far. Differences: %2</source>
+        <comment>37,412 keys</comment>
+        <translation>Bisher %1 verglichen. Unterschiede: %2</translation>
+    </message>
+    <message>
+        <source>Compare Again</source>
+        <translation>Neu vergleichen</translation>
+    </message>
+    <message>
+        <source>Your login was not sent to %1, because those addresses are not part of this connection.</source>
+        <translation>Ihre Anmeldung wurde nicht an %1 gesendet, weil diese Adressen nicht zu dieser Verbindung gehören.</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message>
+        <source>Sign In There</source>
+        <translation>Dort anmelden</translation>
+    </message>
+    <message>
+        <source>Compare Their Newest Keys</source>
+        <translation>Ihre neuesten Schlüssel vergleichen</translation>
+    </message>
+    <message>
+        <source>Find Differing Keys: %1</source>
+        <translation>Abweichende Schlüssel finden: %1</translation>
+    </message>
+    <message>
+        <source>Copied the list</source>
+        <translation>Die Liste wurde kopiert</translation>
+    </message>
+    <message>
+        <source>Export List</source>
+        <translation>Liste exportieren</translation>
+    </message>
+    <message>
+        <source>Exported to %1</source>
+        <translation>Exportiert nach %1</translation>
+    </message>
+    <message>
+        <source>%1 could not be written: %2</source>
+        <translation>%1 ließ sich nicht schreiben: %2</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::DiffView</name>
     <message>
         <source>before</source>
@@ -12937,6 +14312,80 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::EventList</name>
+    <message>
+        <source>Time ↓</source>
+        <translation>Zeit ↓</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>Ereignis</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>Revision</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>Was geschah</translation>
+    </message>
+    <message>
+        <source>Find a key or a member</source>
+        <translation>Schlüssel oder Member suchen</translation>
+    </message>
+    <message>
+        <source>No event in this span matches</source>
+        <translation>Kein Ereignis in diesem Zeitraum passt</translation>
+    </message>
+    <message>
+        <source>Events name folders and members, and seldom single keys.</source>
+        <translation>Ereignisse nennen Ordner und Member, selten einzelne Schlüssel.</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>1 event</source>
+        <translation>1 Ereignis</translation>
+    </message>
+    <message>
+        <source>%1 events</source>
+        <translation>%1 Ereignisse</translation>
+    </message>
+    <message>
+        <source>%1 · older ones not kept: %2</source>
+        <translation>%1 · ältere nicht behalten: %2</translation>
+    </message>
+    <message>
+        <source>Shows the keys as they were at this revision</source>
+        <translation>Zeigt die Schlüssel, wie sie bei dieser Revision waren</translation>
+    </message>
+    <message>
+        <source> · </source>
+        <translation> · </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::EventLook</name>
+    <message>
+        <source>no time</source>
+        <translation>ohne Zeit</translation>
+    </message>
+    <message>
+        <source>before %1</source>
+        <translation>vor %1</translation>
+    </message>
+    <message>
+        <source>r %1</source>
+        <translation>r %1</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::EventModel</name>
     <message>
         <source>created</source>
@@ -13105,6 +14554,37 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Stop</source>
         <translation>Stopp</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::EventText</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>Watch</translation>
+    </message>
+    <message>
+        <source>You</source>
+        <translation>Sie</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>Log</translation>
+    </message>
+    <message>
+        <source>Written per second</source>
+        <translation>Geschrieben pro Sekunde</translation>
+    </message>
+    <message>
+        <source>Revisions per second</source>
+        <translation>Revisionen pro Sekunde</translation>
+    </message>
+    <message>
+        <source>Slowest request</source>
+        <translation>Langsamste Anfrage</translation>
     </message>
 </context>
 <context>
@@ -13435,20 +14915,12 @@ Nicht verfügbar: %2</translation>
         <translation>%1 ist ein Write-Ahead-Log von etcd. Etcdscope kann es nicht lesen. Die Schlüssel sehen Sie, wenn Sie das Datenverzeichnis des Members öffnen.</translation>
     </message>
     <message>
-        <source>%1 is a log of etcd, which Etcdscope cannot show.</source>
-        <translation>%1 ist ein Log von etcd. Etcdscope kann es nicht anzeigen.</translation>
-    </message>
-    <message>
         <source>%1 is a certificate or a key. Choose it on the TLS page of a connection.</source>
         <translation>%1 ist ein Zertifikat oder ein privater Schlüssel. Wählen Sie die Datei in einer Verbindung unter TLS.</translation>
     </message>
     <message>
         <source>%1 is not a data directory of etcd 3: it has no file member/snap/db.</source>
         <translation>%1 ist kein Datenverzeichnis von etcd 3: Die Datei member/snap/db fehlt.</translation>
-    </message>
-    <message>
-        <source>Drop one file at a time.</source>
-        <translation>Legen Sie immer nur eine Datei ab.</translation>
     </message>
     <message>
         <source>Open a File</source>
@@ -13465,10 +14937,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 is an export as a script, which cannot be imported. Run it in a shell.</source>
         <translation>%1 ist ein Export als Skript und lässt sich nicht importieren. Führen Sie es in einer Shell aus.</translation>
-    </message>
-    <message>
-        <source>%1 is not a snapshot, a recording, or a file of keys or connections.</source>
-        <translation>%1 ist kein Snapshot, keine Aufzeichnung und keine Datei mit Schlüsseln oder Verbindungen.</translation>
     </message>
     <message>
         <source>%1 is a file of keys. Open the cluster to import it into. You will see a preview first.</source>
@@ -13542,6 +15010,23 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 has the keys with which Kubernetes encrypts objects. Open the cluster or the snapshot first, and then this file again.</source>
         <translation>%1 enthält die Schlüssel, mit denen Kubernetes Objekte verschlüsselt. Öffnen Sie zuerst den Cluster oder den Snapshot und dann erneut diese Datei.</translation>
+    </message>
+    <message>
+        <source>%1 is not a snapshot, a recording, a log of etcd, or a file of keys or connections.</source>
+        <translation>%1 ist kein Snapshot, keine Aufzeichnung, kein Log von etcd und keine Datei mit Schlüsseln oder Verbindungen.</translation>
+    </message>
+    <message>
+        <source>Paste a &amp;Log of etcd</source>
+        <translation>&amp;Log von etcd einfügen</translation>
+    </message>
+    <message>
+        <source>Only logs of etcd can be opened together. Open other files one at a time.</source>
+        <translation>Nur Logs von etcd lassen sich zusammen öffnen. Öffnen Sie andere Dateien einzeln.</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <comment>the tab of logs without a cluster</comment>
+        <translation>Logs</translation>
     </message>
 </context>
 <context>
@@ -15845,6 +17330,10 @@ Nicht verfügbar: %2</translation>
         <source>new key, staged and not written yet</source>
         <translation>neuer Schlüssel, vorgemerkt und noch nicht geschrieben</translation>
     </message>
+    <message>
+        <source>changed %1</source>
+        <translation>geändert %1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyTreeView</name>
@@ -17142,6 +18631,133 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::LogBar</name>
+    <message>
+        <source>Add &amp;Log File…</source>
+        <translation>&amp;Logdatei hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>Zeitleiste</translation>
+    </message>
+    <message>
+        <source>&amp;Paste Log</source>
+        <translation>Log &amp;einfügen</translation>
+    </message>
+    <message>
+        <source>Reading the logs</source>
+        <translation>Die Logs werden gelesen</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Anhalten</translation>
+    </message>
+    <message>
+        <source>Stop reading the logs</source>
+        <translation>Lesen der Logs anhalten</translation>
+    </message>
+    <message>
+        <source>The clipboard has no text.</source>
+        <translation>Die Zwischenablage enthält keinen Text.</translation>
+    </message>
+    <message>
+        <source>The text is too large to paste. Add it as a file. %1</source>
+        <translation>Der Text ist zum Einfügen zu groß. Fügen Sie ihn als Datei hinzu. %1</translation>
+    </message>
+    <message>
+        <source>Pasted log</source>
+        <translation>Eingefügtes Log</translation>
+    </message>
+    <message>
+        <source>Add Log Files</source>
+        <translation>Logdateien hinzufügen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n log(s)</source>
+        <translation>
+            <numerusform>%n Log</numerusform>
+            <numerusform>%n Logs</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Remove %1 from the timeline</source>
+        <translation>%1 aus der Zeitleiste entfernen</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>%1 has the same text as another log, and was left out.</source>
+        <translation>%1 hat denselben Text wie ein anderes Log und wurde ausgelassen.</translation>
+    </message>
+    <message>
+        <source>Specify…</source>
+        <translation>Angeben…</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::LogDialog</name>
+    <message>
+        <source>%1 (this computer)</source>
+        <comment>a time zone</comment>
+        <translation>%1 (dieser Computer)</translation>
+    </message>
+    <message>
+        <source>&amp;Member:</source>
+        <translation>&amp;Member:</translation>
+    </message>
+    <message>
+        <source>&amp;Time zone:</source>
+        <translation>&amp;Zeitzone:</translation>
+    </message>
+    <message>
+        <source>&amp;Year of the first line:</source>
+        <translation>&amp;Jahr der ersten Zeile:</translation>
+    </message>
+    <message>
+        <source>&amp;Remove from Timeline</source>
+        <translation>Aus der Zeitleiste &amp;entfernen</translation>
+    </message>
+    <message>
+        <source>Lines: %1. Not understood: %2.</source>
+        <translation>Zeilen: %1. Nicht verstanden: %2.</translation>
+    </message>
+    <message>
+        <source>Members: %1</source>
+        <translation>Member: %1</translation>
+    </message>
+    <message>
+        <source>From %1 to %2</source>
+        <comment>two times</comment>
+        <translation>Von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>Only the first part of %1 was read. %2</source>
+        <translation>Nur der erste Teil von %1 wurde gelesen. %2</translation>
+    </message>
+    <message>
+        <source>%1 could not be read. %2</source>
+        <translation>%1 konnte nicht gelesen werden. %2</translation>
+    </message>
+    <message>
+        <source>%1 has no line of an etcd log.</source>
+        <translation>%1 enthält keine Zeile eines etcd-Logs.</translation>
+    </message>
+    <message>
+        <source>%1 does not say which member wrote it.</source>
+        <translation>%1 nennt nicht den Member, der es geschrieben hat.</translation>
+    </message>
+    <message>
+        <source>Some lines of %1 have no time, because their year or month is not known.</source>
+        <translation>Einige Zeilen von %1 haben keine Zeit, weil ihr Jahr oder Monat unbekannt ist.</translation>
+    </message>
+    <message>
+        <source>%1 names no time zone, so UTC is assumed.</source>
+        <translation>%1 nennt keine Zeitzone, daher wird UTC angenommen.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::LogFilterModel</name>
     <message>
         <source>Time</source>
@@ -17171,6 +18787,45 @@ Nicht verfügbar: %2</translation>
         <source>%1 to %2</source>
         <comment>a call to an endpoint</comment>
         <translation>%1 an %2</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::LogLinesDialog</name>
+    <message>
+        <source>Log Lines</source>
+        <translation>Logzeilen</translation>
+    </message>
+    <message>
+        <source>Reading the logs…</source>
+        <translation>Die Logs werden gelesen…</translation>
+    </message>
+    <message>
+        <source>Reading the logs</source>
+        <translation>Die Logs werden gelesen</translation>
+    </message>
+    <message>
+        <source>Log lines can have values, passwords and tokens.</source>
+        <translation>Logzeilen können Werte, Passwörter und Token enthalten.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>%1 could not be read to its end. %2</source>
+        <translation>%1 konnte nicht bis zum Ende gelesen werden. %2</translation>
+    </message>
+    <message>
+        <source>No lines were found for this time. A file may have changed since it was added.</source>
+        <translation>Für diese Zeit wurden keine Zeilen gefunden. Eine Datei kann sich seit dem Hinzufügen geändert haben.</translation>
+    </message>
+    <message>
+        <source>These are the first %1 lines. The logs have more for this time.</source>
+        <translation>Dies sind die ersten %1 Zeilen. Die Logs enthalten für diese Zeit weitere.</translation>
+    </message>
+    <message>
+        <source>Lines: %1.</source>
+        <translation>Zeilen: %1.</translation>
     </message>
 </context>
 <context>
@@ -18128,6 +19783,66 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::MomentPage</name>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>last seen at %1</source>
+        <translation>zuletzt gesehen um %1</translation>
+    </message>
+    <message>
+        <source>to %1</source>
+        <comment>the end of a span</comment>
+        <translation>bis %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>About %1 later: %2</source>
+        <translation>Etwa %1 später: %2</translation>
+    </message>
+    <message>
+        <source>Source: %1</source>
+        <translation>Quelle: %1</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>etwa %1</translation>
+    </message>
+    <message>
+        <source>The charts show their values at this time.</source>
+        <translation>Die Diagramme zeigen ihre Werte zu dieser Zeit.</translation>
+    </message>
+    <message>
+        <source>The cluster was at %1 then.</source>
+        <translation>Der Cluster war damals bei %1.</translation>
+    </message>
+    <message>
+        <source>The cluster was between %1 and %2 then. etcd keeps no times, so this is as exact as this tab has seen it.</source>
+        <translation>Der Cluster war damals zwischen %1 und %2. etcd speichert keine Zeiten; genauer hat dieser Tab es nicht gesehen.</translation>
+    </message>
+    <message>
+        <source>No event is selected</source>
+        <translation>Kein Ereignis ausgewählt</translation>
+    </message>
+    <message>
+        <source>Select an event, or click a time in the charts. Drag to look closer, and press Esc to go back.</source>
+        <translation>Wählen Sie ein Ereignis, oder klicken Sie auf eine Zeit in den Diagrammen. Ziehen vergrößert, Esc geht zurück.</translation>
+    </message>
+    <message>
+        <source>With a log of etcd for this span, the clients that sent slow requests are ranked here.</source>
+        <translation>Mit einem Log von etcd für diesen Zeitraum stehen hier die Clients, die langsame Anfragen gesendet haben.</translation>
+    </message>
+    <message>
+        <source>Slow requests of the whole span</source>
+        <translation>Langsame Anfragen im ganzen Zeitraum</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::NameCopier</name>
     <message>
         <source>Nothing was copied: the limit is %1 names. Export the results instead.</source>
@@ -18179,10 +19894,6 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Enter the revision as a number, or leave it empty for the latest.</source>
-        <translation>Geben Sie die Revision als Zahl ein, oder lassen Sie das Feld für die neueste leer.</translation>
-    </message>
-    <message>
         <source>still in %1</source>
         <translation>noch in %1</translation>
     </message>
@@ -18201,6 +19912,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Other namespaces</source>
         <translation>Andere Namespaces</translation>
+    </message>
+    <message>
+        <source>Enter the revision as a number or a time, or leave it empty for the latest.</source>
+        <translation>Geben Sie die Revision als Zahl oder Zeit ein, oder lassen Sie das Feld für die neueste leer.</translation>
     </message>
 </context>
 <context>
@@ -19079,6 +20794,29 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::PastKeys</name>
+    <message>
+        <source>A log has no keys. Add it to the tab of its cluster.</source>
+        <translation>Ein Log hat keine Schlüssel. Fügen Sie es dem Tab seines Clusters hinzu.</translation>
+    </message>
+    <message>
+        <source>The v2 API cannot do this.</source>
+        <translation>Die v2-API kann das nicht.</translation>
+    </message>
+    <message>
+        <source>The cluster was restored since, so the keys of that time are gone.</source>
+        <translation>Der Cluster wurde seitdem wiederhergestellt. Die Schlüssel von damals gibt es nicht mehr.</translation>
+    </message>
+    <message>
+        <source>The revision of that time is not known.</source>
+        <translation>Die Revision dieser Zeit ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>The keys of that time were compacted. History now starts at %1.</source>
+        <translation>Die Schlüssel von damals wurden kompaktiert. Der Verlauf beginnt jetzt bei %1.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::PastTree</name>
     <message>
         <source>Keys at revision %1</source>
@@ -19342,10 +21080,6 @@ Nicht verfügbar: %2</translation>
         <translation>Ganzes Präfix verwenden</translation>
     </message>
     <message>
-        <source>Enter the revision as a number, or leave it empty for the latest.</source>
-        <translation>Geben Sie die Revision als Zahl ein, oder lassen Sie das Feld für die neueste leer.</translation>
-    </message>
-    <message>
         <source>F&amp;older</source>
         <translation>Ord&amp;ner</translation>
     </message>
@@ -19368,6 +21102,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Only the keys that you have selected or filtered.</source>
         <translation>Nur die ausgewählten oder gefilterten Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Enter the revision as a number or a time, or leave it empty for the latest.</source>
+        <translation>Geben Sie die Revision als Zahl oder Zeit ein, oder lassen Sie das Feld für die neueste leer.</translation>
     </message>
 </context>
 <context>
@@ -19511,10 +21249,6 @@ Nicht verfügbar: %2</translation>
         <translation>Es gibt keinen Member zum Defragmentieren.</translation>
     </message>
     <message>
-        <source>Everything since a revision</source>
-        <translation>Alles ab einer Revision</translation>
-    </message>
-    <message>
         <source>&amp;Wait until it is physically removed</source>
         <translation>&amp;Warten, bis er physisch entfernt ist</translation>
     </message>
@@ -19537,6 +21271,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>That was counted at revision %1.</source>
         <translation>Gezählt wurde bei Revision %1.</translation>
+    </message>
+    <message>
+        <source>Everything since a revision or time</source>
+        <translation>Alles ab einer Revision oder Zeit</translation>
     </message>
 </context>
 <context>
@@ -20378,6 +22116,17 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::ReportPreview</name>
+    <message>
+        <source>The file has all %1 rows of this table. The preview of Markdown shows them.</source>
+        <translation>Die Datei enthält alle %1 Zeilen dieser Tabelle. Die Vorschau für Markdown zeigt sie.</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Vorschau</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::RestoreModel</name>
     <message>
         <source>− would be deleted</source>
@@ -20963,6 +22712,62 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>It may delete %1. At present that is %2.</source>
         <translation>Sie kann %1 löschen. Derzeit betrifft das %2.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SaveReportDialog</name>
+    <message>
+        <source>Save Report</source>
+        <translation>Bericht speichern</translation>
+    </message>
+    <message>
+        <source>&amp;Save…</source>
+        <translation>&amp;Speichern…</translation>
+    </message>
+    <message>
+        <source>A report has no values, passwords or tokens. It has the names and addresses of members, and the addresses of slow clients.</source>
+        <translation>Ein Bericht enthält keine Werte, Passwörter oder Tokens. Er enthält die Namen und Adressen der Member und die Adressen langsamer Clients.</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <comment>names of keys</comment>
+        <translation>Keine</translation>
+    </message>
+    <message>
+        <source>Down to level %1</source>
+        <translation>Bis Ebene %1</translation>
+    </message>
+    <message>
+        <source>Whole names</source>
+        <translation>Ganze Namen</translation>
+    </message>
+    <message>
+        <source>&amp;Format</source>
+        <translation>&amp;Format</translation>
+    </message>
+    <message>
+        <source>Names of &amp;keys</source>
+        <translation>Schlüssel&amp;namen</translation>
+    </message>
+    <message>
+        <source>The keys are being read for the usage…</source>
+        <translation>Die Schlüssel werden für die Belegung gelesen…</translation>
+    </message>
+    <message>
+        <source>The usage in this report is old. Finding it out again reads all keys.</source>
+        <translation>Die Belegung in diesem Bericht ist veraltet. Um sie neu zu ermitteln, werden alle Schlüssel gelesen.</translation>
+    </message>
+    <message>
+        <source>The report has no usage yet. Finding it out reads all keys.</source>
+        <translation>Der Bericht enthält noch keine Belegung. Um sie zu ermitteln, werden alle Schlüssel gelesen.</translation>
+    </message>
+    <message>
+        <source>&amp;Read All Keys</source>
+        <translation>Alle Schlüssel &amp;lesen</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: %2</source>
+        <translation>%1 kann nicht geschrieben werden: %2</translation>
     </message>
 </context>
 <context>
@@ -21742,6 +23547,82 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::SlowRequestView</name>
+    <message>
+        <source>Unknown call</source>
+        <translation>Unbekannter Aufruf</translation>
+    </message>
+    <message>
+        <source>Client, call and folder</source>
+        <translation>Client, Aufruf und Ordner</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Anfragen</translation>
+    </message>
+    <message>
+        <source>In all</source>
+        <comment>the time of some requests</comment>
+        <translation>Gesamt</translation>
+    </message>
+    <message>
+        <source>Slowest</source>
+        <translation>Längste</translation>
+    </message>
+    <message>
+        <source>Show Log Lines</source>
+        <translation>Logzeilen anzeigen</translation>
+    </message>
+    <message>
+        <source>Slow requests</source>
+        <translation>Langsame Anfragen</translation>
+    </message>
+    <message>
+        <source>By default, etcd names clients only for requests over 300 ms.</source>
+        <translation>Standardmäßig nennt etcd Clients nur bei Anfragen über 300 ms.</translation>
+    </message>
+    <message>
+        <source>Reading the logs…</source>
+        <translation>Die Logs werden gelesen…</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Anhalten</translation>
+    </message>
+    <message>
+        <source>This ranking is incomplete, and a log has changed since it was added.</source>
+        <translation>Diese Rangliste ist unvollständig, und ein Log hat sich seit dem Hinzufügen geändert.</translation>
+    </message>
+    <message>
+        <source>The logs have very many slow requests, so those of up to %1 are missing here.</source>
+        <translation>Die Logs enthalten sehr viele langsame Anfragen, daher fehlen hier die bis %1.</translation>
+    </message>
+    <message>
+        <source>Read This Time Again</source>
+        <translation>Diese Zeit neu lesen</translation>
+    </message>
+    <message>
+        <source>The logs tell of no slow request at this time.</source>
+        <translation>Die Logs nennen für diese Zeit keine langsame Anfrage.</translation>
+    </message>
+    <message>
+        <source>%1 took the most time: %2, in %3 of %4 slow requests. etcd did not name the client.</source>
+        <translation>%1 brauchte die meiste Zeit: %2, in %3 von %4 langsamen Anfragen. etcd hat den Client nicht genannt.</translation>
+    </message>
+    <message>
+        <source>%1 from %2 took the most time: %3, in %4 of %5 slow requests.</source>
+        <translation>%1 von %2 brauchte die meiste Zeit: %3, in %4 von %5 langsamen Anfragen.</translation>
+    </message>
+    <message>
+        <source>All others</source>
+        <translation>Alle anderen</translation>
+    </message>
+    <message>
+        <source>Client not named</source>
+        <translation>Client nicht genannt</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::SnapshotPage</name>
     <message>
         <source>Commands that restore the snapshot</source>
@@ -21958,6 +23839,37 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
     <message>
         <source>Back to the Snapshot</source>
         <translation>Zurück zum Snapshot</translation>
+    </message>
+    <message>
+        <source>Save &amp;Report…</source>
+        <translation>&amp;Bericht speichern…</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SpanChooser</name>
+    <message>
+        <source>The time span. Drag in the charts to choose a part of it.</source>
+        <translation>Der Zeitraum. Ziehen Sie in den Diagrammen, um einen Teil davon zu wählen.</translation>
+    </message>
+    <message>
+        <source>All times</source>
+        <translation>Gesamte Zeit</translation>
+    </message>
+    <message>
+        <source>Last %1 minutes</source>
+        <translation>Letzte %1 Minuten</translation>
+    </message>
+    <message>
+        <source>Last %1 hours</source>
+        <translation>Letzte %1 Stunden</translation>
+    </message>
+    <message>
+        <source>Last %1 days</source>
+        <translation>Letzte %1 Tage</translation>
+    </message>
+    <message>
+        <source>Time of the logs</source>
+        <translation>Zeitraum der Logs</translation>
     </message>
 </context>
 <context>
@@ -22259,8 +24171,8 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
         <translation>Entpackt %1…</translation>
     </message>
     <message>
-        <source>A snapshot, a data directory, keys to import or a recording. You can also drop it on this window.</source>
-        <translation>Snapshot, Datenverzeichnis, Schlüssel oder Aufzeichnung. Auch per Ziehen und Ablegen.</translation>
+        <source>A snapshot, a data directory, keys to import, a recording or logs of etcd. You can also drop it on this window.</source>
+        <translation>Snapshot, Datenverzeichnis, Schlüssel, Aufzeichnung oder Logs. Auch per Ziehen und Ablegen.</translation>
     </message>
 </context>
 <context>
@@ -23254,6 +25166,145 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Compare Again</source>
         <translation>Neu vergleichen</translation>
+    </message>
+    <message>
+        <source>Enter a revision from %1 to %2, or a time such as “14:00”.</source>
+        <translation>Geben Sie eine Revision von %1 bis %2 ein oder eine Zeit wie „14:00“.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TimelineCharts</name>
+    <message>
+        <source>Charts and events over time</source>
+        <translation>Diagramme und Ereignisse im Zeitverlauf</translation>
+    </message>
+    <message>
+        <source>Choose another chart</source>
+        <translation>Anderes Diagramm wählen</translation>
+    </message>
+    <message>
+        <source>highest</source>
+        <translation>Höchstwert</translation>
+    </message>
+    <message>
+        <source>highest, of %1</source>
+        <translation>Höchstwert, von %1</translation>
+    </message>
+    <message>
+        <source>of %1</source>
+        <comment>a member</comment>
+        <translation>von %1</translation>
+    </message>
+    <message>
+        <source>From %1 to %2</source>
+        <translation>Von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>%1: %2 %3</source>
+        <translation>%1: %2 %3</translation>
+    </message>
+    <message>
+        <source>Not recorded from %1 to %2</source>
+        <translation>Nicht aufgezeichnet von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>%1 weitere</translation>
+    </message>
+    <message>
+        <source>not recorded</source>
+        <translation>nicht aufgezeichnet</translation>
+    </message>
+    <message>
+        <source>quota %1</source>
+        <translation>Quota %1</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Ereignisse</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>jetzt</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TimelinePage</name>
+    <message>
+        <source>Timeline</source>
+        <translation>Zeitleiste</translation>
+    </message>
+    <message>
+        <source>&amp;Keys at This Time</source>
+        <translation>S&amp;chlüssel zu dieser Zeit</translation>
+    </message>
+    <message>
+        <source>Select an event or a time in the timeline first.</source>
+        <translation>Wählen Sie zuerst ein Ereignis oder eine Zeit in der Zeitleiste.</translation>
+    </message>
+    <message>
+        <source>&amp;Find Events</source>
+        <translation>Ereignisse s&amp;uchen</translation>
+    </message>
+    <message>
+        <source>Slow Re&amp;quests</source>
+        <translation>Langsame &amp;Anfragen</translation>
+    </message>
+    <message>
+        <source>The timeline shows no log.</source>
+        <translation>Die Zeitleiste zeigt kein Log.</translation>
+    </message>
+    <message>
+        <source>&amp;Back to the Span Before</source>
+        <translation>Zum &amp;vorigen Zeitraum</translation>
+    </message>
+    <message>
+        <source>Drag in the charts to choose a span first.</source>
+        <translation>Ziehen Sie zuerst in den Diagrammen, um einen Zeitraum zu wählen.</translation>
+    </message>
+    <message>
+        <source>Save &amp;Report…</source>
+        <translation>&amp;Bericht speichern…</translation>
+    </message>
+    <message>
+        <source>More actions for the timeline</source>
+        <translation>Weitere Aktionen für die Zeitleiste</translation>
+    </message>
+    <message>
+        <source>recorded since %1</source>
+        <translation>aufgezeichnet seit %1</translation>
+    </message>
+    <message>
+        <source>Recorded while this tab is connected, and kept for the next start.</source>
+        <translation>Wird aufgezeichnet, solange dieser Tab verbunden ist, und bis zum nächsten Start behalten.</translation>
+    </message>
+    <message>
+        <source>Recorded while this tab is connected, and forgotten when it closes.</source>
+        <translation>Wird aufgezeichnet, solange dieser Tab verbunden ist, und beim Schließen vergessen.</translation>
+    </message>
+    <message>
+        <source>A log of etcd fills in the past: elections, starts, panics and slow requests.</source>
+        <translation>Ein Log von etcd ergänzt die Vergangenheit: Wahlen, Starts, Panics und langsame Anfragen.</translation>
+    </message>
+    <message>
+        <source>Reading the logs…</source>
+        <translation>Die Logs werden gelesen…</translation>
+    </message>
+    <message>
+        <source>No events are known in this span</source>
+        <translation>In diesem Zeitraum sind keine Ereignisse bekannt</translation>
+    </message>
+    <message>
+        <source>Nothing has happened since %1.</source>
+        <translation>Seit %1 ist nichts geschehen.</translation>
+    </message>
+    <message>
+        <source>No log has been added</source>
+        <translation>Kein Log wurde hinzugefügt</translation>
     </message>
 </context>
 <context>
@@ -24848,10 +26899,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>leer = ohne Ende</translation>
     </message>
     <message>
-        <source>now</source>
-        <translation>jetzt</translation>
-    </message>
-    <message>
         <source>Event&amp;s</source>
         <translation>E&amp;reignisse</translation>
     </message>
@@ -24970,6 +27017,14 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Only keys that match before or after a change: %1.</source>
         <translation>Nur Schlüssel, die vor oder nach einer Änderung passen: %1.</translation>
+    </message>
+    <message>
+        <source>now, or a revision, or a time such as 14:00</source>
+        <translation>jetzt, eine Revision oder eine Zeit wie 14:00</translation>
+    </message>
+    <message>
+        <source>The watch reports all changes after it.</source>
+        <translation>Der Watch meldet alle Änderungen danach.</translation>
     </message>
 </context>
 <context>

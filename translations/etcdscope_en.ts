@@ -99,6 +99,23 @@
     </message>
 </context>
 <context>
+    <name>EventWords</name>
+    <message numerus="yes">
+        <source>%1 slow sync(s) to disk on %2</source>
+        <translation>
+            <numerusform>%1 slow sync to disk on %2</numerusform>
+            <numerusform>%1 slow syncs to disk on %2</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 slow request(s) on %2</source>
+        <translation>
+            <numerusform>%1 slow request on %2</numerusform>
+            <numerusform>%1 slow requests on %2</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>FilterFacts</name>
     <message numerus="yes">
         <source>%Ln match(es) as text</source>
@@ -883,6 +900,44 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::ClusterTimeline</name>
+    <message numerus="yes">
+        <source>%n outage(s) of a member</source>
+        <translation>
+            <numerusform>%n outage of a member</numerusform>
+            <numerusform>%n outages of a member</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n restart(s)</source>
+        <translation>
+            <numerusform>%n restart</numerusform>
+            <numerusform>%n restarts</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n leader change(s)</source>
+        <translation>
+            <numerusform>%n leader change</numerusform>
+            <numerusform>%n leader changes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alarm(s)</source>
+        <translation>
+            <numerusform>%n alarm</numerusform>
+            <numerusform>%n alarms</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n restore(s)</source>
+        <translation>
+            <numerusform>%n restore</numerusform>
+            <numerusform>%n restores</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::CodeEditor</name>
     <message numerus="yes">
         <source>%Ln line(s)</source>
@@ -1228,6 +1283,16 @@
         <translation>
             <numerusform>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n time. Try “Load Folders When Opened” in the Key menu.</numerusform>
             <numerusform>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n times. Try “Load Folders When Opened” in the Key menu.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::LogBar</name>
+    <message numerus="yes">
+        <source>%n log(s)</source>
+        <translation>
+            <numerusform>%n log</numerusform>
+            <numerusform>%n logs</numerusform>
         </translation>
     </message>
 </context>

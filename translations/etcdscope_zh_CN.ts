@@ -236,6 +236,14 @@
         <source>Full in about %1</source>
         <translation>约 %1 后写满</translation>
     </message>
+    <message>
+        <source>Faulty release</source>
+        <translation>版本有缺陷</translation>
+    </message>
+    <message>
+        <source>it can lose data</source>
+        <translation>可能丢失数据</translation>
+    </message>
 </context>
 <context>
     <name>BulkText</name>
@@ -666,6 +674,17 @@
     </message>
 </context>
 <context>
+    <name>ClockWords</name>
+    <message>
+        <source>between %1 and %2</source>
+        <translation>%1 至 %2 之间</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
+    </message>
+</context>
+<context>
     <name>ColumnWords</name>
     <message>
         <source>Key</source>
@@ -926,10 +945,6 @@ Try &apos;%1 --help&apos;.
         <translation>既不是链接，也不是存在的文件：%1</translation>
     </message>
     <message>
-        <source>Only one file can be opened.</source>
-        <translation>只能打开一个文件。</translation>
-    </message>
-    <message>
         <source>A file cannot be used together with --%1.</source>
         <translation>文件不能与 --%1 同时使用。</translation>
     </message>
@@ -942,12 +957,16 @@ Try &apos;%1 --help&apos;.
         <translation>要按地址打开集群，请在地址前加上 --endpoint。</translation>
     </message>
     <message>
-        <source>A snapshot, a data directory, a file or folder of keys, a recording or a file of connections.</source>
-        <translation>快照、数据目录、包含键的文件或文件夹、录制文件或连接文件。</translation>
-    </message>
-    <message>
         <source>Workspace to show: keys, watch, leases, locks, changes, cluster, usage, access, transfer or log.</source>
         <translation>要显示的工作区：keys、watch、leases、locks、changes、cluster、usage、access、transfer 或 log。</translation>
+    </message>
+    <message>
+        <source>Only one file can be opened, or several logs that exist.</source>
+        <translation>只能打开一个文件，或多份已存在的日志。</translation>
+    </message>
+    <message>
+        <source>A snapshot, a data directory, a file or folder of keys, a recording, a file of connections, or logs of etcd.</source>
+        <translation>快照、数据目录、包含键的文件或文件夹、录制文件、连接文件或 etcd 日志。</translation>
     </message>
 </context>
 <context>
@@ -1844,6 +1863,153 @@ Try &apos;%1 --help&apos;.
     </message>
 </context>
 <context>
+    <name>DiffText</name>
+    <message>
+        <source>The members differ in %1</source>
+        <comment>3 keys</comment>
+        <translation>成员之间有 %1不同</translation>
+    </message>
+    <message>
+        <source>The members differ in at least %1</source>
+        <comment>3 keys</comment>
+        <translation>成员之间至少有 %1不同</translation>
+    </message>
+    <message>
+        <source>Not everything could be compared</source>
+        <translation>未能比较全部内容</translation>
+    </message>
+    <message>
+        <source>Nothing was compared</source>
+        <translation>未比较任何内容</translation>
+    </message>
+    <message>
+        <source>The current keys are equal, but the hashes differed</source>
+        <translation>当前的键相同，但哈希值不同</translation>
+    </message>
+    <message>
+        <source>The members have the same current keys</source>
+        <translation>各成员当前的键相同</translation>
+    </message>
+    <message>
+        <source>Compared %1, each member at its newest revision</source>
+        <comment>3 keys</comment>
+        <translation>已比较 %1，各成员取其最新修订版本</translation>
+    </message>
+    <message>
+        <source>Compared %1 at revision %2</source>
+        <comment>3 keys</comment>
+        <translation>已在修订版本 %2 比较 %1</translation>
+    </message>
+    <message>
+        <source>Compared %1 at revision %2 and, after a compaction, at revision %3</source>
+        <comment>3 keys</comment>
+        <translation>已比较 %1：先在修订版本 %2，压缩后在修订版本 %3</translation>
+    </message>
+    <message>
+        <source>A member has compacted the revision at which the members were compared.</source>
+        <translation>某个成员已压缩了用于比较的修订版本。</translation>
+    </message>
+    <message>
+        <source>It refuses reads while the alarm CORRUPT is raised. Save its file member/snap/db, which opens here as a snapshot.</source>
+        <translation>CORRUPT 告警期间，它拒绝读取。请保存它的文件 member/snap/db，该文件可在此作为快照打开。</translation>
+    </message>
+    <message>
+        <source>%1 was not read to the end. %2</source>
+        <translation>%1 未读取完。%2</translation>
+    </message>
+    <message>
+        <source>%1 was not read. %2</source>
+        <translation>未读取 %1。%2</translation>
+    </message>
+    <message>
+        <source>%1 stays behind the others, at revision %2. Later changes were not compared.</source>
+        <translation>%1 落后于其他成员，停在修订版本 %2。之后的更改未比较。</translation>
+    </message>
+    <message>
+        <source>Keys that this user may not read were not compared.</source>
+        <translation>此用户无权读取的键未比较。</translation>
+    </message>
+    <message>
+        <source>The comparison has ended before the last key.</source>
+        <translation>比较在到达最后一个键之前已结束。</translation>
+    </message>
+    <message>
+        <source>The list has only the first %1.</source>
+        <comment>10,000 keys</comment>
+        <translation>列表只包含前 %1。</translation>
+    </message>
+    <message>
+        <source>Keys that were being written can differ without a fault.</source>
+        <translation>正在写入的键即使没有故障也可能不同。</translation>
+    </message>
+    <message>
+        <source>%1 differs from the majority in %2.</source>
+        <comment>m3, 3 keys</comment>
+        <translation>%1 有 %2与多数成员不同。</translation>
+    </message>
+    <message>
+        <source>No difference was found so far. The members may still differ in what was not compared.</source>
+        <translation>目前未发现差异。成员在未比较的部分仍可能不同。</translation>
+    </message>
+    <message>
+        <source>At revision %1, the members differed in their history: in older revisions or deleted keys. Reads of the past and watches can return these until a compaction discards them. Compare the hashes again after it.</source>
+        <translation>在修订版本 %1，成员的历史不同：差异位于较早的修订版本或已删除的键中。在压缩丢弃它们之前，历史读取和监听仍可能返回这些内容。压缩后请再次比较哈希值。</translation>
+    </message>
+    <message>
+        <source>Older revisions, deleted keys, leases and users were not compared. Compare Hashes also covers older revisions and deleted keys.</source>
+        <translation>较早的修订版本、已删除的键、租约和用户未比较。“比较哈希”还涵盖较早的修订版本和已删除的键。</translation>
+    </message>
+    <message>
+        <source>No majority</source>
+        <translation>没有多数</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>existence</source>
+        <translation>是否存在</translation>
+    </message>
+    <message>
+        <source>value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>lease</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>Missing</source>
+        <translation>缺失</translation>
+    </message>
+    <message>
+        <source>Not read</source>
+        <translation>未读取</translation>
+    </message>
+    <message>
+        <source>%1, revision %2</source>
+        <comment>12 B, 7</comment>
+        <translation>%1，修订版本 %2</translation>
+    </message>
+    <message>
+        <source>version %1, created at %2, no lease</source>
+        <translation>版本 %1，创建于 %2，无租约</translation>
+    </message>
+    <message>
+        <source>version %1, created at %2, lease %3</source>
+        <translation>版本 %1，创建于 %2，租约 %3</translation>
+    </message>
+</context>
+<context>
     <name>EffectText</name>
     <message>
         <source>%1 (encrypted with %2)</source>
@@ -2345,6 +2511,321 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Check that the cluster trusts its authority, and that its file includes any intermediate certificates.</source>
         <translation>请确认集群信任签发它的 CA，且其文件包含所有中间证书。</translation>
+    </message>
+</context>
+<context>
+    <name>EventWords</name>
+    <message>
+        <source>A member</source>
+        <translation>某个成员</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 秒</translation>
+    </message>
+    <message>
+        <source>%1 stopped answering</source>
+        <translation>%1 停止响应</translation>
+    </message>
+    <message>
+        <source>It may have ended, be frozen, or be cut off from this computer.</source>
+        <translation>它可能已退出、已卡住，或与本机的连接已中断。</translation>
+    </message>
+    <message>
+        <source>%1 answers again</source>
+        <translation>%1 恢复响应</translation>
+    </message>
+    <message>
+        <source>No restart was seen.</source>
+        <translation>未观察到重启。</translation>
+    </message>
+    <message>
+        <source>%1 restarted</source>
+        <translation>%1 已重启</translation>
+    </message>
+    <message>
+        <source>%1 was added to the cluster</source>
+        <translation>%1 已加入集群</translation>
+    </message>
+    <message>
+        <source>as a learner</source>
+        <translation>作为 Learner</translation>
+    </message>
+    <message>
+        <source>%1 was promoted</source>
+        <translation>%1 已提升</translation>
+    </message>
+    <message>
+        <source>it votes now</source>
+        <translation>现在参与投票</translation>
+    </message>
+    <message>
+        <source>%1 was removed from the cluster</source>
+        <translation>%1 已从集群中移除</translation>
+    </message>
+    <message>
+        <source>%1 runs another version</source>
+        <translation>%1 的版本已变更</translation>
+    </message>
+    <message>
+        <source>from %1 to %2</source>
+        <translation>从 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>No member answered</source>
+        <translation>没有成员响应</translation>
+    </message>
+    <message>
+        <source>This computer reached no member. The cluster may have gone on working.</source>
+        <translation>本机无法连接任何成员。集群可能仍在正常工作。</translation>
+    </message>
+    <message>
+        <source>You disarmed the alarm %1</source>
+        <translation>你解除了告警 %1</translation>
+    </message>
+    <message>
+        <source>Alarm %1 disarmed</source>
+        <translation>告警 %1 已解除</translation>
+    </message>
+    <message>
+        <source>The database passed %1 % of its quota</source>
+        <translation>数据库已超过配额的 %1%</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%2 上为 %1</translation>
+    </message>
+    <message>
+        <source>You defragmented %1</source>
+        <translation>你对 %1 进行了碎片整理</translation>
+    </message>
+    <message>
+        <source>%1 was defragmented</source>
+        <translation>%1 已完成碎片整理</translation>
+    </message>
+    <message>
+        <source>its file shrank by %1</source>
+        <translation>其文件缩小了 %1</translation>
+    </message>
+    <message>
+        <source>The cluster has another history</source>
+        <translation>集群的历史已不同</translation>
+    </message>
+    <message>
+        <source>it was at r %1</source>
+        <translation>此前位于 r %1</translation>
+    </message>
+    <message>
+        <source>It was restored from a backup, or another cluster answers at this address. Revisions of earlier events no longer apply.</source>
+        <translation>它已从备份恢复，或此地址上响应的是另一个集群。更早事件的修订版本不再适用。</translation>
+    </message>
+    <message>
+        <source>Burst of writes</source>
+        <translation>突发写入</translation>
+    </message>
+    <message>
+        <source>Writes: %1. Their values: %2.</source>
+        <translation>写入次数：%1。值的总大小：%2。</translation>
+    </message>
+    <message>
+        <source>%1 deleted</source>
+        <translation>已删除 %1</translation>
+    </message>
+    <message>
+        <source>They were deleted by a client, or have expired.</source>
+        <translation>这些键被客户端删除，或已过期。</translation>
+    </message>
+    <message>
+        <source>You saved a snapshot</source>
+        <translation>你保存了快照</translation>
+    </message>
+    <message>
+        <source>You changed users, roles or authentication</source>
+        <translation>你更改了用户、角色或身份验证</translation>
+    </message>
+    <message>
+        <source>%1 started</source>
+        <translation>%1 已启动</translation>
+    </message>
+    <message>
+        <source>version %1</source>
+        <translation>版本 %1</translation>
+    </message>
+    <message>
+        <source>%1 was told to stop</source>
+        <translation>%1 收到停止指令</translation>
+    </message>
+    <message>
+        <source>signal %1</source>
+        <translation>信号 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 slow sync(s) to disk on %2</source>
+        <translation>
+            <numerusform>%2 上有 %1 次缓慢的磁盘同步</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 slow request(s) on %2</source>
+        <translation>
+            <numerusform>%2 上有 %1 个慢请求</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Panic or fatal error on %1</source>
+        <translation>%1 上发生 panic 或致命错误</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>it was away for %1</source>
+        <translation>离线了 %1</translation>
+    </message>
+    <message>
+        <source>below %1</source>
+        <translation>位于 %1 下</translation>
+    </message>
+    <message>
+        <source>%1 It went on for over an hour, and counts as usual since then.</source>
+        <translation>%1这种情况持续了一个多小时，此后视为常态。</translation>
+    </message>
+    <message>
+        <source>%1 became the leader</source>
+        <translation>%1 成为 Leader</translation>
+    </message>
+    <message>
+        <source>%1 was elected again</source>
+        <translation>%1 再次当选</translation>
+    </message>
+    <message>
+        <source>You moved the leader</source>
+        <translation>你转移了 Leader</translation>
+    </message>
+    <message>
+        <source>Leader changed</source>
+        <translation>Leader 已变更</translation>
+    </message>
+    <message>
+        <source>it was %1</source>
+        <translation>此前是 %1</translation>
+    </message>
+    <message>
+        <source>A member lost its leader</source>
+        <translation>某个成员失去了 Leader</translation>
+    </message>
+    <message>
+        <source>Other members may still have had a leader.</source>
+        <translation>其他成员当时可能仍有 Leader。</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>没有 Leader</translation>
+    </message>
+    <message>
+        <source>No member that answered knew a leader. Without one, etcd takes no writes.</source>
+        <translation>所有响应的成员都不知道 Leader。没有 Leader 时，etcd 不接受写入。</translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation>在 %1 上</translation>
+    </message>
+    <message>
+        <source>You raised the alarm %1</source>
+        <translation>你触发了告警 %1</translation>
+    </message>
+    <message>
+        <source>Alarm %1</source>
+        <translation>告警 %1</translation>
+    </message>
+    <message>
+        <source>still on</source>
+        <translation>仍未解除</translation>
+    </message>
+    <message>
+        <source>While this alarm is on, etcd refuses every write except deletes.</source>
+        <translation>此告警存在期间，etcd 拒绝除删除以外的所有写入。</translation>
+    </message>
+    <message>
+        <source>Compacted several times</source>
+        <translation>多次压缩历史</translation>
+    </message>
+    <message>
+        <source>the last time at r %1</source>
+        <translation>最后一次在 r %1</translation>
+    </message>
+    <message>
+        <source>Only the newest compactions are listed one by one.</source>
+        <translation>只有最近的压缩会逐条列出。</translation>
+    </message>
+    <message>
+        <source>You compacted</source>
+        <translation>你压缩了历史</translation>
+    </message>
+    <message>
+        <source>Compacted</source>
+        <translation>已压缩历史</translation>
+    </message>
+    <message>
+        <source>history now starts at r %1</source>
+        <translation>历史现在从 r %1 开始</translation>
+    </message>
+    <message>
+        <source>At least %1 leases ended together</source>
+        <translation>至少 %1 个租约同时结束</translation>
+    </message>
+    <message>
+        <source>%1 leases ended together</source>
+        <translation>%1 个租约同时结束</translation>
+    </message>
+    <message>
+        <source>with keys below %1</source>
+        <translation>其键位于 %1 下</translation>
+    </message>
+    <message>
+        <source>Their keys were deleted, and the leases no longer exist. etcd does not tell whether they expired or were revoked.</source>
+        <translation>它们的键已被删除，租约也已不存在。etcd 不会说明它们是过期还是被吊销。</translation>
+    </message>
+    <message>
+        <source>You may have changed %1</source>
+        <translation>你可能更改了 %1</translation>
+    </message>
+    <message>
+        <source>An answer of the cluster was lost, so not every outcome is known.</source>
+        <translation>集群的一个响应丢失了，因此部分结果未知。</translation>
+    </message>
+    <message>
+        <source>You undid changes of %1</source>
+        <translation>你撤销了对 %1的更改</translation>
+    </message>
+    <message>
+        <source>You wrote %1</source>
+        <translation>你写入了 %1</translation>
+    </message>
+    <message>
+        <source>You deleted %1</source>
+        <translation>你删除了 %1</translation>
+    </message>
+    <message>
+        <source>You changed %1</source>
+        <translation>你更改了 %1</translation>
+    </message>
+    <message>
+        <source>%1 stood for election</source>
+        <translation>%1 发起了竞选</translation>
+    </message>
+    <message>
+        <source>terms %1 to %2</source>
+        <translation>任期 %1 至 %2</translation>
+    </message>
+    <message>
+        <source>the slowest took %1</source>
+        <translation>最慢的耗时 %1</translation>
     </message>
 </context>
 <context>
@@ -2949,6 +3430,198 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>Much history has not been compacted.</source>
         <translation>大量历史尚未压缩。</translation>
+    </message>
+    <message>
+        <source>The cluster may be down, or the network between here and there.</source>
+        <translation>可能是集群或通往集群的网络发生了故障。</translation>
+    </message>
+    <message>
+        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. If they are lost, copy the file member/snap/db of a survivor, and restore a new cluster from it with --skip-hash-check.</source>
+        <translation>有成员应答，但 etcd 需要法定人数才能验证密码。请启动缺失的成员。如果它们已丢失，请复制幸存成员的 member/snap/db 文件，并用 --skip-hash-check 从中恢复新集群。</translation>
+    </message>
+    <message>
+        <source>Their hashes differ at revision %1. Replace the member that differs from the others.</source>
+        <translation>它们在修订版本 %1 的哈希不同。请替换与其他成员不一致的成员。</translation>
+    </message>
+    <message>
+        <source>No endpoint of this connection answers.</source>
+        <translation>此连接的端点均无应答。</translation>
+    </message>
+    <message>
+        <source>%1 answers at %2.</source>
+        <translation>%1 在 %2 有应答。</translation>
+    </message>
+    <message>
+        <source>The cluster does not accept the login.</source>
+        <translation>集群不接受此登录。</translation>
+    </message>
+    <message>
+        <source>What is known of the members may be old.</source>
+        <translation>已知的成员信息可能已过时。</translation>
+    </message>
+    <message>
+        <source>The server refuses Cluster.MemberList, so only the endpoints of this connection are known. %1</source>
+        <translation>服务器拒绝 Cluster.MemberList，因此只知道此连接的端点。%1</translation>
+    </message>
+    <message>
+        <source>Start it, or remove it.</source>
+        <translation>请启动它，或将其移除。</translation>
+    </message>
+    <message>
+        <source>Find Differing Keys…</source>
+        <translation>查找不同的键…</translation>
+    </message>
+    <message>
+        <source>Copy Link</source>
+        <translation>复制链接</translation>
+    </message>
+    <message>
+        <source>The cluster refuses writes. etcd does not name the member that differs.</source>
+        <translation>集群拒绝写入。etcd 未指明哪个成员不同。</translation>
+    </message>
+    <message>
+        <source>Clients need no authentication.</source>
+        <translation>客户端无需认证。</translation>
+    </message>
+    <message>
+        <source>Whoever can reach %1 can read and change all keys. Turn authentication on, or require client certificates.</source>
+        <translation>任何能访问 %1 的人都可以读取和修改所有键。请启用认证，或要求客户端证书。</translation>
+    </message>
+    <message>
+        <source>Clients can connect without TLS.</source>
+        <translation>客户端可以不经 TLS 连接。</translation>
+    </message>
+    <message>
+        <source>etcd does not encrypt keys, values and passwords at %1, which is not a local address.</source>
+        <translation>%1 不是本地地址，而 etcd 在该地址上不加密键、值和密码。</translation>
+    </message>
+    <message>
+        <source>A peer address has no TLS.</source>
+        <translation>有对等地址未使用 TLS。</translation>
+    </message>
+    <message>
+        <source>etcd does not encrypt what members send to %1, and checks no certificate there.</source>
+        <translation>etcd 不加密成员发往 %1 的数据，也不在该地址检查证书。</translation>
+    </message>
+    <message>
+        <source>(Release data of %1.)</source>
+        <translation>（版本数据截至 %1。）</translation>
+    </message>
+    <message>
+        <source>The certificate of a root authority</source>
+        <translation>某个根证书颁发机构的证书</translation>
+    </message>
+    <message>
+        <source>The certificate of an intermediate authority</source>
+        <translation>某个中间证书颁发机构的证书</translation>
+    </message>
+    <message>
+        <source>Subject: “%1”. Valid until %2.</source>
+        <translation>主体：“%1”。有效期至 %2。</translation>
+    </message>
+    <message>
+        <source>From then on, the certificates that it has signed are refused. Renew it wherever it is installed.</source>
+        <translation>此后，由它签发的证书都会被拒绝。请在所有安装了它的地方更新。</translation>
+    </message>
+    <message>
+        <source>etcd %1 is not known to this program.</source>
+        <translation>本程序不了解 etcd %1。</translation>
+    </message>
+    <message>
+        <source>Its support and its faults were not checked.</source>
+        <translation>未检查其支持状态和缺陷。</translation>
+    </message>
+    <message>
+        <source>etcd %1 is out of support.</source>
+        <translation>etcd %1 已停止支持。</translation>
+    </message>
+    <message>
+        <source>The etcd project no longer fixes it.</source>
+        <translation>etcd 项目不再为其提供修复。</translation>
+    </message>
+    <message>
+        <source>etcd %1 is past its announced end of support.</source>
+        <translation>etcd %1 已过公布的支持截止日期。</translation>
+    </message>
+    <message>
+        <source>The etcd project has promised fixes until %1.</source>
+        <translation>etcd 项目承诺提供修复至 %1。</translation>
+    </message>
+    <message>
+        <source>The etcd project made its last fixes on %1.</source>
+        <translation>etcd 项目于 %1 发布了最后的修复。</translation>
+    </message>
+    <message>
+        <source>etcd %1 has a fault that can lose data.</source>
+        <translation>etcd %1 存在可能丢失数据的缺陷。</translation>
+    </message>
+    <message>
+        <source>etcd %1 has a rare fault.</source>
+        <translation>etcd %1 存在罕见缺陷。</translation>
+    </message>
+    <message>
+        <source>etcd %1 has a fault that hits some clusters.</source>
+        <translation>etcd %1 存在影响部分集群的缺陷。</translation>
+    </message>
+    <message>
+        <source>It is fixed in %1.</source>
+        <translation>已在 %1 中修复。</translation>
+    </message>
+    <message>
+        <source>A member that crashes or is killed under high load can lose committed writes.</source>
+        <translation>成员在高负载下崩溃或被强制终止时，可能丢失已提交的写入。</translation>
+    </message>
+    <message>
+        <source>If only one member votes, a crash can lose a write that was already confirmed.</source>
+        <translation>只有一个投票成员时，崩溃可能丢失已确认的写入。</translation>
+    </message>
+    <message>
+        <source>With authentication on, a member that joins or catches up by a snapshot can miss later writes.</source>
+        <translation>启用认证时，通过快照加入或追赶的成员可能漏掉之后的写入。</translation>
+    </message>
+    <message>
+        <source>With authentication on, a member that restarts after a change of users or roles can miss later writes.</source>
+        <translation>启用认证时，在用户或角色变更后重启的成员可能漏掉之后的写入。</translation>
+    </message>
+    <message>
+        <source>A member that crashes while it is defragmented can differ from the others afterwards.</source>
+        <translation>在碎片整理期间崩溃的成员，之后可能与其他成员不一致。</translation>
+    </message>
+    <message>
+        <source>After a defragmentation was interrupted, the next one can bring deleted data back.</source>
+        <translation>碎片整理中断后，下一次整理可能使已删除的数据重新出现。</translation>
+    </message>
+    <message>
+        <source>A member that gets a snapshot from the leader while it is defragmented can damage its database.</source>
+        <translation>成员在碎片整理期间收到 Leader 的快照，可能损坏其数据库。</translation>
+    </message>
+    <message>
+        <source>A transaction that writes, and also reads at a compacted revision, can make the members differ.</source>
+        <translation>既写入又读取已压缩修订版本的事务，可能导致成员之间不一致。</translation>
+    </message>
+    <message>
+        <source>Save a snapshot, then upgrade one member at a time.</source>
+        <translation>先保存快照，再逐个升级成员。</translation>
+    </message>
+    <message>
+        <source>etcd %1 comes after that. No minor version may be skipped.</source>
+        <translation>之后再升级到 etcd %1。不可跳过次版本。</translation>
+    </message>
+    <message>
+        <source>Before %1, all members need at least %2.</source>
+        <translation>升级到 %1 之前，所有成员至少需要 %2。</translation>
+    </message>
+    <message>
+        <source>%1 has no v2 API. If --enable-v2 is set, look for v2 data with “etcdutl check v2store”, and migrate it first.</source>
+        <translation>%1 没有 v2 API。如果设置了 --enable-v2，请用“etcdutl check v2store”查找 v2 数据并先行迁移。</translation>
+    </message>
+    <message>
+        <source>With authentication on, a rolling upgrade to %1 is not supported.</source>
+        <translation>启用认证时，不支持滚动升级到 %1。</translation>
+    </message>
+    <message>
+        <source>The next upgrade is to etcd %1.</source>
+        <translation>下一步应升级到 etcd %1。</translation>
     </message>
 </context>
 <context>
@@ -3585,6 +4258,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>Checking objects</source>
         <translation>正在检查对象</translation>
+    </message>
+    <message>
+        <source>Comparing members</source>
+        <translation>正在比较成员</translation>
     </message>
 </context>
 <context>
@@ -4739,6 +5416,30 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>not signed in</source>
         <translation>未登录</translation>
     </message>
+    <message>
+        <source>%1, subject “%2”</source>
+        <translation>%1，主体“%2”</translation>
+    </message>
+    <message>
+        <source>Intermediate authority expires</source>
+        <translation>中间 CA 到期</translation>
+    </message>
+    <message>
+        <source>Root authority expires</source>
+        <translation>根 CA 到期</translation>
+    </message>
+    <message>
+        <source>Unused authority expires</source>
+        <translation>未使用的 CA 到期</translation>
+    </message>
+    <message>
+        <source>Your certificate expires</source>
+        <translation>你的证书到期</translation>
+    </message>
+    <message>
+        <source>Its authority expires</source>
+        <translation>其 CA 到期</translation>
+    </message>
 </context>
 <context>
     <name>Menus</name>
@@ -5768,6 +6469,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Folder of keys</source>
         <translation>包含键的文件夹</translation>
     </message>
+    <message>
+        <source>Log of etcd</source>
+        <translation>etcd 日志</translation>
+    </message>
 </context>
 <context>
     <name>RemarkText</name>
@@ -6041,34 +6746,80 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     </message>
 </context>
 <context>
+    <name>ReportCharts</name>
+    <message>
+        <source>Charts</source>
+        <translation>图表</translation>
+    </message>
+    <message>
+        <source>Figure</source>
+        <translation>指标</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Highest</source>
+        <translation>最高值</translation>
+    </message>
+    <message>
+        <source>First reached</source>
+        <translation>首次达到</translation>
+    </message>
+    <message>
+        <source>Last</source>
+        <translation>最后值</translation>
+    </message>
+    <message>
+        <source>not observed</source>
+        <translation>未观测</translation>
+    </message>
+    <message>
+        <source>highest: %1, quota: %2</source>
+        <translation>最高：%1，配额：%2</translation>
+    </message>
+    <message>
+        <source>highest: %1</source>
+        <translation>最高：%1</translation>
+    </message>
+    <message>
+        <source>Events, by their numbers</source>
+        <translation>事件（按编号）</translation>
+    </message>
+</context>
+<context>
+    <name>ReportFindingText</name>
+    <message>
+        <source>Panics or fatal errors in the logs: %1.</source>
+        <translation>日志中的 Panic 或致命错误：%1 次。</translation>
+    </message>
+    <message>
+        <source>Slow syncs to disk in the logs: %1.</source>
+        <translation>日志中的慢速磁盘同步：%1 次。</translation>
+    </message>
+    <message>
+        <source>Slow requests in the logs: %1.</source>
+        <translation>日志中的慢请求：%1 个。</translation>
+    </message>
+    <message>
+        <source>Source: %1</source>
+        <translation>来源：%1</translation>
+    </message>
+</context>
+<context>
+    <name>ReportHtmlText</name>
+    <message>
+        <source>en</source>
+        <comment>the code of this language in HTML</comment>
+        <translation>zh-Hans</translation>
+    </message>
+</context>
+<context>
     <name>ReportLogText</name>
     <message>
         <source>unknown</source>
         <translation>未知</translation>
-    </message>
-    <message>
-        <source>Started. Version: %1.</source>
-        <translation>已启动。版本：%1。</translation>
-    </message>
-    <message>
-        <source>Was told to stop. Signal: %1.</source>
-        <translation>收到停止指令。信号：%1。</translation>
-    </message>
-    <message>
-        <source>Became the leader. Term: %1.</source>
-        <translation>成为 Leader。任期：%1。</translation>
-    </message>
-    <message>
-        <source>Slow syncs to disk: %1. The slowest took %2.</source>
-        <translation>慢速磁盘同步：%1 次。最慢的一次耗时 %2。</translation>
-    </message>
-    <message>
-        <source>Slow requests: %1. The slowest took %2.</source>
-        <translation>慢请求：%1 个。最慢的一个耗时 %2。</translation>
-    </message>
-    <message>
-        <source>Panic or fatal error: %1</source>
-        <translation>Panic 或致命错误：%1</translation>
     </message>
     <message>
         <source>Logs</source>
@@ -6091,36 +6842,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>无法识别</translation>
     </message>
     <message>
-        <source>From (UTC)</source>
-        <translation>开始（UTC）</translation>
-    </message>
-    <message>
-        <source>To (UTC)</source>
-        <translation>结束（UTC）</translation>
-    </message>
-    <message>
         <source>Times in %1 name no time zone. UTC was assumed.</source>
         <translation>%1 中的时间未注明时区，已假定为 UTC。</translation>
-    </message>
-    <message>
-        <source>Events</source>
-        <translation>事件</translation>
-    </message>
-    <message>
-        <source>Older events that are left out: %1.</source>
-        <translation>已省略的较早事件：%1 个。</translation>
-    </message>
-    <message>
-        <source>The lines that were understood tell of no event.</source>
-        <translation>已识别的行中没有事件。</translation>
-    </message>
-    <message>
-        <source>Member</source>
-        <translation>成员</translation>
-    </message>
-    <message>
-        <source>Event</source>
-        <translation>事件</translation>
     </message>
     <message>
         <source>Slow requests</source>
@@ -6155,10 +6878,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>文件夹</translation>
     </message>
     <message>
-        <source>The lines that were understood tell of no slow request.</source>
-        <translation>已识别的行中没有慢请求。</translation>
-    </message>
-    <message>
         <source>Other slow requests: %1, which took %2 together.</source>
         <translation>其他慢请求：%1 个，共耗时 %2。</translation>
     </message>
@@ -6167,44 +6886,187 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>文件夹只显示到第 %1 层，该层包含其下的所有文件夹。</translation>
     </message>
     <message>
-        <source>Panics or fatal errors in the logs: %1.</source>
-        <translation>日志中的 Panic 或致命错误：%1 次。</translation>
-    </message>
-    <message>
-        <source>Slow syncs to disk in the logs: %1.</source>
-        <translation>日志中的慢速磁盘同步：%1 次。</translation>
-    </message>
-    <message>
-        <source>Slow requests in the logs: %1.</source>
-        <translation>日志中的慢请求：%1 个。</translation>
-    </message>
-    <message>
         <source>%1 s</source>
         <translation>%1 秒</translation>
-    </message>
-    <message>
-        <source>Stood for election once. Term: %1.</source>
-        <translation>参加竞选一次。任期：%1。</translation>
-    </message>
-    <message>
-        <source>Stood for election %1 times. Terms: %2 to %3.</source>
-        <translation>参加竞选 %1 次。任期：%2 至 %3。</translation>
-    </message>
-    <message>
-        <source>A member at term %1 no longer saw it as the leader.</source>
-        <translation>一个处于任期 %1 的成员不再将其视为 Leader。</translation>
     </message>
     <message>
         <source>Times in %1 are unknown where its lines name no year. Export the log with journalctl -o short-iso.</source>
         <translation>%1 中未注明年份的行，其时间未知。请使用 journalctl -o short-iso 导出日志。</translation>
     </message>
     <message>
-        <source>Logs are searched only for starts, stop signals, elections, changes of leader, slow syncs to disk, slow requests, panics and fatal errors. Anything else, such as alarms, timeouts and network errors, is not reported.</source>
-        <translation>仅在日志中查找启动、停止信号、选举、Leader 变更、慢速磁盘同步、慢请求、panic 和致命错误。告警、超时和网络错误等其他内容不会报告。</translation>
-    </message>
-    <message>
         <source>Where the client is unknown, one write can count once on each member.</source>
         <translation>客户端未知时，一次写入可能在每个成员上各计一次。</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>从</translation>
+    </message>
+    <message>
+        <source>To</source>
+        <translation>到</translation>
+    </message>
+    <message>
+        <source>%1 was not read to its end.</source>
+        <translation>%1 未读取到末尾。</translation>
+    </message>
+    <message>
+        <source>Times in %1 name no time zone. %2 was assumed.</source>
+        <translation>%1 中的时间未注明时区，已假定为 %2。</translation>
+    </message>
+    <message>
+        <source>Logs are searched only for starts, stop signals, elections, changes of leader, alarms, compactions, defragmentations, slow syncs to disk, slow requests, panics and fatal errors. Anything else, such as timeouts and network errors, is not reported.</source>
+        <translation>仅在日志中查找启动、停止信号、选举、Leader 变更、告警、压缩、碎片整理、慢速磁盘同步、慢请求、panic 和致命错误。超时和网络错误等其他内容不会报告。</translation>
+    </message>
+    <message>
+        <source>The logs have too many slow requests to keep them all. Those of at most %1 are not counted here.</source>
+        <translation>日志中的慢请求太多，无法全部保留。耗时不超过 %1 的请求未计入。</translation>
+    </message>
+    <message>
+        <source>The lines that were understood tell of no slow request in this time.</source>
+        <translation>已识别的行中没有这段时间的慢请求。</translation>
+    </message>
+    <message>
+        <source>Logs that were still being read are left out.</source>
+        <translation>仍在读取的日志未包含在内。</translation>
+    </message>
+</context>
+<context>
+    <name>ReportMemberText</name>
+    <message>
+        <source>Learner</source>
+        <translation>Learner</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Follower</source>
+        <translation>Follower</translation>
+    </message>
+    <message>
+        <source>Voter</source>
+        <translation>投票成员</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>answers</source>
+        <translation>有响应</translation>
+    </message>
+    <message>
+        <source>status not allowed</source>
+        <translation>无权查看状态</translation>
+    </message>
+    <message>
+        <source>not reachable here</source>
+        <translation>本机无法访问</translation>
+    </message>
+    <message>
+        <source>never started</source>
+        <translation>从未启动</translation>
+    </message>
+    <message>
+        <source>does not answer</source>
+        <translation>无响应</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>ID</source>
+        <translation>ID</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Reach</source>
+        <translation>可达性</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Members that differ</source>
+        <translation>不一致的成员</translation>
+    </message>
+    <message>
+        <source>What differs</source>
+        <translation>不同之处</translation>
+    </message>
+    <message>
+        <source>Further keys that differ: %1.</source>
+        <translation>其他不一致的键：%1。</translation>
+    </message>
+    <message>
+        <source>Last comparison of the keys</source>
+        <translation>上次键比较</translation>
+    </message>
+    <message>
+        <source>The keys in which the members differ were not looked for.</source>
+        <translation>未查找成员之间不一致的键。</translation>
+    </message>
+    <message>
+        <source>Whether the members have the same data was not checked.</source>
+        <translation>未检查各成员的数据是否相同。</translation>
+    </message>
+    <message>
+        <source>Used by</source>
+        <translation>使用者</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>Subject</source>
+        <translation>主体</translation>
+    </message>
+    <message>
+        <source>Expires</source>
+        <translation>过期时间</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>证书</translation>
+    </message>
+    <message>
+        <source>Unused authority</source>
+        <translation>未使用的证书颁发机构</translation>
+    </message>
+    <message>
+        <source>Authority</source>
+        <translation>证书颁发机构</translation>
+    </message>
+    <message>
+        <source>The connection</source>
+        <translation>此连接</translation>
+    </message>
+    <message>
+        <source>Certificates</source>
+        <translation>证书</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
     </message>
 </context>
 <context>
@@ -6260,84 +7122,12 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>提示</translation>
     </message>
     <message>
-        <source>Learner</source>
-        <translation>Learner</translation>
-    </message>
-    <message>
-        <source>Leader</source>
-        <translation>Leader</translation>
-    </message>
-    <message>
-        <source>Follower</source>
-        <translation>Follower</translation>
-    </message>
-    <message>
-        <source>Voter</source>
-        <translation>投票成员</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>answers</source>
-        <translation>有响应</translation>
-    </message>
-    <message>
-        <source>status not allowed</source>
-        <translation>无权查看状态</translation>
-    </message>
-    <message>
-        <source>not reachable here</source>
-        <translation>本机无法访问</translation>
-    </message>
-    <message>
-        <source>never started</source>
-        <translation>从未启动</translation>
-    </message>
-    <message>
-        <source>does not answer</source>
-        <translation>无响应</translation>
-    </message>
-    <message>
-        <source>Members</source>
-        <translation>成员</translation>
-    </message>
-    <message>
-        <source>Member</source>
-        <translation>成员</translation>
-    </message>
-    <message>
         <source>ID</source>
         <translation>ID</translation>
     </message>
     <message>
-        <source>Role</source>
-        <translation>角色</translation>
-    </message>
-    <message>
-        <source>Version</source>
-        <translation>版本</translation>
-    </message>
-    <message>
-        <source>Address</source>
-        <translation>地址</translation>
-    </message>
-    <message>
-        <source>Reach</source>
-        <translation>可达性</translation>
-    </message>
-    <message>
         <source>etcd report: %1</source>
         <translation>etcd 报告：%1</translation>
-    </message>
-    <message>
-        <source>Made at %1 UTC. All times are UTC.</source>
-        <translation>生成于 %1 UTC。所有时间均为 UTC。</translation>
-    </message>
-    <message>
-        <source>The cluster was reached at %1. This is one reading, so rates, latencies and growth were not checked.</source>
-        <translation>通过 %1 连接到集群。这只是一次读数，因此未检查速率、延迟和增长。</translation>
     </message>
     <message>
         <source>Findings</source>
@@ -6350,6 +7140,284 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Finding</source>
         <translation>检查结果</translation>
+    </message>
+    <message>
+        <source>A snapshot tells neither the health of its cluster nor when something happened.</source>
+        <translation>快照既不反映集群的健康状况，也不记录事件发生的时间。</translation>
+    </message>
+    <message>
+        <source>Only logs were read.</source>
+        <translation>只读取了日志。</translation>
+    </message>
+    <message>
+        <source>The snapshot is damaged</source>
+        <translation>快照已损坏</translation>
+    </message>
+    <message>
+        <source>A snapshot</source>
+        <translation>快照</translation>
+    </message>
+    <message>
+        <source>The report has no values, and names no keys.</source>
+        <translation>报告不含值，也不含键名。</translation>
+    </message>
+    <message>
+        <source>The report has no values, but whole names of keys.</source>
+        <translation>报告不含值，但包含完整的键名。</translation>
+    </message>
+    <message>
+        <source>The report has no values, and names keys down to level %1.</source>
+        <translation>报告不含值，键名只显示到第 %1 层。</translation>
+    </message>
+    <message>
+        <source>Made at %1 %2. All times are in this time zone.</source>
+        <translation>生成于 %1 %2。所有时间均使用此时区。</translation>
+    </message>
+    <message>
+        <source>The connection is called “%1”.</source>
+        <translation>连接名为“%1”。</translation>
+    </message>
+    <message>
+        <source>The cluster was reached at %1, through a tunnel.</source>
+        <translation>经隧道通过 %1 连接到集群。</translation>
+    </message>
+    <message>
+        <source>The cluster was reached at %1.</source>
+        <translation>通过 %1 连接到集群。</translation>
+    </message>
+    <message>
+        <source>This is one reading, so rates, latencies and growth were not checked.</source>
+        <translation>这只是一次读数，因此未检查速率、延迟和增长。</translation>
+    </message>
+    <message>
+        <source>The headline is about the present. Events in the timeline that were a warning or worse: %1.</source>
+        <translation>标题反映的是当前状况。时间线中警告或更严重的事件：%1。</translation>
+    </message>
+</context>
+<context>
+    <name>ReportTimeText</name>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>before %1</source>
+        <translation>%1 之前</translation>
+    </message>
+    <message>
+        <source>between %1 and %2</source>
+        <translation>%1 至 %2 之间</translation>
+    </message>
+</context>
+<context>
+    <name>ReportTimelineText</name>
+    <message>
+        <source>ongoing</source>
+        <translation>仍在持续</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>an event, its detail</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>No.</source>
+        <translation>序号</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Until</source>
+        <translation>结束</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>来源</translation>
+    </message>
+    <message>
+        <source>Not observed. Events of this time may be missing.</source>
+        <translation>未观测。这段时间的事件可能缺失。</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>One reading does not tell what has happened. --log adds the events of etcd&apos;s logs.</source>
+        <translation>一次读数无法说明发生过什么。--log 可添加 etcd 日志中的事件。</translation>
+    </message>
+    <message>
+        <source>No time was observed, so what has happened is unknown.</source>
+        <translation>没有任何时段被观测，因此不知道发生过什么。</translation>
+    </message>
+    <message>
+        <source>From %1 to %2 (%3).</source>
+        <translation>从 %1 到 %2（%3）。</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Older events that are left out: %1.</source>
+        <translation>已省略的较早事件：%1 个。</translation>
+    </message>
+    <message>
+        <source>No event was seen in this time.</source>
+        <translation>这段时间内未观测到事件。</translation>
+    </message>
+    <message>
+        <source>“You” is the person who made this report.</source>
+        <translation>“您”指生成此报告的人。</translation>
+    </message>
+</context>
+<context>
+    <name>ReportUsageText</name>
+    <message>
+        <source>Measured at %1, at revision %2.</source>
+        <translation>测量于 %1，修订版本 %2。</translation>
+    </message>
+    <message>
+        <source>Estimated at %1, at revision %2. Deleted keys that were not seen count as overhead.</source>
+        <translation>估算于 %1，修订版本 %2。未观测到的已删除键计入开销。</translation>
+    </message>
+    <message>
+        <source>The file is that of %1, and has %2.</source>
+        <translation>该文件属于 %1，大小为 %2。</translation>
+    </message>
+    <message>
+        <source>Only the keys that the connection shows and may read are counted. The others count as overhead.</source>
+        <translation>只统计了此连接显示且有权读取的键，其余的键计入开销。</translation>
+    </message>
+    <message>
+        <source>The database has changed much since then.</source>
+        <translation>此后数据库已有较大变化。</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Current</source>
+        <translation>当前</translation>
+    </message>
+    <message>
+        <source>History</source>
+        <translation>历史</translation>
+    </message>
+    <message>
+        <source>Versions</source>
+        <translation>版本数</translation>
+    </message>
+    <message>
+        <source>The v2 API does not tell what fills the database.</source>
+        <translation>v2 API 不提供数据库的空间占用情况。</translation>
+    </message>
+    <message>
+        <source>What fills the database could not be found out.</source>
+        <translation>无法查明数据库的空间占用情况。</translation>
+    </message>
+    <message>
+        <source>Usage is left out, because it needs all keys to be read. --usage adds it.</source>
+        <translation>未包含用量，因为这需要读取所有键。--usage 可添加用量。</translation>
+    </message>
+    <message>
+        <source>Usage is left out, because it needs all keys to be read.</source>
+        <translation>未包含用量，因为这需要读取所有键。</translation>
+    </message>
+    <message>
+        <source>The file has none. That is usual for the database of a member.</source>
+        <translation>文件不带校验和。成员的数据库文件通常如此。</translation>
+    </message>
+    <message>
+        <source>The SHA-256 matches.</source>
+        <translation>SHA-256 匹配。</translation>
+    </message>
+    <message>
+        <source>The SHA-256 does not match. The file is damaged.</source>
+        <translation>SHA-256 不匹配。文件已损坏。</translation>
+    </message>
+    <message>
+        <source>The SHA-256 was not checked.</source>
+        <translation>未校验 SHA-256。</translation>
+    </message>
+    <message>
+        <source>Part</source>
+        <translation>部分</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>大小</translation>
+    </message>
+    <message>
+        <source>Meaning</source>
+        <translation>含义</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Last written</source>
+        <translation>最后写入</translation>
+    </message>
+    <message>
+        <source>Checksum</source>
+        <translation>校验和</translation>
+    </message>
+    <message>
+        <source>Oldest revision</source>
+        <translation>最旧修订版本</translation>
+    </message>
+    <message>
+        <source>Newest revision</source>
+        <translation>最新修订版本</translation>
+    </message>
+    <message>
+        <source>Puts and deletions</source>
+        <translation>写入和删除次数</translation>
+    </message>
+    <message>
+        <source>Cluster version</source>
+        <translation>集群版本</translation>
+    </message>
+    <message>
+        <source>Alarm</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>%1 of the member %2</source>
+        <translation>成员 %2 的 %1</translation>
+    </message>
+    <message>
+        <source>Snapshot</source>
+        <translation>快照</translation>
+    </message>
+    <message>
+        <source>Usage</source>
+        <translation>用量</translation>
+    </message>
+    <message>
+        <source>Largest folders</source>
+        <translation>最大的文件夹</translation>
+    </message>
+    <message>
+        <source>Largest keys</source>
+        <translation>最大的键</translation>
     </message>
 </context>
 <context>
@@ -6377,10 +7445,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>A snapshot has no members to ask. “etcdscope usage --snapshot” says what fills it.</source>
         <translation>快照没有可询问的成员。“etcdscope usage --snapshot”可显示其空间占用。</translation>
-    </message>
-    <message>
-        <source>--prefix and --rev do not apply: a report reads no keys.</source>
-        <translation>--prefix 和 --rev 不适用：报告不读取键。</translation>
     </message>
     <message>
         <source>--log needs the name of a file.</source>
@@ -6414,12 +7478,63 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
 未指定来源时，先使用 ETCDCTL_ 变量，再使用 127.0.0.1:2379。若指定了 --log 且没有来源和变量，则不询问集群。
 退出状态：未发现问题为 0，有警告或更严重的问题为 1，无法生成报告为 2。</translation>
     </message>
+    <message>
+        <source>Keys read: %1</source>
+        <translation>已读取的键：%1</translation>
+    </message>
+    <message>
+        <source>--prefix and --rev do not apply: a report is about the whole cluster, now.</source>
+        <translation>--prefix 和 --rev 不适用：报告针对的是整个集群的当前状态。</translation>
+    </message>
+    <message>
+        <source>Adds an estimate of what fills the database. That reads all keys.</source>
+        <translation>添加数据库空间占用的估算。这会读取所有键。</translation>
+    </message>
 </context>
 <context>
     <name>ReviewRows</name>
     <message>
         <source>changed by others</source>
         <translation>已被他人修改</translation>
+    </message>
+</context>
+<context>
+    <name>RevisionWords</name>
+    <message>
+        <source>%1 is in the future.</source>
+        <translation>%1 尚未到来。</translation>
+    </message>
+    <message>
+        <source>etcd stores no times, and this tab has not seen any yet. Enter a number.</source>
+        <translation>etcd 不存储时间，此标签页也还没有观察到任何时间。请输入数字。</translation>
+    </message>
+    <message>
+        <source>etcd stores no times, and this tab knows them only since %1, not for %2.</source>
+        <translation>etcd 不存储时间，此标签页只知道 %1 以来的时间，不包括 %2。</translation>
+    </message>
+    <message>
+        <source>So far this tab knows the times only until %1, not for %2.</source>
+        <translation>此标签页目前只知道截至 %1 的时间，不包括 %2。</translation>
+    </message>
+    <message>
+        <source>A snapshot has no times. Enter a number.</source>
+        <translation>快照不包含时间。请输入数字。</translation>
+    </message>
+    <message>
+        <source>At %1 the cluster was at %2.</source>
+        <translation>%1 时集群位于%2。</translation>
+    </message>
+    <message>
+        <source>This tab did not follow the cluster from %1 to %2, when it went from %3 to %4. Enter a number.</source>
+        <translation>此标签页在 %1 至 %2 期间没有跟踪集群，其间集群从%3 到了%4。请输入数字。</translation>
+    </message>
+    <message>
+        <source>At %1 the cluster was between %2 and %3. The earlier one is used.</source>
+        <translation>%1 时集群位于%2 和%3 之间。将使用较早的一个。</translation>
+    </message>
+    <message>
+        <source>A number, or a time such as “14:00”, “yesterday 14:00” or “10 min ago”</source>
+        <translation>数字，或“14:00”、“昨天 14:00”、“10 分钟前”这样的时间</translation>
     </message>
 </context>
 <context>
@@ -7748,6 +8863,12 @@ The first rows of the tree are a typed table and its index.
 树的最前几行是一张类型化表及其索引。
 </translation>
     </message>
+    <message>
+        <source>Timeline shows what has happened, and when. Somebody
+empties /price-cache/ just after the start: find it there.</source>
+        <translation>时间线显示何时发生了什么。启动后不久
+有人清空了 /price-cache/，请在那里找到它。</translation>
+    </message>
 </context>
 <context>
     <name>TransferText</name>
@@ -8546,6 +9667,21 @@ The first rows of the tree are a typed table and its index.
     <message>
         <source>“%1” is not a lease ID. Enter it in hexadecimal as etcdctl prints it, or the long decimal number.</source>
         <translation>“%1”不是租约 ID。请按 etcdctl 的输出输入十六进制数，或输入那个较长的十进制数。</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <extracomment>May be typed where a revision is asked for. %1 is a duration, such as &quot;10 min&quot;.</extracomment>
+        <translation>%1 前</translation>
+    </message>
+    <message>
+        <source>yesterday %1</source>
+        <extracomment>May be typed where a revision is asked for. %1 is a time of day, such as &quot;14:00&quot;.</extracomment>
+        <translation>昨天 %1</translation>
+    </message>
+    <message>
+        <source>today %1</source>
+        <extracomment>May be typed where a revision is asked for. %1 is a time of day, such as &quot;14:00&quot;.</extracomment>
+        <translation>今天 %1</translation>
     </message>
 </context>
 <context>
@@ -10359,6 +11495,18 @@ Not available: %2</source>
         <source>The key names from last time were not used. The user, the permissions or the separator have changed.</source>
         <translation>未使用上次的键名。用户、权限或分隔符已改变。</translation>
     </message>
+    <message>
+        <source>The timeline from last time could not be read. Its file was renamed, and a new timeline begins.</source>
+        <translation>无法读取上次的时间线。其文件已重命名，并开始新的时间线。</translation>
+    </message>
+    <message>
+        <source>The timeline from last time was saved by a newer version of Etcdscope. Its file was renamed, and a new timeline begins.</source>
+        <translation>上次的时间线由较新版本的 Etcdscope 保存。其文件已重命名，并开始新的时间线。</translation>
+    </message>
+    <message>
+        <source>The timeline cannot be saved to disk. It lasts until this tab is closed.</source>
+        <translation>无法将时间线保存到磁盘。它会保留到此标签页关闭为止。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ChangeNote</name>
@@ -10636,6 +11784,21 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::CheckUpPanel</name>
+    <message>
+        <source>Check-up: %1</source>
+        <translation>体检：%1</translation>
+    </message>
+    <message>
+        <source>Show Advice and Sources</source>
+        <translation>显示建议和来源</translation>
+    </message>
+    <message>
+        <source>Hide Advice</source>
+        <translation>隐藏建议</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ClusterBoard</name>
     <message>
         <source>Members</source>
@@ -10740,6 +11903,63 @@ Not available: %2</source>
     <message>
         <source>The tunnel does not reach the cluster. Any figures below are old.</source>
         <translation>隧道无法到达集群。下方的数据均已过时。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ClusterTimeline</name>
+    <message>
+        <source>Show &amp;Timeline</source>
+        <translation>显示时间线(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n outage(s) of a member</source>
+        <translation>
+            <numerusform>%n 次成员中断</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n restart(s)</source>
+        <translation>
+            <numerusform>%n 次重启</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n leader change(s)</source>
+        <translation>
+            <numerusform>%n 次 Leader 变更</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n alarm(s)</source>
+        <translation>
+            <numerusform>%n 次告警</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n restore(s)</source>
+        <translation>
+            <numerusform>%n 次恢复</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Recently: %1. The latest was noticed at %2.</source>
+        <translation>最近：%1。最后一次发现于 %2。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>Show Timeline</source>
+        <translation>显示时间线</translation>
     </message>
 </context>
 <context>
@@ -10920,6 +12140,14 @@ Not available: %2</source>
         <source>This store is not a cluster.</source>
         <translation>此存储不是集群。</translation>
     </message>
+    <message>
+        <source>&amp;Find Differing Keys…</source>
+        <translation>查找不同的键(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>Copied the link</source>
+        <translation>已复制链接</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CodeEditor</name>
@@ -11085,6 +12313,10 @@ Not available: %2</source>
     <message>
         <source>EncryptionConfiguration, encrypted Secrets</source>
         <translation>EncryptionConfiguration, 加密的 Secret</translation>
+    </message>
+    <message>
+        <source>what happened, events, restarts, slow requests</source>
+        <translation>发生了什么, 事件, 重启, 慢请求</translation>
     </message>
 </context>
 <context>
@@ -12293,6 +13525,142 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::DiffList</name>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Odd one out</source>
+        <translation>与多数不同者</translation>
+    </message>
+    <message>
+        <source>Keys that differ</source>
+        <translation>有差异的键</translation>
+    </message>
+    <message>
+        <source>Members whose values are shown</source>
+        <translation>显示其值的成员</translation>
+    </message>
+    <message>
+        <source>Differs in: %1</source>
+        <translation>差异：%1</translation>
+    </message>
+    <message>
+        <source>− %1, + %2</source>
+        <translation>− %1，+ %2</translation>
+    </message>
+    <message>
+        <source>Reading the values…</source>
+        <translation>正在读取值…</translation>
+    </message>
+    <message>
+        <source>The values could not be read</source>
+        <translation>无法读取值</translation>
+    </message>
+    <message>
+        <source>The key has changed since it was compared. Compare again.</source>
+        <translation>该键在比较之后已更改。请重新比较。</translation>
+    </message>
+    <message>
+        <source>%1 · %2</source>
+        <translation>%1 · %2</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::DiffPage</name>
+    <message>
+        <source>Copy List</source>
+        <translation>复制列表</translation>
+    </message>
+    <message>
+        <source>Export List…</source>
+        <translation>导出列表…</translation>
+    </message>
+    <message>
+        <source>It lists the keys whose value, revisions, version or lease differ between the voters. Nothing is changed, but the members have more to do meanwhile.</source>
+        <translation>它会列出在投票成员之间值、修订版本、版本或租约不同的键。不会更改任何内容，但期间成员的负载会增加。</translation>
+    </message>
+    <message>
+        <source>Up to %1 are transferred.</source>
+        <comment>a size</comment>
+        <translation>最多传输 %1。</translation>
+    </message>
+    <message>
+        <source>Find Differing Keys</source>
+        <translation>查找不同的键</translation>
+    </message>
+    <message>
+        <source>The comparison reads all keys and values from every member</source>
+        <translation>比较会从每个成员读取所有键和值</translation>
+    </message>
+    <message>
+        <source>Start the Comparison</source>
+        <translation>开始比较</translation>
+    </message>
+    <message>
+        <source>The connection was closed.</source>
+        <translation>连接已关闭。</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Comparing the members…</source>
+        <translation>正在比较成员…</translation>
+    </message>
+    <message>
+        <source>Keys in which the members differ will be listed here.</source>
+        <translation>成员之间不同的键将列在此处。</translation>
+    </message>
+    <message>
+        <source>Compared %1 so far. Differences: %2</source>
+        <comment>37,412 keys</comment>
+        <translation>目前已比较 %1。差异：%2</translation>
+    </message>
+    <message>
+        <source>Compare Again</source>
+        <translation>重新比较</translation>
+    </message>
+    <message>
+        <source>Your login was not sent to %1, because those addresses are not part of this connection.</source>
+        <translation>你的登录信息未发送到 %1，因为这些地址不属于此连接。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>，</translation>
+    </message>
+    <message>
+        <source>Sign In There</source>
+        <translation>登录该地址</translation>
+    </message>
+    <message>
+        <source>Compare Their Newest Keys</source>
+        <translation>比较各自最新的键</translation>
+    </message>
+    <message>
+        <source>Find Differing Keys: %1</source>
+        <translation>查找不同的键：%1</translation>
+    </message>
+    <message>
+        <source>Copied the list</source>
+        <translation>已复制列表</translation>
+    </message>
+    <message>
+        <source>Export List</source>
+        <translation>导出列表</translation>
+    </message>
+    <message>
+        <source>Exported to %1</source>
+        <translation>已导出到 %1</translation>
+    </message>
+    <message>
+        <source>%1 could not be written: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::DiffView</name>
     <message>
         <source>before</source>
@@ -12809,6 +14177,80 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::EventList</name>
+    <message>
+        <source>Time ↓</source>
+        <translation>时间 ↓</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>来源</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>发生了什么</translation>
+    </message>
+    <message>
+        <source>Find a key or a member</source>
+        <translation>查找键或成员</translation>
+    </message>
+    <message>
+        <source>No event in this span matches</source>
+        <translation>此时间范围内没有匹配的事件</translation>
+    </message>
+    <message>
+        <source>Events name folders and members, and seldom single keys.</source>
+        <translation>事件提到的是文件夹和成员，很少提到单个键。</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>1 event</source>
+        <translation>1 个事件</translation>
+    </message>
+    <message>
+        <source>%1 events</source>
+        <translation>%1 个事件</translation>
+    </message>
+    <message>
+        <source>%1 · older ones not kept: %2</source>
+        <translation>%1 · 未保留的较早事件：%2</translation>
+    </message>
+    <message>
+        <source>Shows the keys as they were at this revision</source>
+        <translation>显示键在此修订版本时的状态</translation>
+    </message>
+    <message>
+        <source> · </source>
+        <translation> · </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::EventLook</name>
+    <message>
+        <source>no time</source>
+        <translation>无时间</translation>
+    </message>
+    <message>
+        <source>before %1</source>
+        <translation>%1 之前</translation>
+    </message>
+    <message>
+        <source>r %1</source>
+        <translation>r %1</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::EventModel</name>
     <message>
         <source>created</source>
@@ -12974,6 +14416,37 @@ Not available: %2</source>
     <message>
         <source>Stop</source>
         <translation>停止</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::EventText</name>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>You</source>
+        <translation>你</translation>
+    </message>
+    <message>
+        <source>Log</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Written per second</source>
+        <translation>每秒写入量</translation>
+    </message>
+    <message>
+        <source>Revisions per second</source>
+        <translation>每秒修订版本数</translation>
+    </message>
+    <message>
+        <source>Slowest request</source>
+        <translation>最慢的请求</translation>
     </message>
 </context>
 <context>
@@ -13304,20 +14777,12 @@ Not available: %2</source>
         <translation>%1 是 etcd 的预写日志，Etcdscope 无法读取。要查看键，请打开该成员的数据目录。</translation>
     </message>
     <message>
-        <source>%1 is a log of etcd, which Etcdscope cannot show.</source>
-        <translation>%1 是 etcd 的日志，Etcdscope 无法显示。</translation>
-    </message>
-    <message>
         <source>%1 is a certificate or a key. Choose it on the TLS page of a connection.</source>
         <translation>%1 是证书或私钥。请在连接的 TLS 页面中选择它。</translation>
     </message>
     <message>
         <source>%1 is not a data directory of etcd 3: it has no file member/snap/db.</source>
         <translation>%1 不是 etcd 3 的数据目录：其中没有 member/snap/db 文件。</translation>
-    </message>
-    <message>
-        <source>Drop one file at a time.</source>
-        <translation>请一次只拖放一个文件。</translation>
     </message>
     <message>
         <source>Open a File</source>
@@ -13334,10 +14799,6 @@ Not available: %2</source>
     <message>
         <source>%1 is an export as a script, which cannot be imported. Run it in a shell.</source>
         <translation>%1 是脚本形式的导出文件，无法导入。请在 shell 中运行它。</translation>
-    </message>
-    <message>
-        <source>%1 is not a snapshot, a recording, or a file of keys or connections.</source>
-        <translation>%1 不是快照、录制文件，也不是包含键或连接的文件。</translation>
     </message>
     <message>
         <source>%1 is a file of keys. Open the cluster to import it into. You will see a preview first.</source>
@@ -13410,6 +14871,23 @@ Not available: %2</source>
     <message>
         <source>%1 has the keys with which Kubernetes encrypts objects. Open the cluster or the snapshot first, and then this file again.</source>
         <translation>%1 包含 Kubernetes 加密对象所用的密钥。请先打开集群或快照，然后再次打开此文件。</translation>
+    </message>
+    <message>
+        <source>%1 is not a snapshot, a recording, a log of etcd, or a file of keys or connections.</source>
+        <translation>%1 不是快照、录制文件、etcd 日志，也不是包含键或连接的文件。</translation>
+    </message>
+    <message>
+        <source>Paste a &amp;Log of etcd</source>
+        <translation>粘贴 etcd 日志(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Only logs of etcd can be opened together. Open other files one at a time.</source>
+        <translation>只有 etcd 日志可以一起打开。其他文件请逐个打开。</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <comment>the tab of logs without a cluster</comment>
+        <translation>日志</translation>
     </message>
 </context>
 <context>
@@ -15692,6 +17170,10 @@ Not available: %2</source>
         <source>new key, staged and not written yet</source>
         <translation>新键，已暂存，尚未写入</translation>
     </message>
+    <message>
+        <source>changed %1</source>
+        <translation>修改于 %1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyTreeView</name>
@@ -16986,6 +18468,132 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::LogBar</name>
+    <message>
+        <source>Add &amp;Log File…</source>
+        <translation>添加日志文件(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>&amp;Paste Log</source>
+        <translation>粘贴日志(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Reading the logs</source>
+        <translation>正在读取日志</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Stop reading the logs</source>
+        <translation>停止读取日志</translation>
+    </message>
+    <message>
+        <source>The clipboard has no text.</source>
+        <translation>剪贴板中没有文本。</translation>
+    </message>
+    <message>
+        <source>The text is too large to paste. Add it as a file. %1</source>
+        <translation>文本太大，无法粘贴。请以文件形式添加。%1</translation>
+    </message>
+    <message>
+        <source>Pasted log</source>
+        <translation>粘贴的日志</translation>
+    </message>
+    <message>
+        <source>Add Log Files</source>
+        <translation>添加日志文件</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n log(s)</source>
+        <translation>
+            <numerusform>%n 份日志</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Remove %1 from the timeline</source>
+        <translation>从时间线中移除 %1</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>移除</translation>
+    </message>
+    <message>
+        <source>%1 has the same text as another log, and was left out.</source>
+        <translation>%1 与另一份日志的内容相同，已略过。</translation>
+    </message>
+    <message>
+        <source>Specify…</source>
+        <translation>指定…</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::LogDialog</name>
+    <message>
+        <source>%1 (this computer)</source>
+        <comment>a time zone</comment>
+        <translation>%1（本机）</translation>
+    </message>
+    <message>
+        <source>&amp;Member:</source>
+        <translation>成员(&amp;M)：</translation>
+    </message>
+    <message>
+        <source>&amp;Time zone:</source>
+        <translation>时区(&amp;T)：</translation>
+    </message>
+    <message>
+        <source>&amp;Year of the first line:</source>
+        <translation>第一行的年份(&amp;Y)：</translation>
+    </message>
+    <message>
+        <source>&amp;Remove from Timeline</source>
+        <translation>从时间线中移除(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Lines: %1. Not understood: %2.</source>
+        <translation>行数：%1。无法识别：%2。</translation>
+    </message>
+    <message>
+        <source>Members: %1</source>
+        <translation>成员：%1</translation>
+    </message>
+    <message>
+        <source>From %1 to %2</source>
+        <comment>two times</comment>
+        <translation>从 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>Only the first part of %1 was read. %2</source>
+        <translation>只读取了 %1 的前一部分。%2</translation>
+    </message>
+    <message>
+        <source>%1 could not be read. %2</source>
+        <translation>无法读取 %1。%2</translation>
+    </message>
+    <message>
+        <source>%1 has no line of an etcd log.</source>
+        <translation>%1 中没有 etcd 日志行。</translation>
+    </message>
+    <message>
+        <source>%1 does not say which member wrote it.</source>
+        <translation>%1 未说明由哪个成员写入。</translation>
+    </message>
+    <message>
+        <source>Some lines of %1 have no time, because their year or month is not known.</source>
+        <translation>%1 中有些行的年份或月份未知，因此没有时间。</translation>
+    </message>
+    <message>
+        <source>%1 names no time zone, so UTC is assumed.</source>
+        <translation>%1 未注明时区，因此按 UTC 处理。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::LogFilterModel</name>
     <message>
         <source>Time</source>
@@ -17015,6 +18623,45 @@ Not available: %2</source>
         <source>%1 to %2</source>
         <comment>a call to an endpoint</comment>
         <translation>%1，发往 %2</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::LogLinesDialog</name>
+    <message>
+        <source>Log Lines</source>
+        <translation>日志行</translation>
+    </message>
+    <message>
+        <source>Reading the logs…</source>
+        <translation>正在读取日志…</translation>
+    </message>
+    <message>
+        <source>Reading the logs</source>
+        <translation>正在读取日志</translation>
+    </message>
+    <message>
+        <source>Log lines can have values, passwords and tokens.</source>
+        <translation>日志行可能包含值、密码和令牌。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>%1 could not be read to its end. %2</source>
+        <translation>无法完整读取 %1。%2</translation>
+    </message>
+    <message>
+        <source>No lines were found for this time. A file may have changed since it was added.</source>
+        <translation>未找到这段时间的日志行。文件在添加后可能已更改。</translation>
+    </message>
+    <message>
+        <source>These are the first %1 lines. The logs have more for this time.</source>
+        <translation>这是前 %1 行。日志中这段时间还有更多行。</translation>
+    </message>
+    <message>
+        <source>Lines: %1.</source>
+        <translation>行数：%1。</translation>
     </message>
 </context>
 <context>
@@ -17967,6 +19614,66 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::MomentPage</name>
+    <message>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
+    <message>
+        <source>last seen at %1</source>
+        <translation>最后见于 %1</translation>
+    </message>
+    <message>
+        <source>to %1</source>
+        <comment>the end of a span</comment>
+        <translation>至 %1</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>About %1 later: %2</source>
+        <translation>约 %1 后：%2</translation>
+    </message>
+    <message>
+        <source>Source: %1</source>
+        <translation>来源：%1</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>约 %1</translation>
+    </message>
+    <message>
+        <source>The charts show their values at this time.</source>
+        <translation>图表显示此时的数值。</translation>
+    </message>
+    <message>
+        <source>The cluster was at %1 then.</source>
+        <translation>当时集群处于 %1。</translation>
+    </message>
+    <message>
+        <source>The cluster was between %1 and %2 then. etcd keeps no times, so this is as exact as this tab has seen it.</source>
+        <translation>当时集群处于 %1 与 %2 之间。etcd 不保存时间，此标签页只能观察到这个精度。</translation>
+    </message>
+    <message>
+        <source>No event is selected</source>
+        <translation>未选择事件</translation>
+    </message>
+    <message>
+        <source>Select an event, or click a time in the charts. Drag to look closer, and press Esc to go back.</source>
+        <translation>请选择一个事件，或在图表中点击一个时间。拖动可放大，按 Esc 返回。</translation>
+    </message>
+    <message>
+        <source>With a log of etcd for this span, the clients that sent slow requests are ranked here.</source>
+        <translation>添加此时间范围的 etcd 日志后，这里会列出发送慢请求的客户端排名。</translation>
+    </message>
+    <message>
+        <source>Slow requests of the whole span</source>
+        <translation>整个时间范围的慢请求</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::NameCopier</name>
     <message>
         <source>Nothing was copied: the limit is %1 names. Export the results instead.</source>
@@ -18016,10 +19723,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Enter the revision as a number, or leave it empty for the latest.</source>
-        <translation>请输入数字形式的修订版本，或留空以使用最新版本。</translation>
-    </message>
-    <message>
         <source>still in %1</source>
         <translation>仍在 %1 中</translation>
     </message>
@@ -18038,6 +19741,10 @@ Not available: %2</source>
     <message>
         <source>Other namespaces</source>
         <translation>其他命名空间</translation>
+    </message>
+    <message>
+        <source>Enter the revision as a number or a time, or leave it empty for the latest.</source>
+        <translation>请以数字或时间输入修订版本，或留空以使用最新版本。</translation>
     </message>
 </context>
 <context>
@@ -18910,6 +20617,29 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::PastKeys</name>
+    <message>
+        <source>A log has no keys. Add it to the tab of its cluster.</source>
+        <translation>日志中没有键。请将它添加到其集群的标签页。</translation>
+    </message>
+    <message>
+        <source>The v2 API cannot do this.</source>
+        <translation>v2 API 不支持此操作。</translation>
+    </message>
+    <message>
+        <source>The cluster was restored since, so the keys of that time are gone.</source>
+        <translation>集群此后已被恢复，当时的键已不存在。</translation>
+    </message>
+    <message>
+        <source>The revision of that time is not known.</source>
+        <translation>当时的修订版本未知。</translation>
+    </message>
+    <message>
+        <source>The keys of that time were compacted. History now starts at %1.</source>
+        <translation>当时的键已被压缩。历史现在从 %1 开始。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::PastTree</name>
     <message>
         <source>Keys at revision %1</source>
@@ -19173,10 +20903,6 @@ Not available: %2</source>
         <translation>使用整个前缀</translation>
     </message>
     <message>
-        <source>Enter the revision as a number, or leave it empty for the latest.</source>
-        <translation>请输入数字形式的修订版本，或留空以使用最新版本。</translation>
-    </message>
-    <message>
         <source>F&amp;older</source>
         <translation>文件夹(&amp;O)</translation>
     </message>
@@ -19199,6 +20925,10 @@ Not available: %2</source>
     <message>
         <source>Only the keys that you have selected or filtered.</source>
         <translation>仅限你选中或筛选出的键。</translation>
+    </message>
+    <message>
+        <source>Enter the revision as a number or a time, or leave it empty for the latest.</source>
+        <translation>请以数字或时间输入修订版本，或留空以使用最新版本。</translation>
     </message>
 </context>
 <context>
@@ -19341,10 +21071,6 @@ Not available: %2</source>
         <translation>没有可做碎片整理的成员。</translation>
     </message>
     <message>
-        <source>Everything since a revision</source>
-        <translation>某个修订版本起的全部</translation>
-    </message>
-    <message>
         <source>&amp;Wait until it is physically removed</source>
         <translation>等待物理删除完成(&amp;W)</translation>
     </message>
@@ -19367,6 +21093,10 @@ Not available: %2</source>
     <message>
         <source>That was counted at revision %1.</source>
         <translation>这是在修订版本 %1 时统计的。</translation>
+    </message>
+    <message>
+        <source>Everything since a revision or time</source>
+        <translation>某个修订版本或时间起的全部</translation>
     </message>
 </context>
 <context>
@@ -20202,6 +21932,17 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::ReportPreview</name>
+    <message>
+        <source>The file has all %1 rows of this table. The preview of Markdown shows them.</source>
+        <translation>文件包含此表的全部 %1 行。Markdown 预览会全部显示。</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>预览</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::RestoreModel</name>
     <message>
         <source>− would be deleted</source>
@@ -20783,6 +22524,62 @@ Not available: %2</source>
     <message>
         <source>It may delete %1. At present that is %2.</source>
         <translation>它可能删除%1。目前涉及 %2。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SaveReportDialog</name>
+    <message>
+        <source>Save Report</source>
+        <translation>保存报告</translation>
+    </message>
+    <message>
+        <source>&amp;Save…</source>
+        <translation>保存(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>A report has no values, passwords or tokens. It has the names and addresses of members, and the addresses of slow clients.</source>
+        <translation>报告不含值、密码或令牌，但包含成员的名称和地址，以及慢客户端的地址。</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <comment>names of keys</comment>
+        <translation>无</translation>
+    </message>
+    <message>
+        <source>Down to level %1</source>
+        <translation>到第 %1 层</translation>
+    </message>
+    <message>
+        <source>Whole names</source>
+        <translation>完整名称</translation>
+    </message>
+    <message>
+        <source>&amp;Format</source>
+        <translation>格式(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Names of &amp;keys</source>
+        <translation>键名(&amp;K)</translation>
+    </message>
+    <message>
+        <source>The keys are being read for the usage…</source>
+        <translation>正在读取键以统计用量…</translation>
+    </message>
+    <message>
+        <source>The usage in this report is old. Finding it out again reads all keys.</source>
+        <translation>此报告中的用量已过时。重新统计需要读取所有键。</translation>
+    </message>
+    <message>
+        <source>The report has no usage yet. Finding it out reads all keys.</source>
+        <translation>报告中还没有用量。统计用量需要读取所有键。</translation>
+    </message>
+    <message>
+        <source>&amp;Read All Keys</source>
+        <translation>读取所有键(&amp;R)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: %2</source>
+        <translation>无法写入 %1：%2</translation>
     </message>
 </context>
 <context>
@@ -21561,6 +23358,82 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::SlowRequestView</name>
+    <message>
+        <source>Unknown call</source>
+        <translation>未知调用</translation>
+    </message>
+    <message>
+        <source>Client, call and folder</source>
+        <translation>客户端、调用和文件夹</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>In all</source>
+        <comment>the time of some requests</comment>
+        <translation>合计</translation>
+    </message>
+    <message>
+        <source>Slowest</source>
+        <translation>最慢</translation>
+    </message>
+    <message>
+        <source>Show Log Lines</source>
+        <translation>显示日志行</translation>
+    </message>
+    <message>
+        <source>Slow requests</source>
+        <translation>慢请求</translation>
+    </message>
+    <message>
+        <source>By default, etcd names clients only for requests over 300 ms.</source>
+        <translation>默认情况下，etcd 只为超过 300 ms 的请求记录客户端。</translation>
+    </message>
+    <message>
+        <source>Reading the logs…</source>
+        <translation>正在读取日志…</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>This ranking is incomplete, and a log has changed since it was added.</source>
+        <translation>此排名不完整，且有日志在添加后已更改。</translation>
+    </message>
+    <message>
+        <source>The logs have very many slow requests, so those of up to %1 are missing here.</source>
+        <translation>日志中的慢请求非常多，因此这里缺少耗时不超过 %1 的请求。</translation>
+    </message>
+    <message>
+        <source>Read This Time Again</source>
+        <translation>重新读取这段时间</translation>
+    </message>
+    <message>
+        <source>The logs tell of no slow request at this time.</source>
+        <translation>日志中没有这段时间的慢请求。</translation>
+    </message>
+    <message>
+        <source>%1 took the most time: %2, in %3 of %4 slow requests. etcd did not name the client.</source>
+        <translation>%1 耗时最多：%2，占 %4 个慢请求中的 %3 个。etcd 未记录客户端。</translation>
+    </message>
+    <message>
+        <source>%1 from %2 took the most time: %3, in %4 of %5 slow requests.</source>
+        <translation>来自 %2 的 %1 耗时最多：%3，占 %5 个慢请求中的 %4 个。</translation>
+    </message>
+    <message>
+        <source>All others</source>
+        <translation>其他全部</translation>
+    </message>
+    <message>
+        <source>Client not named</source>
+        <translation>未记录客户端</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::SnapshotPage</name>
     <message>
         <source>Commands that restore the snapshot</source>
@@ -21777,6 +23650,37 @@ To restore it, stop all members. Run the command for each member on its host, an
     <message>
         <source>Back to the Snapshot</source>
         <translation>返回快照</translation>
+    </message>
+    <message>
+        <source>Save &amp;Report…</source>
+        <translation>保存报告(&amp;R)…</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SpanChooser</name>
+    <message>
+        <source>The time span. Drag in the charts to choose a part of it.</source>
+        <translation>时间范围。在图表中拖动可选择其中一段。</translation>
+    </message>
+    <message>
+        <source>All times</source>
+        <translation>全部时间</translation>
+    </message>
+    <message>
+        <source>Last %1 minutes</source>
+        <translation>最近 %1 分钟</translation>
+    </message>
+    <message>
+        <source>Last %1 hours</source>
+        <translation>最近 %1 小时</translation>
+    </message>
+    <message>
+        <source>Last %1 days</source>
+        <translation>最近 %1 天</translation>
+    </message>
+    <message>
+        <source>Time of the logs</source>
+        <translation>日志的时间范围</translation>
     </message>
 </context>
 <context>
@@ -22076,8 +23980,8 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation>正在解压 %1…</translation>
     </message>
     <message>
-        <source>A snapshot, a data directory, keys to import or a recording. You can also drop it on this window.</source>
-        <translation>快照、数据目录、要导入的键或录制文件。也可以拖放到此窗口。</translation>
+        <source>A snapshot, a data directory, keys to import, a recording or logs of etcd. You can also drop it on this window.</source>
+        <translation>快照、数据目录、要导入的键、录制文件或 etcd 日志。也可以拖放到此窗口。</translation>
     </message>
 </context>
 <context>
@@ -23060,6 +24964,145 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Compare Again</source>
         <translation>重新比较</translation>
+    </message>
+    <message>
+        <source>Enter a revision from %1 to %2, or a time such as “14:00”.</source>
+        <translation>请输入 %1 到 %2 之间的修订版本，或“14:00”这样的时间。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TimelineCharts</name>
+    <message>
+        <source>Charts and events over time</source>
+        <translation>随时间变化的图表和事件</translation>
+    </message>
+    <message>
+        <source>Choose another chart</source>
+        <translation>选择其他图表</translation>
+    </message>
+    <message>
+        <source>highest</source>
+        <translation>最高值</translation>
+    </message>
+    <message>
+        <source>highest, of %1</source>
+        <translation>最高值，来自 %1</translation>
+    </message>
+    <message>
+        <source>of %1</source>
+        <comment>a member</comment>
+        <translation>来自 %1</translation>
+    </message>
+    <message>
+        <source>From %1 to %2</source>
+        <translation>从 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>%1: %2 %3</source>
+        <translation>%1：%2 %3</translation>
+    </message>
+    <message>
+        <source>Not recorded from %1 to %2</source>
+        <translation>%1 至 %2 未记录</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 more</source>
+        <translation>还有 %1 项</translation>
+    </message>
+    <message>
+        <source>not recorded</source>
+        <translation>未记录</translation>
+    </message>
+    <message>
+        <source>quota %1</source>
+        <translation>配额 %1</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>now</source>
+        <translation>现在</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TimelinePage</name>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>&amp;Keys at This Time</source>
+        <translation>此时的键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Select an event or a time in the timeline first.</source>
+        <translation>请先在时间线中选择事件或时间。</translation>
+    </message>
+    <message>
+        <source>&amp;Find Events</source>
+        <translation>查找事件(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Slow Re&amp;quests</source>
+        <translation>慢请求(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>The timeline shows no log.</source>
+        <translation>时间线中没有显示日志。</translation>
+    </message>
+    <message>
+        <source>&amp;Back to the Span Before</source>
+        <translation>返回上一个时间范围(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Drag in the charts to choose a span first.</source>
+        <translation>请先在图表中拖动以选择时间范围。</translation>
+    </message>
+    <message>
+        <source>Save &amp;Report…</source>
+        <translation>保存报告(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>More actions for the timeline</source>
+        <translation>时间线的更多操作</translation>
+    </message>
+    <message>
+        <source>recorded since %1</source>
+        <translation>自 %1 起记录</translation>
+    </message>
+    <message>
+        <source>Recorded while this tab is connected, and kept for the next start.</source>
+        <translation>在此标签页连接期间记录，并保留到下次启动。</translation>
+    </message>
+    <message>
+        <source>Recorded while this tab is connected, and forgotten when it closes.</source>
+        <translation>在此标签页连接期间记录，关闭后不保留。</translation>
+    </message>
+    <message>
+        <source>A log of etcd fills in the past: elections, starts, panics and slow requests.</source>
+        <translation>etcd 的日志可以补全过去：选举、启动、panic 和慢请求。</translation>
+    </message>
+    <message>
+        <source>Reading the logs…</source>
+        <translation>正在读取日志…</translation>
+    </message>
+    <message>
+        <source>No events are known in this span</source>
+        <translation>此时间范围内没有已知事件</translation>
+    </message>
+    <message>
+        <source>Nothing has happened since %1.</source>
+        <translation>自 %1 以来没有发生任何事件。</translation>
+    </message>
+    <message>
+        <source>No log has been added</source>
+        <translation>尚未添加日志</translation>
     </message>
 </context>
 <context>
@@ -24650,10 +26693,6 @@ The certificate claims, without proof: %3</source>
         <translation>留空 = 无终点</translation>
     </message>
     <message>
-        <source>now</source>
-        <translation>现在</translation>
-    </message>
-    <message>
         <source>Event&amp;s</source>
         <translation>事件(&amp;S)</translation>
     </message>
@@ -24772,6 +26811,14 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Only keys that match before or after a change: %1.</source>
         <translation>仅限变更前或变更后匹配的键：%1。</translation>
+    </message>
+    <message>
+        <source>now, or a revision, or a time such as 14:00</source>
+        <translation>现在、修订版本或 14:00 这样的时间</translation>
+    </message>
+    <message>
+        <source>The watch reports all changes after it.</source>
+        <translation>监听会报告此后的所有更改。</translation>
     </message>
 </context>
 <context>
