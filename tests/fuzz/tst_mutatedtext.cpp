@@ -6,6 +6,7 @@
 #include "tests/fuzz/mutations.h"
 #include "tests/support/kubernetesencryption.h"
 #include "tests/support/testclass.h"
+#include "ui/workspace/typedtext.h"
 
 #include <QTest>
 
@@ -110,4 +111,3 @@ private slots:
 
 ETCDSCOPE_TEST_MAIN(TestMutatedText, QCoreApplication)
 #include "tst_mutatedtext.moc"
-#include "ui/workspace/typedtext.h"
