@@ -80,8 +80,10 @@ SurgeDetector::Excess SurgeDetector::excessOf(ChangeAmount amount, double second
 
 void SurgeDetector::tick(qint64 now, bool wasWatched)
 {
+    // While the watch lags, its seconds are empty, however busy the cluster is.
+    const bool isLagging = !m_late.isEmpty() || m_isLateHigh;
     const bool tookLate = takeLate();
-    const bool hasGrown = takeSecond(wasWatched) || tookLate;
+    const bool hasGrown = takeSecond(wasWatched && !isLagging) || tookLate;
     if (!m_surge)
         return;
     const ChangeStretch &changes = m_surge->changes;

@@ -132,6 +132,17 @@ private slots:
         QVERIFY(m_surges.empty());
     }
 
+    void aLaggingWatchKeepsTheUsualRate()
+    {
+        run(20, 100);
+        for (int second = 0; second < 600; ++second) {
+            write("/usual/", 100, 10, 1'000);
+            run(1, 0);
+        }
+        run(60, 100);
+        QVERIFY(m_surges.empty());
+    }
+
     void aBurstDuringAnOutageHasItsBounds()
     {
         run(60, 1);
