@@ -110,10 +110,12 @@ public:
         const HashCheck &check = facts.cluster->hashes;
         if (const std::optional<DifferingKeys> &result = facts.differingKeys) {
             document.addHeading(3, tr("Last comparison of the keys"));
-            QStringList sentences{DiffText::verdict(*result), DiffText::scope(*result)};
-            sentences += DiffText::gaps(*result) + DiffText::conclusions(*result);
-            sentences.removeAll(QString());
-            document.addParagraph(sentences.join(u' '));
+            for (const QString &text :
+                 {DiffText::verdict(*result), DiffText::scope(*result),
+                  QStringList(DiffText::gaps(*result) + DiffText::conclusions(*result)).join(u' ')}) {
+                if (!text.isEmpty())
+                    document.addParagraph(text);
+            }
             addDifferingKeys(document, *result, facts.keyLevel);
         } else if (check.differs()) {
             document.addParagraph(tr("The keys in which the members differ were not looked for."));

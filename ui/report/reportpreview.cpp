@@ -193,12 +193,14 @@ ReportPreview::ReportPreview(QWidget *parent)
     setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     setTabChangesFocus(true);
     document()->setDocumentMargin(12);
+    connect(&m_adding, &QTimer::timeout, this, &ReportPreview::addPiece);
 }
 
 void ReportPreview::showDocument(const ReportDocument &report)
 {
     // The user compares one place at several levels.
     const int place = lineWrapMode() == WidgetWidth ? verticalScrollBar()->value() : 0;
+    m_adding.stop();
     clear();
     setLineWrapMode(WidgetWidth);
     document()->setDefaultFont(font());
@@ -218,8 +220,22 @@ void ReportPreview::showSource(const QString &text)
     setLineWrapMode(NoWrap);
     setCurrentCharFormat({});
     document()->setDefaultFont(monospaceFont());
-    setPlainText(text);
+    m_rest = text;
+    addPiece();
+    moveCursor(QTextCursor::Start);
     verticalScrollBar()->setValue(place);
+}
+
+void ReportPreview::addPiece()
+{
+    constexpr qsizetype pieceSize = 16'000;
+    const qsizetype lineEnd = m_rest.indexOf(u'\n', pieceSize);
+    const qsizetype size = lineEnd < 0 ? m_rest.size() : lineEnd + 1;
+    QTextCursor cursor(document());
+    cursor.movePosition(QTextCursor::End);
+    cursor.insertText(m_rest.left(size));
+    m_rest.remove(0, size);
+    m_rest.isEmpty() ? m_adding.stop() : m_adding.start(0);
 }
 
 } // namespace etcdscope

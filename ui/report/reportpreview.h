@@ -2,6 +2,7 @@
 #pragma once
 
 #include <QTextEdit>
+#include <QTimer>
 
 namespace etcdscope {
 
@@ -18,8 +19,14 @@ public:
 
     /// Much as a browser shows the HTML. Of a long table it shows the first rows, and says so.
     void showDocument(const ReportDocument &report);
-    /// As it is in the file.
+    /// As it is in the file. A long text is added in pieces, from the event loop.
     void showSource(const QString &text);
+
+private:
+    void addPiece();
+
+    QString m_rest; // of the source
+    QTimer m_adding;
 };
 
 } // namespace etcdscope

@@ -23,6 +23,15 @@ struct ReportTimelineText
     Q_DECLARE_TR_FUNCTIONS(ReportTimelineText)
 
 public:
+    static QString revisions(const TimelineEvent &event)
+    {
+        if (event.firstRevision <= 0)
+            return {};
+        return event.lastRevision > event.firstRevision
+                   ? formatNumber(event.firstRevision) + u'–' + formatNumber(event.lastRevision)
+                   : formatNumber(event.firstRevision);
+    }
+
     static QStringList row(const ReportFacts &facts, const TimelineEvent &event, qint64 number)
     {
         const EventText text = EventText::of(facts.shown(event));
@@ -33,8 +42,8 @@ public:
                 : lasts         ? facts.timeText(event.end)
                                 : QString(),
                 text.detail.isEmpty() ? text.title
-                                      : tr("%1: %2", "an event, its detail").arg(text.title, text.detail),
-                event.firstRevision > 0 ? formatNumber(event.firstRevision) : QString(),
+                                      : tr("%1 (%2)", "an event, its detail").arg(text.title, text.detail),
+                revisions(event),
                 text.source};
     }
 

@@ -4,6 +4,7 @@
 #include "core/timeline/timelinerecorder.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
+#include "tests/support/timing.h"
 #include "tests/ui/window/clusterfixture.h"
 #include "tests/ui/window/viewaudit.h"
 #include "ui/report/reportfacts.h"
@@ -12,17 +13,21 @@
 #include "ui/report/reportoutput.h"
 #include "ui/report/reportpreview.h"
 #include "ui/report/savereport.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/palette.h"
 
 #include <QComboBox>
 #include <QCryptographicHash>
 #include <QDialog>
+#include <QElapsedTimer>
 #include <QFile>
 #include <QFileDialog>
 #include <QPointer>
 #include <QPushButton>
 #include <QRegularExpression>
 #include <QSet>
+#include <QTcpServer>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -164,6 +169,12 @@ class SaveReportTest final : public QObject, ClusterFixture
     QTemporaryDir m_folder;
 
 private slots:
+    void initTestCase()
+    {
+        QApplication::setStyle(new FlatStyle);
+        usePalette(lightPalette());
+    }
+
     void cleanup() { w.reset(); }
 
     void theLevelHoldsInEveryPart_data()
@@ -252,10 +263,36 @@ private slots:
         QVERIFY(forms[0].contains(u">09:40</text>"));
     }
 
+    void aLongTableIsWholeInTheFile()
+    {
+        ReportFacts facts = badHour("/a/b/c", '/', u"etcd-3"_s);
+        facts.timeline.unseen.clear();
+        facts.timeline.events.resize(10'000, facts.timeline.events.back());
+        const ReportDocument document = documentOf(facts);
+        const QString markdown = markdownOf(document);
+        QVERIFY(htmlOf(document).contains(u">10000</td>") && markdown.contains(u"| 10000 |"));
+
+        ReportPreview preview(nullptr);
+        preview.resize(1'000, 600);
+        preview.show();
+        QElapsedTimer clock;
+        clock.start();
+        preview.showDocument(document);
+        reportTime("the preview of a report with 10,000 events, as HTML", clock.elapsed(), 50);
+        QVERIFY(preview.toPlainText().contains(u"The file has all 10,000 rows"));
+        clock.start();
+        preview.showSource(markdown);
+        reportTime("the preview of a report with 10,000 events, as Markdown", clock.elapsed(), 50);
+        ETCDSCOPE_SOON(preview.toPlainText().simplified() == markdown.simplified());
+    }
+
     void aClusterIsSavedAsItIsPreviewed()
     {
         ETCDSCOPE_NEEDS_ETCD();
-        EtcdServer server({.arguments = {u"--advertise-client-urls=http://eve:hunter2@127.0.0.1:1"_s}});
+        QTcpServer advertised; // it never answers
+        QVERIFY(advertised.listen(QHostAddress::LocalHost));
+        EtcdServer server({.arguments = {u"--advertise-client-urls=http://eve:hunter2@127.0.0.1:%1"_s.arg(
+                               advertised.serverPort())}});
         QVERIFY(server.start());
         server.etcdctl({"put", "app:<b>:deep", "planted-value"});
         for (const char *command :
@@ -272,9 +309,11 @@ private slots:
 
         const QPointer<QDialog> dialog = saveReport(session, {}, w->view);
         ETCDSCOPE_SOON(previewOf(*dialog).contains(u"Usage is left out"));
+        dialog->activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(dialog.data()));
         ViewAudit audit;
         audit.examine(*dialog, u"report"_s);
-        QCOMPARE(audit.findings(), QStringList());
+        QCOMPARE(audit.findings().join(u'\n'), QString());
         if (qEnvironmentVariableIsSet("ETCDSCOPE_REPORTS"))
             dialog->grab().save(qEnvironmentVariable("ETCDSCOPE_REPORTS") + u"/dialog.png"_s);
         dialog->findChild<QPushButton *>(u"reportSurvey"_s)->click();
