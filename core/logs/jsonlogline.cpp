@@ -85,6 +85,20 @@ void readJsonMessage(std::string_view level, std::string_view message, JsonMembe
     }
 }
 
+/// For a line whose members a collector of logs has sorted.
+std::optional<Time> readReorderedLine(std::string_view text, std::string_view message, Buffers &buffers,
+                                      LogLine &line)
+{
+    JsonMembers all(text);
+    auto [level, stamp] = valuesOfMembers(all, "level", "ts");
+    std::optional<Time> time = takeTime(stamp);
+    if (!time)
+        time = timeOfNumber(stamp);
+    if (JsonMembers members(text); !level.empty() && time)
+        readJsonMessage(level, message, members, buffers, line);
+    return time;
+}
+
 } // namespace
 
 std::optional<Time> readJsonLine(std::string_view text, Buffers &buffers, LogLine &line)
@@ -101,8 +115,9 @@ std::optional<Time> readJsonLine(std::string_view text, Buffers &buffers, LogLin
         } else if (members.name() == "ts") {
             time = members.isString() ? takeTime(value) : timeOfNumber(value);
         } else if (members.name() == "msg") {
-            if (!level.empty() && time)
-                readJsonMessage(level, value, members, buffers, line);
+            if (level.empty() || !time)
+                return readReorderedLine(text, value, buffers, line);
+            readJsonMessage(level, value, members, buffers, line);
             break;
         }
     }

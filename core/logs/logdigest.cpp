@@ -9,10 +9,15 @@
 #include <QByteArrayList>
 
 #include <algorithm>
+#include <future>
+#include <utility>
 
 namespace etcdscope {
 
 namespace {
+
+constexpr size_t linesInBatch = 4'096;
+constexpr qsizetype bytesInBatch = 2 * 1024 * 1024;
 
 std::optional<LogEvent::Kind> eventKindOf(LogLine::Kind kind)
 {
@@ -58,9 +63,32 @@ public:
         LogFileFacts facts{.path = source.path};
         LogLineReader reader(source.utcOffset.value_or(m_options.utcOffset), source.year);
         m_writers.beginFile(source.path, source.member);
-        facts.fault = readLogFile(source, m_options, [&](std::optional<QByteArrayView> line) {
-            add(line ? reader.read(*line) : LogLine(), facts);
-        });
+        // Summing up costs as much as parsing, so one batch is summed up while the next is parsed.
+        std::vector<LogLine> parsed;
+        std::vector<LogLine> summed;
+        std::future<void> summing;
+        qsizetype bytes = 0;
+        const auto handOn = [&] {
+            if (summing.valid())
+                summing.get();
+            std::swap(parsed, summed);
+            parsed.clear();
+            bytes = 0;
+            summing = std::async(std::launch::async, [this, &summed, &facts] {
+                for (const LogLine &line : summed)
+                    add(line, facts);
+            });
+        };
+        const std::optional<TextFault> fault =
+            readLogFile(source, m_options, [&](std::optional<QByteArrayView> line) {
+                parsed.push_back(line ? reader.read(*line) : LogLine());
+                bytes += line ? line->size() : 0;
+                if (parsed.size() >= linesInBatch || bytes >= bytesInBatch)
+                    handOn();
+            });
+        handOn();
+        summing.get();
+        facts.fault = fault;
         facts.isZoneAssumed = facts.isZoneAssumed && !source.utcOffset;
         m_requests.endFile();
         return facts;

@@ -3,10 +3,12 @@
 
 #include "core/logs/jsonlogline.h"
 #include "core/logs/logframe.h"
+#include "core/logs/logscan.h"
 #include "core/logs/textlogline.h"
 
 #include <cmath>
 #include <cstdlib>
+#include <string>
 #include <string_view>
 
 namespace etcdscope {
@@ -25,6 +27,29 @@ logscan::Time inZoneOfFrame(logscan::Time own, const logscan::Time &ofFrame)
     return own;
 }
 
+/// Removes the colour codes of a terminal, and the no-break spaces of text that was copied from a web page.
+/// etcd escapes both in what it quotes. The result is `text` itself or lies in `buffer`.
+std::string_view withoutDecoration(std::string_view text, std::string &buffer)
+{
+    using namespace logscan;
+    constexpr std::string_view noBreakSpace = "\xc2\xa0";
+    if (!contains(text, "\x1b") && (text.starts_with('{') || !contains(text, noBreakSpace)))
+        return text;
+    buffer.clear();
+    while (!text.empty()) {
+        if (take(text, "\x1b[")) {
+            takeWhile(text, [](char c) { return isDigit(c) || c == ';'; });
+            text.remove_prefix(!text.empty() && isLetter(text.front()) ? 1 : 0);
+        } else if (take(text, noBreakSpace)) {
+            buffer += ' ';
+        } else {
+            buffer += text.front();
+            text.remove_prefix(1);
+        }
+    }
+    return buffer;
+}
+
 } // namespace
 
 struct LogLineReader::State
@@ -32,6 +57,7 @@ struct LogLineReader::State
     int utcOffset = 0;
     int year = 0;
     std::string_view text = {};
+    std::string plainLine = {};
     logscan::FrameReader frames = {};
     logscan::Buffers buffers = {};
     std::optional<qint64> lastTime = {};
@@ -73,7 +99,8 @@ LogLineReader::~LogLineReader() = default;
 LogLine LogLineReader::read(QByteArrayView line)
 {
     LogLine result;
-    const logscan::Frame frame = m_state->frames.read({line.data(), size_t(line.size())});
+    const logscan::Frame frame =
+        m_state->frames.read(withoutDecoration({line.data(), size_t(line.size())}, m_state->plainLine));
     m_state->text = frame.text;
     if (frame.isUnreadable)
         return result;

@@ -2,9 +2,9 @@
 #include "core/logs/requesthistory.h"
 
 #include "core/logs/logwriters.h"
-#include "core/logs/requestranking.h"
 
 #include <algorithm>
+#include <iterator>
 #include <vector>
 
 namespace etcdscope {
@@ -32,7 +32,7 @@ bool lacksRequests(const LogDigest &digest, const LogFilter &filter)
 
 } // namespace
 
-void RequestHistory::add(const SlowRequestGroup &request, qint64 time, int writer)
+void RequestHistory::add(const RequestGroupKey &key, const SlowRequestGroup &request, qint64 time, int writer)
 {
     if (time != 0)
         addPoint({time, time, request.seconds, request.seconds}, writer);
@@ -48,10 +48,9 @@ void RequestHistory::add(const SlowRequestGroup &request, qint64 time, int write
         dropFasterHalf();
     if (request.seconds <= m_kept.cutoffSeconds)
         return;
-    makeGroupKey(request, m_key);
-    auto group = m_groups.find(m_key);
+    auto group = m_groups.find(key);
     if (group == m_groups.end()) {
-        group = m_groups.insert(QByteArray(m_key.constData(), m_key.size()), int(m_kept.groups.size()));
+        group = m_groups.insert(key, int(m_kept.groups.size()));
         m_kept.groups.push_back({.client = request.client, .call = request.call, .folder = request.folder});
     }
     m_kept.requests.push_back({time, request.seconds, request.bytes, writer, *group});
@@ -59,9 +58,9 @@ void RequestHistory::add(const SlowRequestGroup &request, qint64 time, int write
 
 void RequestHistory::addPoint(const SlowRequestPoint &point, int writer)
 {
-    // The hint is right for a log that goes forward.
-    SlowRequestPoint &sum =
-        m_points.try_emplace(m_points.end(), {writer, point.begin / m_width}, point)->second;
+    // In a log that goes forward, the point is the last one or follows it.
+    const auto last = m_points.empty() ? m_points.end() : std::prev(m_points.end());
+    SlowRequestPoint &sum = m_points.try_emplace(last, {writer, point.begin / m_width}, point)->second;
     sum.begin = std::min(sum.begin, point.begin);
     sum.end = std::max(sum.end, point.end);
     sum.slowestSeconds = std::max(sum.slowestSeconds, point.slowestSeconds);
@@ -88,7 +87,7 @@ void RequestHistory::dropFasterHalf()
     }
     for (int &group : m_groups)
         group = places[group];
-    m_groups.removeIf([](QHash<QByteArray, int>::iterator group) { return *group < 0; });
+    m_groups.removeIf([](QHash<RequestGroupKey, int>::iterator group) { return *group < 0; });
 }
 
 void RequestHistory::finish(const LogWriters &writers, LogDigest &digest)
@@ -147,7 +146,7 @@ SlowRequestRanking rankSlowRequests(const LogDigest &digest, const LogFilter &fi
     }
     RequestRanking ranking;
     for (const auto &[place, sum] : sums)
-        ranking.add(sum);
+        ranking.add(RequestGroupKey(sum), sum);
     SlowRequestRanking result = ranking.finish();
     if (isIncomplete)
         result.cutoffSeconds = kept.cutoffSeconds;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/logs/logdigest.h"
+#include "core/logs/requestranking.h"
 
 #include <QHash>
 
@@ -18,7 +19,7 @@ class RequestHistory final
 {
 public:
     /// In any order. `time` is 0 if the line has none.
-    void add(const SlowRequestGroup &request, qint64 time, int writer);
+    void add(const RequestGroupKey &key, const SlowRequestGroup &request, qint64 time, int writer);
     /// Once, with resolved writers. Fills `slowest` and `kept`.
     void finish(const LogWriters &writers, LogDigest &digest);
 
@@ -31,8 +32,7 @@ private:
     Points m_points;
     qint64 m_width = 1'000;
     KeptRequests m_kept; // until finish(), `member` is the writer
-    QHash<QByteArray, int> m_groups;
-    QByteArray m_key; // kept for its capacity
+    QHash<RequestGroupKey, int> m_groups;
 };
 
 } // namespace etcdscope

@@ -24,34 +24,36 @@ void addRequests(SlowRequestGroup &sum, const SlowRequestGroup &part)
         sum.bytes = bytes;
 }
 
-void makeGroupKey(const SlowRequestGroup &group, QByteArray &key)
+RequestGroupKey::RequestGroupKey(const SlowRequestGroup &group)
+    : bytes(group.client.size() + group.call.size() + group.folder.size() + 2, Qt::Uninitialized)
 {
-    key.resize(group.client.size() + group.call.size() + group.folder.size() + 2);
-    char *at = std::copy_n(group.client.constData(), group.client.size(), key.data());
+    char *at = std::copy_n(group.client.constData(), group.client.size(), bytes.data());
     *at++ = 0;
     at = std::copy_n(group.call.constData(), group.call.size(), at);
     *at++ = 0;
     std::copy_n(group.folder.constData(), group.folder.size(), at);
+    hash = qHash(bytes, QHashSeed::globalSeed());
 }
 
-void RequestRanking::add(const SlowRequestGroup &request)
+void RequestRanking::add(const RequestGroupKey &key, const SlowRequestGroup &request)
 {
-    makeGroupKey(request, m_key);
-    if (const auto found = m_counters.find(m_key); found != m_counters.end())
+    if (const auto found = m_counters.find(key); found != m_counters.end())
         return addRequests(found->group, request);
     if (m_counters.size() >= maxCountedGroups)
         dropLighterHalf();
-    m_counters.insert(QByteArray(m_key.constData(), m_key.size()), {request, m_credit});
+    m_counters.emplace(key, Counter{request, m_credit});
 }
 
 void RequestRanking::dropLighterHalf()
 {
-    std::vector<std::pair<double, QByteArray>> weights;
+    std::vector<std::pair<double, RequestGroupKey>> weights;
     weights.reserve(size_t(m_counters.size()));
     for (auto counter = m_counters.cbegin(); counter != m_counters.cend(); ++counter)
         weights.emplace_back(counter->group.seconds + counter->credit, counter.key());
     const auto middle = weights.begin() + m_counters.size() / 2;
-    std::nth_element(weights.begin(), middle, weights.end());
+    std::nth_element(weights.begin(), middle, weights.end(), [](const auto &one, const auto &other) {
+        return std::tie(one.first, one.second.bytes) < std::tie(other.first, other.second.bytes);
+    });
     for (auto weight = weights.begin(); weight != middle; ++weight) {
         m_credit = std::max(m_credit, weight->first);
         addRequests(m_others, m_counters.take(weight->second).group);

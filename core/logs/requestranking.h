@@ -9,8 +9,22 @@ namespace etcdscope {
 
 /// Adds the figures of `part` to those of `sum`.
 void addRequests(SlowRequestGroup &sum, const SlowRequestGroup &part);
-/// Makes `key` the bytes that tell the group from all others. It keeps its capacity.
-void makeGroupKey(const SlowRequestGroup &group, QByteArray &key);
+
+/// The names of a group, for hash tables. QHash keeps no hashes, and would otherwise read the bytes of every
+/// key that it passes or moves.
+struct RequestGroupKey
+{
+    explicit RequestGroupKey(const SlowRequestGroup &group);
+    bool operator==(const RequestGroupKey &) const = default;
+
+    size_t hash = 0;
+    QByteArray bytes = {};
+};
+
+[[nodiscard]] inline size_t qHash(const RequestGroupKey &key, size_t seed = 0)
+{
+    return key.hash ^ seed;
+}
 
 /// Sums up slow requests by client, call and folder, in bounded memory. When the table is full, its lighter
 /// half goes into the sum of the others. As in the Space-Saving algorithm, a new group is credited with the
@@ -19,7 +33,7 @@ void makeGroupKey(const SlowRequestGroup &group, QByteArray &key);
 class RequestRanking final
 {
 public:
-    void add(const SlowRequestGroup &request);
+    void add(const RequestGroupKey &key, const SlowRequestGroup &request);
     [[nodiscard]] SlowRequestRanking finish() const;
 
 private:
@@ -31,8 +45,7 @@ private:
 
     void dropLighterHalf();
 
-    QHash<QByteArray, Counter> m_counters;
-    QByteArray m_key; // kept for its capacity
+    QHash<RequestGroupKey, Counter> m_counters;
     SlowRequestGroup m_others;
     double m_credit = 0;
 };

@@ -122,8 +122,9 @@ void SlowRequests::count(const Request &request)
 {
     if (m_times && !m_times->covers(request.time))
         return;
-    m_ranking.add(request.group);
-    m_history.add(request.group, request.time, request.writer);
+    const RequestGroupKey key(request.group);
+    m_ranking.add(key, request.group);
+    m_history.add(key, request.group, request.time, request.writer);
     m_events.add({.kind = LogEvent::Kind::SlowRequests,
                   .writer = request.writer,
                   .begin = request.time,

@@ -66,7 +66,7 @@ LogLinesDialog::LogLinesDialog(const LogSet &logs, const LogFilter &filter, bool
     m_text->setReadOnly(true);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_text->setTabChangesFocus(true);
-    m_text->setLineWrapMode(QPlainTextEdit::NoWrap);
+    m_text->setWordWrapMode(QTextOption::WrapAnywhere);
     m_text->setFont(monospaceFont());
     m_values->setToolTip(tr("Log lines can have values, passwords and tokens."));
     m_values->setAutoDefault(false);

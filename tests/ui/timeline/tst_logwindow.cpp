@@ -121,7 +121,8 @@ private Q_SLOTS:
         line.file = write(u"one.log"_s, logOfMember("one", {"a"}));
         line.moreFiles = {write(u"empty.log"_s, {})};
         const ProgramRun run(state, line);
-        QTRY_COMPARE(run.said(), u"empty.log has no line of an etcd log."_s);
+        QTRY_COMPARE(logsIn(run), 2U);
+        QCOMPARE(run.said(), u"empty.log has no line of an etcd log."_s);
         click(*run.window, u"logMessageRemove"_s);
         QTRY_COMPARE(logsIn(run), 1U);
     }

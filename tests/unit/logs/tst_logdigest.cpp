@@ -378,6 +378,17 @@ private Q_SLOTS:
                  QStringList({u"0-0 started one x1"_s, u"1-2 syncs one x2"_s}));
     }
 
+    void readsLinesAsToolsChangeThem()
+    {
+        const QByteArray sorted =
+            QJsonDocument::fromJson(requestAt(1, "c", "/a/b")).toJson(QJsonDocument::Compact);
+        QCOMPARE(rankingIn(digestOf(sorted)), QByteArrayList{"c|Range|/a/|1"});
+        const QByteArray text = "2026-01-01 00:00:01.0 W | wal: sync duration of 2s, expected less than 1s\n";
+        QCOMPARE(eventsIn(digestOf(QByteArray(text).replace(' ', "\xc2\xa0") + "\x1b[33m" + text +
+                                   syncAt(1).replace("slow", "\x1b[01;31m\x1b[Kslow\x1b[m\x1b[K"))),
+                 QStringList{u"1-1 syncs etcd.log x3"_s});
+    }
+
     void skipsPackedAndPastedCopies()
     {
         const QByteArray log = syncAt(1).repeated(2'000);
@@ -427,10 +438,13 @@ private Q_SLOTS:
         if (logger != u"zap" && !isOld)
             QSKIP("only etcd 3.4 has both loggers");
         EtcdServer server({.arguments = {u"--log-level=info"_s, u"--logger="_s + logger,
-                                         u"--quota-backend-bytes=100000"_s}});
+                                         u"--quota-backend-bytes=60000"_s}});
         QVERIFY(server.start());
         server.etcdctl({"put", "a", "1"});
-        server.etcdctl({"put", "b", QByteArray(100'000, 'v')});
+        QProcess::execute(
+            u"sh"_s,
+            {u"-c"_s, u"head -c 99999 /dev/zero | ETCDCTL_API=3 etcdctl --endpoints=$0 put b 2>/dev/null"_s,
+             QString::fromLatin1(server.endpoint())});
         QTRY_VERIFY(server.etcdctl({"alarm", "list"}).contains("NOSPACE"));
         server.etcdctl({"compact", "--physical", "2"});
         server.etcdctl({"defrag"});
