@@ -101,7 +101,7 @@ ComparedPages comparePages(const std::vector<std::optional<ListedPage>> &pages)
                 first = &cursor;
         }
         if (!first || (outcome.last && QByteArrayView(*outcome.last) < first->key()))
-            return outcome;
+            break;
         const QByteArrayView key = first->key();
         for (PageCursor &cursor : cursors)
             cursor.hasKey = !cursor.isAtEnd() && cursor.key() == key;
@@ -117,6 +117,9 @@ ComparedPages comparePages(const std::vector<std::optional<ListedPage>> &pages)
         for (PageCursor &cursor : cursors)
             cursor.index += cursor.hasKey;
     }
+    for (const PageCursor &cursor : cursors)
+        outcome.used.push_back(cursor.index);
+    return outcome;
 }
 
 } // namespace etcdscope

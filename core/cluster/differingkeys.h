@@ -81,6 +81,7 @@ struct ComparedPages
 {
     std::vector<DifferingKey> keys = {};
     qint64 compared = 0;
+    std::vector<qint64> used = {}; ///< how many entries of each page were compared
     /// The comparison goes on after this key; empty = the range is at its end.
     std::optional<QByteArray> last = {};
 };

@@ -24,6 +24,7 @@ constexpr int maxCompactionsInARow = 3;
 // etcd up to 3.5 counts the rest of the range for each page, so pages must not be small. But a member builds
 // a page in its memory, and the next values may be far larger than the last.
 constexpr qint64 maxPageKeys = 10'000;
+constexpr qint64 firstPageKeys = 32;
 
 /// Why an answer cannot stand for this member.
 std::optional<Error> faultOfAnswer(Listing &listing, const ListQuery &query, quint64 memberId, bool hasMore)
@@ -67,6 +68,7 @@ MemberDiff::MemberDiff(KeyStore &store, Plan plan)
                .isLimitedByRights = !plan.readable.covers(KeyRange::all())}
     , m_rest(std::move(plan.readable))
     , m_at(m_result.members.size())
+    , m_limits(m_result.members.size(), firstPageKeys)
 {
     m_pause.setSingleShot(true);
     m_pause.callOnTimeout(this, [this] {
@@ -212,7 +214,7 @@ void MemberDiff::askPages()
 {
     readAll(
         [this](size_t member) {
-            return ListQuery{.range = m_rest.front(), .limit = m_limit, .at = m_at[member]};
+            return ListQuery{.range = m_rest.front(), .limit = m_limits[member], .at = m_at[member]};
         },
         [this](Pages pages) { compare(std::move(pages)); });
 }
@@ -220,15 +222,14 @@ void MemberDiff::askPages()
 void MemberDiff::compare(Pages pages)
 {
     m_compactions = 0;
-    qint64 limit = std::min({4 * m_limit, maxPageKeys, qint64(m_store.pageLimit())});
-    for (const std::optional<ListedPage> &page : pages) {
+    for (size_t i = 0; i < pages.size(); ++i) {
+        const std::optional<ListedPage> &page = pages[i];
         if (!page || page->entries.isEmpty())
             continue;
         m_total = std::max(m_total, m_result.compared + page->total);
         const qint64 bytesPerKey = page->entries.byteSize() / page->entries.size() + 1;
-        limit = std::min(limit, maxPageBytes / 2 / bytesPerKey);
+        m_limits[i] = std::min({maxPageKeys, qint64(m_store.pageLimit()), maxPageBytes / 2 / bytesPerKey});
     }
-    m_limit = std::max<qint64>(limit, 1);
     m_step = onWorker(
         this, [pages = std::make_shared<const Pages>(std::move(pages))] { return comparePages(*pages); },
         [this](ComparedPages outcome) { take(std::move(outcome)); });
@@ -237,6 +238,9 @@ void MemberDiff::compare(Pages pages)
 void MemberDiff::take(ComparedPages outcome)
 {
     m_result.compared += outcome.compared;
+    // What was not used is read again. So a member that lacks many keys gets short pages meanwhile.
+    for (size_t i = 0; i < m_limits.size(); ++i)
+        m_limits[i] = std::max<qint64>(std::min(m_limits[i], 4 * outcome.used[i]), 1);
     for (DifferingKey &found : outcome.keys) {
         ++m_result.count;
         for (size_t i = 0; i < found.members.size(); ++i)

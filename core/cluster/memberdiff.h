@@ -76,9 +76,9 @@ private:
     KeyStore &m_store;
     const bool m_usesOwnRevisions;
     DifferingKeys m_result;
-    KeyRanges m_rest;           // still to be compared
-    std::vector<Position> m_at; // by member
-    qint64 m_limit = 32;        // keys in the next page
+    KeyRanges m_rest;             // still to be compared
+    std::vector<Position> m_at;   // by member
+    std::vector<qint64> m_limits; // keys in the next page, by member
     qint64 m_total = 0;
     qsizetype m_keyBytes = 0; // of m_result.keys
     int m_compactions = 0;    // since the last page

@@ -118,14 +118,14 @@ private slots:
         if (!pictures.isEmpty())
             savePicture(pictures + u"/timeline.png"_s);
 
-        if (state().newestVersion() < QVersionNumber(3, 5))
-            QSKIP("Before 3.5, etcd names the client of a request only at the log level debug.");
         const std::vector<SlowRequestGroup> &groups = logs.digest()->slowRequests;
         const auto slow = std::ranges::find(groups, "/slow/"_ba, &SlowRequestGroup::folder);
         QVERIFY(slow != groups.end());
-        QCOMPARE(slow->client, slowAddress);
         QCOMPARE(slow->count, 1);
         QVERIFY(slow->slowestSeconds >= 0.3);
+        if (state().newestVersion() < QVersionNumber(3, 5) && slow->client.isEmpty())
+            QSKIP("The slow request is found, but this etcd does not log its client.");
+        QCOMPARE(slow->client, slowAddress);
         QCOMPARE(std::ranges::count(groups, QByteArray(slowAddress), &SlowRequestGroup::client), 1);
     }
 
@@ -240,13 +240,15 @@ private:
         });
         QVERIFY(alarms.contains("NOSPACE"));
         expect({.kind = Kind::Burst, .key = "/blobs/", .isOptional = true});
-        for (int i = 0; i < 3; ++i) {
-            if (alarms.contains(QByteArray::number(state().members[size_t(i)].member.id)))
-                expect({.kind = Kind::AlarmRaised, .member = nameOf(i)});
-            for (int level = 0; level < 2; ++level)
-                expect({.kind = Kind::QuotaPassed, .member = nameOf(i), .isOptional = true});
-        }
+        expect({.kind = Kind::AlarmRaised}); // once, however many members raise it
+        for (int i = 0; i < 3; ++i)
+            expect({.kind = Kind::QuotaPassed, .member = nameOf(i)});
         awaitEvents();
+        const auto alarm = std::ranges::find(events(), Kind::AlarmRaised, &TimelineEvent::kind);
+        for (const MemberState &one : state().members) {
+            if (alarm != events().end() && alarm->member == one.member.name)
+                QVERIFY(alarms.contains(QByteArray::number(one.member.id)));
+        }
 
         act([&] { member(m_leader).etcdctl({"compact", "--physical", revision}); });
         expect({.kind = Kind::Compacted, .count = revision.toLongLong()});

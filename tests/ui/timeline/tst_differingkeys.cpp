@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/heartbeat.h"
 #include "core/cluster/memberdiff.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/clusterfixture.h"
@@ -6,8 +7,10 @@
 
 #include <QApplication>
 #include <QClipboard>
+#include <QElapsedTimer>
 #include <QFile>
 #include <QFileDialog>
+#include <QSignalSpy>
 #include <QTemporaryDir>
 
 using namespace etcdscope;
@@ -42,10 +45,11 @@ private slots:
                 w->says("memberDiffNothing", "reads all keys and values from every"));
         QVERIFY(!MemberDiff::lastOf(w->view->session().jobs()));
         QVERIFY(startComparison());
-        ETCDSCOPE_SOON(w->says("memberDiffTitle", "The members differ in 4 keys"));
+        ETCDSCOPE_SOON(w->says("memberDiffTitle", "The members differ in 4 key"));
         QCOMPARE(differingKeys(), "/app/<b>x /app/lost /app/port /secret");
-        QVERIFY(w->says("memberDiffConclusions", "m3 differs from the majority in 4 keys"));
-        QVERIFY(w->says("memberDiffState", "Compared 5 keys at revision 5") && !w->part("memberDiffGaps"));
+        QVERIFY(w->says("memberDiffConclusions", "m3 differs from the majority in 4 key"));
+        QVERIFY(w->says("memberDiffState", "Compared 5 key") && w->says("memberDiffState", "at revision 5") &&
+                !w->part("memberDiffGaps"));
         QCOMPARE(w->row("memberDiffKeys", "/app/<b>x").count("Missing"), 2);
         QVERIFY(w->row("memberDiffKeys", "/app/lost").contains("|m3|1 B, revision 3"));
         QCOMPARE(namelessWidgets(w->window) + misnamedButtons(w->window), QString());
@@ -80,11 +84,11 @@ private slots:
         QVERIFY(w->trigger("cluster.showBoard"));
         ETCDSCOPE_SOON(w->says("findings", "m3 has raised the alarm CORRUPT"));
         QVERIFY(w->click("findingStep") && w->click("memberDiffRun"));
-        ETCDSCOPE_SOON(w->says("memberDiffTitle", "The members differ in 4 keys"));
+        ETCDSCOPE_SOON(w->says("memberDiffTitle", "The members differ in 4 key"));
 
         cluster.killMember(1);
         QVERIFY(w->click("memberDiffRun"));
-        ETCDSCOPE_SOON(w->says("memberDiffTitle", "at least 4 keys"));
+        ETCDSCOPE_SOON(w->says("memberDiffTitle", "at least 4 key"));
         QVERIFY(w->says("memberDiffGaps", "m2 was not read"));
         QVERIFY(w->row("memberDiffKeys", "/app/port").contains("No majority"));
     }
@@ -130,6 +134,41 @@ private slots:
         ETCDSCOPE_SOON(w->says("memberDiffTitle", "at least 1 key"));
         QCOMPARE(differingKeys(), "/open");
         QVERIFY(w->says("memberDiffGaps", "may not read"));
+    }
+
+    /// ETCDSCOPE_TEST_KEYS gives another number of keys, to measure with.
+    void manyKeysAreComparedInTheBackground()
+    {
+        const int count = std::max(qEnvironmentVariableIntValue("ETCDSCOPE_TEST_KEYS"), 20'000);
+        EtcdCluster cluster({.arguments = {u"--max-txn-ops=5000"_s, u"--election-timeout=3000"_s}});
+        QVERIFY(cluster.start());
+        open(settingsAt(cluster.at(0).port()));
+        for (int key = 0; key < count;) {
+            Transaction writes;
+            for (; key < count && writes.success.size() < 5'000; ++key)
+                writes.success.emplace_back(
+                    PutStep{"/k/" + QByteArray::number(key), QByteArray(100, 'x'), LeaseChoice::detach()});
+            QVERIFY(awaited(link().keys().store().commit(writes)));
+        }
+        QVERIFY(w->trigger("view.cluster") && w->trigger("cluster.findDifferingKeys") && startComparison());
+        const JobList &jobs = w->view->session().jobs();
+        QVERIFY(w->click("memberDiffRun") && !jobs.isRunning(Job::Type::MemberDiff));
+        QVERIFY(w->says("memberDiffTitle", "Nothing was compared"));
+
+        QVERIFY(w->click("memberDiffRun") && w->trigger("view.keys"));
+        Heartbeat heartbeat;
+        heartbeat.start();
+        QElapsedTimer clock;
+        clock.start();
+        QSignalSpy finished(MemberDiff::lastOf(jobs), &Job::finished);
+        QVERIFY(finished.wait(100'000));
+        qInfo("%d keys in %lld ms, longest gap %lld ms", count, clock.elapsed(),
+              heartbeat.longestGap() / 1'000);
+        const DifferingKeys &result = MemberDiff::lastOf(jobs)->result();
+        QVERIFY(result.isComplete());
+        QCOMPARE(result.count, 0);
+        QCOMPARE(result.compared, count);
+        QCOMPARE(MemberDiff::lastOf(jobs)->total(), count);
     }
 
 private:

@@ -225,6 +225,7 @@ private slots:
         QCOMPARE(result.compared, 12'030);
         QCOMPARE(result.count, 12'000);
         QCOMPARE(result.keys.size(), DifferingKeys::maxKeys);
+        QVERIFY(cluster.queries.size() < 100);
         QVERIFY(cluster.largestPage < MemberDiff::maxPageBytes + 2 * large.size());
     }
 
