@@ -172,7 +172,7 @@ FindingText FindingText::ofUpgrade(const ClusterFinding &finding, const ClusterS
                           .arg(nextName);
         if (line->caveat == ReleaseLine::Caveat::NoRollingWithAuthentication &&
             state.authentication != AuthenticationState::Off)
-            advice += tr("With authentication on, a rolling upgrade to %1 is not supported.").arg(nextName);
+            advice += tr("If authentication is on, a rolling upgrade to %1 is not supported.").arg(nextName);
     }
     return {.headline = tr("The next upgrade is to etcd %1.").arg(target.toString()),
             .advice = advice.join(u' '),
