@@ -216,9 +216,10 @@ private:
     {
         const TimelineChart::Point *former = nullptr;
         for (const TimelineChart::Point &point : line.points) {
-            if (!former || point.span.begin > former->span.end + 1)
-                add(Kind::Line, lineInk(line.member), {});
             const double y = yOf(point.value, scale);
+            // A line begins a little early, so that a single reading is visible.
+            if (!former || point.span.begin > former->span.end + 1)
+                add(Kind::Line, lineInk(line.member), QList{QPointF(xOf(point.span.begin) - 2, y)});
             m_drawing.shapes.back().points << QPointF(xOf(point.span.begin), y)
                                            << QPointF(xOf(point.span.end), y);
             former = &point;

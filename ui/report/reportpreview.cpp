@@ -58,7 +58,7 @@ public:
 
     void operator()(const ReportDocument::Table &table)
     {
-        constexpr qsizetype maxRows = 50; // Qt lays out a table in one piece, and slowly
+        constexpr qsizetype maxRows = 30; // Qt lays out a table in one piece, and slowly
         const int rows = int(std::min(table.rows.size(), maxRows));
         QTextTableFormat look;
         look.setWidth(QTextLength(QTextLength::PercentageLength, 100));
@@ -66,6 +66,7 @@ public:
         look.setCellSpacing(0);
         look.setCellPadding(3);
         look.setTopMargin(6);
+        look.setBottomMargin(12);
         QTextTable *const grid = m_cursor.insertTable(rows + 1, int(table.columns.size()), look);
         for (int row = -1; row < rows; ++row) {
             for (int i = 0; i < grid->columns(); ++i) {
