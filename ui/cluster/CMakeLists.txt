@@ -54,6 +54,7 @@ etcdscope_room(
   preferences
   store
   keys
+  edit
   cluster
   maintenance
   session
