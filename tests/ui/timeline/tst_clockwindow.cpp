@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "app/tour/samplecluster.h"
 #include "core/keys/revisionclock.h"
 #include "core/session/session.h"
 #include "tests/support/etcdcluster.h"
@@ -6,6 +7,7 @@
 #include "tests/ui/window/changesfixture.h"
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/transfer/transferworkspace.h"
+#include "ui/usage/usageworkspace.h"
 #include "ui/watch/watchworkspace.h"
 #include "ui/workspace/clocktext.h"
 
@@ -132,7 +134,7 @@ private slots:
     {
         begin();
         ctl("put /old 1");
-        open({watchWorkspace(), transferWorkspace(), clusterWorkspace()});
+        open({watchWorkspace(), transferWorkspace(), usageWorkspace(), clusterWorkspace()});
         const RevisionClock &clock = keys().feed().clock();
         ETCDSCOPE_SOON(provenUntil(clock) > 0);
         ctl("put /a 3");
@@ -154,7 +156,7 @@ private slots:
         QVERIFY(travelTo("1 h ago") && w->says("travelMessage", "only since") &&
                 w->says("travelTitle", "r 2"));
         QVERIFY(travelTo(time) && w->says("travelMessage", "revision 3"));
-        ETCDSCOPE_SOON(w->says("travelTitle", "r 3") && textOf("pastText") == "3");
+        ETCDSCOPE_SOON(w->says("travelTitle", "r 3") && w->says("restoreTitle", "1 of 1"));
 
         w->view->showWorkspace("watch");
         QVERIFY(w->trigger("watch.new") && w->type("watchFrom", "1 h ago"));
@@ -162,10 +164,16 @@ private slots:
         QVERIFY(w->type("watchFrom", time) && w->says("newWatchEffect", "revision 3") &&
                 w->confirm("newWatch"));
         ETCDSCOPE_SOON(w->row("eventTable", "/a").contains("|4|"));
+        const QModelIndex revision = w->part<QAbstractItemView>("eventTable")->model()->index(0, 1);
+        QVERIFY(revision.data(Qt::ToolTipRole).toString().toUtf8().contains(shown(4)));
 
         QVERIFY(w->trigger("view.transfer") && w->type("exportRevision", "1 h ago"));
-        ETCDSCOPE_SOON(w->says("exportCount", "only since"));
+        ETCDSCOPE_SOON(w->says("exportStatus", "only since"));
         QVERIFY(w->type("exportRevision", time) && w->says("exportRevisionNote", "revision 3"));
+
+        w->view->showWorkspace("usage");
+        ETCDSCOPE_SOON(w->says("usageCompactGain", "revision 4"));
+        QVERIFY(w->type("usageRevision", time) && w->says("usageCompactGain", "to revision 3"));
 
         w->view->showWorkspace("cluster");
         QVERIFY(w->trigger("maintenance.compact") && w->type("planNumber", "1 h ago"));
@@ -175,6 +183,30 @@ private slots:
         QVERIFY(w->confirm("plan"));
         ETCDSCOPE_SOON(w->says("runTitle", "is done"));
         QVERIFY(ctl("get /a --rev=3").contains('3') && ctl("get /old --rev=2").isEmpty());
+    }
+
+    void aNamespaceIsRestoredFromATime()
+    {
+        begin();
+        const SampleCluster cluster = sampleCluster();
+        for (const auto &one : cluster.keys) {
+            if (one.key.startsWith("/registry/namespaces/"))
+                server->etcdctl({"put", one.key}, one.value);
+        }
+        open({transferWorkspace()});
+        const RevisionClock &clock = keys().feed().clock();
+        ETCDSCOPE_SOON(provenUntil(clock) > 0);
+        const qint64 moment = clock.marks().back().seenBy + 1;
+        ETCDSCOPE_SOON(provenUntil(clock) >= moment);
+        const QByteArray revision = QByteArray::number(clock.marks().back().revision);
+        ctl("put /later 1");
+        QVERIFY(goTo("/registry/namespaces/shop") && w->trigger("keys.restoreNamespace"));
+        ETCDSCOPE_SOON(w->says("namespaceCount", " of "));
+        const QString time = QDateTime::fromMSecsSinceEpoch(moment).toUTC().toString(Qt::ISODateWithMs);
+        QVERIFY(w->type("namespaceRevision", time.toUtf8()));
+        QTest::keyClick(w->part("namespaceRevision"), Qt::Key_Return);
+        ETCDSCOPE_SOON(w->says("namespaceHint", "was at revision " + revision) &&
+                       w->says("namespaceRevision", revision));
     }
 };
 

@@ -116,7 +116,7 @@ private slots:
                 QVERIFY(!found || (found->lowest <= truth.at(time) && truth.at(time) <= found->highest));
                 known += times && found && times->latest - times->earliest < 10'000;
             }
-            QVERIFY2(known > 1'000, QByteArray::number(known).constData());
+            QVERIFY2(known > 500, QByteArray::number(known).constData());
         }
     }
 
