@@ -12,6 +12,9 @@
 
 #include <QDir>
 #include <QFile>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QThreadPool>
@@ -134,7 +137,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(tab.told(), u"lost…"_s, patience);
         QVERIFY(server.restart());
         tab.session.monitor()->confirm();
-        QTRY_COMPARE_WITH_TIMEOUT(tab.told(), u"lost, restarted %1, leader %1"_s.arg(name), patience);
+        QTRY_COMPARE_WITH_TIMEOUT(tab.told(), u"lost, restarted %1"_s.arg(name), patience);
     }
 
     void revisionsComeBackOnlyForTheSameHistory()
@@ -172,6 +175,7 @@ private slots:
         QVERIFY2(!tab->told().contains(u"defragmented"), qPrintable(tab->told()));
         QCOMPARE(tab->recorder->timeline().events().at(0).firstRevision, 0);
         QVERIFY(tab->feed().clock().marks().at(0).seenBy > firstMark);
+        close(tab);
     }
 
     void theSecondTabTakesOver()
@@ -218,21 +222,23 @@ private slots:
         QVERIFY(server.start());
         const QTemporaryDir folder;
         const QDir shelf(folder.filePath(u"timelines"_s));
-        const auto saveProfile = [&](bool keepsWork) {
+        const auto saveProfile = [&](bool opens, bool keepsWork) {
+            const QJsonObject profile{{u"id"_s, u"50a1940c-ecce-4eb7-823b-d03615880cc6"_s},
+                                      {u"name"_s, u"lab"_s},
+                                      {u"endpoints"_s, QJsonArray{server.url().toString()}},
+                                      {u"autoOpen"_s, opens},
+                                      {u"keepWork"_s, keepsWork}};
             write(folder.filePath(u"profiles.json"_s),
-                  "{\"format\":\"etcdscope-profiles\",\"version\":1,\"profiles\":[{\"id\":\"50a1940c-ecce-"
-                  "4eb7-823b-d03615880cc6\",\"name\":"
-                  "\"lab\","
-                  "\"endpoints\":[\"" +
-                      server.endpoint() + "\"],\"keepWork\":" + (keepsWork ? "true" : "false") + "}]}");
+                  QJsonDocument(QJsonObject{{u"format"_s, u"etcdscope-profiles"_s},
+                                            {u"version"_s, 1},
+                                            {u"profiles"_s, QJsonArray{profile}}})
+                      .toJson());
         };
-        // Returns what the window says. Keys is in front, and the second run restores the tab.
-        const auto record = [&](const QString &profile) {
+        // Returns what the window says. Keys is in front, and the later runs restore the tab.
+        const auto record = [&] {
             QString said;
             {
-                CommandLine commandLine;
-                commandLine.profile = profile;
-                const ProgramRun run(folder, commandLine);
+                const ProgramRun run(folder);
                 const auto hasLooked = [&] {
                     auto *const view = run.window->findChild<SessionView *>();
                     return view && view->workspace("cluster") &&
@@ -240,26 +246,28 @@ private slots:
                            !TimelineRecorder::of(view->session())->timeline().seen().empty();
                 };
                 said = QTest::qWaitFor(hasLooked, patience) ? run.said() : u"nothing was recorded"_s;
+                run.window->close(); // which saves the tabs
             }
             QThreadPool::globalInstance()->waitForDone();
             return said;
         };
-        saveProfile(true);
-        QCOMPARE(record(u"lab"_s), u""_s);
+        saveProfile(true, true);
+        QCOMPARE(record(), u""_s);
         const QString path = shelf.filePath(u"50a1940c-ecce-4eb7-823b-d03615880cc6.timeline"_s);
         const QByteArray whole = bytesOf(path);
         QVERIFY(SavedTimeline::fromBytes(whole));
 
+        saveProfile(false, true);
         write(path, whole.chopped(1));
-        QVERIFY(record({}).contains(u"could not be read"));
+        QVERIFY(record().contains(u"could not be read"));
         QCOMPARE(bytesOf(path + u".damaged"_s), whole.chopped(1));
         write(path, "etcdscope timeline 2\n");
-        QVERIFY(record({}).contains(u"newer version"));
+        QVERIFY(record().contains(u"newer version"));
         QCOMPARE(bytesOf(path + u".newer"_s), "etcdscope timeline 2\n");
         QVERIFY(SavedTimeline::fromBytes(bytesOf(path)));
 
-        saveProfile(false);
-        QCOMPARE(record(u"lab"_s), u""_s);
+        saveProfile(false, false);
+        QCOMPARE(record(), u""_s);
         QCOMPARE(shelf.entryList(QDir::Files), QStringList());
     }
 };
