@@ -3634,12 +3634,12 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>%1 hat keine v2-API. Ist --enable-v2 gesetzt, suchen Sie mit „etcdutl check v2store“ nach v2-Daten, und migrieren Sie diese zuerst.</translation>
     </message>
     <message>
-        <source>With authentication on, a rolling upgrade to %1 is not supported.</source>
-        <translation>Mit Authentifizierung wird ein Rolling Upgrade auf %1 nicht unterstützt.</translation>
-    </message>
-    <message>
         <source>The next upgrade is to etcd %1.</source>
         <translation>Das nächste Upgrade führt zu etcd %1.</translation>
+    </message>
+    <message>
+        <source>If authentication is on, a rolling upgrade to %1 is not supported.</source>
+        <translation>Ist die Authentifizierung eingeschaltet, wird ein Rolling Upgrade auf %1 nicht unterstützt.</translation>
     </message>
 </context>
 <context>
@@ -7267,11 +7267,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>dauert an</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <comment>an event, its detail</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
         <source>No.</source>
         <translation>Nr.</translation>
     </message>
@@ -7330,6 +7325,11 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>“You” is the person who made this report.</source>
         <translation>„Sie“ ist die Person, die diesen Bericht erstellt hat.</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>an event, its detail</comment>
+        <translation>%1 (%2)</translation>
     </message>
 </context>
 <context>

@@ -2641,7 +2641,7 @@ Try &apos;%1 --help&apos;.
     </message>
     <message>
         <source>You changed users, roles or authentication</source>
-        <translation>你更改了用户、角色或身份验证</translation>
+        <translation>你更改了用户、角色或认证</translation>
     </message>
     <message>
         <source>%1 started</source>
@@ -3616,12 +3616,12 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>%1 没有 v2 API。如果设置了 --enable-v2，请用“etcdutl check v2store”查找 v2 数据并先行迁移。</translation>
     </message>
     <message>
-        <source>With authentication on, a rolling upgrade to %1 is not supported.</source>
-        <translation>启用认证时，不支持滚动升级到 %1。</translation>
-    </message>
-    <message>
         <source>The next upgrade is to etcd %1.</source>
         <translation>下一步应升级到 etcd %1。</translation>
+    </message>
+    <message>
+        <source>If authentication is on, a rolling upgrade to %1 is not supported.</source>
+        <translation>启用认证时，不支持滚动升级到 %1。</translation>
     </message>
 </context>
 <context>
@@ -7216,11 +7216,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>仍在持续</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <comment>an event, its detail</comment>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
         <source>No.</source>
         <translation>序号</translation>
     </message>
@@ -7279,6 +7274,11 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>“You” is the person who made this report.</source>
         <translation>“您”指生成此报告的人。</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>an event, its detail</comment>
+        <translation>%1（%2）</translation>
     </message>
 </context>
 <context>
