@@ -301,7 +301,7 @@ void ClusterBoard::showLegend()
 
 void ClusterBoard::resizeEvent(QResizeEvent *)
 {
-    constexpr int digitsForWords = 155;
+    constexpr int digitsForWords = 150;
     const bool isNarrow = width() < digitsForWords * fontMetrics().horizontalAdvance(u'0');
     for (QToolButton *button : m_tools)
         button->setToolButtonStyle(isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);

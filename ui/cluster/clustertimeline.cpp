@@ -15,6 +15,7 @@
 #include <QDateTime>
 #include <QHBoxLayout>
 #include <QStringList>
+#include <QTextBoundaryFinder>
 
 #include <algorithm>
 #include <array>
@@ -74,9 +75,14 @@ void ClusterTimeline::refresh(const std::vector<FindingText> &findings)
 {
     if (!m_page->isVisible())
         return showRecent();
-    const bool isSerious =
-        !findings.empty() && findings.front().finding.severity != ClusterFinding::Severity::Note;
-    m_finding->setFindings({findings.begin(), findings.begin() + (isSerious ? 1 : 0)});
+    if (findings.empty() || findings.front().finding.severity == ClusterFinding::Severity::Note)
+        return m_finding->setFindings({});
+    // Members has the whole advice. Here it would take the room of the charts.
+    FindingText worst = findings.front();
+    worst.advice =
+        worst.advice.left(QTextBoundaryFinder(QTextBoundaryFinder::Sentence, worst.advice).toNextBoundary())
+            .trimmed();
+    m_finding->setFindings({worst});
 }
 
 void ClusterTimeline::showRecent()

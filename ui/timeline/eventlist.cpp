@@ -16,6 +16,7 @@
 #include "ui/workspace/itempage.h"
 
 #include <QAction>
+#include <QElapsedTimer>
 #include <QHeaderView>
 #include <QLabel>
 #include <QScopedValueRollback>
@@ -114,10 +115,13 @@ EventList::EventList(const PastKeys &past, QAction *slowRequests, const QList<QA
     setTabOrder(m_field, m_table);
 
     connect(m_empty, &EmptyView::activated, this, &EventList::emptyButtonClicked);
-    connect(m_field, &QLineEdit::textChanged, this, [this] {
+    const auto search = [this] {
         showRows();
         emit selectionChanged();
-    });
+    };
+    m_search.setSingleShot(true);
+    connect(&m_search, &QTimer::timeout, this, search);
+    connect(m_field, &QLineEdit::textChanged, this, search);
     connect(m_field, &FilterField::listRequested, this, &EventList::focusRows);
     connect(m_field, &FilterField::left, this, &EventList::focusRows);
     connect(&past, &PastKeys::changed, m_table->viewport(), qOverload<>(&QWidget::update));
@@ -175,20 +179,34 @@ void EventList::setShowsSource(bool showsSource)
     m_table->setColumnHidden(Source, !showsSource);
 }
 
-/// A key also finds what happened to a folder above it.
-bool EventList::matches(const TimelineEvent &event, const QString &wanted)
+/// The words of thousands of events take several turns of the event loop. Returns whether all are there.
+bool EventList::makeSomeWords()
 {
-    const size_t hash =
-        qHashMulti(0, int(event.kind), int(event.source), event.latest, event.end, event.isOngoing,
-                   event.count, event.member, event.key, event.words, event.file);
-    Words &words = m_words[event.id];
-    if (words.text.isEmpty() || words.hash != hash) {
+    constexpr int maxMilliseconds = 8;
+    QElapsedTimer clock;
+    for (const TimelineEvent &event : m_excerpt->events) {
+        const size_t hash =
+            qHashMulti(0, int(event.kind), int(event.source), event.latest, event.end, event.isOngoing,
+                       event.count, event.member, event.key, event.words, event.file);
+        Words &words = m_words[event.id];
+        if (!words.text.isEmpty() && words.hash == hash)
+            continue;
+        if (!clock.isValid())
+            clock.start();
+        else if (clock.hasExpired(maxMilliseconds))
+            return false;
         const EventText text = EventText::of(event);
         words = {hash,
                  QStringList{text.title, text.detail, text.source, event.member, printable(event.key)}.join(
                      u'\n')};
     }
-    return words.text.contains(wanted, Qt::CaseInsensitive) ||
+    return true;
+}
+
+/// A key also finds what happened to a folder above it.
+bool EventList::matches(const TimelineEvent &event, const QString &wanted) const
+{
+    return m_words.value(event.id).text.contains(wanted, Qt::CaseInsensitive) ||
            (event.isFolder && !event.key.isEmpty() && wanted.startsWith(printable(event.key)));
 }
 
@@ -196,6 +214,8 @@ void EventList::showRows()
 {
     const QScopedValueRollback updating(m_isUpdating, true);
     const QString wanted = m_field->text().trimmed();
+    if (!wanted.isEmpty() && !makeSomeWords())
+        return m_search.start();
     std::vector<QByteArray> ids;
     for (auto event = m_excerpt->events.rbegin(); event != m_excerpt->events.rend(); ++event) {
         if (wanted.isEmpty() || matches(*event, wanted))

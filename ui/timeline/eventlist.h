@@ -5,6 +5,7 @@
 #include "ui/widgets/listcell.h"
 
 #include <QHash>
+#include <QTimer>
 #include <QWidget>
 
 #include <memory>
@@ -60,7 +61,8 @@ private:
     void showRows();
     void showCount();
     void fitTimeColumn();
-    [[nodiscard]] bool matches(const TimelineEvent &event, const QString &wanted);
+    [[nodiscard]] bool makeSomeWords();
+    [[nodiscard]] bool matches(const TimelineEvent &event, const QString &wanted) const;
     [[nodiscard]] const TimelineEvent *eventOf(const QByteArray &id) const;
     [[nodiscard]] ListCell cellOf(const QByteArray &id, int column) const;
     [[nodiscard]] qint64 linkAt(const QModelIndex &index) const;
@@ -76,6 +78,7 @@ private:
     std::shared_ptr<const TimelineExcerpt> m_excerpt = std::make_shared<TimelineExcerpt>();
     QHash<quint64, size_t> m_places; // in the excerpt, by id
     QHash<quint64, Words> m_words;
+    QTimer m_search; // goes on with m_words
     GroupedListModel *m_model;
     QLabel *m_count;
     FilterField *m_field;

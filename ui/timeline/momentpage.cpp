@@ -10,6 +10,7 @@
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/noteline.h"
+#include "ui/widgets/pagestack.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/itempage.h"
@@ -32,6 +33,7 @@ MomentPage::MomentPage(LogSet &logs, const PastKeys &past, QAction *keys, QWidge
     , m_facts(new FactsLabel(this))
     , m_text(makeSentences(QStringLiteral("timelineText"), this))
     , m_whyNot(new NoteLine(Glyph::Information, QStringLiteral("timelineWhyNoKeys"), this))
+    , m_ranking(new PageStack(this))
     , m_requests(new SlowRequestView(logs, this))
 {
     setAccessibleRole(*this, QAccessible::Grouping, m_title);
@@ -65,7 +67,11 @@ MomentPage::MomentPage(LogSet &logs, const PastKeys &past, QAction *keys, QWidge
     column->setSpacing(0);
     column->addWidget(m_text);
     column->addWidget(m_whyNot);
-    column->addWidget(m_requests, 1);
+    // The ranking scrolls by itself. With its preferred height, the page would scroll too.
+    m_ranking->addWidget(m_requests);
+    m_ranking->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
+    m_ranking->setMinimumHeight(10 * fontMetrics().height());
+    column->addWidget(m_ranking, 1);
     column->addStretch();
     QScrollArea *const scrolled = inScrollArea(body, this);
     body->setBackgroundRole(QPalette::Base);
@@ -86,7 +92,7 @@ void MomentPage::setTexts(const QString &title, const QString &text, bool showsR
     m_title->setText(title);
     m_text->setText(text);
     m_text->setVisible(!text.isEmpty());
-    m_requests->setVisible(showsRequests);
+    m_ranking->setVisible(showsRequests);
 }
 
 void MomentPage::presentEvent(const TimelineEvent &event, const TimelineEvent *next)

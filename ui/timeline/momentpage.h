@@ -16,6 +16,7 @@ namespace etcdscope {
 class FactsLabel;
 class LogSet;
 class NoteLine;
+class PageStack;
 class PastKeys;
 class SlowRequestView;
 
@@ -55,6 +56,7 @@ private:
     FactsLabel *m_facts;
     QLabel *m_text;
     NoteLine *m_whyNot;
+    PageStack *m_ranking;
     SlowRequestView *m_requests;
 };
 

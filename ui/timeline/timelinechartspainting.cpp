@@ -132,7 +132,8 @@ void TimelineCharts::paintBands(QPainter &painter) const
         painter.fillRect(place, QBrush(tint(palette().color(QPalette::Mid), 170), Qt::BDiagPattern));
         QRectF label(0, 0, painter.fontMetrics().horizontalAdvance(words) + 8,
                      painter.fontMetrics().height());
-        label.moveCenter({place.center().x(), (m_rows.empty() ? marksArea().height() : rowHeight()) / 2.0});
+        label.moveCenter(
+            {place.center().x(), m_rows.empty() ? marksArea().height() / 2.0 : rowHeight() / 4.0 + 5});
         if (label.width() + 2 * markWidth() <= place.width()) {
             painter.fillRect(label, palette().base());
             painter.drawText(label, Qt::AlignCenter, words);

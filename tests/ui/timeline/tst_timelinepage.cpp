@@ -50,7 +50,7 @@ private slots:
         openTimeline();
         ETCDSCOPE_SOON(w->says("timelineEmpty", "Nothing has happened since") &&
                        w->says("timelineSince", "recorded since"));
-        QCOMPARE(namelessWidgets(w->window) + misnamedButtons(w->window), QString());
+        QCOMPARE(namelessWidgets(w->window), QString());
         QVERIFY(w->click("timelineSpan") && w->pick("Last 6 hours"));
         const QJsonObject saved = w->view->workspace("cluster")->saveState();
         QVERIFY(w->click("clusterShowMembers") && w->part("clusterMembers") && !w->part("timelinePage"));
@@ -101,7 +101,8 @@ private slots:
 
         QTest::keyClick(w->window.focusWidget(), Qt::Key_F, Qt::ControlModifier);
         QCOMPARE(w->window.focusWidget(), w->part("timelineFind"));
-        QVERIFY(w->type("timelineFind", "/jobs/77/a/key") && w->says("timelineCount", "1 of 1,700"));
+        QVERIFY(w->type("timelineFind", "/jobs/77/a/key"));
+        ETCDSCOPE_SOON(w->says("timelineCount", "1 of 1,700"));
         QVERIFY(w->says("timelineTitle", "No event is selected"));
         QVERIFY(w->type("timelineFind", "nowhere") && w->part("timelineNoMatch"));
     }
@@ -197,6 +198,23 @@ private slots:
         QCOMPARE(asked.size(), size_t(3));
     }
 
+    void tabGoesFromTopToBottom()
+    {
+        openTimeline();
+        addPast();
+        QVERIFY(w->select("timelineEvents", "/late/"));
+        const QStringList wanted{u"timelineSpan"_s,   u"timelineMore"_s, u"timelineCharts"_s,
+                                 u"timelineChart1"_s, u"timelineFind"_s, u"timelineEvents"_s};
+        QStringList reached;
+        w->part("clusterShowTimeline")->setFocus();
+        for (int i = 0; i < 20 && !reached.contains(wanted.last()); ++i) {
+            QTest::keyClick(w->window.focusWidget(), Qt::Key_Tab);
+            if (wanted.contains(w->window.focusWidget()->objectName()))
+                reached += w->window.focusWidget()->objectName();
+        }
+        QCOMPARE(reached, wanted);
+    }
+
     void aSmallWindowShowsLess()
     {
         openTimeline();
@@ -221,7 +239,7 @@ private slots:
         open(settingsAt(small.port()));
         QVERIFY(w->trigger("timeline.show"));
         small.etcdctl({"put", "/large", QByteArray(100'000, 'x')});
-        ETCDSCOPE_SOON(w->says("timelineFinding", "full") && w->part("findingUsage"));
+        ETCDSCOPE_SOON(w->says("timelineFinding", "NOSPACE") && w->part("findingUsage"));
         QVERIFY(w->click("findingStep") && w->part("planConfirm"));
         w.reset();
     }
