@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/heartbeat.h"
+#include "core/base/threadclock.h"
 #include "core/cluster/memberdiff.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/clusterfixture.h"
@@ -12,6 +13,10 @@
 #include <QFileDialog>
 #include <QSignalSpy>
 #include <QTemporaryDir>
+#include <QTimer>
+
+#include <algorithm>
+#include <utility>
 
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
@@ -158,12 +163,20 @@ private slots:
         QVERIFY(w->click("memberDiffRun") && w->trigger("view.keys"));
         Heartbeat heartbeat;
         heartbeat.start();
+        // On a busy machine, only the processor's time tells what this thread has done in a gap.
+        qint64 longestWork = 0;
+        QTimer beat;
+        beat.callOnTimeout(this, [&, last = threadTime()]() mutable {
+            const qint64 now = threadTime();
+            longestWork = std::max(longestWork, now - std::exchange(last, now));
+        });
+        beat.start(1);
         QElapsedTimer clock;
         clock.start();
         QSignalSpy finished(MemberDiff::lastOf(jobs), &Job::finished);
         QVERIFY(finished.wait(100'000));
-        qInfo("%d keys in %lld ms, longest gap %lld ms", count, clock.elapsed(),
-              heartbeat.longestGap() / 1'000);
+        qInfo("%d keys in %lld ms, longest gap %lld ms, longest work %lld ms", count, clock.elapsed(),
+              heartbeat.longestGap() / 1'000, longestWork / 1'000'000);
         const DifferingKeys &result = MemberDiff::lastOf(jobs)->result();
         QVERIFY(result.isComplete());
         QCOMPARE(result.count, 0);
