@@ -315,7 +315,8 @@ void ClusterObserver::followQuota(const MemberState &one, KnownMember &known)
     if (!qIsFinite(share) || (!one.answers() && !freshMetrics(one)))
         return;
     const bool isNear = share >= notedQuotaShare - (known.isNearQuota ? 0.05 : 0);
-    if (isNear && !known.isNearQuota && known.quotaAt != 0) {
+    // The files of all members grow together, so only the first to pass is told.
+    if (isNear && known.quotaAt != 0 && std::ranges::none_of(m_known.members, &KnownMember::isNearQuota)) {
         TimelineEvent passed = eventSince(TimelineEvent::Kind::QuotaPassed, known.quotaAt, known.id);
         passed.count = std::lround(notedQuotaShare * 100);
         passed.bytes = qint64(size);

@@ -241,8 +241,7 @@ private:
         QVERIFY(alarms.contains("NOSPACE"));
         expect({.kind = Kind::Burst, .key = "/blobs/", .isOptional = true});
         expect({.kind = Kind::AlarmRaised}); // once, however many members raise it
-        for (int i = 0; i < 3; ++i)
-            expect({.kind = Kind::QuotaPassed, .member = nameOf(i)});
+        expect({.kind = Kind::QuotaPassed});
         awaitEvents();
         const auto alarm = std::ranges::find(events(), Kind::AlarmRaised, &TimelineEvent::kind);
         for (const MemberState &one : state().members) {

@@ -7,6 +7,7 @@
 #include <QElapsedTimer>
 #include <QTest>
 
+#include <algorithm>
 #include <memory>
 
 using namespace etcdscope;
@@ -217,6 +218,24 @@ private slots:
         c->servers.push_front(removed); // in the list of a member that lags
         c->run(2);
         QCOMPARE(told(), u"joined m4, promoted m4, removed m1"_s);
+    }
+
+    void theQuotaIsPassedOnceForAllMembers()
+    {
+        const auto runWith = [this](qint64 first, qint64 others) {
+            c->servers[0].size = first;
+            c->servers[1].size = c->servers[2].size = others;
+            c->run();
+            return std::ranges::count(c->timeline->events(), Kind::QuotaPassed, &TimelineEvent::kind);
+        };
+        c->quota = 1'000'000;
+        QCOMPARE(runWith(100'000, 100'000), 0);
+        QCOMPARE(runWith(850'000, 850'000), 1);
+        QCOMPARE(noted(0).member, u"m1"_s);
+        QCOMPARE(runWith(100'000, 770'000), 1);
+        QCOMPARE(runWith(850'000, 850'000), 1);
+        QCOMPARE(runWith(100'000, 700'000), 1);
+        QCOMPARE(runWith(100'000, 850'000), 2);
     }
 
     void theQuotaDoesNotFlap()
