@@ -152,7 +152,8 @@ private:
 
     [[nodiscard]] QString absence() const
     {
-        return m_event.seconds > 0 ? tr("it was away for %1").arg(duration(m_event.seconds)) : QString();
+        const std::chrono::seconds whole(qRound64(std::fmin(std::fmax(m_event.seconds, 1), 1e12)));
+        return m_event.seconds > 0 ? tr("it was away for about %1").arg(formatDuration(whole)) : QString();
     }
 
     [[nodiscard]] QString place() const
