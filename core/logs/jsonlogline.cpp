@@ -58,6 +58,8 @@ void readJsonMessage(std::string_view level, std::string_view message, JsonMembe
         const auto [alarm, from] = valuesOfMembers(members, "alarm", "from");
         readAlarm(message == "alarm raised" ? LogLine::Kind::AlarmRaised : LogLine::Kind::AlarmCleared, alarm,
                   idOf(from), line);
+    } else if (message == "message exceeded backend quota; raising alarm") {
+        readAlarm(LogLine::Kind::AlarmRaised, "NOSPACE", 0, line);
     } else if (message == "finished scheduled compaction") {
         readCompaction(valuesOfMembers(members, "compact-revision")[0], line);
     } else if (message == "finished defragmenting directory" || message == "defragmented") {

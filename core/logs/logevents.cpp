@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 #include <tuple>
 
@@ -79,6 +80,8 @@ public:
             addLeader(entry);
         else if (entry.kind == EventKind::LeaderLost)
             addLoss(entry);
+        else if (isOfAlarm(entry.kind) && entry.words == "NOSPACE")
+            addNoSpace(entry);
         else if (isOfAlarm(entry.kind) || entry.kind == EventKind::Compacted)
             addOfCluster(entry);
         else
@@ -203,9 +206,35 @@ private:
         latest = entry.begin;
     }
 
+    /// Each member may raise this alarm for itself, and log that many times and in two ways. That is one
+    /// event, and so is disarming them all.
+    void addNoSpace(const EventEntry &entry)
+    {
+        const bool isRaised = entry.kind == EventKind::AlarmRaised;
+        NoSpaceChange &change = isRaised ? m_raising : m_disarming;
+        const int member = m_writers.memberOf(entry.writer);
+        const EventEntry *const start = find(m_ofMembers, std::pair(member, EventKind::Started));
+        const bool isCatchingUp = start && areNear(*start, entry) && !change.loggers.contains(member);
+        if (!change.event || change.reversers.contains(member) ||
+            !(isCatchingUp || areNear(events[*change.event], entry)))
+            change = {.event = append(entry)};
+        change.loggers.insert(member);
+        if (NoSpaceChange &opposite = isRaised ? m_disarming : m_raising; opposite.loggers.contains(member))
+            opposite.reversers.insert(member);
+    }
+
+    struct NoSpaceChange
+    {
+        std::optional<size_t> event = {};
+        std::set<int> loggers = {};
+        std::set<int> reversers = {}; ///< those of them that have logged the opposite since
+    };
+
     using ClusterEventKey = std::tuple<EventKind, QByteArray, quint64, qint64>;
 
     const LogWriters &m_writers;
+    NoSpaceChange m_raising;
+    NoSpaceChange m_disarming;
     std::map<ClusterEventKey, size_t> m_ofCluster;
     std::map<ClusterEventKey, std::pair<qint64, std::set<int>>> m_loggers; // the last time, and who logged it
     std::map<std::pair<int, EventKind>, size_t> m_ofMembers;
@@ -258,7 +287,7 @@ void LogEvents::finish(const LogWriters &writers, LogDigest &digest)
     for (const Entry &entry : m_entries) {
         const bool isOfLeader = entry.kind == EventKind::LeaderElected || entry.kind == EventKind::LeaderLost;
         const quint64 id = isOfLeader ? entry.leaderId : entry.alarmedId;
-        const bool hasId = isOfLeader || isOfAlarm(entry.kind);
+        const bool hasId = isOfLeader || entry.alarmedId != 0; // else the alarm is the writer's own
         digest.events.push_back({.kind = entry.kind,
                                  .begin = entry.begin,
                                  .end = entry.end,

@@ -421,6 +421,28 @@ private Q_SLOTS:
                               u"900-900 started late x1"_s}));
     }
 
+    void anExceededQuotaRaisesOneAlarm()
+    {
+        const auto exceeded = [](double second) {
+            return lineAt(second, "message exceeded backend quota; raising alarm", ",'quota-size-bytes':9");
+        };
+        const auto both = [](double second, const QByteArray &message) {
+            return lineAt(second, message, ",'alarm':'NOSPACE','from':'a2'") +
+                   lineAt(second, message, ",'alarm':'NOSPACE','from':'a1'");
+        };
+        const auto eventsOf = [](const QByteArray &story) {
+            return eventsIn(digestOfSources({{.path = u"1"_s, .text = startAt(0, "one", "a1") + story},
+                                             {.path = u"2"_s, .text = startAt(1, "two", "a2") + story}}))
+                .mid(2);
+        };
+        QCOMPARE(eventsOf(exceeded(100) + exceeded(100.1) + exceeded(500)),
+                 QStringList({u"100-100 alarm one x1"_s, u"500-500 alarm one x1"_s}));
+        QCOMPARE(
+            eventsOf(exceeded(100) + both(101, "alarm raised") + both(110, "alarm disarmed") + exceeded(120) +
+                     both(121, "alarm raised")),
+            QStringList({u"100-100 alarm one x1"_s, u"110-110 cleared two x1"_s, u"120-120 alarm one x1"_s}));
+    }
+
     void readsMaintenanceOfRealServer_data()
     {
         QTest::addColumn<QString>("logger");
