@@ -109,7 +109,6 @@ private:
                                                   : tr("The file has no line of etcd's log.")));
         }
         m_facts.logs = std::make_shared<const LogDigest>(std::move(logs));
-        m_facts.takeTimeline({.logs = m_facts.logs.get()}, {});
         m_choice.source ? openCluster() : print();
     }
 
@@ -192,6 +191,8 @@ private:
 
     void print()
     {
+        if (m_facts.logs) // after the cluster was asked, which knows the names of its members
+            m_facts.takeTimeline({.logs = m_facts.logs.get()}, {});
         const std::vector<ReportFinding> findings = reportFindings(m_facts);
         const ExitStatus status = seriousCount(findings) > 0 ? ExitStatus::Warning : ExitStatus::Success;
         m_writing =

@@ -3,6 +3,7 @@
 
 #include "core/keys/revisionclock.h"
 #include "core/logs/logdigest.h"
+#include "core/timeline/knowncluster.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -47,15 +48,27 @@ TimelineEvent::Kind timelineKindOf(LogEvent::Kind kind)
     return Panic;
 }
 
-TimelineEvent timelineEventOf(const LogEvent &logged, size_t place, const RevisionClock *clock)
+/// `logged` is as LogEvent::member.
+QString nameOfLogged(const QString &logged, const KnownCluster *cluster)
 {
+    bool isId = false;
+    const quint64 id = logged.toULongLong(&isId, 16);
+    if (!cluster || !isId)
+        return logged;
+    const auto known = std::ranges::find(cluster->members, id, &KnownMember::id);
+    return known == cluster->members.end() || known->name.isEmpty() ? logged : known->name;
+}
+
+TimelineEvent timelineEventOf(const LogEvent &logged, size_t place, const TimelineSources &sources)
+{
+    const RevisionClock *const clock = sources.clock;
     TimelineEvent event{.kind = timelineKindOf(logged.kind),
                         .source = TimelineEvent::Source::Log,
                         .id = firstLogEventId + place,
                         .earliest = logged.begin,
                         .latest = logged.begin,
                         .end = logged.end,
-                        .member = logged.member,
+                        .member = nameOfLogged(logged.member, sources.cluster),
                         .term = logged.term,
                         .count = logged.kind == LogEvent::Kind::Compacted ? logged.revision : logged.count,
                         .bytes = logged.bytes,
@@ -80,30 +93,33 @@ qint64 knownBeginOf(const TimelineEvent &event)
 }
 
 /// Apart from the time.
-bool tellTheSame(const TimelineEvent &seen, const LogEvent &logged)
+bool tellTheSame(const TimelineEvent &seen, const LogEvent &logged, const KnownCluster *cluster)
 {
     using enum LogEvent::Kind;
+    const auto isSameMember = [&] {
+        return logged.member == seen.member || nameOfLogged(logged.member, cluster) == seen.member;
+    };
     if (seen.kind == TimelineEvent::Kind::MemberRestarted)
-        return logged.kind == Started && logged.member == seen.member;
+        return logged.kind == Started && isSameMember();
     if (seen.kind != timelineKindOf(logged.kind))
         return false;
     switch (logged.kind) {
     case LeaderElected: // a term has one leader, whom a log may know only by its id
-        return seen.term > 0 ? logged.term == seen.term : logged.member == seen.member;
+        return seen.term > 0 ? logged.term == seen.term : isSameMember();
     case AlarmRaised:
     case AlarmCleared:
         return logged.words == seen.words;
     case Compacted:
         return logged.revision == seen.count;
     default:
-        return logged.member == seen.member;
+        return isSameMember();
     }
 }
 
 /// The place of the nearest event of the logs that tells the same, and is not `taken`. Terms and revisions
 /// come again after a restore, so the times must fit too.
 std::optional<size_t> twinInLogs(const TimelineEvent &seen, const std::vector<LogEvent> &logged,
-                                 const std::vector<bool> &taken)
+                                 const std::vector<bool> &taken, const KnownCluster *cluster)
 {
     constexpr qint64 maxClockOffset = 30'000;
     if (seen.source == TimelineEvent::Source::Watch || seen.words == u"repeated")
@@ -115,7 +131,7 @@ std::optional<size_t> twinInLogs(const TimelineEvent &seen, const std::vector<Lo
          one != logged.end() && one->begin < seen.latest + bestDistance; ++one) {
         const auto place = size_t(one - logged.begin());
         const qint64 distance = std::max({earliest - one->begin, one->begin - seen.latest, qint64(0)});
-        if (distance < bestDistance && !taken[place] && tellTheSame(seen, *one)) {
+        if (distance < bestDistance && !taken[place] && tellTheSame(seen, *one, cluster)) {
             best = place;
             bestDistance = distance;
         }
@@ -135,7 +151,7 @@ void addExcerptEvents(TimelineExcerpt &excerpt, const TimelineSources &sources)
     std::vector<bool> taken(logged.size());
     if (sources.timeline) {
         for (const TimelineEvent &seen : sources.timeline->events()) {
-            const std::optional<size_t> twin = twinInLogs(seen, logged, taken);
+            const std::optional<size_t> twin = twinInLogs(seen, logged, taken, sources.cluster);
             if (twin)
                 taken[*twin] = true;
             const qint64 end = seen.isOngoing ? std::max(seen.end, excerpt.span.begin) : seen.end;
@@ -155,7 +171,7 @@ void addExcerptEvents(TimelineExcerpt &excerpt, const TimelineSources &sources)
             (one.begin != 0 && !touchesSpan(one.begin, std::max(one.begin, one.end), excerpt.span)))
             continue;
         excerpt.eventsWithoutTime += one.begin == 0 ? 1 : 0;
-        excerpt.events.push_back(timelineEventOf(one, place, sources.clock));
+        excerpt.events.push_back(timelineEventOf(one, place, sources));
     }
     std::ranges::stable_sort(excerpt.events, {}, &TimelineEvent::latest);
 }
@@ -190,12 +206,12 @@ std::vector<TimeSpan> unseenIn(TimeSpan span, const std::vector<TimeSpan> &cover
     return unseen;
 }
 
-TimelineChart slowestRequestChart(const LogDigest &logs, TimeSpan span, int points)
+TimelineChart slowestRequestChart(const TimelineSources &sources, TimeSpan span, int points)
 {
     const qint64 step = (span.end - span.begin) / std::max(points, 1) + 1;
     TimelineChart chart{.kind = TimelineChart::Kind::SlowestRequest};
-    for (const SlowRequestSeries &series : logs.slowest) {
-        TimelineChart::Line line{.member = series.member};
+    for (const SlowRequestSeries &series : sources.logs->slowest) {
+        TimelineChart::Line line{.member = nameOfLogged(series.member, sources.cluster)};
         for (const SlowRequestPoint &point : series.points) {
             if (!touchesSpan(point.begin, point.end, span))
                 continue;
@@ -245,7 +261,7 @@ TimelineExcerpt excerptOf(const TimelineSources &sources, TimeSpan span, int poi
     }
     if (sources.logs) {
         excerpt.droppedEvents += sources.logs->droppedEvents;
-        if (TimelineChart chart = slowestRequestChart(*sources.logs, span, points); !chart.lines.empty())
+        if (TimelineChart chart = slowestRequestChart(sources, span, points); !chart.lines.empty())
             excerpt.charts.push_back(std::move(chart));
     }
     std::ranges::stable_sort(excerpt.charts, {}, &TimelineChart::kind);

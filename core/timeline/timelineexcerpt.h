@@ -9,6 +9,7 @@
 namespace etcdscope {
 
 class RevisionClock;
+struct KnownCluster;
 struct LogDigest;
 
 /// What the page and the report show of one span. A plain value.
@@ -28,7 +29,8 @@ struct TimelineSources
 {
     const Timeline *timeline = nullptr;
     const LogDigest *logs = nullptr;
-    const RevisionClock *clock = nullptr; ///< gives revisions to the events of logs
+    const RevisionClock *clock = nullptr;  ///< gives revisions to the events of logs
+    const KnownCluster *cluster = nullptr; ///< gives names to members that logs know only by their ids
 };
 
 /// From the first to the last moment of which something is known; both 0 if there is none.

@@ -254,7 +254,10 @@ LogSet &TimelineRecorder::logs()
 
 TimelineSources TimelineRecorder::sources() const
 {
-    return {.timeline = &d->timeline, .logs = d->logs.digest().get(), .clock = &d->feed.clock()};
+    return {.timeline = &d->timeline,
+            .logs = d->logs.digest().get(),
+            .clock = &d->feed.clock(),
+            .cluster = &d->observer.known()};
 }
 
 bool TimelineRecorder::isKept() const

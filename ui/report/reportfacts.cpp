@@ -7,6 +7,7 @@
 #include "core/net/unixendpoint.h"
 #include "core/session/link.h"
 #include "core/session/session.h"
+#include "core/timeline/knowncluster.h"
 #include "core/timeline/logset.h"
 #include "core/usage/sessionusage.h"
 #include "core/usage/usagesurvey.h"
@@ -91,7 +92,14 @@ void ReportFacts::takeLogs(const LogSet &set)
 void ReportFacts::takeTimeline(const TimelineSources &sources, TimeSpan span)
 {
     constexpr int points = 300;
-    timeline = excerptOf(sources, span.end > span.begin ? span : wholeSpanOf(sources), points);
+    KnownCluster known;
+    if (cluster) {
+        for (const MemberState &one : cluster->members)
+            known.members.push_back({.id = one.member.id, .name = one.member.name});
+    }
+    TimelineSources named = sources;
+    named.cluster = sources.cluster ? sources.cluster : &known;
+    timeline = excerptOf(named, span.end > span.begin ? span : wholeSpanOf(sources), points);
 }
 
 void ReportFacts::takeUsage(const SessionUsage &of)

@@ -76,7 +76,7 @@ public:
             const QString path =
                 printable((facts.isOfVerb ? file.path : QFileInfo(file.path).fileName()).toUtf8());
             table.rows += {path,
-                           name(withoutLogins(file.members.join(u", ")).toUtf8()),
+                           name(withoutLogins(membersOf(facts, file).join(u", ")).toUtf8()),
                            formatNumber(file.lines),
                            formatNumber(file.notUnderstood),
                            facts.timeText(file.begin),
@@ -101,6 +101,22 @@ public:
             tr("Logs are searched only for starts, stop signals, elections, changes of leader, alarms, "
                "compactions, defragmentations, slow syncs to disk, slow requests, panics and fatal errors. "
                "Anything else, such as timeouts and network errors, is not reported."));
+        document.addParagraph(tr("etcd 3.6 and later log an alarm only in some cases, and never its end. A "
+                                 "log does not tell whether an alarm is on now."));
+    }
+
+    /// A log without its start may know its writer only by the id.
+    static QStringList membersOf(const ReportFacts &facts, const LogFileFacts &file)
+    {
+        QStringList members = file.members;
+        if (!facts.cluster)
+            return members;
+        for (const MemberState &one : facts.cluster->members) {
+            if (!one.member.name.isEmpty())
+                std::ranges::replace(members, QString::number(one.member.id, 16), one.member.name);
+        }
+        members.removeDuplicates();
+        return members;
     }
 
     /// Single requests are kept only up to a limit, but the sums of the whole logs are complete.

@@ -11,6 +11,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QLocale>
 #include <QStringList>
 
 #include <algorithm>
@@ -42,12 +43,18 @@ public:
         if (!facts.isV3 ||
             (state.alarms.empty() && std::ranges::none_of(state.members, &MemberState::answers)))
             sentences += tr("Whether an alarm is raised is unknown.");
+        QStringList withoutQuota;
         for (const MemberState &one : state.members) {
             const QString name = MemberText::name(state, one.member.id);
             if (!one.answers())
                 sentences += tr("The status of %1 is unknown.").arg(name);
             else if (qIsNaN(one.now[Figure::DatabaseSize] / one.now[Figure::Quota]))
-                sentences += tr("How near %1 is to its quota is unknown.").arg(name);
+                withoutQuota += name;
+        }
+        if (!withoutQuota.isEmpty()) {
+            sentences += (withoutQuota.size() == 1 ? tr("How near %1 is to its quota is unknown.")
+                                                   : tr("How near %1 are to their quotas is unknown."))
+                             .arg(QLocale().createSeparatedList(withoutQuota));
         }
         return sentences;
     }

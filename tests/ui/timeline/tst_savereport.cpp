@@ -169,6 +169,27 @@ class SaveReportTest final : public QObject, ClusterFixture
     QTemporaryDir m_folder;
 
 private slots:
+    void unknownQuotasAreOneSentence()
+    {
+        const QString text = markdownOf(documentOf(badHour("/a/b", '/', u"etcd-3"_s)));
+        QCOMPARE(text.count(u"How near"_s), 1);
+        QVERIFY(text.contains(
+            QRegularExpression(u"How near etcd-1, etcd-2,? (and )?etcd-3 are to their quotas"_s)));
+    }
+
+    void theClusterNamesTheMembersOfLogs()
+    {
+        ReportFacts facts = badHour("/a/b", '/', u"etcd-3"_s);
+        facts.logs = std::make_shared<const LogDigest>(LogDigest{
+            .files = {{.path = u"a.log"_s, .lines = 1, .begin = noon, .end = noon, .members = {u"2"_s}}},
+            .events = {{.kind = LogEvent::Kind::LeaderElected, .begin = noon, .member = u"1"_s}}});
+        facts.takeTimeline({.logs = facts.logs.get()}, {});
+        const QString text = markdownOf(documentOf(facts));
+        QVERIFY(text.contains(u"etcd-1 became the leader"));
+        QVERIFY(text.simplified().contains(u"| a.log | etcd-2 |"));
+        QVERIFY(text.contains(u"never its end"));
+    }
+
     void initTestCase()
     {
         QApplication::setStyle(new FlatStyle);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keys/revisionclock.h"
 #include "core/logs/logdigest.h"
+#include "core/timeline/knowncluster.h"
 #include "core/timeline/timeline.h"
 #include "core/timeline/timelineexcerpt.h"
 #include "tests/support/testclass.h"
@@ -69,6 +70,43 @@ private slots:
 
         // The twin of an event outside of the span stays hidden.
         QCOMPARE(excerptOf({&timeline, &logs}, {at(116), at(117)}, 100).events.size(), 1U);
+    }
+
+    void idsInLogsGetTheirNames()
+    {
+        const KnownCluster cluster{.members = {{.id = 0xa1, .name = u"one"_s}, {.id = 0xa2}}};
+        Timeline timeline;
+        timeline.add({.kind = Kind::Defragmented, .earliest = at(1), .latest = at(5), .member = u"one"_s});
+        LogDigest logs;
+        logs.events = {{.kind = Logged::Defragmented, .begin = at(2), .member = u"a1"_s},
+                       {.kind = Logged::LeaderElected, .begin = at(10), .member = u"a1"_s},
+                       {.kind = Logged::LeaderLost, .begin = at(11), .member = u"a2"_s},
+                       {.kind = Logged::Started, .begin = at(12), .member = u"a3"_s}};
+        logs.slowest = {{u"a1"_s, {{at(1), at(1), 2, 2}}}};
+        const TimelineExcerpt excerpt = excerptOf({&timeline, &logs, nullptr, &cluster}, {at(0), at(20)}, 10);
+        QStringList members;
+        for (const TimelineEvent &event : excerpt.events)
+            members += event.member;
+        QCOMPARE(members.join(u' '), u"one one a2 a3"_s);
+        QCOMPARE(excerpt.charts.at(0).lines.at(0).member, u"one"_s);
+    }
+
+    void onlyTheTabKnowsThatAnAlarmIsOn()
+    {
+        Timeline timeline;
+        LogDigest logs;
+        logs.events = {
+            {.kind = Logged::AlarmRaised, .begin = at(2), .member = u"b"_s, .words = u"NOSPACE"_s}};
+        QVERIFY(!excerptOf({&timeline, &logs}, {at(0), at(20)}, 10).events.at(0).isOngoing);
+        timeline.add({.kind = Kind::AlarmRaised,
+                      .earliest = at(1),
+                      .latest = at(5),
+                      .isOngoing = true,
+                      .member = u"a"_s,
+                      .words = u"NOSPACE"_s});
+        const TimelineExcerpt excerpt = excerptOf({&timeline, &logs}, {at(0), at(20)}, 10);
+        QCOMPARE(excerpt.events.size(), 1U);
+        QVERIFY(excerpt.events[0].isOngoing);
     }
 
     void lastingEventsTouchLaterSpans()
