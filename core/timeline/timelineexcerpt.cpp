@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -139,6 +140,43 @@ std::optional<size_t> twinInLogs(const TimelineEvent &seen, const std::vector<Lo
     return best;
 }
 
+/// Whether `step` only led up to `elected`, which came at about the same time.
+bool isStepToLeader(const LogEvent &step, const LogEvent &elected)
+{
+    if (step.kind == LogEvent::Kind::Election)
+        return step.term == elected.term && step.count <= 1;
+    if (step.kind != LogEvent::Kind::LeaderLost || step.term > elected.term)
+        return false;
+    // The new leader may be lost at once.
+    return step.member != elected.member || step.term < elected.term || step.begin < elected.begin;
+}
+
+/// Marks the steps of each quick election as `taken`. Returns the former leaders, by the place of the new
+/// one.
+std::map<size_t, QString> takeStepsToLeaders(const std::vector<LogEvent> &logged, std::vector<bool> &taken)
+{
+    constexpr qint64 maxBefore = 5'000;
+    constexpr qint64 maxAfter = 1'000; // members learn of it one by one, and their clocks differ
+    constexpr size_t maxSteps = 64;    // bounds the work for a log with thousands of lines at one time
+    std::map<size_t, QString> formerLeaders;
+    for (size_t place = 0; place < logged.size(); ++place) {
+        const LogEvent &elected = logged[place];
+        if (elected.kind != LogEvent::Kind::LeaderElected || elected.begin == 0)
+            continue;
+        for (size_t i = place - std::min(place, maxSteps); i < std::min(place + maxSteps, logged.size());
+             ++i) {
+            const LogEvent &step = logged[i];
+            if (taken[i] || step.begin < elected.begin - maxBefore || step.begin > elected.begin + maxAfter ||
+                !isStepToLeader(step, elected))
+                continue;
+            taken[i] = true;
+            if (step.kind == LogEvent::Kind::LeaderLost)
+                formerLeaders[place] = step.member;
+        }
+    }
+    return formerLeaders;
+}
+
 bool touchesSpan(qint64 begin, qint64 end, TimeSpan span)
 {
     return begin <= span.end && end >= span.begin;
@@ -165,6 +203,7 @@ void addExcerptEvents(TimelineExcerpt &excerpt, const TimelineSources &sources)
                 event.earliest = event.latest = time;
         }
     }
+    const std::map<size_t, QString> formerLeaders = takeStepsToLeaders(logged, taken);
     for (size_t place = 0; place < logged.size(); ++place) {
         const LogEvent &one = logged[place];
         if (taken[place] ||
@@ -172,6 +211,8 @@ void addExcerptEvents(TimelineExcerpt &excerpt, const TimelineSources &sources)
             continue;
         excerpt.eventsWithoutTime += one.begin == 0 ? 1 : 0;
         excerpt.events.push_back(timelineEventOf(one, place, sources));
+        if (const auto former = formerLeaders.find(place); former != formerLeaders.end())
+            excerpt.events.back().words = nameOfLogged(former->second, sources.cluster);
     }
     std::ranges::stable_sort(excerpt.events, {}, &TimelineEvent::latest);
 }

@@ -72,6 +72,31 @@ private slots:
         QCOMPARE(excerptOf({&timeline, &logs}, {at(116), at(117)}, 100).events.size(), 1U);
     }
 
+    void aQuickElectionIsOneEvent()
+    {
+        const auto logged = [](Logged kind, qint64 time, const char *member, qint64 term) {
+            return LogEvent{
+                .kind = kind, .begin = time, .member = QString::fromLatin1(member), .term = term, .count = 1};
+        };
+        LogDigest logs;
+        logs.events = {
+            logged(Logged::LeaderLost, at(10), "a", 4),        logged(Logged::Election, at(11), "c", 5),
+            logged(Logged::LeaderElected, at(11) + 2, "c", 5), logged(Logged::LeaderLost, at(11) + 4, "a", 5),
+            logged(Logged::LeaderLost, at(12), "c", 5), // the new leader, and it lasts
+            logged(Logged::Election, at(29), "b", 6),   // fails
+            logged(Logged::Election, at(30), "a", 7),          logged(Logged::LeaderElected, at(30), "a", 7)};
+        const std::vector<TimelineEvent> events = excerptOf({.logs = &logs}, {at(0), at(40)}, 10).events;
+        std::vector<Kind> kinds(events.size());
+        std::ranges::transform(events, kinds.begin(), &TimelineEvent::kind);
+        QVERIFY(kinds ==
+                std::vector({Kind::LeaderChanged, Kind::LeaderLost, Kind::Election, Kind::LeaderChanged}));
+        QVERIFY(events[0].words == u"a" && events[1].member == u"c" && events[2].term == 6);
+
+        Timeline timeline;
+        timeline.add({.earliest = at(8), .latest = at(13), .member = u"c"_s, .term = 5, .words = u"a"_s});
+        QCOMPARE(excerptOf({&timeline, &logs}, {at(0), at(40)}, 10).events.size(), 4U);
+    }
+
     void idsInLogsGetTheirNames()
     {
         const KnownCluster cluster{.members = {{.id = 0xa1, .name = u"one"_s}, {.id = 0xa2}}};
@@ -80,7 +105,7 @@ private slots:
         LogDigest logs;
         logs.events = {{.kind = Logged::Defragmented, .begin = at(2), .member = u"a1"_s},
                        {.kind = Logged::LeaderElected, .begin = at(10), .member = u"a1"_s},
-                       {.kind = Logged::LeaderLost, .begin = at(11), .member = u"a2"_s},
+                       {.kind = Logged::LeaderLost, .begin = at(11), .member = u"a2"_s, .term = 1},
                        {.kind = Logged::Started, .begin = at(12), .member = u"a3"_s}};
         logs.slowest = {{u"a1"_s, {{at(1), at(1), 2, 2}}}};
         const TimelineExcerpt excerpt = excerptOf({&timeline, &logs, nullptr, &cluster}, {at(0), at(20)}, 10);
