@@ -10,6 +10,24 @@
 
 namespace etcdscope {
 
+namespace {
+
+/// The newest restore gets, as its `words`, the first revision that was seen after it.
+void addRevisionToRestore(Timeline &timeline, qint64 revision)
+{
+    const auto &events = timeline.events();
+    const auto found = std::find_if(events.rbegin(), events.rend(), [](const TimelineEvent &event) {
+        return event.kind == TimelineEvent::Kind::Restored;
+    });
+    if (found == events.rend())
+        return;
+    TimelineEvent restored = *found;
+    restored.words = QString::number(revision);
+    timeline.update(restored);
+}
+
+} // namespace
+
 ClusterObserver::ClusterObserver(Timeline &timeline)
     : m_timeline(timeline)
 {
@@ -66,6 +84,7 @@ void ClusterObserver::look(const ClusterState &state, Moment now, Connection con
         m_restoreSeenAt = now.steady;
         return;
     }
+    const bool isFirstAfterRestore = m_restoredAt != 0 && m_known.revision == 0;
     if (!isAheadOfKeys())
         m_known.revision = std::max(m_known.revision, connection.revision);
     for (const MemberState &one : state.members) {
@@ -74,6 +93,8 @@ void ClusterObserver::look(const ClusterState &state, Moment now, Connection con
         m_known.id = m_known.id == 0 ? one.status->clusterId : m_known.id;
         m_known.revision = std::max(m_known.revision, one.status->position.value);
     }
+    if (isFirstAfterRestore && m_known.revision > 0)
+        addRevisionToRestore(m_timeline, m_known.revision);
 
     followList(state);
     for (const MemberState &one : state.members) {

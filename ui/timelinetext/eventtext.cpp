@@ -94,15 +94,18 @@ public:
                     m_event.bytes > 0 ? tr("its file shrank by %1").arg(formatSize(m_event.bytes))
                                       : QString()};
         case Restored:
-            return {.title = tr("The cluster has another history"),
-                    .detail =
-                        m_event.count > 0 ? tr("it was at r %1").arg(formatNumber(m_event.count)) : QString(),
+            return {.title = tr("The cluster was restored or replaced"),
+                    .detail = restoredRevisions(),
                     .sentence =
                         tr("It was restored from a backup, or another cluster answers at this address. "
                            "Revisions of earlier events no longer apply."),
                     .severity = Warning};
         case Burst:
-            return {tr("Burst of writes"), place(),
+            return {tr("Burst of writes"),
+                    joined({m_event.count > 0
+                                ? tr("%1 write(s)", nullptr, plural()).arg(formatNumber(m_event.count))
+                                : QString(),
+                            place()}),
                     withNote(tr("Writes: %1. Their values: %2.")
                                  .arg(formatNumber(m_event.count), formatSize(m_event.bytes)))};
         case LargeDeletion:
@@ -170,6 +173,13 @@ private:
                    : sentence;
     }
 
+    [[nodiscard]] QString restoredRevisions() const
+    {
+        const qint64 after = m_event.words.toLongLong();
+        return joined({m_event.count > 0 ? tr("it was at r %1").arg(formatNumber(m_event.count)) : QString(),
+                       after > 0 ? tr("next seen at r %1").arg(formatNumber(after)) : QString()});
+    }
+
     [[nodiscard]] EventText leaderChanged() const
     {
         if (m_event.words.isEmpty())
@@ -185,7 +195,7 @@ private:
         const QString former = m_event.member.isEmpty() ? QString() : tr("it was %1").arg(m_member);
         if (m_isLogged) {
             return {.title = tr("A member lost its leader"),
-                    .detail = joined({former, term()}),
+                    .detail = former, // the term is that of the writer, not of that leader
                     .sentence = tr("Other members may still have had a leader."),
                     .severity = Warning};
         }

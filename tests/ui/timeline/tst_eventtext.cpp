@@ -56,6 +56,16 @@ private slots:
                     .startsWith(u"You may have changed 2 key"));
     }
 
+    void rowsHaveTheirFigures()
+    {
+        QCOMPARE(line({.kind = Kind::Restored, .count = 490, .words = u"335"_s}),
+                 u"The cluster was restored or replaced | it was at r 490, next seen at r 335 | Cluster"_s);
+        QCOMPARE(EventText::of({.kind = Kind::Restored, .count = 490}).detail, u"it was at r 490"_s);
+        QVERIFY(EventText::of({.kind = Kind::Burst, .count = 300}).detail.startsWith(u"300 write"));
+        QCOMPARE(line({.kind = Kind::LeaderLost, .source = Source::Log, .member = u"a"_s, .term = 5}),
+                 u"A member lost its leader | it was a | Log"_s);
+    }
+
     void namesAreNoPlaceholders()
     {
         QCOMPARE(line({.member = u"%1"_s, .words = u"%2"_s}), u"Leader changed | from %2 to %1 | Cluster"_s);

@@ -312,6 +312,7 @@ private slots:
         QCOMPARE(told(), u"leader m2, lost, restored"_s +
                              (isOtherCluster ? u""_s : u", restarted m1, restarted m2, restarted m3"_s));
         QVERIFY(noted(0).firstRevision == 0 && noted(2).count == 100 && noted(2).earliest <= seenAt);
+        QCOMPARE(noted(2).words, u"10"_s);
         c->elect(c->leaderId);
         c->run();
         QVERIFY(c->timeline->events().back().kind == Kind::LeaderChanged);
