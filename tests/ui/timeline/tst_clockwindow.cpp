@@ -183,6 +183,11 @@ private slots:
         QVERIFY(w->confirm("plan"));
         ETCDSCOPE_SOON(w->says("runTitle", "is done"));
         QVERIFY(ctl("get /a --rev=3").contains('3') && ctl("get /old --rev=2").isEmpty());
+
+        QVERIFY(w->trigger("maintenance.compact"));
+        ETCDSCOPE_SOON(w->says("planEffect", "History already starts at revision 3"));
+        QVERIFY(!w->says("planDanger", "lost for good"));
+        QVERIFY(w->type("planNumber", "1") && w->says("planDanger", "lost for good"));
     }
 
     void aNamespaceIsRestoredFromATime()

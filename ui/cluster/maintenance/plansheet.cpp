@@ -20,6 +20,8 @@
 #include <QLineEdit>
 #include <QPushButton>
 
+#include <utility>
+
 namespace etcdscope {
 
 namespace {
@@ -56,7 +58,7 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Session
         const qint64 newest = newestRevision(m_state);
         m_meaning = addChoice(tr("Kee&p"), "planMeaning",
                               {tr("The last revisions"), tr("Everything since a revision or time")});
-        m_number = addLine(tr("&Number"), "planNumber",
+        m_number = addLine(tr("&Number or time"), "planNumber",
                            QString::number(newest > 0 && newest < 1'000 ? newest : 1'000));
         m_number->setToolTip(plainToolTip(revisionFieldHint()));
         m_physical = addSwitch(tr("&Wait until it is physically removed"), "planPhysical", true);
@@ -77,6 +79,13 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Session
     connect(&monitor, &ClusterMonitor::changed, this, &PlanSheet::follow);
     connect(&usage, &SessionUsage::surveyChanged, this, &PlanSheet::follow);
     connect(&usage, &SessionUsage::reportChanged, this, &PlanSheet::follow);
+    if (!m_number)
+        return;
+    connect(&usage, &SessionUsage::historySpanRead, this, [this](qint64 oldest) {
+        if (std::exchange(m_historyStart, oldest) != oldest)
+            follow();
+    });
+    usage.checkCompaction();
 }
 
 void PlanSheet::keepSince(qint64 revision)
@@ -196,6 +205,12 @@ Position PlanSheet::choosePosition(Effect &effect) const
     effect.text +=
         tr("The cluster is at revision %1. Every key keeps its present value.").arg(formatNumber(newest)) +
         u'\n';
+    if (oldest <= m_historyStart) {
+        effect.text += tr("History already starts at revision %1, so compacting to %2 removes nothing.")
+                           .arg(formatNumber(m_historyStart), formatNumber(oldest)) +
+                       u'\n';
+        return {oldest};
+    }
     effect.warning = tr("The history before revision %1 is lost for good. Clients that watch from there have "
                         "to read everything again.")
                          .arg(withRevisionTime(formatNumber(oldest), &m_keys.feed().clock(), oldest));

@@ -61,6 +61,7 @@ private:
     const quint64 m_member;
     MaintenancePlan m_plan;
     RevisionReader m_reader;
+    qint64 m_historyStart = 0; // 0 = not known
     // Null where the purpose does not need them.
     QLineEdit *m_number = nullptr;
     QComboBox *m_meaning = nullptr;
