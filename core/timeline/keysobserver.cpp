@@ -20,6 +20,7 @@ namespace {
 
 // What five seconds must have beyond the usual.
 constexpr ChangeAmount minBurst{.count = 100, .weight = 1024 * 1024}; // writes, bytes
+constexpr ChangeAmount minLastingBurst{.count = 20, .weight = 200 * 1024};
 constexpr qint64 minEndedLeases = 5;
 
 constexpr qint64 maxTickGap = 3'000; // milliseconds; after a longer one, changes come in a lump
@@ -49,7 +50,9 @@ KeysObserver::KeysObserver(KeySpace &keys, Timeline &timeline, bool isMain)
     , m_queue(keys.index())
     , m_ownWrites(keys.index().separator())
     , m_rangeDeletions(keys.index().separator())
-    , m_puts(minBurst, keys.index().separator(), [this](const Surge &surge) { takeBurst(surge); })
+    , m_puts(
+          minBurst, keys.index().separator(), [this](const Surge &surge) { takeBurst(surge); },
+          minLastingBurst)
     , m_deletes({RangeDeletions::minKeys, minEndedLeases}, keys.index().separator(),
                 [this](const Surge &surge) { takeDeletions(surge); })
     , m_tickedAt(steadyNow())

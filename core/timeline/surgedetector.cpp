@@ -12,6 +12,8 @@ namespace {
 constexpr int surgeWindow = 5; // seconds
 constexpr int usualRateSeconds = 300;
 constexpr double surgeFactor = 4;
+constexpr int lastingRiseSeconds = 15;
+constexpr double lastingRiseFactor = 10;
 constexpr qint64 maxSurgePause = 10'000; // milliseconds
 constexpr qint64 maxSurgeTime = 3'600'000;
 
@@ -48,8 +50,10 @@ void ChangeStretch::add(const ChangeStretch &later)
         leases.insert(*lease);
 }
 
-SurgeDetector::SurgeDetector(ChangeAmount minimum, char separator, std::function<void(const Surge &)> changed)
+SurgeDetector::SurgeDetector(ChangeAmount minimum, char separator, std::function<void(const Surge &)> changed,
+                             std::optional<ChangeAmount> lastingMinimum)
     : m_minimum(minimum)
+    , m_lastingMinimum(lastingMinimum)
     , m_separator(separator)
     , m_changed(std::move(changed))
     , m_second(emptyStretch())
@@ -76,6 +80,17 @@ SurgeDetector::Excess SurgeDetector::excessOf(ChangeAmount amount, double second
     };
     return {isHigh(amount.count, m_minimum.count, m_usualCount),
             isHigh(amount.weight, m_minimum.weight, m_usualWeight)};
+}
+
+SurgeDetector::Excess SurgeDetector::lastingExcessOf(ChangeAmount amount, double seconds, double share) const
+{
+    if (!m_lastingMinimum || m_usualSeconds < lastingRiseSeconds)
+        return {};
+    const auto isHigh = [&](qint64 sum, qint64 minimum, double usual) {
+        return double(sum) >= share * seconds * (double(minimum) / surgeWindow + lastingRiseFactor * usual);
+    };
+    return {isHigh(amount.count, m_lastingMinimum->count, m_rise ? m_rise->usualCount : m_usualCount),
+            isHigh(amount.weight, m_lastingMinimum->weight, m_rise ? m_rise->usualWeight : m_usualWeight)};
 }
 
 void SurgeDetector::tick(qint64 now, bool wasWatched)
@@ -133,11 +148,15 @@ bool SurgeDetector::takeSecond(bool wasWatched)
     for (const Second &second : m_window)
         sum += second.changes.folders.total();
     const Excess toBegin = excessOf(sum, surgeWindow, 1);
-    const bool isHigh = bool(m_surge ? excessOf(sum, surgeWindow, 0.5) : toBegin);
+    const auto goesOn = [this](ChangeAmount amount, double seconds) {
+        return excessOf(amount, seconds, 0.5) ||
+               (m_surge && m_isLasting && lastingExcessOf(amount, seconds, 0.5));
+    };
+    const bool isHigh = m_surge ? goesOn(sum, surgeWindow) : bool(toBegin);
     bool hasGrown = false;
     // A surge that begins takes the seconds of the window from the first high one on.
     for (auto second = m_surge ? m_window.end() - 1 : m_window.begin(); second != m_window.end(); ++second) {
-        const bool isRaised = isHigh && excessOf(second->changes.folders.total(), 1, 0.5);
+        const bool isRaised = isHigh && goesOn(second->changes.folders.total(), 1);
         if (!m_surge && !isRaised)
             continue;
         second->isUsual = false;
@@ -147,7 +166,38 @@ bool SurgeDetector::takeSecond(bool wasWatched)
             hasGrown = true;
         }
     }
-    return hasGrown;
+    return takeRise(sum, wasWatched) || hasGrown;
+}
+
+/// `sum` is that of the window. Returns whether a surge has begun.
+bool SurgeDetector::takeRise(ChangeAmount sum, bool wasWatched)
+{
+    const Excess excess = lastingExcessOf(sum, surgeWindow, 1);
+    if (m_surge || !wasWatched || !excess) {
+        m_rise.reset();
+        return false;
+    }
+    const auto isRaised = [this](const Second &second) {
+        return bool(lastingExcessOf(second.changes.folders.total(), 1, 0.5));
+    };
+    auto second = m_rise ? m_window.end() - 1 : std::ranges::find_if(m_window, isRaised);
+    if (!m_rise)
+        m_rise = Rise{emptyStretch(), m_usualCount, m_usualWeight};
+    for (; second != m_window.end(); ++second) {
+        m_rise->changes.add(second->changes);
+        ++m_rise->seconds;
+    }
+    if (m_rise->seconds < lastingRiseSeconds || !isRaised(m_window.back()))
+        return false;
+    // What was learned from the rise is not usual after all.
+    m_usualCount = m_rise->usualCount;
+    m_usualWeight = m_rise->usualWeight;
+    for (Second &one : m_window)
+        one.isUsual = false;
+    extend(m_rise->changes, excess);
+    m_isLasting = true;
+    m_rise.reset();
+    return true;
 }
 
 void SurgeDetector::extend(const ChangeStretch &changes, Excess excess)
@@ -157,8 +207,10 @@ void SurgeDetector::extend(const ChangeStretch &changes, Excess excess)
         m_changed(*m_surge);
         m_surge.reset();
     }
-    if (!m_surge)
+    if (!m_surge) {
         m_surge = Surge{.changes = emptyStretch(), .number = ++m_lastNumber};
+        m_isLasting = false;
+    }
     m_surge->changes.add(changes);
     m_surge->isHighCount |= excess.ofCount;
 }

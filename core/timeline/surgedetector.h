@@ -44,13 +44,17 @@ struct Surge
 /// times their usual count or weight, and it ends after ten quiet seconds. The usual rate is that of about
 /// the last five minutes outside of surges. Nothing is found in the first ten seconds.
 ///
+/// With a `lastingMinimum`, a smaller rise is a surge too once it has lasted for 15 seconds: throughout, five
+/// seconds must have that much more than ten times the usual. Such a rise can begin after 20 seconds.
+///
 /// Late changes count by their average over the whole time in which they can have been made. So a watch that
 /// catches up with a steadily busy cluster gives no surge.
 class SurgeDetector final
 {
 public:
     /// tick() calls `changed` whenever a surge has begun, grown or ended.
-    SurgeDetector(ChangeAmount minimum, char separator, std::function<void(const Surge &)> changed);
+    SurgeDetector(ChangeAmount minimum, char separator, std::function<void(const Surge &)> changed,
+                  std::optional<ChangeAmount> lastingMinimum = {});
 
     /// `changes` are dated. Those without a time are ignored.
     void add(const RevisionChanges &changes, ChangeAmount amount);
@@ -72,16 +76,27 @@ private:
 
         explicit operator bool() const { return ofCount || ofWeight; }
     };
+    /// What becomes a surge if it lasts. It is judged by the usual rate from before it.
+    struct Rise
+    {
+        ChangeStretch changes;
+        double usualCount = 0;
+        double usualWeight = 0;
+        int seconds = 0;
+    };
 
     [[nodiscard]] ChangeStretch emptyStretch() const { return {FolderTally(m_separator)}; }
     /// Whether `amount` in `seconds` is high by the `share` of what begins a surge.
     [[nodiscard]] Excess excessOf(ChangeAmount amount, double seconds, double share) const;
+    [[nodiscard]] Excess lastingExcessOf(ChangeAmount amount, double seconds, double share) const;
+    [[nodiscard]] bool takeRise(ChangeAmount sum, bool wasWatched);
     [[nodiscard]] bool takeLate();
     [[nodiscard]] bool takeSecond(bool wasWatched);
     void extend(const ChangeStretch &changes, Excess excess);
     void endSurge();
 
     ChangeAmount m_minimum;
+    std::optional<ChangeAmount> m_lastingMinimum;
     char m_separator;
     std::function<void(const Surge &)> m_changed;
 
@@ -94,6 +109,8 @@ private:
     ChangeStretch m_late;
     int m_ticksSinceLate = 0;
     bool m_isLateHigh = false; // the rest of the late changes belong to the surge too
+    std::optional<Rise> m_rise;
+    bool m_isLasting = false; // the surge began as a rise
     std::optional<Surge> m_surge;
     quint64 m_lastNumber = 0;
 };

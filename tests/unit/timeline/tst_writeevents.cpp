@@ -72,8 +72,10 @@ private slots:
         m_events.clear();
         m_now = 1'700'000'000'000;
         m_revision = 1;
-        m_detector.emplace(ChangeAmount{100, 1'000'000}, '/',
-                           [this](const Surge &one) { m_surges.insert_or_assign(one.number, one); });
+        m_detector.emplace(
+            ChangeAmount{100, 1'000'000}, '/',
+            [this](const Surge &one) { m_surges.insert_or_assign(one.number, one); },
+            ChangeAmount{20, 200'000});
     }
 
     void aBusyClusterIsNoBurst()
@@ -114,6 +116,42 @@ private slots:
         }
         QVERIFY(m_surges.size() == 1 && !surge().isHighCount);
         QCOMPARE(surge().changes.folders.largest(&ChangeAmount::weight).folder, "/large/");
+    }
+
+    void aLastingRiseIsABurst()
+    {
+        const auto runAway = [this](int seconds) {
+            for (int second = 0; second < seconds; ++second) {
+                write("/runaway/", 4, 24'000);
+                run(1, 1);
+            }
+        };
+        run(30, 1);
+        const qint64 begin = m_now;
+        runAway(14);
+        QVERIFY(m_surges.empty());
+        runAway(106);
+        QVERIFY(m_surges.size() == 1 && surge().isOngoing);
+        run(30, 1);
+        QVERIFY(m_surges.size() == 1 && !surge().isOngoing);
+        QCOMPARE(surge().changes.begin.latest, begin);
+        QCOMPARE(surge().changes.end, begin + 119'000);
+        const FolderTally::Share share = surge().changes.folders.largest(&ChangeAmount::weight);
+        QCOMPARE(share.folder, "/runaway/");
+        QCOMPARE(share.amount.count, 480);
+    }
+
+    void aSmallOrShortRiseIsNoBurst()
+    {
+        run(60, 0);
+        run(60, 3); // below the floor
+        run(900, 0);
+        run(12, 8); // too short
+        run(60, 0);
+        QRandomGenerator random(39);
+        for (int second = 0; second < 3'000; ++second)
+            run(1, random.bounded(0, 3 + second / 300));
+        QVERIFY(m_surges.empty());
     }
 
     void aLastingRateBecomesUsual()
