@@ -297,6 +297,11 @@ TimelineExcerpt excerptOf(const TimelineSources &sources, TimeSpan span, int poi
     TimelineExcerpt excerpt{.span = span, .unseen = unseenIn(span, coveredSpans(sources, seenLag))};
     addExcerptEvents(excerpt, sources);
     if (sources.timeline) {
+        std::vector<TimeSpan> others = coveredSpans({.timeline = sources.timeline}, seenLag);
+        excerpt.recordedSince = others.empty() ? 0 : others.front().begin;
+        others.insert(others.end(), excerpt.unseen.begin(), excerpt.unseen.end());
+        std::ranges::sort(others, {}, &TimeSpan::begin);
+        excerpt.onlyLogged = unseenIn(span, others);
         excerpt.droppedEvents = sources.timeline->droppedEvents();
         excerpt.charts = sources.timeline->charts(span, points);
     }

@@ -22,6 +22,10 @@ struct TimelineExcerpt
     qint64 droppedEvents = 0;               ///< older ones, beyond the limits
     std::vector<TimeSpan> unseen = {};      ///< nobody looked, and no log covers them
     std::vector<TimelineChart> charts = {}; ///< in the order of their kinds; none is empty
+    /// The tab did not look, but a log covers them. Logs have no bursts, deletions or figures. Empty without
+    /// a timeline.
+    std::vector<TimeSpan> onlyLogged = {};
+    qint64 recordedSince = 0; ///< when the tab first looked; 0 = never
 };
 
 /// Each may be null.

@@ -131,7 +131,8 @@ private:
         m_members.removeAll(QString());
         m_members.removeDuplicates();
         m_members.sort();
-        const qsizetype entries = m_members.size() + (m_timeline.unseen.empty() ? 0 : 1);
+        const qsizetype entries =
+            m_members.size() + (m_timeline.unseen.empty() && m_timeline.onlyLogged.empty() ? 0 : 1);
         for (qsizetype i = 0; i < entries; ++i) {
             m_y += i % columns == 0 ? 18 : 0;
             const double x = left + (right - left) * double(i % columns) / columns;
@@ -146,9 +147,12 @@ private:
         }
     }
 
-    void addBackground(double top, double bottom)
+    void addBackground(double top, double bottom, bool isFromLogs = false)
     {
-        for (const TimeSpan &span : m_timeline.unseen)
+        std::vector<TimeSpan> hatched = m_timeline.unseen;
+        if (!isFromLogs)
+            hatched.insert(hatched.end(), m_timeline.onlyLogged.begin(), m_timeline.onlyLogged.end());
+        for (const TimeSpan &span : hatched)
             add(Kind::Hatching, Ink::Grid,
                 QRectF(QPointF(xOf(span.begin), top), QPointF(xOf(span.end), bottom)));
         for (const qint64 tick : m_ticks)
@@ -189,7 +193,7 @@ private:
                                 : tr("highest: %1").arg(figure(highest)));
         addText(Kind::RightText, Ink::Muted, {left - 6, top + 8}, figure(scale.top));
         addText(Kind::RightText, Ink::Muted, {left - 6, m_y}, u"0"_s);
-        addBackground(top, m_y);
+        addBackground(top, m_y, chart.kind == TimelineChart::Kind::SlowestRequest);
         for (const Mark &mark : m_marks) {
             if (mark.ink != Ink::Muted)
                 addLine(Kind::DashedLine, mark.ink, {mark.x, top}, {mark.x, m_y});

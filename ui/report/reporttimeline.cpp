@@ -11,6 +11,8 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <map>
+#include <utility>
 
 namespace etcdscope {
 
@@ -56,13 +58,20 @@ public:
                                      {.title = tr("Event"), .isProse = true},
                                      {tr("Revision"), true},
                                      {tr("Source")}}};
-        auto unseen = facts.timeline.unseen.begin();
+        std::map<qint64, std::pair<qint64, QString>> gaps; // by their beginnings
+        for (const TimeSpan &span : facts.timeline.unseen)
+            gaps[span.begin] = {span.end, tr("Not observed. Events of this time may be missing.")};
+        for (const TimeSpan &span : facts.timeline.onlyLogged)
+            gaps[span.begin] = {
+                span.end,
+                tr("Only logs tell of this time. They show no bursts of writes, deletions or figures.")};
+        auto unseen = gaps.begin();
         const auto addUnseenBefore = [&](qint64 time) {
-            for (; unseen != facts.timeline.unseen.end() && unseen->begin < time; ++unseen) {
+            for (; unseen != gaps.end() && unseen->first < time; ++unseen) {
                 table.rows += {QString(),
-                               facts.timeText(unseen->begin),
-                               facts.timeText(unseen->end),
-                               tr("Not observed. Events of this time may be missing."),
+                               facts.timeText(unseen->first),
+                               facts.timeText(unseen->second.first),
+                               unseen->second.second,
                                QString(),
                                QString()};
                 table.inks += ReportDocument::Ink::Muted;
@@ -97,6 +106,9 @@ void addTimelineSection(ReportDocument &document, const ReportFacts &facts)
         document.addParagraph(ReportTimelineText::tr("From %1 to %2 (%3).")
                                   .arg(facts.timeText(timeline.span.begin), facts.timeText(timeline.span.end),
                                        zoneText(facts.utcOffset)));
+    if (timeline.recordedSince > timeline.span.begin)
+        document.addParagraph(
+            ReportTimelineText::tr("Recording began at %1.").arg(facts.timeText(timeline.recordedSince)));
     if (timeline.span.end > timeline.span.begin && !(timeline.charts.empty() && timeline.events.empty()))
         document.blocks.emplace_back(chartsOf(facts));
 
@@ -106,7 +118,7 @@ void addTimelineSection(ReportDocument &document, const ReportFacts &facts)
                                   .arg(formatNumber(timeline.droppedEvents)));
     if (timeline.events.empty())
         document.addParagraph(ReportTimelineText::tr("No event was seen in this time."));
-    if (!timeline.events.empty() || !timeline.unseen.empty())
+    if (!timeline.events.empty() || !timeline.unseen.empty() || !timeline.onlyLogged.empty())
         ReportTimelineText::addEvents(document, facts);
     if (std::ranges::count(timeline.events, TimelineEvent::Source::You, &TimelineEvent::source) > 0)
         document.addParagraph(ReportTimelineText::tr("“You” is the person who made this report."));

@@ -174,6 +174,11 @@ void EventList::setEmptyText(const QString &title, const QString &explanation, c
     m_empty->setContent(title, explanation, button);
 }
 
+void EventList::hideRevisions()
+{
+    m_table->hideColumn(Revision);
+}
+
 void EventList::setShowsSource(bool showsSource)
 {
     m_table->setColumnHidden(Source, !showsSource);

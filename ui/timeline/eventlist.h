@@ -40,6 +40,8 @@ public:
     /// What stands in place of the rows while the excerpt has no events. Plain text.
     void setEmptyText(const QString &title, const QString &explanation, const QString &button = {});
     void setShowsSource(bool showsSource);
+    /// Only a cluster gives revisions to events.
+    void hideRevisions();
 
     /// Null if there is none. Valid until the next setExcerpt().
     [[nodiscard]] const TimelineEvent *selected() const;

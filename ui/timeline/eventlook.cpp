@@ -104,6 +104,13 @@ QString shortEventBeginText(const TimelineEvent &event)
                                : EventLook::tr("before %1").arg(momentText(event.latest));
 }
 
+QString spanEndText(TimeSpan span)
+{
+    const bool isOneDay =
+        QDateTime::fromMSecsSinceEpoch(span.begin).date() == QDateTime::fromMSecsSinceEpoch(span.end).date();
+    return momentText(span.end, isOneDay ? QDateTime::fromMSecsSinceEpoch(span.end).date() : QDate());
+}
+
 QString revisionLabel(qint64 revision)
 {
     return EventLook::tr("r %1").arg(formatNumber(revision));

@@ -27,5 +27,7 @@ namespace etcdscope {
 [[nodiscard]] QString shortEventBeginText(const TimelineEvent &event);
 /// "r 9,397,967"
 [[nodiscard]] QString revisionLabel(qint64 revision);
+/// The end of a span, for after its beginning. It has a date if that is another day.
+[[nodiscard]] QString spanEndText(TimeSpan span);
 
 } // namespace etcdscope

@@ -103,9 +103,9 @@ void MomentPage::presentEvent(const TimelineEvent &event, const TimelineEvent *n
     const QString alone = QStringLiteral("%1");
     QList<Fact> facts{{alone, eventBeginText(event)}};
     if (event.isOngoing)
-        facts += Fact{tr("last seen at %1"), momentText(extentOf(event).end)};
+        facts += Fact{tr("last seen at %1"), spanEndText(extentOf(event))};
     else if (event.end / 1'000 > event.latest / 1'000)
-        facts += Fact{tr("to %1", "the end of a span"), momentText(event.end)};
+        facts += Fact{tr("to %1", "the end of a span"), spanEndText({event.latest, event.end})};
     if (event.firstRevision != 0)
         facts += revision(alone, event.firstRevision);
     if (event.firstRevision != 0 && event.lastRevision > event.firstRevision)
@@ -114,8 +114,12 @@ void MomentPage::presentEvent(const TimelineEvent &event, const TimelineEvent *n
 
     const EventText text = EventText::of(event);
     QStringList lines;
+    // A key, a name and the words of a log stay as they are.
+    const bool isVerbatim = event.kind == TimelineEvent::Kind::Panic ||
+                            (!event.key.isEmpty() && !event.isFolder) ||
+                            (!event.member.isEmpty() && text.detail.startsWith(event.member));
     if (!text.detail.isEmpty())
-        lines += tr("%1: %2").arg(text.title, text.detail);
+        lines += isVerbatim ? text.detail : text.detail.left(1).toUpper() + text.detail.mid(1);
     if (!text.sentence.isEmpty())
         lines += text.sentence;
     // Only where it is certain which came first.
@@ -130,7 +134,7 @@ void MomentPage::presentEvent(const TimelineEvent &event, const TimelineEvent *n
         lines += tr("Source: %1").arg(text.source);
     if (!event.file.isEmpty())
         m_requests->setEvent(event);
-    setTexts(text.title, lines.join(u'\n'), !event.file.isEmpty());
+    setTexts(text.title, lines.join(QStringLiteral("\n\n")), !event.file.isEmpty());
 }
 
 void MomentPage::presentTime(qint64 time, qint64 lowest, qint64 highest)
@@ -149,20 +153,22 @@ void MomentPage::presentTime(qint64 time, qint64 lowest, qint64 highest)
              false);
 }
 
-void MomentPage::presentSpan(TimeSpan requests)
+void MomentPage::presentSpan(TimeSpan requests, bool hasCharts)
 {
     if (requests.end == 0) {
         m_facts->setFacts({});
         return setTexts(
             tr("No event is selected"),
-            tr("Select an event, or click a time in the charts. Drag to look closer, and press Esc to go "
-               "back.") +
-                u'\n' +
+            (hasCharts ? tr("Select an event, or click a time in the charts. Drag to look closer, and press "
+                            "Esc to go "
+                            "back.")
+                       : tr("Select an event to see more about it.")) +
+                QStringLiteral("\n\n") +
                 tr("With a log of etcd for this span, the clients that sent slow requests are ranked here."),
             false);
     }
     m_facts->setFacts({{QStringLiteral("%1"), momentText(requests.begin)},
-                       {tr("to %1", "the end of a span"), momentText(requests.end)}});
+                       {tr("to %1", "the end of a span"), spanEndText(requests)}});
     m_requests->setSpan(requests);
     setTexts(tr("Slow requests of the whole span"), {}, true);
 }

@@ -36,7 +36,7 @@ public:
     /// The store was at a revision from `lowest` to `highest` then; 0 = not known.
     void presentTime(qint64 time, qint64 lowest, qint64 highest);
     /// `requests` is the span whose slow requests are ranked; 0 = there are no logs for it.
-    void presentSpan(TimeSpan requests);
+    void presentSpan(TimeSpan requests, bool hasCharts);
     /// Says why the main button is off. Empty = it is on, or the reason is obvious.
     void setWhyNoKeys(const QString &reason);
     /// Where the page stands in the place of the list, it has a way back.

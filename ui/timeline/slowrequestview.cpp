@@ -77,7 +77,8 @@ SlowRequestView::SlowRequestView(LogSet &logs, QWidget *parent)
     m_incomplete->setContentsMargins(16, 0, 16, 4);
     m_list->setObjectName(u"slowList"_s);
     m_list->setAccessibleName(tr("Slow requests"));
-    m_note->setText(tr("By default, etcd names clients only for requests over 300 ms."));
+    m_note->setText(
+        tr("By default, etcd names clients only for requests over 300 ms.").replace(u" ms"_s, u"\u00a0ms"_s));
     m_note->setForegroundRole(QPalette::PlaceholderText);
     m_lines->setObjectName(u"slowLines"_s);
     setButtonRole(*m_lines, ButtonRole::Link);
@@ -211,8 +212,11 @@ void SlowRequestView::present(SlowRequestRanking ranking)
 {
     m_ranking = std::move(ranking);
     m_count = m_ranking.others.count;
-    for (const SlowRequestGroup &group : m_ranking.groups)
+    m_seconds = m_ranking.others.seconds;
+    for (const SlowRequestGroup &group : m_ranking.groups) {
         m_count += group.count;
+        m_seconds += group.seconds;
+    }
     m_list->setNumberedRows(m_ranking.groups.size() + (m_ranking.others.count > 0 ? 1 : 0));
     m_summary->setText(summary());
     if (m_ranking.cutoffSeconds)
@@ -243,15 +247,18 @@ ListCell SlowRequestView::cellOf(const QByteArray &id, int column) const
     const auto row = size_t(id.toULongLong());
     const bool isRest = row >= m_ranking.groups.size();
     const SlowRequestGroup &group = isRest ? m_ranking.others : m_ranking.groups[row];
-    if (column == 1)
-        return {.text = formatNumber(group.count),
-                .share = double(group.count) / double(std::max<qint64>(m_count, 1))};
-    if (column > 1)
-        return {.text = requestTimeText(column == 2 ? group.seconds : group.slowestSeconds)};
+    if (column == 2)
+        return {.text = requestTimeText(group.seconds),
+                .share = m_seconds > 0 ? group.seconds / m_seconds : 0};
+    // A blank second line keeps these level with the figure above the bar.
+    if (column > 0)
+        return {.text = column == 1 ? formatNumber(group.count) : requestTimeText(group.slowestSeconds),
+                .second = u" "_s};
+    const QString size = group.bytes > 0 ? formatSize(group.bytes) : QString();
     if (isRest)
-        return {.text = tr("All others"), .second = formatSize(group.bytes), .tone = Tone::Muted};
+        return {.text = tr("All others"), .second = size, .tone = Tone::Muted};
     return {.text = group.client.isEmpty() ? tr("Client not named") : shortName(group.client),
-            .second = u"%1 · %2"_s.arg(requestText(group), formatSize(group.bytes)),
+            .second = size.isEmpty() ? requestText(group) : u"%1 · %2"_s.arg(requestText(group), size),
             .tone = group.client.isEmpty() ? std::optional(Tone::Muted) : std::nullopt};
 }
 

@@ -54,6 +54,7 @@ private:
     bool m_isOfRequests = true;
     SlowRequestRanking m_ranking;
     qint64 m_count = 0; // of all requests in the ranking
+    double m_seconds = 0;
     Call<void> m_call;
     std::shared_ptr<std::atomic<bool>> m_isCancelled; // only while the logs are read again
     QLabel *m_summary;

@@ -282,7 +282,7 @@ void TimelineCharts::describe()
     const TimeSpan span =
         m_drag ? TimeSpan{std::min(m_drag->begin, m_drag->end), std::max(m_drag->begin, m_drag->end)}
                : m_excerpt->span;
-    const QString range = tr("From %1 to %2").arg(momentText(span.begin), momentText(span.end));
+    const QString range = tr("From %1 to %2").arg(momentText(span.begin), spanEndText(span));
     QStringList lines;
     if (cursorTime() != 0 && !m_drag)
         lines += momentText(cursorTime());
@@ -293,13 +293,16 @@ void TimelineCharts::describe()
         lines +=
             tr("%1: %2 %3").arg(EventText::titleOf(row.chart->kind), readout.value, readout.note).trimmed();
     }
-    for (const TimeSpan &unseen : m_excerpt->unseen) {
+    const auto addSpans = [&](const std::vector<TimeSpan> &spans, const QString &form) {
         constexpr qsizetype maxLines = 10;
-        const bool isMeant =
-            cursorTime() == 0 || (unseen.begin <= cursorTime() && cursorTime() <= unseen.end);
-        if (isMeant && lines.size() < maxLines)
-            lines += tr("Not recorded from %1 to %2").arg(momentText(unseen.begin), momentText(unseen.end));
-    }
+        for (const TimeSpan &one : spans) {
+            const bool isMeant = cursorTime() == 0 || (one.begin <= cursorTime() && cursorTime() <= one.end);
+            if (isMeant && lines.size() < maxLines)
+                lines += form.arg(momentText(one.begin), spanEndText(one));
+        }
+    };
+    addSpans(m_excerpt->unseen, tr("Not recorded from %1 to %2"));
+    addSpans(m_excerpt->onlyLogged, tr("Only logs tell of the time from %1 to %2"));
     setAccessibleDescription(lines.join(u'\n'));
     update();
 }

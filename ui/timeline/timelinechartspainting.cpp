@@ -126,19 +126,32 @@ void TimelineCharts::paintBands(QPainter &painter) const
     }
     painter.setFont(smallFont());
     painter.setPen(toneText(palette(), Tone::Muted));
-    const QString words = tr("not recorded");
-    for (const TimeSpan &unseen : m_excerpt->unseen) {
-        const QRectF place = band(unseen, 1);
-        painter.fillRect(place, QBrush(tint(palette().color(QPalette::Mid), 170), Qt::BDiagPattern));
+    const auto hatch = [&](TimeSpan span, const QString &words, bool isLogged) {
+        const QBrush brush(tint(palette().color(QPalette::Mid), 170), Qt::BDiagPattern);
+        const QRectF place = band(span, 1);
+        painter.fillRect(place.adjusted(0, marksArea().top(), 0, 0), brush);
+        // The words go into the first hatched chart that has no words for its quota.
+        double wordsY = marksArea().center().y();
+        for (size_t row = m_rows.size(); row-- > 0;) {
+            if (isLogged && m_rows[row].chart->kind == TimelineChart::Kind::SlowestRequest)
+                continue;
+            const int top = int(row) * rowHeight();
+            painter.fillRect(QRectF(place.left(), top, place.width(), rowHeight()), brush);
+            if (!m_rows[row].scale.showsLimit())
+                wordsY = top + rowHeight() / 4.0 + 5;
+        }
         QRectF label(0, 0, painter.fontMetrics().horizontalAdvance(words) + 8,
                      painter.fontMetrics().height());
-        label.moveCenter(
-            {place.center().x(), m_rows.empty() ? marksArea().height() / 2.0 : rowHeight() / 4.0 + 5});
+        label.moveCenter({place.center().x(), wordsY});
         if (label.width() + 2 * markWidth() <= place.width()) {
             painter.fillRect(label, palette().base());
             painter.drawText(label, Qt::AlignCenter, words);
         }
-    }
+    };
+    for (const TimeSpan &span : m_excerpt->unseen)
+        hatch(span, tr("not recorded"), false);
+    for (const TimeSpan &span : m_excerpt->onlyLogged)
+        hatch(span, tr("only logs tell of this time"), true);
     if (const TimelineEvent *const event = selectedEvent(); event && event->latest != 0)
         painter.fillRect(band(extentOf(*event), 7), tint(palette().color(QPalette::Link), 36));
     if (m_drag)

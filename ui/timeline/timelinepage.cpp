@@ -125,6 +125,8 @@ void TimelinePage::buildParts(ActionRegistry &registry)
     m_charts->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_charts->addActions(ofMoment + QList{m_back});
     m_list = new EventList(*m_past, m_requests, ofMoment, this);
+    if (!m_session)
+        m_list->hideRevisions();
     m_page = new MomentPage(m_logs, *m_past, m_keys, this);
     m_parts = new ListAndPage(QStringLiteral("timelineSplitter"), m_list, m_page, this);
     m_parts->setLeastWidths(590, 440);
@@ -320,7 +322,7 @@ void TimelinePage::showSelection()
     } else if (time != 0) {
         m_page->presentTime(time, then.lowest, then.highest);
     } else {
-        m_page->presentSpan(spanOfRequests());
+        m_page->presentSpan(spanOfRequests(), !m_excerpt->charts.empty());
     }
 }
 

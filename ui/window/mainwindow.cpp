@@ -375,9 +375,12 @@ void MainWindow::nameCloseButton(int index)
 void MainWindow::updateTitle()
 {
     SessionView *const view = currentSession();
-    setWindowTitle(view ? tr("%1 - Etcdscope", "a session")
-                              .arg(tabText(view->name(), view->session().settings().environment))
-                        : QStringLiteral("Etcdscope"));
+    const QString name = view ? tabText(view->name(), view->session().settings().environment)
+                         : currentTab() != m_startPage
+                             ? withoutMnemonic(m_tabs->tabText(m_tabs->currentIndex()))
+                             : QString();
+    setWindowTitle(name.isEmpty() ? QStringLiteral("Etcdscope")
+                                  : tr("%1 - Etcdscope", "a session").arg(name));
 }
 
 void MainWindow::stepTab(int step)

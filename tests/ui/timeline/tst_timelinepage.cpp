@@ -3,6 +3,7 @@
 #include "core/timeline/timelinerecorder.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/clusterfixture.h"
+#include "ui/timeline/eventlook.h"
 #include "ui/timeline/timeaxis.h"
 #include "ui/timeline/timelinecharts.h"
 #include "ui/timeline/timelinepage.h"
@@ -97,7 +98,11 @@ private slots:
             addDeletion(now - 30 * minute + i * 1'000, "/<b>later/");
         ETCDSCOPE_SOON(w->says("timelineCount", "1,700 events"));
         QCOMPARE(topRow(), top);
-        QVERIFY(w->says("timelineText", "/jobs/500/"));
+        QVERIFY(w->says("timelineText", "Below /jobs/500/") && !w->says("timelineText", "keys deleted"));
+
+        const qint64 today = QDate::currentDate().startOfDay().toMSecsSinceEpoch();
+        QCOMPARE(spanEndText({today, today + minute}), momentText(today + minute));
+        QVERIFY(spanEndText({today - minute, today}).startsWith(QDate::currentDate().toString(Qt::ISODate)));
 
         QTest::keyClick(w->window.focusWidget(), Qt::Key_F, Qt::ControlModifier);
         QCOMPARE(w->window.focusWidget(), w->part("timelineFind"));
@@ -268,6 +273,7 @@ private slots:
         const auto requests = [ranking] { return ranking->model()->index(0, 1).data().toString(); };
         QTRY_COMPARE(requests(), u"3"_s);
         QVERIFY(ranking->model()->index(0, 0).data().toString().contains(u"10.0.4.77"));
+        QVERIFY(alone.findChild<QTableView *>(u"timelineEvents"_s)->isColumnHidden(2));
         alone.findChild<QTableView *>(u"timelineEvents"_s)->selectRow(1);
         QTRY_COMPARE(requests(), u"2"_s);
         alone.findChild<QAction *>(u"timeline.requests"_s)->trigger();

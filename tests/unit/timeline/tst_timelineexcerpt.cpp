@@ -156,6 +156,12 @@ private slots:
         QCOMPARE(unseen.size(), 2U);
         QVERIFY(unseen[0].begin == at(0) && unseen[0].end == at(100));
         QVERIFY(unseen[1].begin == at(300) && unseen[1].end == at(400));
+
+        const TimelineExcerpt both = excerptOf({&timeline, &logs}, {at(0), at(500)}, 10);
+        QCOMPARE(both.recordedSince, at(100));
+        QCOMPARE(both.onlyLogged.size(), 1U);
+        QVERIFY(both.onlyLogged[0].begin == at(200) && both.onlyLogged[0].end == at(300));
+        QVERIFY(excerptOf({.logs = &logs}, {at(0), at(500)}, 10).onlyLogged.empty());
     }
 
     void slowRequestsKeepTheirPeak()
