@@ -96,7 +96,8 @@ void ClusterTimeline::showRecent()
     for (auto event = std::ranges::lower_bound(events, QDateTime::currentMSecsSinceEpoch() - lately, {},
                                                &TimelineEvent::latest);
          event != events.end(); ++event) {
-        constexpr std::array told{MemberStopped, MemberRestarted, LeaderChanged, AlarmRaised, Restored};
+        constexpr std::array told{MemberStopped,  MemberRestarted, LeaderChanged, LeaderLost,
+                                  ConnectionLost, AlarmRaised,     Restored};
         if (std::ranges::count(told, event->kind) == 0)
             continue;
         ++counts[event->kind];
@@ -104,6 +105,10 @@ void ClusterTimeline::showRecent()
         last = event->latest;
     }
     QStringList parts;
+    if (const int count = counts[LeaderLost])
+        parts += tr("%n period(s) without a leader", nullptr, count);
+    if (const int count = counts[ConnectionLost])
+        parts += tr("%n lost connection(s)", nullptr, count);
     if (const int count = counts[MemberStopped])
         parts += tr("%n outage(s) of a member", nullptr, count);
     if (const int count = counts[MemberRestarted])

@@ -36,6 +36,17 @@
 
 namespace etcdscope {
 
+namespace {
+
+bool isChangeOfKeys(const TimelineEvent &event)
+{
+    using enum TimelineEvent::Kind;
+    return event.kind == Burst || event.kind == LargeDeletion || event.kind == LeasesEnded ||
+           event.kind == OwnWrites;
+}
+
+} // namespace
+
 TimelinePage::TimelinePage(Session &session, ActionRegistry &registry, QWidget *parent)
     : QWidget(parent)
     , m_session(&session)
@@ -309,6 +320,12 @@ void TimelinePage::showSelection()
     m_revision = event && event->firstRevision != 0 ? event->firstRevision
                  : !event || hasCloseTime(*event)   ? then.lowest
                                                     : 0;
+    // The first revision of such an event has changed keys already, and they may be wanted back.
+    const bool isBefore = event && isChangeOfKeys(*event);
+    if (isBefore)
+        m_revision = std::max<qint64>(event->firstRevision - 1, 0);
+    if (m_keys)
+        m_keys->setText(isBefore ? tr("&Keys Before This") : tr("&Keys at This Time"));
     const QString whyNot = event || time != 0 ? m_past->whyNot(m_revision, time) : QString();
     if (m_keys)
         ActionRegistry::setUnavailable(
@@ -353,8 +370,9 @@ void TimelinePage::showKeysAt(qint64 revision)
 {
     const TimelineEvent *const event = m_list->selected();
     Workspace::lead(this, {.workspace = "keys",
-                           .item = event && !event->isFolder ? event->key : QByteArray(),
-                           .revision = revision});
+                           .item = event ? event->key : QByteArray(),
+                           .revision = revision,
+                           .isFolder = event && event->isFolder});
 }
 
 void TimelinePage::showEvent(QShowEvent *)

@@ -203,6 +203,40 @@ private slots:
         QCOMPARE(asked.size(), size_t(3));
     }
 
+    void deletedKeysAreShownAsTheyWereBefore()
+    {
+        openTimeline();
+        m_server.etcdctl({"put", "/gone/a", "1"});
+        ETCDSCOPE_SOON(link().keys().index().find("/gone/a"));
+        const qint64 before = link().keys().feed().position().value;
+        m_server.etcdctl({"del", "--prefix", "/gone/"});
+        const qint64 now = QDateTime::currentMSecsSinceEpoch();
+        timeline().add({.kind = TimelineEvent::Kind::LargeDeletion,
+                        .earliest = now,
+                        .latest = now,
+                        .firstRevision = before + 1,
+                        .key = "/gone/",
+                        .isFolder = true,
+                        .count = 1});
+        Destination asked;
+        connect(w->view->workspace("cluster"), &Workspace::itemRequested, this,
+                [&asked](const Destination &to) { asked = to; });
+        QVERIFY(w->select("timelineEvents", "/gone/") && w->says("timeline.keysButton", "Keys Before This"));
+        QVERIFY(w->click("timeline.keysButton"));
+        QCOMPARE(asked.revision.value_or(0), before);
+        QVERIFY(asked.isFolder && asked.item == "/gone/");
+    }
+
+    void membersTellsOfNoLeaderAndNoConnection()
+    {
+        openTimeline();
+        const qint64 now = QDateTime::currentMSecsSinceEpoch();
+        for (const auto kind : {TimelineEvent::Kind::LeaderLost, TimelineEvent::Kind::ConnectionLost})
+            timeline().add({.kind = kind, .earliest = now, .latest = now});
+        QVERIFY(w->click("clusterShowMembers"));
+        ETCDSCOPE_SOON(w->says("clusterRecent", "without a leader, 1 lost connection"));
+    }
+
     void tabGoesFromTopToBottom()
     {
         openTimeline();
