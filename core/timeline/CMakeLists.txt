@@ -7,6 +7,8 @@ etcdscope_room(
   clusterobserverraft.cpp
   compactionlog.cpp
   compactionlog.h
+  eventtimes.cpp
+  eventtimes.h
   foldertally.cpp
   foldertally.h
   keysobserver.cpp

@@ -196,12 +196,16 @@ void ClusterObserver::prolong(quint64 id)
     m_timeline.update(event);
 }
 
+/// `end` is when it was first seen to be over. After a time when nobody looked, that says too little.
 void ClusterObserver::conclude(quint64 &id, qint64 end)
 {
     if (const TimelineEvent *const found = m_timeline.find(std::exchange(id, 0))) {
         TimelineEvent event = *found;
         event.isOngoing = false;
-        event.end = end == 0 ? event.end : std::max(end, event.latest);
+        if (end != 0 && end - event.end <= longestExactSpan) {
+            event.end = std::max(end, event.latest);
+            event.formerWords = QStringLiteral("over");
+        }
         m_timeline.update(event);
     }
 }

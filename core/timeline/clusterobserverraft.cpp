@@ -37,7 +37,7 @@ void ClusterObserver::followLeader(const ClusterState &state)
         return followLeaderless(leaderlessAt);
     m_leaderlessSince = 0;
     if (!witness) {
-        conclude(m_leaderlessEvent);
+        conclude(m_leaderlessEvent, m_now.wall);
         if (m_known.leaderId == 0)
             m_known.leaderAt = m_now.wall - 2 * ClusterMonitor::readingInterval;
         return;
@@ -68,7 +68,7 @@ void ClusterObserver::followLeader(const ClusterState &state)
     } else if (!isNew && term != 0) { // it has led all the time, and those who said otherwise were cut off
         m_timeline.remove(std::exchange(m_leaderlessEvent, 0));
     }
-    conclude(m_leaderlessEvent);
+    conclude(m_leaderlessEvent, m_now.wall);
     m_wasLeaderless = false;
     m_known.leaderId = id;
     m_known.term = term;
@@ -134,7 +134,7 @@ void ClusterObserver::takeAlarms(const std::vector<Alarm> &alarms, qint64 trueAt
             TimelineEvent cleared = eventSince(TimelineEvent::Kind::AlarmCleared, m_known.alarmsAt);
             cleared.words = kind;
             attribute(cleared, 0);
-            conclude(id);
+            conclude(id, m_now.wall);
             tell(cleared);
         }
     }

@@ -42,6 +42,14 @@ struct TimelineEvent
     };
     /// How it became known. An event of the cluster that this tab has caused is there once, with You.
     enum class Source { Cluster, Watch, You, Log };
+    /// What `end` says of an event that is not ongoing.
+    enum class Ending {
+        Exact,
+        AtTheLatest, ///< it was first seen to be over then
+        OrLater,     ///< it was last seen then, and nobody saw it end
+    };
+
+    static constexpr qint64 closeSpan = 15'000;
 
     Kind kind = Kind::LeaderChanged;
     Source source = Source::Cluster;
@@ -66,9 +74,26 @@ struct TimelineEvent
     double seconds = 0;
     QString words = {};
     /// Of OwnWrites: "undo", or "unknown" if an answer was lost. Of an event from the watch: "usual" if it
-    /// ends only because its rate has become the usual one.
+    /// ends only because its rate has become the usual one. Of an outage or alarm: "over" if it was seen
+    /// to end, "logged" if a log dates that.
     QString formerWords = {};
     QString file = {}; ///< the log that tells of it, without its folder
+
+    qint64 likely = 0; ///< only in an excerpt; see time()
+
+    /// Whether its begin is known as well as the members are asked, so that one time can stand for it.
+    [[nodiscard]] bool hasCloseTime() const { return earliest != 0 && latest - earliest <= closeSpan; }
+    /// Where the list, the charts and the report place it: from `earliest` to `latest`.
+    [[nodiscard]] qint64 time() const { return likely != 0 ? likely : latest; }
+    [[nodiscard]] Ending ending() const
+    {
+        const bool isPolled =
+            source != Source::Log && (kind == Kind::LeaderLost || kind == Kind::MemberStopped ||
+                                      kind == Kind::ConnectionLost || kind == Kind::AlarmRaised);
+        return !isPolled || formerWords == u"logged" ? Ending::Exact
+               : formerWords == u"over"              ? Ending::AtTheLatest
+                                                     : Ending::OrLater;
+    }
 };
 
 } // namespace etcdscope

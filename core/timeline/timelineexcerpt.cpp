@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/timeline/timelineexcerpt.h"
 
-#include "core/keys/revisionclock.h"
 #include "core/logs/logdigest.h"
+#include "core/timeline/eventtimes.h"
 #include "core/timeline/knowncluster.h"
 
 #include <algorithm>
@@ -62,29 +62,19 @@ QString nameOfLogged(const QString &logged, const KnownCluster *cluster)
 
 TimelineEvent timelineEventOf(const LogEvent &logged, size_t place, const TimelineSources &sources)
 {
-    const RevisionClock *const clock = sources.clock;
-    TimelineEvent event{.kind = timelineKindOf(logged.kind),
-                        .source = TimelineEvent::Source::Log,
-                        .id = firstLogEventId + place,
-                        .earliest = logged.begin,
-                        .latest = logged.begin,
-                        .end = logged.end,
-                        .member = nameOfLogged(logged.member, sources.cluster),
-                        .term = logged.term,
-                        .count = logged.kind == LogEvent::Kind::Compacted ? logged.revision : logged.count,
-                        .bytes = logged.bytes,
-                        .seconds = logged.slowestSeconds,
-                        .words = logged.words,
-                        .file = logged.file};
-    if (!clock || logged.begin == 0)
-        return event;
-    const auto first = clock->revisionAt(logged.begin);
-    const auto last = clock->revisionAt(std::max(logged.begin, logged.end));
-    if (first && last) {
-        event.firstRevision = first->lowest;
-        event.lastRevision = last->highest;
-    }
-    return event;
+    return {.kind = timelineKindOf(logged.kind),
+            .source = TimelineEvent::Source::Log,
+            .id = firstLogEventId + place,
+            .earliest = logged.begin,
+            .latest = logged.begin,
+            .end = logged.end,
+            .member = nameOfLogged(logged.member, sources.cluster),
+            .term = logged.term,
+            .count = logged.kind == LogEvent::Kind::Compacted ? logged.revision : logged.count,
+            .bytes = logged.bytes,
+            .seconds = logged.slowestSeconds,
+            .words = logged.words,
+            .file = logged.file};
 }
 
 /// An alarm that was on at the first look has no earliest time.
@@ -214,7 +204,7 @@ void addExcerptEvents(TimelineExcerpt &excerpt, const TimelineSources &sources)
         if (const auto former = formerLeaders.find(place); former != formerLeaders.end())
             excerpt.events.back().words = nameOfLogged(former->second, sources.cluster);
     }
-    std::ranges::stable_sort(excerpt.events, {}, &TimelineEvent::latest);
+    settleEventTimes(excerpt.events, sources);
 }
 
 /// `lag` is added to the last time at which somebody looked.

@@ -113,8 +113,8 @@ private:
             const TimelineEvent &event = m_timeline.events[i];
             if (event.latest == 0)
                 continue;
-            if (m_marks.empty() || xOf(event.latest) - m_marks.back().x >= room)
-                m_marks.push_back({.x = xOf(event.latest), .first = i + 1});
+            if (m_marks.empty() || xOf(event.time()) - m_marks.back().x >= room)
+                m_marks.push_back({.x = xOf(event.time()), .first = i + 1});
             m_marks.back().last = i + 1;
             m_marks.back().ink = std::max(m_marks.back().ink, inkOf(event));
         }

@@ -34,6 +34,16 @@ public:
                    : formatNumber(event.firstRevision);
     }
 
+    static QString until(const ReportFacts &facts, const TimelineEvent &event)
+    {
+        QString time = facts.timeText(event.end);
+        if (event.ending() == TimelineEvent::Ending::Exact)
+            return time;
+        return (event.ending() == TimelineEvent::Ending::AtTheLatest ? tr("%1 at the latest")
+                                                                     : tr("%1 or later"))
+            .arg(time);
+    }
+
     static QStringList row(const ReportFacts &facts, const TimelineEvent &event, qint64 number)
     {
         const EventText text = EventText::of(facts.shown(event));
@@ -41,7 +51,7 @@ public:
         return {QString::number(number),
                 facts.timesText(event.earliest, event.latest),
                 event.isOngoing ? tr("ongoing")
-                : lasts         ? facts.timeText(event.end)
+                : lasts         ? until(facts, event)
                                 : QString(),
                 text.detail.isEmpty() ? text.title
                                       : tr("%1 (%2)", "an event, its detail").arg(text.title, text.detail),
@@ -79,7 +89,7 @@ public:
         };
         qint64 number = 0;
         for (const TimelineEvent &event : facts.timeline.events) {
-            addUnseenBefore(event.latest);
+            addUnseenBefore(event.time());
             table.rows += row(facts, event, ++number);
             table.inks += inkOf(event);
         }

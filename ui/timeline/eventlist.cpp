@@ -56,7 +56,8 @@ public:
         title.setBold(cell.isBold);
         constexpr int glyphRoom = 25;
         const int used = glyphRoom + QFontMetrics(title).horizontalAdvance(cell.text) + 8;
-        if (detail.isEmpty() || used + 2 * glyphRoom > option.rect.width())
+        if (detail.isEmpty() || index.column() == EventList::Time ||
+            used + 2 * glyphRoom > option.rect.width())
             return;
         part.rect = QStyle::visualRect(option.direction, option.rect, option.rect.adjusted(used, 0, 0, 0));
         paintListCell(*painter, part, {.text = detail, .tone = Tone::Muted});
@@ -262,7 +263,12 @@ void EventList::fitTimeColumn()
     int widest = fontMetrics().horizontalAdvance(QStringLiteral("00:00:00"));
     const std::vector<TimelineEvent> &events = m_excerpt->events;
     const auto dated = std::ranges::find_if(events, [](const TimelineEvent &one) { return one.latest != 0; });
-    for (const auto event : {events.begin(), dated, std::find_if_not(dated, events.end(), hasCloseTime)}) {
+    const auto rough =
+        std::find_if(dated, events.end(), [](const TimelineEvent &one) { return !one.hasCloseTime(); });
+    const auto close = std::find_if(dated, events.end(), [](const TimelineEvent &one) {
+        return one.hasCloseTime() && one.latest - one.earliest > exactEventSpan;
+    });
+    for (const auto event : {events.begin(), dated, rough, close}) {
         if (event != events.end())
             widest = std::max(widest, fontMetrics().horizontalAdvance(shortEventBeginText(*event)));
     }
@@ -280,8 +286,11 @@ ListCell EventList::cellOf(const QByteArray &id, int column) const
     const TimelineEvent *const event = eventOf(id);
     if (!event)
         return {};
-    if (column == Time)
-        return {.text = shortEventBeginText(*event), .toolTip = eventBeginText(*event)};
+    if (column == Time) {
+        const bool isSpan = event->earliest != 0 && event->latest - event->earliest > exactEventSpan;
+        const QString whole = eventBeginText(*event);
+        return {.text = shortEventBeginText(*event), .second = isSpan ? whole : QString(), .toolTip = whole};
+    }
     if (column == Revision) {
         if (event->firstRevision == 0)
             return {};
@@ -295,7 +304,7 @@ ListCell EventList::cellOf(const QByteArray &id, int column) const
         return {.text = text.source, .tone = Tone::Muted};
     const bool isCritical = text.severity == EventText::Severity::Critical;
     QStringList details;
-    if (event->earliest != 0 && !hasCloseTime(*event))
+    if (event->earliest != 0 && !event->hasCloseTime())
         details += eventBeginText(*event);
     if (!text.detail.isEmpty())
         details += text.detail;

@@ -80,12 +80,6 @@ std::optional<Tone> eventTone(EventText::Severity severity)
     return severity == EventText::Severity::Critical ? Tone::Error : Tone::Warning;
 }
 
-bool hasCloseTime(const TimelineEvent &event)
-{
-    constexpr qint64 close = 15'000;
-    return event.earliest != 0 && event.latest - event.earliest <= close;
-}
-
 TimeSpan extentOf(const TimelineEvent &event)
 {
     return {event.earliest != 0 ? event.earliest : event.latest, std::max(event.latest, event.end)};
@@ -100,8 +94,11 @@ QString shortEventBeginText(const TimelineEvent &event)
 {
     if (event.latest == 0)
         return EventLook::tr("no time");
-    return hasCloseTime(event) ? momentText(event.latest)
-                               : EventLook::tr("before %1").arg(momentText(event.latest));
+    if (!event.hasCloseTime())
+        return EventLook::tr("before %1").arg(momentText(event.latest));
+    return event.latest - event.earliest <= exactEventSpan
+               ? momentText(event.time())
+               : QStringLiteral("≈ %1").arg(momentText(event.time()));
 }
 
 QString spanEndText(TimeSpan span)

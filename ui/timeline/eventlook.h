@@ -13,17 +13,17 @@ namespace etcdscope {
 
 // What the charts, the list and the page of an event have in common.
 
+constexpr qint64 exactEventSpan = 2'000; ///< a begin that is known this well is shown as exact
+
 [[nodiscard]] Glyph eventGlyph(const TimelineEvent &event, EventText::Severity severity);
 /// Empty for a usual event.
 [[nodiscard]] std::optional<Tone> eventTone(EventText::Severity severity);
 
-/// Whether its begin is known as well as the members are asked, so that one time can stand for it.
-[[nodiscard]] bool hasCloseTime(const TimelineEvent &event);
 /// From its earliest begin to its end.
 [[nodiscard]] TimeSpan extentOf(const TimelineEvent &event);
 /// When it began, with all that is uncertain: "between 12:10:00 and 13:05:00", "before 08:52:10".
 [[nodiscard]] QString eventBeginText(const TimelineEvent &event);
-/// For a column: "14:08:41", or "before 13:05:00" unless hasCloseTime().
+/// For a column: "14:08:41", "≈ 14:08:41" unless it is exact to 2 s, or "before 13:05:00".
 [[nodiscard]] QString shortEventBeginText(const TimelineEvent &event);
 /// "r 9,397,967"
 [[nodiscard]] QString revisionLabel(qint64 revision);

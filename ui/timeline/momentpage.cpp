@@ -21,6 +21,7 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <chrono>
 
 namespace etcdscope {
@@ -101,11 +102,17 @@ void MomentPage::presentEvent(const TimelineEvent &event, const TimelineEvent *n
         return Fact{words, revisionLabel(number), m_past.whyNot(number, event.latest).isEmpty() ? number : 0};
     };
     const QString alone = QStringLiteral("%1");
-    QList<Fact> facts{{alone, eventBeginText(event)}};
+    const bool lasts = event.isOngoing || event.end / 1'000 > event.latest / 1'000;
+    const bool beginsInSpan = event.earliest / 1'000 != event.latest / 1'000;
+    QList<Fact> facts{{lasts && beginsInSpan ? tr("began %1") : alone, eventBeginText(event)}};
     if (event.isOngoing)
         facts += Fact{tr("last seen at %1"), spanEndText(extentOf(event))};
-    else if (event.end / 1'000 > event.latest / 1'000)
-        facts += Fact{tr("to %1", "the end of a span"), spanEndText({event.latest, event.end})};
+    else if (lasts)
+        facts += Fact{event.ending() == TimelineEvent::Ending::AtTheLatest ? tr("ended by %1")
+                      : event.ending() == TimelineEvent::Ending::OrLater   ? tr("lasted at least until %1")
+                      : beginsInSpan                                       ? tr("ended at %1")
+                                                                           : tr("to %1", "the end of a span"),
+                      spanEndText({event.latest, event.end})};
     if (event.firstRevision != 0)
         facts += revision(alone, event.firstRevision);
     if (event.firstRevision != 0 && event.lastRevision > event.firstRevision)
@@ -124,10 +131,9 @@ void MomentPage::presentEvent(const TimelineEvent &event, const TimelineEvent *n
         lines += text.sentence;
     // Only where it is certain which came first.
     constexpr qint64 soon = 5 * 60'000;
-    const qint64 end = extentOf(event).end;
-    if (next && !event.isOngoing && hasCloseTime(event) && hasCloseTime(*next) && next->earliest >= end &&
-        next->latest - end <= soon) {
-        const std::chrono::seconds later((next->latest - end + 999) / 1'000);
+    if (next && event.hasCloseTime() && next->hasCloseTime() && next->earliest >= event.latest &&
+        next->time() - event.time() <= soon) {
+        const std::chrono::seconds later(std::max<qint64>(next->time() / 1'000 - event.time() / 1'000, 1));
         lines += tr("About %1 later: %2").arg(formatDuration(later), EventText::of(*next).title);
     }
     if (event.file.isEmpty() || text.source != event.file)

@@ -190,7 +190,7 @@ void TimelineCharts::placeMarks()
         const auto [known, isNew] = severities.try_emplace({event.kind, event.source, event.isOngoing});
         if (isNew)
             known->second = EventText::of(event).severity;
-        const double x = line.xOf(event.latest);
+        const double x = line.xOf(event.time());
         // A count needs more room than a glyph.
         if (m_marks.empty() ||
             x - m_marks.back().x >= distance * (m_marks.back().last > m_marks.back().first ? 1.6 : 1.2))
@@ -427,7 +427,7 @@ void TimelineCharts::stepToEvent(bool isForward)
     const qint64 time = cursorTime() != 0 ? cursorTime() : m_excerpt->span.end;
     const TimelineEvent *const selected = selectedEvent();
     const auto later =
-        std::ranges::partition_point(events, [time](const TimelineEvent &one) { return one.latest <= time; });
+        std::ranges::partition_point(events, [time](const TimelineEvent &one) { return one.time() <= time; });
     const qint64 next = selected ? selected - events.data() + (isForward ? 1 : -1)
                                  : later - events.begin() - (isForward ? 0 : 1);
     if (next < 0 || size_t(next) >= events.size())

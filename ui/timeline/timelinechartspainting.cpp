@@ -121,7 +121,7 @@ void TimelineCharts::paintBands(QPainter &painter) const
     // Opaque, because each member raises the same alarm.
     for (const TimelineEvent &event : m_excerpt->events) {
         if (event.kind == TimelineEvent::Kind::AlarmRaised && event.latest != 0)
-            painter.fillRect(band({event.latest, extentOf(event).end}, 2),
+            painter.fillRect(band({event.time(), extentOf(event).end}, 2),
                              toneBackground(palette(), Tone::Error));
     }
     painter.setFont(smallFont());

@@ -312,13 +312,13 @@ void TimelinePage::showSelection()
     const TimelineEvent *const event = m_list->selected();
     if (event)
         m_chosenTime = 0;
-    const qint64 time = event ? event->latest : m_chosenTime;
+    const qint64 time = event ? event->time() : m_chosenTime;
     const RevisionClock *const clock = sources().clock;
     const RevisionClock::Revisions then = clock && time != 0
                                               ? clock->revisionAt(time).value_or(RevisionClock::Revisions())
                                               : RevisionClock::Revisions();
     m_revision = event && event->firstRevision != 0 ? event->firstRevision
-                 : !event || hasCloseTime(*event)   ? then.lowest
+                 : !event || event->hasCloseTime()  ? then.lowest
                                                     : 0;
     // The first revision of such an event has changed keys already, and they may be wanted back.
     const bool isBefore = event && isChangeOfKeys(*event);
@@ -334,7 +334,7 @@ void TimelinePage::showSelection()
     m_page->setWhyNoKeys(whyNot);
     if (event) {
         const std::vector<TimelineEvent> &events = m_excerpt->events;
-        const auto next = std::ranges::upper_bound(events, extentOf(*event).end, {}, &TimelineEvent::latest);
+        const auto next = std::ranges::upper_bound(events, event->latest, {}, &TimelineEvent::time);
         m_page->presentEvent(*event, next == events.end() ? nullptr : &*next);
     } else if (time != 0) {
         m_page->presentTime(time, then.lowest, then.highest);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/logs/logdigest.h"
 #include "core/store/leases.h"
+#include "core/timeline/timelineexcerpt.h"
 #include "core/timeline/timelinerecorder.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/timeline/outsideworld.h"
@@ -288,6 +289,11 @@ private:
     [[nodiscard]] static QString nameOf(int index) { return u"m%1"_s.arg(index + 1); }
     [[nodiscard]] EtcdServer &member(int index) const { return m_cluster->at(index); }
     [[nodiscard]] const std::vector<TimelineEvent> &events() const { return m_recorder->timeline().events(); }
+    [[nodiscard]] std::vector<TimelineEvent> shownEvents() const
+    {
+        const TimelineSources sources{&m_recorder->timeline()};
+        return excerptOf(sources, wholeSpanOf(sources), 1).events;
+    }
 
     void beginStep()
     {
@@ -313,19 +319,22 @@ private:
     {
         const auto isSettled = [this](const Truth &truth) {
             return truth.step != m_step || truth.isOptional ||
-                   std::ranges::any_of(events(),
+                   std::ranges::any_of(shownEvents(),
                                        [&](const TimelineEvent &one) { return matches(one, truth); });
         };
         (void)QTest::qWaitFor([&] { return std::ranges::all_of(m_truths, isSettled); }, 20'000);
     }
 
+    /// The tolerance is for the time that is shown. One end of its span can be a whole round further off.
     [[nodiscard]] static bool matches(const TimelineEvent &event, const Truth &truth)
     {
         return event.kind == truth.kind && event.source != TimelineEvent::Source::You &&
                (truth.member.isEmpty() || event.member == truth.member) &&
                (truth.key.isEmpty() || event.key.startsWith(truth.key)) &&
                (truth.count == 0 || event.count == truth.count) && event.latest >= truth.begin - 1'000 &&
-               event.earliest >= truth.begin - tolerance && event.latest <= truth.end + tolerance;
+               event.earliest != 0 &&
+               (event.hasCloseTime() ? event.time() : event.earliest) >= truth.begin - tolerance &&
+               event.time() <= truth.end + tolerance;
     }
 
     /// Each event uses up one truth, so a second event for the same thing is a fault too.
@@ -333,8 +342,11 @@ private:
     {
         QStringList faults;
         std::vector<Truth> left = m_truths;
+        // A step can begin within the span of the one before. Then only the order of noticing is certain.
+        std::vector<TimelineEvent> noticed = shownEvents();
+        std::ranges::stable_sort(noticed, {}, &TimelineEvent::latest);
         int step = 0;
-        for (const TimelineEvent &event : events()) {
+        for (const TimelineEvent &event : noticed) {
             const auto truth =
                 std::ranges::find_if(left, [&](const Truth &one) { return matches(event, one); });
             if (truth == left.end()) {

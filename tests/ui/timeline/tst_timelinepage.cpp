@@ -161,6 +161,25 @@ private slots:
                 w->says("timelineChart1", other.toUtf8()));
     }
 
+    void anOutageShowsWhatIsUncertain()
+    {
+        openTimeline();
+        const qint64 begin = QDateTime::currentMSecsSinceEpoch() - minute;
+        timeline().add({.kind = TimelineEvent::Kind::MemberStopped,
+                        .earliest = begin - 2'000,
+                        .latest = begin + 2'000,
+                        .end = begin + 15'000,
+                        .member = u"gone"_s,
+                        .formerWords = u"over"_s});
+        addDeletion(begin + 25'000, "/next/");
+        ETCDSCOPE_SOON(w->select("timelineEvents", "gone"));
+        const QModelIndex time = w->part<QTableView>("timelineEvents")->currentIndex().siblingAtColumn(0);
+        QCOMPARE(time.data().toString(), u"≈ %1"_s.arg(momentText(begin)));
+        QVERIFY(time.data(Qt::AccessibleTextRole).toString().contains(u"between"));
+        ETCDSCOPE_SOON(w->says("timelineText", "About 25"));
+        QVERIFY(w->says("timelineFacts", "began") && w->says("timelineFacts", "ended by"));
+    }
+
     void keysAtThisTimeEndWithACompaction()
     {
         openTimeline();

@@ -74,6 +74,8 @@ private slots:
         c->run();
         QCOMPARE(told(), u"alarm m1, returned m3, cleared"_s);
         QCOMPARE(noted(1).seconds, 0);
+        QCOMPARE(noted(0).end, noted(2).latest);
+        QVERIFY(noted(0).ending() == TimelineEvent::Ending::AtTheLatest);
     }
 
     void aKilledLeader()
@@ -349,6 +351,7 @@ private slots:
         for (size_t i = 2; i < 7; ++i)
             QVERIFY(noted(i).earliest <= leftAt && noted(i).latest >= leftAt + 3'600'000);
         QVERIFY(noted(1).end <= leftAt && noted(5).firstRevision == 0);
+        QVERIFY(noted(1).ending() == TimelineEvent::Ending::OrLater);
         QCOMPARE(c->timeline->seen().size(), 2);
     }
 

@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/timeline/eventtimes.h"
+
+#include "core/keys/revisionclock.h"
+#include "core/timeline/timeline.h"
+#include "core/timeline/timelineexcerpt.h"
+
+#include <QString>
+
+#include <algorithm>
+#include <cstddef>
+#include <iterator>
+
+namespace etcdscope {
+
+namespace {
+
+/// Bounds the work where a log has thousands of events within seconds.
+constexpr size_t maxEventNeighbours = 32;
+
+bool usuallyPrecedes(const TimelineEvent &first, const TimelineEvent &second)
+{
+    using enum TimelineEvent::Kind;
+    const bool isSameMember = first.member == second.member;
+    switch (first.kind) {
+    case Stopping:
+        return second.kind == MemberStopped && isSameMember;
+    case MemberStopped:
+        return second.kind == LeaderLost || (second.kind == Election && !isSameMember) ||
+               (second.kind == LeaderChanged && second.words == first.member);
+    case LeaderLost:
+        return second.kind == LeaderChanged && first.latest <= second.latest;
+    case MemberRestarted:
+        return second.kind == VersionChanged && isSameMember;
+    case Burst:
+        return second.kind == QuotaPassed || second.kind == AlarmRaised;
+    case QuotaPassed:
+        return second.kind == AlarmRaised;
+    case Compacted:
+        return second.kind == Defragmented || second.kind == AlarmCleared;
+    case Defragmented:
+        return second.kind == AlarmCleared;
+    default:
+        return false;
+    }
+}
+
+/// Moves the likely times, each within its span. Returns whether it did.
+bool putInUsualOrder(TimelineEvent &first, TimelineEvent &second)
+{
+    if (first.likely < second.likely || first.earliest >= second.latest || !first.hasCloseTime() ||
+        !second.hasCloseTime() || !usuallyPrecedes(first, second))
+        return false;
+    first.likely = std::max(first.earliest, second.likely - 1);
+    second.likely = std::max(second.likely, first.likely + 1);
+    return true;
+}
+
+void sortByLikelyTimes(std::vector<TimelineEvent> &events)
+{
+    for (TimelineEvent &event : events)
+        event.likely = event.hasCloseTime() ? (event.earliest + event.latest) / 2 : event.latest;
+    constexpr int longestChain = 3;
+    bool hasMoved = true;
+    for (int round = 0; hasMoved; ++round) {
+        if (!std::ranges::is_sorted(events, {}, &TimelineEvent::likely))
+            std::ranges::stable_sort(events, {}, &TimelineEvent::likely);
+        hasMoved = false;
+        for (size_t i = 0; i < events.size() && round < longestChain; ++i) {
+            for (size_t k = i + 1; k < std::min(events.size(), i + maxEventNeighbours) &&
+                                   events[k].likely - events[i].likely <= 2 * TimelineEvent::closeSpan;
+                 ++k)
+                hasMoved |= putInUsualOrder(events[k], events[i]);
+        }
+    }
+}
+
+bool tellsTheEndOf(const TimelineEvent &event, const TimelineEvent &lasting)
+{
+    using enum TimelineEvent::Kind;
+    return (lasting.kind == LeaderLost && event.kind == LeaderChanged) ||
+           (lasting.kind == MemberStopped && event.kind == MemberRestarted &&
+            event.member == lasting.member) ||
+           (lasting.kind == AlarmRaised && event.kind == AlarmCleared && event.words == lasting.words);
+}
+
+void takeEndsFromLogs(std::vector<TimelineEvent> &events)
+{
+    for (TimelineEvent &lasting : events) {
+        if (lasting.isOngoing || lasting.ending() != TimelineEvent::Ending::AtTheLatest)
+            continue;
+        auto one = std::ranges::upper_bound(events, lasting.end, {}, &TimelineEvent::likely);
+        for (size_t i = 0; i < maxEventNeighbours && one != events.begin(); ++i) {
+            --one;
+            if (one->likely <= std::max(lasting.latest, lasting.end - TimelineEvent::closeSpan))
+                break;
+            if (!tellsTheEndOf(*one, lasting))
+                continue;
+            if (!one->file.isEmpty() && one->earliest == one->latest) {
+                lasting.end = one->latest;
+                lasting.formerWords = QStringLiteral("logged");
+            }
+            break;
+        }
+    }
+}
+
+void takeRevisionsFromClock(std::vector<TimelineEvent> &events, const RevisionClock &clock, qint64 restoredAt)
+{
+    const std::vector<RevisionClock::Mark> &marks = clock.marks();
+    const auto lowestAt = [&](qint64 time, bool isWatched) -> qint64 {
+        const auto later = std::ranges::upper_bound(marks, time, {}, &RevisionClock::Mark::seenBy);
+        // A log may go on for long after the last mark.
+        if (later == marks.begin() || time <= restoredAt || (!isWatched && !clock.revisionAt(time)))
+            return 0;
+        // The clock keeps the former history until the keys have noticed the restore too.
+        const RevisionClock::Mark &mark = *std::prev(later);
+        return std::max(marks.back().seenBy, marks.back().notBeyondAt) < restoredAt ? 0 : mark.revision;
+    };
+    for (TimelineEvent &event : events) {
+        if (event.source == TimelineEvent::Source::Watch || event.kind == TimelineEvent::Kind::OwnWrites)
+            continue;
+        const bool isWatched = event.source != TimelineEvent::Source::Log;
+        event.firstRevision = event.hasCloseTime() ? lowestAt(event.likely, isWatched) : 0;
+        event.lastRevision = event.firstRevision == 0 || event.end <= event.latest
+                                 ? event.firstRevision
+                                 : std::max(event.firstRevision, lowestAt(event.end, isWatched));
+    }
+}
+
+} // namespace
+
+void settleEventTimes(std::vector<TimelineEvent> &events, const TimelineSources &sources)
+{
+    sortByLikelyTimes(events);
+    takeEndsFromLogs(events);
+    if (!sources.clock)
+        return;
+    qint64 restoredAt = 0;
+    if (sources.timeline) {
+        for (const TimelineEvent &event : sources.timeline->events())
+            restoredAt = event.kind == TimelineEvent::Kind::Restored ? event.latest : restoredAt;
+    }
+    takeRevisionsFromClock(events, *sources.clock, restoredAt);
+}
+
+} // namespace etcdscope
