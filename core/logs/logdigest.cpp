@@ -101,6 +101,8 @@ public:
         m_events.finish(m_writers, digest);
         for (size_t file = 0; file < digest.files.size(); ++file)
             digest.files[file].members = m_writers.membersIn(int(file));
+        for (const auto &[later, earlier] : m_writers.overlappingFiles())
+            digest.files[later].overlaps = digest.files[earlier].path;
     }
 
 private:
@@ -161,14 +163,21 @@ LogDigest digestOfSources(const std::vector<LogSource> &sources, const LogOption
     LogDigest digest;
     LogDigester digester(options);
     QByteArrayList heads; // they spare opening each log again for each other one
+    const auto isCancelled = [&options] { return options.isCancelled && *options.isCancelled; };
+    for (const LogSource &source : sources)
+        heads.append(sources.size() > 1 && !isCancelled() ? headOfLog(source, 1'024) : QByteArray());
+    const auto isInAnother = [&](size_t one) {
+        for (size_t other = 0; other < sources.size() && !isCancelled(); ++other) {
+            if (other == one || !heads[qsizetype(other)].startsWith(heads[qsizetype(one)]))
+                continue;
+            const LogLikeness likeness = likenessOfLogs(sources[one], sources[other], options);
+            if (likeness == LogLikeness::Start || (likeness == LogLikeness::Same && other < one))
+                return true;
+        }
+        return false;
+    };
     for (size_t i = 0; i < sources.size(); ++i) {
-        const bool isCancelled = options.isCancelled && *options.isCancelled;
-        heads.append(sources.size() > 1 && !isCancelled ? headOfLog(sources[i], 1'024) : QByteArray());
-        const auto isOriginal = [&](const LogFileFacts &file) {
-            return heads[qsizetype(file.source)] == heads.last() &&
-                   areSameLog(sources[file.source], sources[i], options);
-        };
-        if (isCancelled || std::ranges::none_of(digest.files, isOriginal)) {
+        if (!isInAnother(i)) {
             digest.files.push_back(digester.read(sources[i]));
             digest.files.back().source = i;
         } else if (options.bytesRead) {

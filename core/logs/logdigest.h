@@ -111,7 +111,7 @@ struct LogSource
 struct LogFileFacts
 {
     QString path = {};
-    size_t source = 0; ///< its place among the logs that were given; a copy of an earlier one has no facts
+    size_t source = 0; ///< its place among the logs that were given; one that is left out has no facts
     std::optional<TextFault> fault = {}; ///< what was read before it still counts
     qint64 lines = 0;                    ///< without blank ones
     qint64 notUnderstood = 0;
@@ -120,6 +120,9 @@ struct LogFileFacts
     bool isZoneAssumed = false;
     bool lacksYear = false; ///< some lines have no time because their frame names no year
     QStringList members = {};
+    /// The path of an earlier log that overlaps this one in time and is of the same member, or may be because
+    /// one of them names none. What both tell of counts twice.
+    QString overlaps = {};
 };
 
 /// What some logs say together. Its size is bounded, whatever theirs is.
@@ -155,7 +158,8 @@ struct LogOptions
         {}; ///< slow requests of other times are ignored; all members count
 };
 
-/// Reads files, packed or not. No line is fatal, whatever its bytes or its length. Blocks.
+/// Reads files, packed or not. No line is fatal, whatever its bytes or its length. A log is left out if
+/// its text is that of an earlier one, or the start of a longer one. Blocks.
 [[nodiscard]] LogDigest digestOfLogs(const QStringList &paths, const LogOptions &options = {});
 [[nodiscard]] LogDigest digestOfSources(const std::vector<LogSource> &sources,
                                         const LogOptions &options = {});

@@ -160,12 +160,12 @@ QByteArray headOfLog(const LogSource &source, qsizetype size)
     return inputOfLog(source, {}).peek(size);
 }
 
-bool areSameLog(const LogSource &one, const LogSource &other, const LogOptions &options)
+LogLikeness likenessOfLogs(const LogSource &one, const LogSource &other, const LogOptions &options)
 {
     if (!one.text && !other.text) {
         const QString file = QFileInfo(one.path).canonicalFilePath();
         if (one.path == other.path || (!file.isEmpty() && file == QFileInfo(other.path).canonicalFilePath()))
-            return true;
+            return LogLikeness::Same;
     }
     TextInput first = inputOfLog(one, options);
     TextInput second = inputOfLog(other, options);
@@ -175,11 +175,15 @@ bool areSameLog(const LogSource &one, const LogSource &other, const LogOptions &
         while (ahead.size() < piece.size() && !second.peek(1).isEmpty())
             ahead += second.read();
         if (!ahead.startsWith(piece))
-            return false;
+            return LogLikeness::Different;
         ahead = ahead.sliced(piece.size());
         hasText = true;
     }
-    return hasText && ahead.isEmpty() && second.read().isEmpty() && !first.fault() && !second.fault();
+    if (!hasText || first.fault())
+        return LogLikeness::Different;
+    if (!ahead.isEmpty() || !second.read().isEmpty())
+        return LogLikeness::Start;
+    return second.fault() ? LogLikeness::Different : LogLikeness::Same;
 }
 
 qint64 sizeOfLog(const LogSource &source)

@@ -16,8 +16,16 @@ readLogFile(const LogSource &source, const LogOptions &options,
 
 /// The first `size` bytes of its text, or fewer. Blocks.
 [[nodiscard]] QByteArray headOfLog(const LogSource &source, qsizetype size);
-/// Whether the two are one file, or have the same text, however they are packed. Blocks.
-[[nodiscard]] bool areSameLog(const LogSource &one, const LogSource &other, const LogOptions &options);
+
+enum class LogLikeness {
+    Different, ///< also where the one is empty or damaged
+    Same,      ///< they are one file, or have the same text
+    Start,     ///< the other has all text of the one, and goes on
+};
+
+/// Compares texts, however they are packed. Blocks.
+[[nodiscard]] LogLikeness likenessOfLogs(const LogSource &one, const LogSource &other,
+                                         const LogOptions &options);
 /// In bytes, as it is stored. Blocks.
 [[nodiscard]] qint64 sizeOfLog(const LogSource &source);
 /// Whether its start has a line that only etcd writes, in any frame and packing that is read here. Blocks.

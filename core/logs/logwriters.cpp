@@ -3,6 +3,7 @@
 
 #include <QFileInfo>
 
+#include <algorithm>
 #include <map>
 #include <tuple>
 #include <utility>
@@ -52,6 +53,10 @@ int LogWriters::writerOf(const LogLine &line)
         writer.name = name;
     if (line.memberId != 0)
         writer.id = line.memberId;
+    if (line.time) {
+        writer.begin = std::min(writer.begin, *line.time + (line.hasFraction ? 0 : 999));
+        writer.end = std::max(writer.end, *line.time);
+    }
     return number;
 }
 
@@ -125,6 +130,36 @@ QStringList LogWriters::membersIn(int file) const
             names.append(name);
     }
     return names;
+}
+
+std::map<int, int> LogWriters::overlappingFiles() const
+{
+    std::map<QString, std::map<int, Writer>> members; // by name and file, with all runs as one
+    for (const Writer &writer : m_writers) {
+        if (writer.end == 0)
+            continue;
+        Writer &runs = members[knownNameOf(writer)].try_emplace(writer.file, writer).first->second;
+        runs.begin = std::min(runs.begin, writer.begin);
+        runs.end = std::max(runs.end, writer.end);
+        runs.id = runs.id == writer.id ? runs.id : 0;
+    }
+    std::map<int, int> overlaps;
+    const auto compare = [&overlaps](const std::map<int, Writer> &some, const std::map<int, Writer> &others) {
+        for (const auto &[file, one] : some) {
+            for (const auto &[otherFile, other] : others) {
+                if (file != otherFile && one.begin < other.end && other.begin < one.end &&
+                    (one.id == other.id || one.id == 0 || other.id == 0))
+                    overlaps.try_emplace(std::max(file, otherFile), std::min(file, otherFile));
+            }
+        }
+    };
+    for (const auto &[name, files] : members)
+        compare(files, files);
+    if (const auto nameless = members.find({}); nameless != members.end()) {
+        for (const auto &[name, files] : members)
+            compare(nameless->second, files);
+    }
+    return overlaps;
 }
 
 } // namespace etcdscope

@@ -8,6 +8,8 @@
 #include <QString>
 #include <QStringList>
 
+#include <limits>
+#include <map>
 #include <vector>
 
 namespace etcdscope {
@@ -33,6 +35,8 @@ public:
     [[nodiscard]] QString fileNameOf(int writer) const;
     /// Files are numbered from 0 as they were begun.
     [[nodiscard]] QStringList membersIn(int file) const;
+    /// For each file that has one, an earlier file as in LogFileFacts::overlaps. Touching is no overlap.
+    [[nodiscard]] std::map<int, int> overlappingFiles() const;
 
 private:
     struct Writer
@@ -43,6 +47,8 @@ private:
         quint64 id = 0;
         int member = 0;
         bool hasStarted = false;
+        qint64 begin = std::numeric_limits<qint64>::max(); // it has certainly begun to write by then
+        qint64 end = 0;
     };
 
     [[nodiscard]] QString knownNameOf(const Writer &writer) const;

@@ -28,6 +28,8 @@ void LogSet::addFiles(const QStringList &paths)
         const QString whole = QDir::cleanPath(QFileInfo(path).absoluteFilePath());
         if (std::ranges::find(m_wanted, whole, &LogSource::path) == m_wanted.end())
             m_wanted.push_back({.path = whole});
+        else if (std::ranges::find(m_sources, whole, &LogSource::path) != m_sources.end())
+            m_wantedRepeats.append(whole);
     }
     if (!paths.isEmpty())
         read();
@@ -66,6 +68,7 @@ void LogSet::stop()
         return;
     cancel();
     m_wanted = m_sources;
+    m_wantedRepeats.clear();
     emit changed();
 }
 
@@ -108,6 +111,7 @@ void LogSet::finish(const std::shared_ptr<const LogDigest> &digest)
     m_digest = digest;
     m_sources.clear();
     m_copies.clear();
+    m_repeats = std::exchange(m_wantedRepeats, {});
     for (size_t i = 0; i < m_wanted.size(); ++i) {
         if (m_sources.size() < digest->files.size() && digest->files[m_sources.size()].source == i)
             m_sources.push_back(m_wanted[i]);

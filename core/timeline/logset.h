@@ -40,8 +40,10 @@ public:
     [[nodiscard]] std::shared_ptr<const LogDigest> digest() const { return m_digest; }
     /// One for each of the digest's `files`, in their order.
     [[nodiscard]] const std::vector<LogSource> &sources() const { return m_sources; }
-    /// The paths that the last reading left out because they have the same text as another log.
+    /// The paths that the last reading left out because another log has all of their text.
     [[nodiscard]] const QStringList &copies() const { return m_copies; }
+    /// The paths that were there already when they were added for the last reading.
+    [[nodiscard]] const QStringList &repeats() const { return m_repeats; }
 
 signals:
     /// isReading() or digest() has changed.
@@ -56,6 +58,8 @@ private:
     std::vector<LogSource> m_wanted; // the same, with the changes that are being read
     std::shared_ptr<const LogDigest> m_digest;
     QStringList m_copies;
+    QStringList m_repeats;
+    QStringList m_wantedRepeats;                       // of the reading
     LogOptions m_options;                              // of the reading
     std::shared_ptr<std::atomic<qint64>> m_totalBytes; // of the reading
     Call<void> m_reading;

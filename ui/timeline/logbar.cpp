@@ -27,6 +27,7 @@
 #include <chrono>
 #include <memory>
 #include <utility>
+#include <vector>
 
 namespace etcdscope {
 
@@ -47,11 +48,18 @@ QToolButton *newLogButton(const QString &name, QWidget *parent)
     return button;
 }
 
-QIcon iconOfLog(const LogFileFacts &file)
+/// That of the worst.
+QIcon iconOfLogs(const std::vector<LogFileFacts> &files)
 {
-    return glyphIcon(!LogDialog::problemOf(file).isEmpty()    ? Glyph::Error
-                     : !LogDialog::questionOf(file).isEmpty() ? Glyph::Warning
-                                                              : Glyph::File);
+    return glyphIcon(!std::ranges::all_of(files, &QString::isEmpty, &LogDialog::problemOf)    ? Glyph::Error
+                     : !std::ranges::all_of(files, &QString::isEmpty, &LogDialog::questionOf) ? Glyph::Warning
+                                                                                              : Glyph::File);
+}
+
+QString repeatSentence(const QString &path)
+{
+    return LogBar::tr("%1 had been added before. It was read again, and counts once.")
+        .arg(LogDialog::nameOf(path));
 }
 
 } // namespace
@@ -146,12 +154,19 @@ void LogBar::refresh()
     if (isReading) {
         m_clock.start(std::chrono::milliseconds(100));
         m_message->dismiss();
+        m_oldProblems.clear();
+        if (const std::shared_ptr<const LogDigest> digest = m_logs.digest()) {
+            for (const LogFileFacts &file : digest->files)
+                m_oldProblems.insert(LogDialog::problemOf(file));
+        }
         return;
     }
     m_clock.stop();
     // A log that is removed and added again is asked about again.
     if (m_logs.sources().empty())
         m_closedMessages.clear();
+    for (const QString &path : m_logs.repeats())
+        m_closedMessages.remove(repeatSentence(path));
     showChips();
     showNextMessage();
 }
@@ -173,13 +188,13 @@ void LogBar::showChips()
         const auto fill = [this](QMenu &menu) {
             for (size_t index = 0; index < m_logs.sources().size(); ++index) {
                 const LogFileFacts &file = m_logs.digest()->files[index];
-                menu.addAction(iconOfLog(file), withPlainAmpersands(LogDialog::nameOf(file.path)), this,
+                menu.addAction(iconOfLogs({file}), withPlainAmpersands(LogDialog::nameOf(file.path)), this,
                                [this, path = file.path] { showDetails(path); });
             }
         };
         auto *const all = new MenuButton(u"logChips"_s, fill, this);
         all->setWords(tr("%n log(s)", nullptr, int(count)));
-        all->setIcon(glyphIcon(Glyph::File));
+        all->setIcon(iconOfLogs(m_logs.digest()->files));
         m_chips->addWidget(all);
     }
     // New widgets would come last in the order of Tab. Each one is put just before Stop.
@@ -205,7 +220,7 @@ void LogBar::addChip(size_t index)
     chip->setAutoFillBackground(true);
 
     QToolButton *const open = newLogButton(u"logChip"_s, chip);
-    open->setIcon(iconOfLog(file));
+    open->setIcon(iconOfLogs({file}));
     open->setText(withPlainAmpersands(
         fontMetrics().elidedText(name, Qt::ElideMiddle, 16 * fontMetrics().averageCharWidth())));
     open->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
@@ -243,26 +258,43 @@ void LogBar::showNextMessage()
     m_message->dismiss();
     if (!digest)
         return;
-    for (const LogFileFacts &file : digest->files) {
-        if (tell(MessageBar::Severity::Error, LogDialog::problemOf(file))) {
-            connect(
-                m_message->addButton(tr("Remove"), u"logMessageRemove"_s), &QPushButton::clicked, this,
-                [this, path = file.path] { m_logs.remove(path); }, Qt::QueuedConnection);
-            return;
+    const auto tellProblem = [&](bool isOld) {
+        for (const LogFileFacts &file : digest->files) {
+            const QString problem = LogDialog::problemOf(file);
+            if (m_oldProblems.contains(problem) == isOld && tell(MessageBar::Severity::Error, problem)) {
+                connect(
+                    m_message->addButton(tr("Remove"), u"logMessageRemove"_s), &QPushButton::clicked, this,
+                    [this, path = file.path] { m_logs.remove(path); }, Qt::QueuedConnection);
+                return true;
+            }
         }
-    }
+        return false;
+    };
+    const auto ask = [&](bool hasOverlap) {
+        for (const LogFileFacts &file : digest->files) {
+            if (file.overlaps.isEmpty() != hasOverlap &&
+                tell(MessageBar::Severity::Warning, LogDialog::questionOf(file))) {
+                connect(m_message->addButton(tr("Specify…"), u"logMessageSpecify"_s), &QPushButton::clicked,
+                        this, [this, path = file.path] { showDetails(path); });
+                return true;
+            }
+        }
+        return false;
+    };
+    if (tellProblem(false))
+        return;
     for (const QString &copy : m_logs.copies()) {
-        if (tell(MessageBar::Severity::Information,
-                 tr("%1 has the same text as another log, and was left out.").arg(LogDialog::nameOf(copy))))
+        if (tell(
+                MessageBar::Severity::Information,
+                tr("%1 was left out, because another log has all of its text.").arg(LogDialog::nameOf(copy))))
             return;
     }
-    for (const LogFileFacts &file : digest->files) {
-        if (tell(MessageBar::Severity::Warning, LogDialog::questionOf(file))) {
-            connect(m_message->addButton(tr("Specify…"), u"logMessageSpecify"_s), &QPushButton::clicked, this,
-                    [this, path = file.path] { showDetails(path); });
+    for (const QString &path : m_logs.repeats()) {
+        if (tell(MessageBar::Severity::Information, repeatSentence(path)))
             return;
-        }
     }
+    if (!tellProblem(true) && !ask(true))
+        ask(false);
 }
 
 void LogBar::showDetails(const QString &path)

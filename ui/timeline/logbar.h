@@ -56,6 +56,7 @@ private:
     MessageBar *m_message;
     QTimer m_clock;
     QSet<QString> m_closedMessages;
+    QSet<QString> m_oldProblems; // from before the last reading; they do not hide its news
 };
 
 } // namespace etcdscope

@@ -148,6 +148,10 @@ QString LogDialog::questionOf(const LogFileFacts &file)
 {
     const QString name = nameOf(file.path);
     QStringList sentences;
+    if (!file.overlaps.isEmpty())
+        sentences +=
+            tr("%1 and %2 overlap in time and seem to be of one member. What both tell of may count twice.")
+                .arg(nameOf(file.overlaps), name);
     if (file.lines > file.notUnderstood && file.members.isEmpty())
         sentences += tr("%1 does not say which member wrote it.").arg(name);
     if (file.lacksYear)

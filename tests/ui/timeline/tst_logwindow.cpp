@@ -105,13 +105,31 @@ private Q_SLOTS:
         drop(run.window, {one, two + u".gz"_s});
         QTRY_COMPARE(logsIn(run), 2U);
         drop(run.window, {one, write(u"copy.log"_s, logOfMember("two", {"b"}))});
-        QTRY_COMPARE(run.said(), u"copy.log has the same text as another log, and was left out."_s);
+        QTRY_COMPARE(run.said(), u"copy.log was left out, because another log has all of its text."_s);
         QCOMPARE(logsIn(run), 2U);
         QCOMPARE(run.window->tabs().size(), 1);
         click(*run.window, u"logChipRemove"_s);
         QTRY_COMPARE(logsIn(run), 1U);
         click(*run.window, u"logChipRemove"_s);
         QVERIFY(!run.window->findChild<LogTab *>()->logs().digest());
+    }
+
+    void newsComeBeforeOldProblems()
+    {
+        const QTemporaryDir state;
+        const ProgramRun run(state);
+        const QString one = write(u"one.log"_s, logOfMember("one", {"a", "b"}));
+        drop(run.window, {one});
+        QTRY_COMPARE(logsIn(run), 1U);
+        LogSet &logs = run.window->findChild<LogTab *>()->logs();
+        logs.addFiles({write(u"part.log"_s, logOfMember("one", {"c"}))});
+        QTRY_VERIFY(run.said().startsWith(u"one.log and part.log overlap in time"));
+        for (const QString &name : {u"old.txt"_s, u"new.txt"_s}) {
+            logs.addFiles({write(name, name.toUtf8())});
+            QTRY_COMPARE(run.said(), name + u" has no line of an etcd log."_s);
+        }
+        logs.addFiles({one});
+        QTRY_VERIFY(run.said().startsWith(u"one.log had been added before."));
     }
 
     void argumentsOpenLogs()

@@ -230,6 +230,39 @@ private Q_SLOTS:
         QCOMPARE(options.bytesRead->load(), newer.size() + 3 * older.size());
     }
 
+    void leavesOutTheStartOfAnotherLog()
+    {
+        const QByteArray log = startAt(0, "one", "a1") + applyAt(1, "/a/b").repeated(40);
+        const LogSource whole{.path = u"whole"_s, .text = log};
+        for (const qsizetype size : {qsizetype(500), log.size() - 9}) {
+            const LogSource cut{.path = u"cut"_s, .text = log.left(size)};
+            for (const LogDigest &digest :
+                 {digestOfSources({whole, cut}), digestOfSources({cut, whole, whole})}) {
+                QCOMPARE(digest.files.size(), 1U);
+                QCOMPARE(rankingIn(digest), QByteArrayList{"|Range|/a/|40"});
+            }
+        }
+    }
+
+    void tellsOfOverlaps()
+    {
+        const auto overlapWith = [](const QByteArray &log) {
+            return digestOfSources({{.path = u"first"_s, .text = startAt(0, "one", "a1") + syncAt(10.5)},
+                                    {.path = u"second"_s, .text = log}})
+                .files.at(1)
+                .overlaps;
+        };
+        const auto ownAt = [](double second) {
+            return lineAt(second, "saved snapshot", ",'local-member-id':'a1'");
+        };
+        QCOMPARE(overlapWith(ownAt(5) + syncAt(20)), u"first"_s);
+        QCOMPARE(overlapWith(syncAt(5)), u"first"_s);
+        QCOMPARE(overlapWith(ownAt(10.5) + syncAt(20)), QString());
+        QCOMPARE(overlapWith(raftTextAt(10, "a1 became candidate at term 2") + ownAt(20)), QString());
+        QCOMPARE(overlapWith(startAt(0, "two", "a2") + syncAt(10.5)), QString());
+        QCOMPARE(overlapWith(startAt(0, "one", "b1") + syncAt(10.5)), QString());
+    }
+
     void keepsNamelessFilesApart()
     {
         QCOMPARE(
