@@ -53,6 +53,10 @@ std::optional<Destination> FindingText::destination() const
 /// Empty for other findings.
 FindingText FindingText::ofUsage(const ClusterFinding &finding, const ClusterState &state)
 {
+    // A report may name no keys.
+    const QString subject = !finding.key.isEmpty() ? shortName(finding.key)
+                            : finding.isFolder     ? tr("The folder", "begins a sentence")
+                                                   : tr("The key", "begins a sentence");
     switch (finding.kind) {
     case ClusterFinding::Kind::FillsUp:
         return {.headline = tr("The database of %1 will be full in about %2.")
@@ -70,16 +74,15 @@ FindingText FindingText::ofUsage(const ClusterFinding &finding, const ClusterSta
     case ClusterFinding::Kind::BusyWriter:
         return {.headline = finding.isFolder ? tr("One folder gets most of what is written.")
                                              : tr("One key gets most of what is written."),
-                .advice =
-                    tr("%1 gets %2 of it, in %3 writes a second. Each stays until a compaction.")
-                        .arg(shortName(finding.key), MemberText::figure(Figure::FailedShare, finding.figure),
-                             QLocale().toString(finding.rate, 'f', finding.rate < 100 ? 1 : 0)),
+                .advice = tr("%1 gets %2 of it, in %3 writes a second. Each stays until a compaction.")
+                              .arg(subject, MemberText::figure(Figure::FailedShare, finding.figure),
+                                   QLocale().toString(finding.rate, 'f', finding.rate < 100 ? 1 : 0)),
                 .step = Step::Watch};
     case ClusterFinding::Kind::LargeValue:
         return {.headline = tr("A value is near the request limit."),
                 .advice = tr("%1 has %2. By default, etcd refuses a request above 1.5 MiB. Split the value, "
                              "or raise --max-request-bytes.")
-                              .arg(shortName(finding.key), formatSize(qRound64(finding.figure))),
+                              .arg(subject, formatSize(qRound64(finding.figure))),
                 .step = Step::OpenKey};
     default:
         return {};

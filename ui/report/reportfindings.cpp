@@ -156,6 +156,10 @@ std::vector<ReportFinding> logFindings(const LogDigest &logs)
         findings.push_back(
             {u"log-slow-requests"_s, Note,
              ReportFindingText::tr("Slow requests in the logs: %1.").arg(formatNumber(requests))});
+    if (!std::ranges::all_of(logs.files, &QString::isEmpty, &LogFileFacts::overlaps)) {
+        for (ReportFinding &finding : findings)
+            finding.text += u' ' + ReportFindingText::tr("Some may count twice, because logs overlap.");
+    }
     return findings;
 }
 
@@ -174,7 +178,7 @@ std::vector<ReportFinding> reportFindings(const ReportFacts &facts)
     for (ClusterFinding &one : found) {
         if (facts.isOfVerb && needsTwoReadings(one.kind))
             continue;
-        one.key = facts.keyLevel.elided(one.key);
+        one.key = facts.keyLevel.levels == 0 ? QByteArray() : facts.keyLevel.elided(one.key);
         const FindingText text =
             FindingText::withoutWindow(one, state, facts.withoutLogin.contains(one.memberId));
         QString words = text.headline + u' ' + text.advice;

@@ -58,6 +58,8 @@ public:
         constexpr double maxSeconds = 1e12; // a log can claim any number
         const double bounded = std::fmax(std::fmin(seconds, maxSeconds), 0);
         const qint64 milliseconds = qRound64(bounded * 1'000);
+        if (milliseconds == 0)
+            return tr("under 1 ms");
         return milliseconds < 1'000 ? formatDuration(std::chrono::milliseconds(milliseconds))
                                     : tr("%1 s").arg(QLocale().toString(bounded, 'f', 1));
     }
@@ -71,16 +73,22 @@ public:
                                      {tr("From")},
                                      {tr("To")}}};
         QStringList remarks;
+        // The window has whole paths, which name the user's home.
+        const auto shown = [&facts](const QString &path) {
+            return printable((facts.isOfVerb ? path : QFileInfo(path).fileName()).toUtf8());
+        };
         for (const LogFileFacts &file : facts.logs->files) {
-            // The window has whole paths, which name the user's home.
-            const QString path =
-                printable((facts.isOfVerb ? file.path : QFileInfo(file.path).fileName()).toUtf8());
+            const QString path = shown(file.path);
             table.rows += {path,
                            name(withoutLogins(membersOf(facts, file).join(u", ")).toUtf8()),
                            formatNumber(file.lines),
                            formatNumber(file.notUnderstood),
                            facts.timeText(file.begin),
                            facts.timeText(file.end)};
+            if (!file.overlaps.isEmpty())
+                remarks += tr("%1 and %2 overlap in time and seem to be of one member. What both tell of may "
+                              "count twice.")
+                               .arg(shown(file.overlaps), path);
             if (file.fault)
                 remarks +=
                     tr("%1 was not read to its end.").arg(path) + u' ' + textFaultSentence(*file.fault);
@@ -148,12 +156,14 @@ public:
         if (keyLevels > 0)
             table.columns.insert(table.columns.begin() + 2, {tr("Folder")});
         SlowRequestGroup rest = ranked.others;
+        bool listsUnknownClient = false;
         for (const SlowRequestGroup &group : groupsDownTo(ranked.groups, facts.keyLevel)) {
             if (table.rows.size() == maxGroups) {
                 rest.count += group.count;
                 rest.seconds += group.seconds;
                 continue;
             }
+            listsUnknownClient = listsUnknownClient || group.client.isEmpty();
             table.rows += {name(group.client),
                            name(group.call),
                            formatNumber(group.count),
@@ -174,7 +184,7 @@ public:
             return;
         }
         document.addTable(table);
-        if (std::ranges::any_of(ranked.groups, &QByteArray::isEmpty, &SlowRequestGroup::client))
+        if (listsUnknownClient)
             document.addParagraph(
                 tr("Where the client is unknown, one write can count once on each member."));
         if (rest.count > 0)

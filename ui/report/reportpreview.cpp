@@ -20,6 +20,7 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <utility>
 #include <variant>
 
 namespace etcdscope {
@@ -79,6 +80,8 @@ public:
                 cell.setFormat(ground);
                 QTextBlockFormat block;
                 block.setAlignment(column.isNumber ? Qt::AlignRight : Qt::AlignLeft);
+                if (i > 0 && !column.isNumber && table.columns[size_t(i) - 1].isNumber)
+                    block.setLeftMargin(12);
                 QTextCharFormat format;
                 format.setForeground(colourOf(row < 0  ? Ink::Muted
                                               : i == 0 ? table.inks.value(row)
@@ -200,10 +203,9 @@ ReportPreview::ReportPreview(QWidget *parent)
 void ReportPreview::showDocument(const ReportDocument &report)
 {
     // The user compares one place at several levels.
-    const int place = lineWrapMode() == WidgetWidth ? verticalScrollBar()->value() : 0;
+    const int place = std::exchange(m_showsSource, false) ? 0 : verticalScrollBar()->value();
     m_adding.stop();
     clear();
-    setLineWrapMode(WidgetWidth);
     document()->setDefaultFont(font());
     {
         PreviewWriter writer(*this);
@@ -216,9 +218,8 @@ void ReportPreview::showDocument(const ReportDocument &report)
 
 void ReportPreview::showSource(const QString &text)
 {
-    const int place = lineWrapMode() == NoWrap ? verticalScrollBar()->value() : 0;
+    const int place = std::exchange(m_showsSource, true) ? verticalScrollBar()->value() : 0;
     clear();
-    setLineWrapMode(NoWrap);
     setCurrentCharFormat({});
     document()->setDefaultFont(monospaceFont());
     m_rest = text;

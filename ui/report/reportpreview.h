@@ -25,6 +25,7 @@ public:
 private:
     void addPiece();
 
+    bool m_showsSource = false;
     QString m_rest; // of the source
     QTimer m_adding;
 };

@@ -22,6 +22,7 @@
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
+#include <QScreen>
 #include <QVBoxLayout>
 
 #include <utility>
@@ -66,7 +67,7 @@ SaveReportDialog::SaveReportDialog(ReportFacts facts, std::shared_ptr<SessionUsa
     layout->addWidget(m_preview, 1);
     layout->addWidget(m_errorBar);
     layout->addWidget(buttons);
-    resize(1'040, 660);
+    resize(QSize(1'040, 660).boundedTo(screen()->availableSize() - QSize(32, 64)));
 
     if (m_usage) {
         connect(m_usage.get(), &SessionUsage::surveyChanged, this, &SaveReportDialog::followUsage);

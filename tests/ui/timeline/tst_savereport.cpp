@@ -177,6 +177,22 @@ private slots:
             QRegularExpression(u"How near etcd-1, etcd-2,? (and )?etcd-3 are to their quotas"_s)));
     }
 
+    void sentencesHoldWithoutNamesAndWithOverlaps()
+    {
+        ReportFacts facts = badHour("/a/b", '/', u"etcd-3"_s);
+        facts.keyLevel.levels = 0;
+        LogDigest logs{.files = {{.path = u"a.log"_s}, {.path = u"b.log"_s, .overlaps = u"a.log"_s}}};
+        for (char client = 'a'; client < 'k'; ++client)
+            logs.slowRequests.push_back({QByteArray(1, client), "Range", {}, 9, 0.002, 0.0003, 0});
+        logs.slowRequests.push_back({{}, "Put", {}, 1, 0.001, 0.001, 0});
+        facts.logs = std::make_shared<const LogDigest>(logs);
+        const QString text = markdownOf(documentOf(facts));
+        QVERIFY(text.contains(u"request limit. The key has "));
+        QVERIFY(text.contains(u"a.log and b.log overlap in time") &&
+                text.contains(u"91. Some may count twice"));
+        QVERIFY(text.contains(u"under 1 ms") && !text.contains(u"client is unknown"));
+    }
+
     void theClusterNamesTheMembersOfLogs()
     {
         ReportFacts facts = badHour("/a/b", '/', u"etcd-3"_s);
