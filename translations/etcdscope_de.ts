@@ -3427,11 +3427,11 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     </message>
     <message>
         <source>One folder gets most of what is written.</source>
-        <translation>Ein Ordner erhält das meiste.</translation>
+        <translation>Der Großteil des Geschriebenen entfällt auf einen Ordner.</translation>
     </message>
     <message>
         <source>One key gets most of what is written.</source>
-        <translation>Ein Schlüssel erhält das meiste.</translation>
+        <translation>Der Großteil des Geschriebenen entfällt auf einen Schlüssel.</translation>
     </message>
     <message>
         <source>%1 gets %2 of it, in %3 writes a second. Each stays until a compaction.</source>
@@ -11905,11 +11905,11 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Show Advice and Sources</source>
-        <translation>Rat und Quellen zeigen</translation>
+        <translation>Empfehlungen und Quellen zeigen</translation>
     </message>
     <message>
         <source>Hide Advice</source>
-        <translation>Rat ausblenden</translation>
+        <translation>Empfehlungen ausblenden</translation>
     </message>
 </context>
 <context>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/checkuppanel.h"
 
+#include "core/cluster/releases.h"
 #include "ui/cluster/findinglist.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/noteline.h"
@@ -8,6 +9,7 @@
 #include <QStringList>
 #include <QVBoxLayout>
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -36,8 +38,21 @@ CheckUpPanel::CheckUpPanel(QWidget *parent)
 void CheckUpPanel::setNotes(std::vector<FindingText> notes)
 {
     QStringList headlines;
-    for (const FindingText &note : notes)
-        headlines += note.headline;
+    const Releases &releases = Releases::known();
+    const auto isRareFault = [&releases](const ClusterFinding &finding) {
+        return finding.kind == ClusterFinding::Kind::RareFault &&
+               releases.faults.at(size_t(finding.figure)).isRare;
+    };
+    for (const FindingText &note : notes) {
+        const QString &version = note.finding.words;
+        const auto faults = std::ranges::count_if(notes, [&](const FindingText &other) {
+            return isRareFault(other.finding) && other.finding.words == version;
+        });
+        headlines += isRareFault(note.finding) && faults > 1
+                         ? tr("etcd %1 has %n rare fault(s).", nullptr, int(faults))
+                               .arg(releases.identify(version).toString())
+                         : note.headline;
+    }
     headlines.removeDuplicates();
     m_summary = tr("Check-up: %1").arg(headlines.join(u' '));
     setVisible(!notes.empty());

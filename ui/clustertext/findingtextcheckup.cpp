@@ -9,6 +9,7 @@
 #include "ui/widgets/format.h"
 #include "ui/workspace/keytext.h"
 
+#include <QCoreApplication>
 #include <QString>
 #include <QStringList>
 #include <QVersionNumber>
@@ -23,6 +24,37 @@ QString releaseLineName(const QVersionNumber &version)
 {
     return QVersionNumber(version.majorVersion(), version.minorVersion()).toString();
 }
+
+/// Tells apart the headlines of one release's faults.
+struct FaultTopic
+{
+    Q_DECLARE_TR_FUNCTIONS(FaultTopic)
+
+public:
+    static QString of(const ReleaseFault &fault)
+    {
+        using enum ReleaseFault::Kind;
+        switch (fault.kind) {
+        case CrashUnderLoad:
+            return tr("crash under load");
+        case SingleVoterCrash:
+            return tr("crash of the only voter");
+        case RightsAfterSnapshot:
+            return tr("permissions after a snapshot");
+        case RightsAfterRestart:
+            return tr("permissions after a restart");
+        case CrashInDefragmentation:
+            return tr("crash in a defragmentation");
+        case LeftoverOfDefragmentation:
+            return tr("interrupted defragmentation");
+        case SnapshotInDefragmentation:
+            return tr("snapshot in a defragmentation");
+        case OldRevisionInTransaction:
+            return tr("compacted revision");
+        }
+        return {};
+    }
+};
 
 } // namespace
 
@@ -115,10 +147,10 @@ FindingText FindingText::ofRelease(const ClusterFinding &finding)
     }
     const ReleaseFault &fault = releases.faults.at(size_t(finding.figure));
     const QString headline = finding.kind == ClusterFinding::Kind::KnownFault
-                                 ? tr("etcd %1 has a fault that can lose data.")
-                             : fault.isRare ? tr("etcd %1 has a rare fault.")
-                                            : tr("etcd %1 has a fault that hits some clusters.");
-    return {.headline = headline.arg(version.toString()),
+                                 ? tr("etcd %1 has a fault that can lose data (%2).")
+                             : fault.isRare ? tr("etcd %1 has a rare fault (%2).")
+                                            : tr("etcd %1 has a fault that hits some clusters (%2).");
+    return {.headline = headline.arg(version.toString(), FaultTopic::of(fault)),
             .advice = effectOf(fault) + u' ' + tr("It is fixed in %1.").arg(fault.fixFor(version).toString()),
             .source = fault.source};
 }
