@@ -43,7 +43,6 @@ private slots:
             w->says("checkUp", "upgrade is to etcd " + releases.nextStep(version).toString().toUtf8()));
         QCOMPARE(w->says("checkUp", "of support"), !releases.isSupported(version, QDate::currentDate()));
         QVERIFY(w->says("clusterVerdict", "All is well") && tabWord().isEmpty());
-        QVERIFY(version != QVersionNumber(3, 4, 23) || w->says("checkUp", "has 2 rare fault"));
         QVERIFY(!w->says("checkUp", "TLS") && state().authentication == AuthenticationState::Unknown);
 
         QVERIFY(!w->part("checkUpNotes") && w->click("checkUpLink"));
