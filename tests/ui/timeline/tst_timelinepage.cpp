@@ -226,7 +226,7 @@ private slots:
     {
         openTimeline();
         m_server.etcdctl({"put", "/gone/a", "1"});
-        ETCDSCOPE_SOON(link().keys().index().find("/gone/a"));
+        ETCDSCOPE_SOON(link().keys().index().find("/gone/a") && link().keys().feed().position().value > 1);
         const qint64 before = link().keys().feed().position().value;
         m_server.etcdctl({"del", "--prefix", "/gone/"});
         const qint64 now = QDateTime::currentMSecsSinceEpoch();
