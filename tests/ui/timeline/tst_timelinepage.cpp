@@ -231,6 +231,7 @@ private slots:
         m_server.etcdctl({"del", "--prefix", "/gone/"});
         const qint64 now = QDateTime::currentMSecsSinceEpoch();
         timeline().add({.kind = TimelineEvent::Kind::LargeDeletion,
+                        .source = TimelineEvent::Source::Watch,
                         .earliest = now,
                         .latest = now,
                         .firstRevision = before + 1,
