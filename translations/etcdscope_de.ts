@@ -2620,10 +2620,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>seine Datei wurde um %1 kleiner</translation>
     </message>
     <message>
-        <source>The cluster has another history</source>
-        <translation>Der Cluster hat einen anderen Verlauf</translation>
-    </message>
-    <message>
         <source>it was at r %1</source>
         <translation>er stand bei r %1</translation>
     </message>
@@ -2696,10 +2692,6 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>term %1</source>
         <translation>Term %1</translation>
-    </message>
-    <message>
-        <source>it was away for %1</source>
-        <translation>er war %1 lang weg</translation>
     </message>
     <message>
         <source>below %1</source>
@@ -2840,6 +2832,60 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>the slowest took %1</source>
         <translation>Höchstdauer %1</translation>
+    </message>
+    <message>
+        <source>The cluster was restored or replaced</source>
+        <translation>Der Cluster wurde wiederhergestellt oder ersetzt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 write(s)</source>
+        <translation>
+            <numerusform>%1 Schreibvorgang</numerusform>
+            <numerusform>%1 Schreibvorgänge</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>it was away for about %1</source>
+        <translation>er war etwa %1 lang weg</translation>
+    </message>
+    <message>
+        <source>next seen at r %1</source>
+        <translation>danach bei r %1 gesehen</translation>
+    </message>
+</context>
+<context>
+    <name>FaultTopic</name>
+    <message>
+        <source>crash under load</source>
+        <translation>Absturz unter Last</translation>
+    </message>
+    <message>
+        <source>crash of the only voter</source>
+        <translation>Absturz des einzigen Voters</translation>
+    </message>
+    <message>
+        <source>permissions after a snapshot</source>
+        <translation>Rechte nach einem Snapshot</translation>
+    </message>
+    <message>
+        <source>permissions after a restart</source>
+        <translation>Rechte nach einem Neustart</translation>
+    </message>
+    <message>
+        <source>crash in a defragmentation</source>
+        <translation>Absturz beim Defragmentieren</translation>
+    </message>
+    <message>
+        <source>interrupted defragmentation</source>
+        <translation>abgebrochenes Defragmentieren</translation>
+    </message>
+    <message>
+        <source>snapshot in a defragmentation</source>
+        <translation>Snapshot beim Defragmentieren</translation>
+    </message>
+    <message>
+        <source>compacted revision</source>
+        <translation>kompaktierte Revision</translation>
     </message>
 </context>
 <context>
@@ -3570,18 +3616,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Die letzten Korrekturen des etcd-Projekts erschienen am %1.</translation>
     </message>
     <message>
-        <source>etcd %1 has a fault that can lose data.</source>
-        <translation>etcd %1 hat einen Fehler, durch den Daten verloren gehen können.</translation>
-    </message>
-    <message>
-        <source>etcd %1 has a rare fault.</source>
-        <translation>etcd %1 hat einen seltenen Fehler.</translation>
-    </message>
-    <message>
-        <source>etcd %1 has a fault that hits some clusters.</source>
-        <translation>etcd %1 hat einen Fehler, der manche Cluster trifft.</translation>
-    </message>
-    <message>
         <source>It is fixed in %1.</source>
         <translation>Er ist in %1 behoben.</translation>
     </message>
@@ -3640,6 +3674,28 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>If authentication is on, a rolling upgrade to %1 is not supported.</source>
         <translation>Ist die Authentifizierung eingeschaltet, wird ein Rolling Upgrade auf %1 nicht unterstützt.</translation>
+    </message>
+    <message>
+        <source>etcd %1 has a fault that can lose data (%2).</source>
+        <translation>etcd %1 hat einen Fehler, durch den Daten verloren gehen können (%2).</translation>
+    </message>
+    <message>
+        <source>etcd %1 has a rare fault (%2).</source>
+        <translation>etcd %1 hat einen seltenen Fehler (%2).</translation>
+    </message>
+    <message>
+        <source>etcd %1 has a fault that hits some clusters (%2).</source>
+        <translation>etcd %1 hat einen Fehler, der manche Cluster trifft (%2).</translation>
+    </message>
+    <message>
+        <source>The folder</source>
+        <comment>begins a sentence</comment>
+        <translation>Der Ordner</translation>
+    </message>
+    <message>
+        <source>The key</source>
+        <comment>begins a sentence</comment>
+        <translation>Der Schlüssel</translation>
     </message>
 </context>
 <context>
@@ -6856,6 +6912,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>Source: %1</source>
         <translation>Quelle: %1</translation>
     </message>
+    <message>
+        <source>Some may count twice, because logs overlap.</source>
+        <translation>Manche zählen womöglich doppelt, weil sich Logs überschneiden.</translation>
+    </message>
 </context>
 <context>
     <name>ReportHtmlText</name>
@@ -6978,6 +7038,18 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>Logs that were still being read are left out.</source>
         <translation>Logs, die noch gelesen wurden, fehlen.</translation>
+    </message>
+    <message>
+        <source>under 1 ms</source>
+        <translation>unter 1 ms</translation>
+    </message>
+    <message>
+        <source>%1 and %2 overlap in time and seem to be of one member. What both tell of may count twice.</source>
+        <translation>%1 und %2 überschneiden sich zeitlich und stammen wohl vom selben Member. Was in beiden steht, zählt womöglich doppelt.</translation>
+    </message>
+    <message>
+        <source>etcd 3.6 and later log an alarm only in some cases, and never its end. A log does not tell whether an alarm is on now.</source>
+        <translation>etcd 3.6 und neuer protokollieren einen Alarm nur in manchen Fällen und nie sein Ende. Ein Log sagt nicht, ob ein Alarm jetzt aktiv ist.</translation>
     </message>
 </context>
 <context>
@@ -7244,6 +7316,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>The headline is about the present. Events in the timeline that were a warning or worse: %1.</source>
         <translation>Die Überschrift gilt für die Gegenwart. Ereignisse in der Zeitleiste, die eine Warnung oder schlimmer waren: %1.</translation>
     </message>
+    <message>
+        <source>How near %1 are to their quotas is unknown.</source>
+        <translation>Wie nah %1 an ihrer Quota sind, ist unbekannt.</translation>
+    </message>
 </context>
 <context>
     <name>ReportTimeText</name>
@@ -7330,6 +7406,22 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>%1 (%2)</source>
         <comment>an event, its detail</comment>
         <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>%1 at the latest</source>
+        <translation>spätestens %1</translation>
+    </message>
+    <message>
+        <source>%1 or later</source>
+        <translation>%1 oder später</translation>
+    </message>
+    <message>
+        <source>Only logs tell of this time. They show no bursts of writes, deletions or figures.</source>
+        <translation>Diese Zeit ist nur aus Logs bekannt. Sie zeigen keine Schreibspitzen, Löschungen oder Messwerte.</translation>
+    </message>
+    <message>
+        <source>Recording began at %1.</source>
+        <translation>Beginn der Aufzeichnung: %1.</translation>
     </message>
 </context>
 <context>
@@ -11911,6 +12003,13 @@ Nicht verfügbar: %2</translation>
         <source>Hide Advice</source>
         <translation>Empfehlungen ausblenden</translation>
     </message>
+    <message numerus="yes">
+        <source>etcd %1 has %n rare fault(s).</source>
+        <translation>
+            <numerusform>etcd %1 hat %n seltenen Fehler.</numerusform>
+            <numerusform>etcd %1 hat %n seltene Fehler.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ClusterBoard</name>
@@ -12081,6 +12180,20 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Show Timeline</source>
         <translation>Zeitleiste anzeigen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n period(s) without a leader</source>
+        <translation>
+            <numerusform>%n Zeitraum ohne Leader</numerusform>
+            <numerusform>%n Zeiträume ohne Leader</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n lost connection(s)</source>
+        <translation>
+            <numerusform>%n Verbindungsabbruch</numerusform>
+            <numerusform>%n Verbindungsabbrüche</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -18688,12 +18801,16 @@ Nicht verfügbar: %2</translation>
         <translation>Entfernen</translation>
     </message>
     <message>
-        <source>%1 has the same text as another log, and was left out.</source>
-        <translation>%1 hat denselben Text wie ein anderes Log und wurde ausgelassen.</translation>
-    </message>
-    <message>
         <source>Specify…</source>
         <translation>Angeben…</translation>
+    </message>
+    <message>
+        <source>%1 had been added before. It was read again, and counts once.</source>
+        <translation>%1 war schon hinzugefügt. Die Datei wurde neu gelesen und zählt einmal.</translation>
+    </message>
+    <message>
+        <source>%1 was left out, because another log has all of its text.</source>
+        <translation>%1 wurde ausgelassen, weil ein anderes Log den ganzen Text enthält.</translation>
     </message>
 </context>
 <context>
@@ -18755,6 +18872,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 names no time zone, so UTC is assumed.</source>
         <translation>%1 nennt keine Zeitzone, daher wird UTC angenommen.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 overlap in time and seem to be of one member. What both tell of may count twice.</source>
+        <translation>%1 und %2 überschneiden sich zeitlich und stammen wohl vom selben Member. Was in beiden steht, zählt womöglich doppelt.</translation>
     </message>
 </context>
 <context>
@@ -19798,10 +19919,6 @@ Nicht verfügbar: %2</translation>
         <translation>bis %1</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
         <source>About %1 later: %2</source>
         <translation>Etwa %1 später: %2</translation>
     </message>
@@ -19840,6 +19957,26 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Slow requests of the whole span</source>
         <translation>Langsame Anfragen im ganzen Zeitraum</translation>
+    </message>
+    <message>
+        <source>began %1</source>
+        <translation>begann %1</translation>
+    </message>
+    <message>
+        <source>ended by %1</source>
+        <translation>endete spätestens %1</translation>
+    </message>
+    <message>
+        <source>lasted at least until %1</source>
+        <translation>dauerte mindestens bis %1</translation>
+    </message>
+    <message>
+        <source>ended at %1</source>
+        <translation>endete um %1</translation>
+    </message>
+    <message>
+        <source>Select an event to see more about it.</source>
+        <translation>Wählen Sie ein Ereignis, um mehr darüber zu sehen.</translation>
     </message>
 </context>
 <context>
@@ -21173,10 +21310,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die letzten Revisionen</translation>
     </message>
     <message>
-        <source>&amp;Number</source>
-        <translation>&amp;Zahl</translation>
-    </message>
-    <message>
         <source>Make room in %1, and end the alarm NOSPACE?</source>
         <translation>Platz in %1 schaffen und den Alarm NOSPACE beheben?</translation>
     </message>
@@ -21275,6 +21408,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Everything since a revision or time</source>
         <translation>Alles ab einer Revision oder Zeit</translation>
+    </message>
+    <message>
+        <source>&amp;Number or time</source>
+        <translation>&amp;Zahl oder Zeit</translation>
+    </message>
+    <message>
+        <source>History already starts at revision %1, so compacting to %2 removes nothing.</source>
+        <translation>Der Verlauf beginnt schon bei Revision %1, also entfernt das Kompaktieren bis %2 nichts.</translation>
     </message>
 </context>
 <context>
@@ -25231,6 +25372,14 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>now</source>
         <translation>jetzt</translation>
     </message>
+    <message>
+        <source>Only logs tell of the time from %1 to %2</source>
+        <translation>Die Zeit von %1 bis %2 ist nur aus Logs bekannt</translation>
+    </message>
+    <message>
+        <source>only logs tell of this time</source>
+        <translation>nur aus Logs bekannt</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TimelinePage</name>
@@ -25305,6 +25454,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>No log has been added</source>
         <translation>Kein Log wurde hinzugefügt</translation>
+    </message>
+    <message>
+        <source>&amp;Keys Before This</source>
+        <translation>S&amp;chlüssel davor</translation>
     </message>
 </context>
 <context>

@@ -114,6 +114,13 @@
             <numerusform>%1 slow requests on %2</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 write(s)</source>
+        <translation>
+            <numerusform>%1 write</numerusform>
+            <numerusform>%1 writes</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>FilterFacts</name>
@@ -883,6 +890,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::CheckUpPanel</name>
+    <message numerus="yes">
+        <source>etcd %1 has %n rare fault(s).</source>
+        <translation>
+            <numerusform>etcd %1 has %n rare fault.</numerusform>
+            <numerusform>etcd %1 has %n rare faults.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ClusterBoard</name>
     <message numerus="yes">
         <source>%n thing(s) need attention</source>
@@ -934,6 +951,20 @@
         <translation>
             <numerusform>%n restore</numerusform>
             <numerusform>%n restores</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n period(s) without a leader</source>
+        <translation>
+            <numerusform>%n period without a leader</numerusform>
+            <numerusform>%n periods without a leader</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n lost connection(s)</source>
+        <translation>
+            <numerusform>%n lost connection</numerusform>
+            <numerusform>%n lost connections</numerusform>
         </translation>
     </message>
 </context>

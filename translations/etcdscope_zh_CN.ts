@@ -2608,10 +2608,6 @@ Try &apos;%1 --help&apos;.
         <translation>其文件缩小了 %1</translation>
     </message>
     <message>
-        <source>The cluster has another history</source>
-        <translation>集群的历史已不同</translation>
-    </message>
-    <message>
         <source>it was at r %1</source>
         <translation>此前位于 r %1</translation>
     </message>
@@ -2682,10 +2678,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>term %1</source>
         <translation>任期 %1</translation>
-    </message>
-    <message>
-        <source>it was away for %1</source>
-        <translation>离线了 %1</translation>
     </message>
     <message>
         <source>below %1</source>
@@ -2826,6 +2818,59 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>the slowest took %1</source>
         <translation>最慢的耗时 %1</translation>
+    </message>
+    <message>
+        <source>The cluster was restored or replaced</source>
+        <translation>集群已被恢复或替换</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 write(s)</source>
+        <translation>
+            <numerusform>%1 次写入</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>it was away for about %1</source>
+        <translation>离线了约 %1</translation>
+    </message>
+    <message>
+        <source>next seen at r %1</source>
+        <translation>随后见到时为 r %1</translation>
+    </message>
+</context>
+<context>
+    <name>FaultTopic</name>
+    <message>
+        <source>crash under load</source>
+        <translation>高负载下崩溃</translation>
+    </message>
+    <message>
+        <source>crash of the only voter</source>
+        <translation>唯一投票成员崩溃</translation>
+    </message>
+    <message>
+        <source>permissions after a snapshot</source>
+        <translation>快照后的权限</translation>
+    </message>
+    <message>
+        <source>permissions after a restart</source>
+        <translation>重启后的权限</translation>
+    </message>
+    <message>
+        <source>crash in a defragmentation</source>
+        <translation>碎片整理时崩溃</translation>
+    </message>
+    <message>
+        <source>interrupted defragmentation</source>
+        <translation>碎片整理中断</translation>
+    </message>
+    <message>
+        <source>snapshot in a defragmentation</source>
+        <translation>碎片整理时的快照</translation>
+    </message>
+    <message>
+        <source>compacted revision</source>
+        <translation>已压缩的修订版本</translation>
     </message>
 </context>
 <context>
@@ -3552,18 +3597,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>etcd 项目于 %1 发布了最后的修复。</translation>
     </message>
     <message>
-        <source>etcd %1 has a fault that can lose data.</source>
-        <translation>etcd %1 存在可能丢失数据的缺陷。</translation>
-    </message>
-    <message>
-        <source>etcd %1 has a rare fault.</source>
-        <translation>etcd %1 存在罕见缺陷。</translation>
-    </message>
-    <message>
-        <source>etcd %1 has a fault that hits some clusters.</source>
-        <translation>etcd %1 存在影响部分集群的缺陷。</translation>
-    </message>
-    <message>
         <source>It is fixed in %1.</source>
         <translation>已在 %1 中修复。</translation>
     </message>
@@ -3622,6 +3655,28 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>If authentication is on, a rolling upgrade to %1 is not supported.</source>
         <translation>启用认证时，不支持滚动升级到 %1。</translation>
+    </message>
+    <message>
+        <source>etcd %1 has a fault that can lose data (%2).</source>
+        <translation>etcd %1 存在可能丢失数据的缺陷（%2）。</translation>
+    </message>
+    <message>
+        <source>etcd %1 has a rare fault (%2).</source>
+        <translation>etcd %1 存在罕见缺陷（%2）。</translation>
+    </message>
+    <message>
+        <source>etcd %1 has a fault that hits some clusters (%2).</source>
+        <translation>etcd %1 存在影响部分集群的缺陷（%2）。</translation>
+    </message>
+    <message>
+        <source>The folder</source>
+        <comment>begins a sentence</comment>
+        <translation>该文件夹</translation>
+    </message>
+    <message>
+        <source>The key</source>
+        <comment>begins a sentence</comment>
+        <translation>该键</translation>
     </message>
 </context>
 <context>
@@ -6806,6 +6861,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Source: %1</source>
         <translation>来源：%1</translation>
     </message>
+    <message>
+        <source>Some may count twice, because logs overlap.</source>
+        <translation>由于日志重叠，部分可能被计算两次。</translation>
+    </message>
 </context>
 <context>
     <name>ReportHtmlText</name>
@@ -6928,6 +6987,18 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Logs that were still being read are left out.</source>
         <translation>仍在读取的日志未包含在内。</translation>
+    </message>
+    <message>
+        <source>under 1 ms</source>
+        <translation>不足 1 毫秒</translation>
+    </message>
+    <message>
+        <source>%1 and %2 overlap in time and seem to be of one member. What both tell of may count twice.</source>
+        <translation>%1 和 %2 在时间上重叠，且似乎来自同一成员。两者都记录的内容可能被计算两次。</translation>
+    </message>
+    <message>
+        <source>etcd 3.6 and later log an alarm only in some cases, and never its end. A log does not tell whether an alarm is on now.</source>
+        <translation>etcd 3.6 及更高版本只在部分情况下记录告警，且从不记录其结束。日志无法说明告警现在是否仍然存在。</translation>
     </message>
 </context>
 <context>
@@ -7193,6 +7264,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>The headline is about the present. Events in the timeline that were a warning or worse: %1.</source>
         <translation>标题反映的是当前状况。时间线中警告或更严重的事件：%1。</translation>
     </message>
+    <message>
+        <source>How near %1 are to their quotas is unknown.</source>
+        <translation>%1 距离各自的配额还有多少未知。</translation>
+    </message>
 </context>
 <context>
     <name>ReportTimeText</name>
@@ -7279,6 +7354,22 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>%1 (%2)</source>
         <comment>an event, its detail</comment>
         <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>%1 at the latest</source>
+        <translation>最迟 %1</translation>
+    </message>
+    <message>
+        <source>%1 or later</source>
+        <translation>%1 或更晚</translation>
+    </message>
+    <message>
+        <source>Only logs tell of this time. They show no bursts of writes, deletions or figures.</source>
+        <translation>这段时间仅有日志。日志不显示突发写入、删除或指标。</translation>
+    </message>
+    <message>
+        <source>Recording began at %1.</source>
+        <translation>记录开始于 %1。</translation>
     </message>
 </context>
 <context>
@@ -11797,6 +11888,12 @@ Not available: %2</source>
         <source>Hide Advice</source>
         <translation>隐藏建议</translation>
     </message>
+    <message numerus="yes">
+        <source>etcd %1 has %n rare fault(s).</source>
+        <translation>
+            <numerusform>etcd %1 存在 %n 个罕见缺陷。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ClusterBoard</name>
@@ -11960,6 +12057,18 @@ Not available: %2</source>
     <message>
         <source>Show Timeline</source>
         <translation>显示时间线</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n period(s) without a leader</source>
+        <translation>
+            <numerusform>%n 段时间没有 Leader</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n lost connection(s)</source>
+        <translation>
+            <numerusform>%n 次连接中断</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -18524,12 +18633,16 @@ Not available: %2</source>
         <translation>移除</translation>
     </message>
     <message>
-        <source>%1 has the same text as another log, and was left out.</source>
-        <translation>%1 与另一份日志的内容相同，已略过。</translation>
-    </message>
-    <message>
         <source>Specify…</source>
         <translation>指定…</translation>
+    </message>
+    <message>
+        <source>%1 had been added before. It was read again, and counts once.</source>
+        <translation>%1 之前已添加。已重新读取，只计算一次。</translation>
+    </message>
+    <message>
+        <source>%1 was left out, because another log has all of its text.</source>
+        <translation>已略过 %1，因为另一份日志包含其全部文本。</translation>
     </message>
 </context>
 <context>
@@ -18591,6 +18704,10 @@ Not available: %2</source>
     <message>
         <source>%1 names no time zone, so UTC is assumed.</source>
         <translation>%1 未注明时区，因此按 UTC 处理。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 overlap in time and seem to be of one member. What both tell of may count twice.</source>
+        <translation>%1 和 %2 在时间上重叠，且似乎来自同一成员。两者都记录的内容可能被计算两次。</translation>
     </message>
 </context>
 <context>
@@ -19629,10 +19746,6 @@ Not available: %2</source>
         <translation>至 %1</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
         <source>About %1 later: %2</source>
         <translation>约 %1 后：%2</translation>
     </message>
@@ -19671,6 +19784,26 @@ Not available: %2</source>
     <message>
         <source>Slow requests of the whole span</source>
         <translation>整个时间范围的慢请求</translation>
+    </message>
+    <message>
+        <source>began %1</source>
+        <translation>开始：%1</translation>
+    </message>
+    <message>
+        <source>ended by %1</source>
+        <translation>最迟于 %1 结束</translation>
+    </message>
+    <message>
+        <source>lasted at least until %1</source>
+        <translation>至少持续到 %1</translation>
+    </message>
+    <message>
+        <source>ended at %1</source>
+        <translation>结束于 %1</translation>
+    </message>
+    <message>
+        <source>Select an event to see more about it.</source>
+        <translation>选择一个事件以查看详情。</translation>
     </message>
 </context>
 <context>
@@ -20995,10 +21128,6 @@ Not available: %2</source>
         <translation>最近若干个修订版本</translation>
     </message>
     <message>
-        <source>&amp;Number</source>
-        <translation>数值(&amp;N)</translation>
-    </message>
-    <message>
         <source>Make room in %1, and end the alarm NOSPACE?</source>
         <translation>在 %1 中腾出空间并解除 NOSPACE 告警？</translation>
     </message>
@@ -21097,6 +21226,14 @@ Not available: %2</source>
     <message>
         <source>Everything since a revision or time</source>
         <translation>某个修订版本或时间起的全部</translation>
+    </message>
+    <message>
+        <source>&amp;Number or time</source>
+        <translation>数值或时间(&amp;N)</translation>
+    </message>
+    <message>
+        <source>History already starts at revision %1, so compacting to %2 removes nothing.</source>
+        <translation>历史已从修订版本 %1 开始，因此压缩到 %2 不会移除任何内容。</translation>
     </message>
 </context>
 <context>
@@ -25029,6 +25166,14 @@ The certificate claims, without proof: %3</source>
         <source>now</source>
         <translation>现在</translation>
     </message>
+    <message>
+        <source>Only logs tell of the time from %1 to %2</source>
+        <translation>%1 至 %2 仅有日志</translation>
+    </message>
+    <message>
+        <source>only logs tell of this time</source>
+        <translation>这段时间仅有日志</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TimelinePage</name>
@@ -25103,6 +25248,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>No log has been added</source>
         <translation>尚未添加日志</translation>
+    </message>
+    <message>
+        <source>&amp;Keys Before This</source>
+        <translation>此前的键(&amp;K)</translation>
     </message>
 </context>
 <context>
