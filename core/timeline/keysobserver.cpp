@@ -23,7 +23,8 @@ constexpr ChangeAmount minBurst{.count = 100, .weight = 1024 * 1024}; // writes,
 constexpr ChangeAmount minLastingBurst{.count = 20, .weight = 200 * 1024};
 constexpr qint64 minEndedLeases = 5;
 
-constexpr qint64 maxTickGap = 3'000; // milliseconds; after a longer one, changes come in a lump
+constexpr size_t maxUncountedRevisions = 500'000; // 8 MB
+constexpr qint64 maxTickGap = 3'000;              // milliseconds; after a longer one, changes come in a lump
 
 TimelineEvent eventOfSurge(TimelineEvent::Kind kind, const Surge &surge, const FolderTally::Share &share)
 {
@@ -57,6 +58,7 @@ KeysObserver::KeysObserver(KeySpace &keys, Timeline &timeline, bool isMain)
                 [this](const Surge &surge) { takeDeletions(surge); })
     , m_tickedAt(steadyNow())
     , m_wasWatched(keys.feed().state() == LiveFeed::State::Live)
+    , m_countedAfter(keys.feed().position().value)
 {
     const LiveFeed &feed = keys.feed();
     connect(&feed, &LiveFeed::changesTaken, this, &KeysObserver::takeWatched);
@@ -102,9 +104,9 @@ void KeysObserver::judgeOldest()
     RevisionChanges changes = std::move(m_queue.pending().front());
     m_queue.pending().pop_front();
     changes.dateBy(m_keys.feed().clock());
-    m_bytes += changes.bytes;
-    if (changes.isLate)
-        m_bytesSince = 0;
+    if (m_written.size() >= maxUncountedRevisions)
+        countBytesAnew();
+    m_written.push_back({changes.revision, changes.bytes});
     if (m_ownRevisions.contains(changes.revision)) {
         m_ownWrites.noteWatched(changes);
         return;
@@ -139,29 +141,55 @@ void KeysObserver::tick(qint64 now, qint64 undecidedSince)
     m_deletes.tick(now, wasWatched);
     checkLeases(now);
 
-    if (!wasWatched)
-        m_bytesSince = 0;
-    else
-        addWrittenBytes(undecidedSince);
-}
-
-void KeysObserver::addWrittenBytes(qint64 upTo)
-{
-    constexpr qint64 period = 4'500; // five ticks
     const KeyRange everything =
         m_keys.store().features().explicitDirectories ? KeyRange::prefix("/") : KeyRange::all();
-    if (!m_isMain || !m_keys.feed().ranges().covers(everything)) {
-        m_bytesSince = 0;
+    if (!wasWatched || !m_isMain || !m_keys.feed().ranges().covers(everything))
+        return countBytesAnew();
+    noteCut();
+    addWrittenBytes();
+}
+
+void KeysObserver::countBytesAnew()
+{
+    m_cuts.clear();
+    m_written.clear();
+    m_countedAfter = m_keys.feed().position().value;
+}
+
+/// A watch that hangs looks like a quiet cluster. So spans end where a linearizable read has told the
+/// revision.
+void KeysObserver::noteCut()
+{
+    constexpr qint64 maxDoubt = 1'000;
+    constexpr qint64 minSpan = 2'500;
+    constexpr size_t maxCuts = 1'000;
+    const std::vector<RevisionClock::Mark> &marks = m_keys.feed().clock().marks();
+    if (marks.empty())
         return;
+    const qint64 time = marks.back().notBeyondAt;
+    const RevisionClock::Mark &mark =
+        *std::ranges::lower_bound(marks, time, {}, &RevisionClock::Mark::notBeyondAt);
+    if (!m_cuts.empty() && (time < m_cuts.back().time || m_cuts.size() >= maxCuts))
+        m_cuts.clear(); // the computer's clock was set back, or the watch stays behind
+    if (mark.seenBy - time <= maxDoubt && mark.revision >= m_countedAfter &&
+        (m_cuts.empty() || time - m_cuts.back().time >= minSpan))
+        m_cuts.push_back({time, mark.revision});
+}
+
+void KeysObserver::addWrittenBytes()
+{
+    const qint64 judged =
+        m_queue.pending().empty() ? m_keys.feed().position().value : m_queue.pending().front().revision - 1;
+    for (; m_cuts.size() >= 2 && m_cuts[1].revision <= judged; m_cuts.pop_front()) {
+        const Cut &from = m_cuts[0];
+        const Cut &to = m_cuts[1];
+        qint64 bytes = 0;
+        for (; !m_written.empty() && m_written.front().revision <= to.revision; m_written.pop_front())
+            bytes += m_written.front().revision > from.revision ? m_written.front().bytes : 0;
+        m_countedAfter = to.revision;
+        m_timeline.addFigure(TimelineChart::Kind::WrittenBytes, {}, {from.time, to.time},
+                             double(bytes) * 1'000 / double(to.time - from.time));
     }
-    if (m_bytesSince > 0 && upTo >= m_bytesSince) {
-        if (upTo - m_bytesSince < period)
-            return;
-        m_timeline.addFigure(TimelineChart::Kind::WrittenBytes, {}, {m_bytesSince, upTo},
-                             double(m_bytes) * 1'000 / double(upTo - m_bytesSince));
-    }
-    m_bytesSince = upTo;
-    m_bytes = 0;
 }
 
 void KeysObserver::takeBurst(const Surge &surge)

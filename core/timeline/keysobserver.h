@@ -11,6 +11,7 @@
 #include <QObject>
 
 #include <cstddef>
+#include <deque>
 #include <set>
 #include <vector>
 
@@ -49,9 +50,23 @@ private:
         qint64 endedLeases = 0;
     };
 
+    /// The store was at `revision` at `time`, give or take a second.
+    struct Cut
+    {
+        qint64 time = 0;
+        qint64 revision = 0;
+    };
+    struct Written
+    {
+        qint64 revision = 0;
+        qint64 bytes = 0;
+    };
+
     void takeWatched(const WatchedChanges &changes);
     void judgeOldest();
-    void addWrittenBytes(qint64 upTo);
+    void countBytesAnew();
+    void noteCut();
+    void addWrittenBytes();
     void takeBurst(const Surge &surge);
     void takeDeletions(const Surge &surge);
     void checkLeases(qint64 now);
@@ -78,8 +93,10 @@ private:
     qint64 m_lateUntil = 0; // likewise; this program has stood still
     bool m_wasWatched = false;
     bool m_hasRevisions = true; // false while the events of a former history are ended
-    qint64 m_bytesSince = 0;    // 0 = m_bytes is not all that was written
-    qint64 m_bytes = 0;
+
+    std::deque<Cut> m_cuts;        // the spans between them wait for the watch
+    std::deque<Written> m_written; // the judged revisions that are in no figure yet
+    qint64 m_countedAfter = 0;     // m_written may lack revisions up to this one
 };
 
 } // namespace etcdscope

@@ -158,6 +158,35 @@ private slots:
         QVERIFY(!eventsOf(m_narrowTimeline, Kind::Compacted).empty());
     }
 
+    void aWatchThatHangsGivesNoFalseZero()
+    {
+        Session session(settingsFor({m_server.url()}));
+        session.open();
+        ETCDSCOPE_SOON(isLive(session));
+        Timeline timeline;
+        const WriteObserver observer(session, timeline);
+        ETCDSCOPE_SOON(!timeline.contents().series.empty());
+
+        // The clock learns of a revision that the watch does not bring.
+        LiveFeed &feed = session.firstLink()->keys().feed();
+        const qint64 hungAt = feed.clock().now();
+        const qint64 revision = feed.position().value + 1;
+        const auto last = [&timeline] { return timeline.contents().series[0].line.points.back(); };
+        while (feed.clock().now() < hungAt + 6'500) {
+            const qint64 now = feed.clock().now();
+            feed.clock().note({.revision = revision, .seenBy = now, .notBeyondAt = now});
+            QTest::qWait(100);
+        }
+        QVERIFY(last().span.end <= hungAt);
+
+        QVERIFY(fill(other(), "/late/", 1));
+        ETCDSCOPE_SOON(last().span.end > hungAt);
+        double bytes = 0;
+        for (const TimelineChart::Point &point : timeline.contents().series[0].line.points)
+            bytes += point.value * double(point.span.end - point.span.begin) / 1'000;
+        QCOMPARE(qRound(bytes), 5);
+    }
+
     void aFolderOfV2CountsItsKeys()
     {
         if (!EtcdServer::hasV2())
