@@ -102,7 +102,9 @@ private:
     void takeLogs(LogDigest logs)
     {
         m_console.showProgress({});
+        m_facts.logCopies = m_choice.logs;
         for (const LogFileFacts &file : logs.files) {
+            m_facts.logCopies.removeOne(file.path);
             if (file.fault || file.notUnderstood == file.lines)
                 return m_console.fail(printable(file.path.toUtf8()) + u": "_s +
                                       (file.fault ? textFaultSentence(*file.fault)

@@ -16,6 +16,7 @@ namespace etcdscope {
 
 namespace {
 
+constexpr size_t maxIdsOfFile = 64;
 constexpr size_t linesInBatch = 4'096;
 constexpr qsizetype bytesInBatch = 2 * 1024 * 1024;
 
@@ -122,6 +123,11 @@ private:
             facts.isZoneAssumed = facts.isZoneAssumed || line.isZoneAssumed;
         }
         facts.lacksYear = facts.lacksYear || line.lacksYear;
+        for (const quint64 id : {line.memberId, line.leaderId}) {
+            if (id != 0 && facts.memberIds.size() < maxIdsOfFile &&
+                std::ranges::find(facts.memberIds, id) == facts.memberIds.end())
+                facts.memberIds.push_back(id);
+        }
         const int writer = m_writers.writerOf(line);
         if (line.kind == LogLine::Kind::SlowApply || line.kind == LogLine::Kind::SlowRequest) {
             m_requests.add(line, writer);

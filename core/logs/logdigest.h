@@ -47,7 +47,10 @@ struct LogEvent
     double slowestSeconds = 0;
     QString words = {}; ///< the version, the signal, or the message of a panic
     qint64 revision = 0;
-    qint64 bytes = 0; ///< 0 also where the line does not tell
+    qint64 bytes = 0;     ///< 0 also where the line does not tell
+    size_t fileIndex = 0; ///< of `file`, in LogDigest::files
+    /// Of a LeaderElected that the leader's own log does not tell: the member that learned of it at `begin`.
+    QString learnedBy = {};
 };
 
 /// The slow requests of one client, call and folder.
@@ -123,6 +126,7 @@ struct LogFileFacts
     /// The path of an earlier log that overlaps this one in time and is of the same member, or may be because
     /// one of them names none. What both tell of counts twice.
     QString overlaps = {};
+    std::vector<quint64> memberIds = {}; ///< of its writers and of the leaders that they name; at most 64
 };
 
 /// What some logs say together. Its size is bounded, whatever theirs is.

@@ -288,6 +288,8 @@ void LogEvents::finish(const LogWriters &writers, LogDigest &digest)
         const bool isOfLeader = entry.kind == EventKind::LeaderElected || entry.kind == EventKind::LeaderLost;
         const quint64 id = isOfLeader ? entry.leaderId : entry.alarmedId;
         const bool hasId = isOfLeader || entry.alarmedId != 0; // else the alarm is the writer's own
+        const quint64 writerId = writers.idOf(entry.writer);
+        const bool isLearned = entry.kind == EventKind::LeaderElected && writerId != 0 && writerId != id;
         digest.events.push_back({.kind = entry.kind,
                                  .begin = entry.begin,
                                  .end = entry.end,
@@ -298,7 +300,9 @@ void LogEvents::finish(const LogWriters &writers, LogDigest &digest)
                                  .slowestSeconds = entry.slowestSeconds,
                                  .words = QString::fromUtf8(entry.words),
                                  .revision = entry.revision,
-                                 .bytes = entry.bytes});
+                                 .bytes = entry.bytes,
+                                 .fileIndex = size_t(writers.fileOf(entry.writer)),
+                                 .learnedBy = isLearned ? writers.nameOf(entry.writer) : QString()});
     }
 }
 

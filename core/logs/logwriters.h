@@ -29,6 +29,7 @@ public:
     /// The same number for all writers that are known to be one member.
     [[nodiscard]] int memberOf(int writer) const { return m_writers[writer].member; }
     [[nodiscard]] quint64 idOf(int writer) const { return m_writers[writer].id; }
+    [[nodiscard]] int fileOf(int writer) const { return m_writers[writer].file; }
     /// As LogEvent::member.
     [[nodiscard]] QString nameOf(int writer) const;
     [[nodiscard]] QString nameOfId(quint64 id) const;

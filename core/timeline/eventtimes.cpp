@@ -21,6 +21,8 @@ constexpr size_t maxEventNeighbours = 32;
 bool usuallyPrecedes(const TimelineEvent &first, const TimelineEvent &second)
 {
     using enum TimelineEvent::Kind;
+    if (first.isForeign != second.isForeign)
+        return false;
     const bool isSameMember = first.member == second.member;
     switch (first.kind) {
     case Stopping:
@@ -94,7 +96,7 @@ void takeEndsFromLogs(std::vector<TimelineEvent> &events)
             --one;
             if (one->likely <= std::max(lasting.latest, lasting.end - TimelineEvent::closeSpan))
                 break;
-            if (!tellsTheEndOf(*one, lasting))
+            if (one->isForeign || !tellsTheEndOf(*one, lasting))
                 continue;
             if (!one->file.isEmpty() && one->earliest == one->latest) {
                 lasting.end = one->latest;
@@ -118,7 +120,8 @@ void takeRevisionsFromClock(std::vector<TimelineEvent> &events, const RevisionCl
         return std::max(marks.back().seenBy, marks.back().notBeyondAt) < restoredAt ? 0 : mark.revision;
     };
     for (TimelineEvent &event : events) {
-        if (event.source == TimelineEvent::Source::Watch || event.kind == TimelineEvent::Kind::OwnWrites)
+        if (event.isForeign || event.source == TimelineEvent::Source::Watch ||
+            event.kind == TimelineEvent::Kind::OwnWrites)
             continue;
         const bool isWatched = event.source != TimelineEvent::Source::Log;
         event.firstRevision = event.hasCloseTime() ? lowestAt(event.likely, isWatched) : 0;

@@ -75,11 +75,12 @@ struct TimelineEvent
     QString words = {};
     /// Of OwnWrites: "undo", or "unknown" if an answer was lost. Of an event from the watch: "usual" if it
     /// ends only because its rate has become the usual one. Of an outage or alarm: "over" if it was seen
-    /// to end, "logged" if a log dates that.
+    /// to end, "logged" if a log dates that. Of a log's LeaderChanged: as LogEvent::learnedBy.
     QString formerWords = {};
     QString file = {}; ///< the log that tells of it, without its folder
 
-    qint64 likely = 0; ///< only in an excerpt; see time()
+    qint64 likely = 0;      ///< only in an excerpt; see time()
+    bool isForeign = false; ///< only in an excerpt; its log is one of TimelineExcerpt::foreignLogs
 
     /// Whether its begin is known as well as the members are asked, so that one time can stand for it.
     [[nodiscard]] bool hasCloseTime() const { return earliest != 0 && latest - earliest <= closeSpan; }

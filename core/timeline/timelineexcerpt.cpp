@@ -60,6 +60,27 @@ QString nameOfLogged(const QString &logged, const KnownCluster *cluster)
     return known == cluster->members.end() || known->name.isEmpty() ? logged : known->name;
 }
 
+bool isForeignLog(const LogFileFacts &file, const KnownCluster *cluster)
+{
+    return cluster && cluster->listAt != 0 && !file.memberIds.empty() &&
+           std::ranges::find_first_of(cluster->members, file.memberIds, {}, &KnownMember::id) ==
+               cluster->members.end();
+}
+
+/// For each event of the logs, whether its log is foreign.
+std::vector<bool> foreignEventsOf(const TimelineSources &sources)
+{
+    if (!sources.logs)
+        return {};
+    std::vector<bool> files;
+    for (const LogFileFacts &file : sources.logs->files)
+        files.push_back(isForeignLog(file, sources.cluster));
+    std::vector<bool> events;
+    for (const LogEvent &event : sources.logs->events)
+        events.push_back(event.fileIndex < files.size() && files[event.fileIndex]);
+    return events;
+}
+
 TimelineEvent timelineEventOf(const LogEvent &logged, size_t place, const TimelineSources &sources)
 {
     return {.kind = timelineKindOf(logged.kind),
@@ -74,6 +95,7 @@ TimelineEvent timelineEventOf(const LogEvent &logged, size_t place, const Timeli
             .bytes = logged.bytes,
             .seconds = logged.slowestSeconds,
             .words = logged.words,
+            .formerWords = nameOfLogged(logged.learnedBy, sources.cluster),
             .file = logged.file};
 }
 
@@ -143,7 +165,8 @@ bool isStepToLeader(const LogEvent &step, const LogEvent &elected)
 
 /// Marks the steps of each quick election as `taken`. Returns the former leaders, by the place of the new
 /// one.
-std::map<size_t, QString> takeStepsToLeaders(const std::vector<LogEvent> &logged, std::vector<bool> &taken)
+std::map<size_t, QString> takeStepsToLeaders(const std::vector<LogEvent> &logged,
+                                             const std::vector<bool> &foreign, std::vector<bool> &taken)
 {
     constexpr qint64 maxBefore = 5'000;
     constexpr qint64 maxAfter = 1'000; // members learn of it one by one, and their clocks differ
@@ -156,8 +179,8 @@ std::map<size_t, QString> takeStepsToLeaders(const std::vector<LogEvent> &logged
         for (size_t i = place - std::min(place, maxSteps); i < std::min(place + maxSteps, logged.size());
              ++i) {
             const LogEvent &step = logged[i];
-            if (taken[i] || step.begin < elected.begin - maxBefore || step.begin > elected.begin + maxAfter ||
-                !isStepToLeader(step, elected))
+            if (taken[i] || foreign[i] != foreign[place] || step.begin < elected.begin - maxBefore ||
+                step.begin > elected.begin + maxAfter || !isStepToLeader(step, elected))
                 continue;
             taken[i] = true;
             if (step.kind == LogEvent::Kind::LeaderLost)
@@ -176,7 +199,8 @@ void addExcerptEvents(TimelineExcerpt &excerpt, const TimelineSources &sources)
 {
     static const std::vector<LogEvent> none;
     const std::vector<LogEvent> &logged = sources.logs ? sources.logs->events : none;
-    std::vector<bool> taken(logged.size());
+    const std::vector<bool> foreign = foreignEventsOf(sources);
+    std::vector<bool> taken = foreign; // so that none of them becomes a twin
     if (sources.timeline) {
         for (const TimelineEvent &seen : sources.timeline->events()) {
             const std::optional<size_t> twin = twinInLogs(seen, logged, taken, sources.cluster);
@@ -193,7 +217,9 @@ void addExcerptEvents(TimelineExcerpt &excerpt, const TimelineSources &sources)
                 event.earliest = event.latest = time;
         }
     }
-    const std::map<size_t, QString> formerLeaders = takeStepsToLeaders(logged, taken);
+    for (size_t place = 0; place < logged.size(); ++place)
+        taken[place] = taken[place] && !foreign[place];
+    const std::map<size_t, QString> formerLeaders = takeStepsToLeaders(logged, foreign, taken);
     for (size_t place = 0; place < logged.size(); ++place) {
         const LogEvent &one = logged[place];
         if (taken[place] ||
@@ -201,6 +227,7 @@ void addExcerptEvents(TimelineExcerpt &excerpt, const TimelineSources &sources)
             continue;
         excerpt.eventsWithoutTime += one.begin == 0 ? 1 : 0;
         excerpt.events.push_back(timelineEventOf(one, place, sources));
+        excerpt.events.back().isForeign = foreign[place];
         if (const auto former = formerLeaders.find(place); former != formerLeaders.end())
             excerpt.events.back().words = nameOfLogged(former->second, sources.cluster);
     }
@@ -215,7 +242,7 @@ std::vector<TimeSpan> coveredSpans(const TimelineSources &sources, qint64 lag)
         covered.back().end += lag;
     if (sources.logs) {
         for (const LogFileFacts &file : sources.logs->files) {
-            if (file.begin != 0)
+            if (file.begin != 0 && !isForeignLog(file, sources.cluster))
                 covered.push_back({file.begin, file.end});
         }
     }
@@ -268,7 +295,7 @@ TimeSpan wholeSpanOf(const TimelineSources &sources)
             whole = {whole.begin == 0 ? begin : std::min(whole.begin, begin),
                      std::max({whole.end, begin, end})};
     };
-    for (const TimeSpan &one : coveredSpans(sources, 0))
+    for (const TimeSpan &one : coveredSpans({.timeline = sources.timeline, .logs = sources.logs}, 0))
         include(one.begin, one.end);
     if (sources.timeline) {
         for (const TimelineEvent &event : sources.timeline->events())
@@ -296,6 +323,10 @@ TimelineExcerpt excerptOf(const TimelineSources &sources, TimeSpan span, int poi
         excerpt.charts = sources.timeline->charts(span, points);
     }
     if (sources.logs) {
+        for (const LogFileFacts &file : sources.logs->files) {
+            if (isForeignLog(file, sources.cluster))
+                excerpt.foreignLogs += file.path;
+        }
         excerpt.droppedEvents += sources.logs->droppedEvents;
         if (TimelineChart chart = slowestRequestChart(sources, span, points); !chart.lines.empty())
             excerpt.charts.push_back(std::move(chart));

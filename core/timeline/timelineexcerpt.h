@@ -4,6 +4,8 @@
 #include "core/timeline/timeline.h"
 #include "core/timeline/timelineevent.h"
 
+#include <QStringList>
+
 #include <vector>
 
 namespace etcdscope {
@@ -26,6 +28,9 @@ struct TimelineExcerpt
     /// a timeline.
     std::vector<TimeSpan> onlyLogged = {};
     qint64 recordedSince = 0; ///< when the tab first looked; 0 = never
+    /// The paths of logs that name member ids, of which the cluster has none. Their events are joined with no
+    /// others and have no revisions, and they cover no time.
+    QStringList foreignLogs = {};
 };
 
 /// Each may be null.

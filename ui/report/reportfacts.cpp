@@ -84,6 +84,7 @@ void ReportFacts::takeSession(Session &session)
 void ReportFacts::takeLogs(const LogSet &set)
 {
     logs = set.digest();
+    logCopies = set.copies();
     isReadingLogs = set.isReading();
     for (const LogSource &source : set.sources())
         logZones.insert(source.path, source.utcOffset.value_or(0));
@@ -94,6 +95,7 @@ void ReportFacts::takeTimeline(const TimelineSources &sources, TimeSpan span)
     constexpr int points = 300;
     KnownCluster known;
     if (cluster) {
+        known.listAt = cluster->isListed ? time.toMSecsSinceEpoch() : 0;
         for (const MemberState &one : cluster->members)
             known.members.push_back({.id = one.member.id, .name = one.member.name});
     }

@@ -14,6 +14,7 @@
 #include <QHash>
 #include <QSet>
 #include <QString>
+#include <QStringList>
 
 #include <memory>
 #include <optional>
@@ -67,6 +68,7 @@ struct ReportFacts
     TimelineExcerpt timeline = {};
     std::shared_ptr<const LogDigest> logs = {}; ///< may be null
     QHash<QString, int> logZones = {};          ///< by path: the offset that was taken for times without one
+    QStringList logCopies = {};                 ///< as LogSet::copies()
     bool isReadingLogs = false;
 
     std::shared_ptr<const UsageReport> usage = {}; ///< may be null

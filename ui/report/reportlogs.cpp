@@ -85,6 +85,10 @@ public:
                            formatNumber(file.notUnderstood),
                            facts.timeText(file.begin),
                            facts.timeText(file.end)};
+            if (facts.timeline.foreignLogs.contains(file.path))
+                remarks += tr("%1 names no member id that this cluster has. It may be of another cluster, or "
+                              "from before a restore or of a removed member.")
+                               .arg(path);
             if (!file.overlaps.isEmpty())
                 remarks += tr("%1 and %2 overlap in time and seem to be of one member. What both tell of may "
                               "count twice.")
@@ -102,6 +106,8 @@ public:
                               "journalctl -o short-iso.")
                                .arg(path);
         }
+        for (const QString &copy : facts.logCopies)
+            remarks += tr("%1 was left out, because another log has all of its text.").arg(shown(copy));
         document.addTable(table);
         for (const QString &remark : remarks)
             document.addParagraph(remark);

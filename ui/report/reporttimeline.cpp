@@ -56,7 +56,7 @@ public:
                 text.detail.isEmpty() ? text.title
                                       : tr("%1 (%2)", "an event, its detail").arg(text.title, text.detail),
                 revisions(event),
-                text.source};
+                event.isForeign ? tr("%1 (may be of another cluster)").arg(text.source) : text.source};
     }
 
     /// The times when nobody looked stand among the events, where the reader would miss an event.

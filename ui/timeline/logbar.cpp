@@ -133,6 +133,12 @@ QString LogBar::pasteInto(LogSet &logs)
     return {};
 }
 
+void LogBar::setForeignLogs(const QStringList &paths)
+{
+    if (std::exchange(m_foreignLogs, paths) != paths && !m_logs.isReading())
+        showNextMessage();
+}
+
 void LogBar::chooseFiles()
 {
     auto *const dialog = new QFileDialog(this, tr("Add Log Files"));
@@ -258,13 +264,16 @@ void LogBar::showNextMessage()
     m_message->dismiss();
     if (!digest)
         return;
+    const auto offerRemoval = [this](const QString &path) {
+        connect(
+            m_message->addButton(tr("Remove"), u"logMessageRemove"_s), &QPushButton::clicked, this,
+            [this, path] { m_logs.remove(path); }, Qt::QueuedConnection);
+    };
     const auto tellProblem = [&](bool isOld) {
         for (const LogFileFacts &file : digest->files) {
             const QString problem = LogDialog::problemOf(file);
             if (m_oldProblems.contains(problem) == isOld && tell(MessageBar::Severity::Error, problem)) {
-                connect(
-                    m_message->addButton(tr("Remove"), u"logMessageRemove"_s), &QPushButton::clicked, this,
-                    [this, path = file.path] { m_logs.remove(path); }, Qt::QueuedConnection);
+                offerRemoval(file.path);
                 return true;
             }
         }
@@ -283,6 +292,16 @@ void LogBar::showNextMessage()
     };
     if (tellProblem(false))
         return;
+    for (const LogFileFacts &file : digest->files) {
+        if (m_foreignLogs.contains(file.path) &&
+            tell(MessageBar::Severity::Warning,
+                 tr("%1 names no member id that this cluster has. It may be of another cluster, or from "
+                    "before a restore or of a removed member.")
+                     .arg(LogDialog::nameOf(file.path)))) {
+            offerRemoval(file.path);
+            return;
+        }
+    }
     for (const QString &copy : m_logs.copies()) {
         if (tell(
                 MessageBar::Severity::Information,

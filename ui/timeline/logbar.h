@@ -3,6 +3,7 @@
 
 #include <QSet>
 #include <QString>
+#include <QStringList>
 #include <QTimer>
 #include <QWidget>
 
@@ -33,6 +34,8 @@ public:
     [[nodiscard]] MessageBar *messageBar() const { return m_message; }
     [[nodiscard]] QAction *addFileAction() const { return m_addFile; }
     [[nodiscard]] QAction *pasteAction() const { return m_paste; } ///< it has no button
+    /// Warns of these; see TimelineExcerpt::foreignLogs.
+    void setForeignLogs(const QStringList &paths);
 
     /// Adds the text in the clipboard to `logs`, or the files that were copied. Returns why not, as a
     /// sentence; empty if it did.
@@ -55,6 +58,7 @@ private:
     QToolButton *m_add;
     MessageBar *m_message;
     QTimer m_clock;
+    QStringList m_foreignLogs;
     QSet<QString> m_closedMessages;
     QSet<QString> m_oldProblems; // from before the last reading; they do not hide its news
 };

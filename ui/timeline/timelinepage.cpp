@@ -255,6 +255,7 @@ void TimelinePage::refresh()
     m_charts->setExcerpt(m_excerpt, m_span->endsNow());
     m_charts->setVisible(span().end != 0);
     m_list->setExcerpt(m_excerpt);
+    m_logBar->setForeignLogs(m_excerpt->foreignLogs);
     ActionRegistry::setUnavailableIf(
         m_back, {{!m_span->isDragged(), tr("Drag in the charts to choose a span first.")}});
     ActionRegistry::setUnavailableIf(m_requests,
@@ -313,7 +314,7 @@ void TimelinePage::showSelection()
     if (event)
         m_chosenTime = 0;
     const qint64 time = event ? event->time() : m_chosenTime;
-    const RevisionClock *const clock = sources().clock;
+    const RevisionClock *const clock = event && event->isForeign ? nullptr : sources().clock;
     const RevisionClock::Revisions then = clock && time != 0
                                               ? clock->revisionAt(time).value_or(RevisionClock::Revisions())
                                               : RevisionClock::Revisions();
@@ -326,7 +327,9 @@ void TimelinePage::showSelection()
         m_revision = std::max<qint64>(event->firstRevision - 1, 0);
     if (m_keys)
         m_keys->setText(isBefore ? tr("&Keys Before This") : tr("&Keys at This Time"));
-    const QString whyNot = event || time != 0 ? m_past->whyNot(m_revision, time) : QString();
+    const QString whyNot = event && event->isForeign ? tr("The log of this event may be of another cluster.")
+                           : event || time != 0      ? m_past->whyNot(m_revision, time)
+                                                     : QString();
     if (m_keys)
         ActionRegistry::setUnavailable(
             m_keys, event || time != 0 ? whyNot : tr("Select an event or a time in the timeline first."));

@@ -106,8 +106,7 @@ public:
                                 ? tr("%1 write(s)", nullptr, plural()).arg(formatNumber(m_event.count))
                                 : QString(),
                             place()}),
-                    withNote(tr("Writes: %1. Their values: %2.")
-                                 .arg(formatNumber(m_event.count), formatSize(m_event.bytes)))};
+                    withNote(tr("Their values have %1 in all.").arg(formatSize(m_event.bytes)))};
         case LargeDeletion:
             return {tr("%1 deleted").arg(keysText(m_event.count)), place(),
                     withNote(tr("They were deleted by a client, or have expired."))};
@@ -182,6 +181,14 @@ private:
 
     [[nodiscard]] EventText leaderChanged() const
     {
+        if (m_isLogged && !m_event.formerWords.isEmpty()) {
+            return {
+                tr("%1 learned that %2 is the leader").arg(name(m_event.formerWords), m_member),
+                joined({m_words.isEmpty() || m_event.words == m_event.member ? QString()
+                                                                             : tr("it was %1").arg(m_words),
+                        term()}),
+                tr("The election may have been earlier. The leader's own log has its time.")};
+        }
         if (m_event.words.isEmpty())
             return {tr("%1 became the leader").arg(m_member), term()};
         if (m_event.words == m_event.member)

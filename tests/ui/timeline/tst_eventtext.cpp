@@ -66,6 +66,13 @@ private slots:
                  u"A member lost its leader | it was a | Log"_s);
     }
 
+    void aBurstGivesItsCountOnce()
+    {
+        const EventText text = EventText::of({.kind = Kind::Burst, .count = 177, .bytes = 2048});
+        QVERIFY(text.detail.contains(u"177") && !text.sentence.contains(u"177") &&
+                text.sentence.contains(u"KiB"));
+    }
+
     void namesAreNoPlaceholders()
     {
         QCOMPARE(line({.member = u"%1"_s, .words = u"%2"_s}), u"Leader changed | from %2 to %1 | Cluster"_s);

@@ -212,6 +212,20 @@ private Q_SLOTS:
         QVERIFY(bar.messageBar()->isHidden());
     }
 
+    void warnsOfAForeignLog()
+    {
+        LogSet logs;
+        ActionRegistry registry;
+        LogBar bar(logs, registry);
+        bar.show();
+        logs.addText(u"first"_s, logOfMember("one", {"a"}));
+        QTRY_VERIFY(!logs.isReading());
+        bar.setForeignLogs({u"first"_s});
+        QVERIFY(!bar.messageBar()->isHidden() && bar.messageBar()->text().contains(u"of another cluster"));
+        bar.setForeignLogs({});
+        QVERIFY(bar.messageBar()->isHidden());
+    }
+
     void stopKeepsFormerLogs()
     {
         LogSet logs;

@@ -116,6 +116,31 @@ private slots:
         QCOMPARE(excerpt.charts.at(0).lines.at(0).member, u"one"_s);
     }
 
+    void aForeignLogStaysApart()
+    {
+        KnownCluster cluster{.members = {{.id = 0xa1}}, .listAt = at(1)};
+        Timeline timeline;
+        timeline.add({.earliest = at(1), .latest = at(5), .member = u"a"_s, .term = 3});
+        RevisionClock clock;
+        clock.note({7, at(0), at(20)});
+        LogDigest logs;
+        logs.files = {{.path = u"own"_s, .memberIds = {0xb1, 0xa1}},
+                      {.path = u"other"_s, .begin = at(0), .end = at(20), .memberIds = {0xb1}},
+                      {.path = u"no ids"_s}};
+        logs.events = {{.kind = Logged::LeaderElected, .begin = at(4), .term = 3, .fileIndex = 1},
+                       {.kind = Logged::Started, .begin = at(9)}};
+        const TimelineSources sources{&timeline, &logs, &clock, &cluster};
+        const TimelineExcerpt excerpt = excerptOf(sources, {at(0), at(20)}, 10);
+        QCOMPARE(excerpt.foreignLogs, QStringList{u"other"_s});
+        QCOMPARE(excerpt.events.size(), 3U);
+        QVERIFY(excerpt.events[1].isForeign && excerpt.events[1].firstRevision == 0);
+        QCOMPARE(excerpt.events[2].firstRevision, 7);
+        QCOMPARE(excerpt.unseen.size(), 1U);
+
+        cluster.listAt = 0; // there may be other members
+        QCOMPARE(excerptOf(sources, {at(0), at(20)}, 10).events.size(), 2U);
+    }
+
     void onlyTheTabKnowsThatAnAlarmIsOn()
     {
         Timeline timeline;
