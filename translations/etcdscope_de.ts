@@ -2632,10 +2632,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Schreibspitze</translation>
     </message>
     <message>
-        <source>Writes: %1. Their values: %2.</source>
-        <translation>Schreibvorgänge: %1. Ihre Werte: %2.</translation>
-    </message>
-    <message>
         <source>%1 deleted</source>
         <translation>%1 gelöscht</translation>
     </message>
@@ -2851,6 +2847,18 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>next seen at r %1</source>
         <translation>danach bei r %1 gesehen</translation>
+    </message>
+    <message>
+        <source>Their values have %1 in all.</source>
+        <translation>Ihre Werte umfassen insgesamt %1.</translation>
+    </message>
+    <message>
+        <source>%1 learned that %2 is the leader</source>
+        <translation>%1 hat erfahren, dass %2 der Leader ist</translation>
+    </message>
+    <message>
+        <source>The election may have been earlier. The leader&apos;s own log has its time.</source>
+        <translation>Die Wahl kann früher gewesen sein. Ihre Zeit steht im Log des Leaders.</translation>
     </message>
 </context>
 <context>
@@ -7051,6 +7059,14 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>etcd 3.6 and later log an alarm only in some cases, and never its end. A log does not tell whether an alarm is on now.</source>
         <translation>etcd 3.6 und neuer protokollieren einen Alarm nur in manchen Fällen und nie sein Ende. Ein Log sagt nicht, ob ein Alarm jetzt aktiv ist.</translation>
     </message>
+    <message>
+        <source>%1 names no member id that this cluster has. It may be of another cluster, or from before a restore or of a removed member.</source>
+        <translation>%1 nennt keine Mitglieds-ID, die dieser Cluster hat. Es kann von einem anderen Cluster, aus der Zeit vor einer Wiederherstellung oder von einem entfernten Mitglied stammen.</translation>
+    </message>
+    <message>
+        <source>%1 was left out, because another log has all of its text.</source>
+        <translation>%1 wurde ausgelassen, weil ein anderes Log den ganzen Text enthält.</translation>
+    </message>
 </context>
 <context>
     <name>ReportMemberText</name>
@@ -7422,6 +7438,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>Recording began at %1.</source>
         <translation>Beginn der Aufzeichnung: %1.</translation>
+    </message>
+    <message>
+        <source>%1 (may be of another cluster)</source>
+        <translation>%1 (vielleicht von einem anderen Cluster)</translation>
     </message>
 </context>
 <context>
@@ -18812,6 +18832,10 @@ Nicht verfügbar: %2</translation>
         <source>%1 was left out, because another log has all of its text.</source>
         <translation>%1 wurde ausgelassen, weil ein anderes Log den ganzen Text enthält.</translation>
     </message>
+    <message>
+        <source>%1 names no member id that this cluster has. It may be of another cluster, or from before a restore or of a removed member.</source>
+        <translation>%1 nennt keine Mitglieds-ID, die dieser Cluster hat. Es kann von einem anderen Cluster, aus der Zeit vor einer Wiederherstellung oder von einem entfernten Mitglied stammen.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LogDialog</name>
@@ -25458,6 +25482,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>&amp;Keys Before This</source>
         <translation>S&amp;chlüssel davor</translation>
+    </message>
+    <message>
+        <source>The log of this event may be of another cluster.</source>
+        <translation>Das Log dieses Ereignisses kann von einem anderen Cluster stammen.</translation>
     </message>
 </context>
 <context>

@@ -2620,10 +2620,6 @@ Try &apos;%1 --help&apos;.
         <translation>突发写入</translation>
     </message>
     <message>
-        <source>Writes: %1. Their values: %2.</source>
-        <translation>写入次数：%1。值的总大小：%2。</translation>
-    </message>
-    <message>
         <source>%1 deleted</source>
         <translation>已删除 %1</translation>
     </message>
@@ -2836,6 +2832,18 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>next seen at r %1</source>
         <translation>随后见到时为 r %1</translation>
+    </message>
+    <message>
+        <source>Their values have %1 in all.</source>
+        <translation>值的总大小为 %1。</translation>
+    </message>
+    <message>
+        <source>%1 learned that %2 is the leader</source>
+        <translation>%1 得知 %2 是 Leader</translation>
+    </message>
+    <message>
+        <source>The election may have been earlier. The leader&apos;s own log has its time.</source>
+        <translation>选举可能发生得更早。Leader 自己的日志中有其时间。</translation>
     </message>
 </context>
 <context>
@@ -7000,6 +7008,14 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>etcd 3.6 and later log an alarm only in some cases, and never its end. A log does not tell whether an alarm is on now.</source>
         <translation>etcd 3.6 及更高版本只在部分情况下记录告警，且从不记录其结束。日志无法说明告警现在是否仍然存在。</translation>
     </message>
+    <message>
+        <source>%1 names no member id that this cluster has. It may be of another cluster, or from before a restore or of a removed member.</source>
+        <translation>%1 中的成员 ID 均不属于此集群。它可能来自另一个集群、恢复之前或已移除的成员。</translation>
+    </message>
+    <message>
+        <source>%1 was left out, because another log has all of its text.</source>
+        <translation>已略过 %1，因为另一份日志包含其全部文本。</translation>
+    </message>
 </context>
 <context>
     <name>ReportMemberText</name>
@@ -7370,6 +7386,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Recording began at %1.</source>
         <translation>记录开始于 %1。</translation>
+    </message>
+    <message>
+        <source>%1 (may be of another cluster)</source>
+        <translation>%1（可能来自另一个集群）</translation>
     </message>
 </context>
 <context>
@@ -18644,6 +18664,10 @@ Not available: %2</source>
         <source>%1 was left out, because another log has all of its text.</source>
         <translation>已略过 %1，因为另一份日志包含其全部文本。</translation>
     </message>
+    <message>
+        <source>%1 names no member id that this cluster has. It may be of another cluster, or from before a restore or of a removed member.</source>
+        <translation>%1 中的成员 ID 均不属于此集群。它可能来自另一个集群、恢复之前或已移除的成员。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LogDialog</name>
@@ -25252,6 +25276,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>&amp;Keys Before This</source>
         <translation>此前的键(&amp;K)</translation>
+    </message>
+    <message>
+        <source>The log of this event may be of another cluster.</source>
+        <translation>此事件的日志可能来自另一个集群。</translation>
     </message>
 </context>
 <context>
