@@ -68,7 +68,8 @@ private slots:
                 const qsizetype reads = methods.count("etcdserverpb.KV/Range");
                 QVERIFY2(statuses + lists + metrics + reads == methods.size(), methods.join(' ').constData());
                 const qint64 allowedReads = clock.elapsed() / 3'000 + clock.elapsed() / 4'500 + 2;
-                QVERIFY2(reads <= (pulse > 0 ? allowedReads : 0), methods.join(' ').constData());
+                QVERIFY2(reads <= allowedReads, methods.join(' ').constData());
+                QVERIFY2(reads == 0 || pulse > 0, methods.join(' ').constData());
                 QVERIFY2(metrics >= 2 && metrics <= allowed, methods.join(' ').constData());
                 QVERIFY2(statuses + lists - pulse <= allowed, methods.join(' ').constData());
                 QCOMPARE(lists > 0, isBusy && pulse > 0);
