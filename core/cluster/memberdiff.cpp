@@ -172,10 +172,10 @@ void MemberDiff::readAll(const std::function<ListQuery(size_t)> &queryOf, std::f
 void MemberDiff::askRevisions(Position target, int attemptsLeft)
 {
     const QByteArray first = m_rest.front().begin;
-    const ListQuery query{.range = KeyRange::single(first.isEmpty() ? QByteArray(1, '\0') : first),
-                          .countOnly = true,
-                          .deadline = revisionDeadline};
-    readAll([query](size_t) { return query; },
+    ListQuery query{.range = KeyRange::single(first.isEmpty() ? QByteArray(1, '\0') : first),
+                    .countOnly = true,
+                    .deadline = revisionDeadline};
+    readAll([query = std::move(query)](size_t) { return query; },
             [this, target, attemptsLeft](const Pages &pages) { takeRevisions(pages, target, attemptsLeft); });
 }
 
