@@ -77,6 +77,8 @@ class TestLogWindow final : public QObject
 
     static void click(const QWidget &within, const QString &name)
     {
+        // A layout shows a new child in the next turn of the event loop.
+        QCoreApplication::sendPostedEvents();
         for (QAbstractButton *const button : within.findChildren<QAbstractButton *>(name)) {
             if (button->isVisible())
                 return button->click();
