@@ -37,10 +37,13 @@ struct SnapshotContents final
     [[nodiscard]] static std::shared_ptr<SnapshotContents> create();
 
     /// Opens the file, unpacks it if need be, and reads it from end to end. This takes long, so call it on a
-    /// worker, and only once. After a fault the object is of no use.
+    /// worker, and only once. After a fault the object is of no use. Set `facts.choice` before.
     [[nodiscard]] std::optional<SnapshotFault> read(const QString &path, SnapshotProgress &progress);
     /// The same for a `file` that is open, and not packed.
     [[nodiscard]] std::optional<SnapshotFault> readOpenFile(SnapshotProgress &progress);
+    /// Leaves the kind of keys that `facts.choice` asks for, and counts both kinds in `facts.loss`. Call it
+    /// once, after any requests were applied. Does nothing to an intact database. False if it was cancelled.
+    [[nodiscard]] bool keepChosenKeys(SnapshotProgress &progress);
     /// Whether a SHA-256 follows the database.
     [[nodiscard]] bool hasChecksum() const;
 
@@ -52,6 +55,9 @@ struct SnapshotContents final
     std::map<qint64, Lease> leases; ///< by id
     Accounts accounts;
     std::vector<Member> members;
+    /// The items of all buckets but "key", by bucket and key, as they are stored. They have the hashes of
+    /// passwords, so they serve only to apply requests and to write a new snapshot.
+    std::map<QByteArray, std::map<QByteArray, QByteArray>> records;
 };
 
 } // namespace etcdscope

@@ -24,6 +24,7 @@ etcdscope_room(
   members.h
   readsteps.cpp
   readsteps.h
+  recovery.h
   services.h
   snapshotinfo.h
   snapshotreceiver.cpp

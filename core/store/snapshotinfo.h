@@ -3,10 +3,12 @@
 
 #include "core/store/entry.h"
 #include "core/store/maintenance.h"
+#include "core/store/recovery.h"
 
 #include <QObject>
 #include <QString>
 
+#include <optional>
 #include <vector>
 
 namespace etcdscope {
@@ -26,6 +28,11 @@ struct SnapshotFacts
     QString packing;       ///< such as "gzip" or "tar.zst"; empty = the file is not packed
     qint64 packedSize = 0; ///< bytes
     QString nameInArchive; ///< of the database in a zip or a tar
+
+    bool isDataDirectory = false;          ///< then `path` is that of the folder or its archive
+    RecoveryChoice choice = {};            ///< with which it was read
+    std::optional<DatabaseLoss> loss = {}; ///< empty = the database is intact
+    qint64 appliedRequests = 0; ///< of the write-ahead log, in memory; the facts above include them
 };
 
 /// The file behind a store that is a snapshot. Such a store never changes, and has no server to ask.

@@ -52,6 +52,8 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/transfer"), rooms("base text values preferences store keys query edit")},
         {QStringLiteral("core/objects"),
          rooms("base text kubernetes values preferences store keys query edit transfer")},
+        {QStringLiteral("core/datadir"),
+         rooms("base text kubernetes values preferences store snapshot keys query edit")},
         {QStringLiteral("core/transactions"), rooms("base text store keys edit")},
         {QStringLiteral("core/history"), rooms("base store keys edit")},
         {QStringLiteral("core/watch"), rooms("base text values preferences store keys query edit history")},
@@ -94,7 +96,7 @@ const Rooms &knownToUi()
         QStringLiteral("core/commands"),     QStringLiteral("core/text"),
         QStringLiteral("core/query"),        QStringLiteral("core/usage"),
         QStringLiteral("core/objects"),      QStringLiteral("core/logs"),
-        QStringLiteral("core/timeline"),
+        QStringLiteral("core/timeline"),     QStringLiteral("core/datadir"),
     };
     return rooms;
 }

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArrayList>
+#include <QString>
+
+#include <vector>
+
+namespace etcdscope {
+
+/// How the files of a member, or a damaged snapshot, are to be read. Another choice means opening them again.
+struct RecoveryChoice
+{
+    /// Which requests of the write-ahead log are applied on top of the database, in memory.
+    enum class Apply {
+        None,
+        Agreed, ///< with one voter, those after the stored commit count too
+        All,    ///< also those that are not known to be agreed
+    };
+    /// Which keys of a damaged database the store has. A tab or a verb has one kind alone, so that no view
+    /// and no export can mix them.
+    enum class Keys {
+        Certain,
+        Uncertain,
+        Best, ///< Certain, unless there are none and there are uncertain ones
+        Both, ///< only for a new snapshot, at the user's wish
+    };
+
+    bool salvages = false;        ///< damage does not end the opening
+    bool readsLoosePages = false; ///< pages that nothing points to fill the gaps
+    Apply apply = Apply::None;
+    Keys keys = Keys::Best;
+
+    friend bool operator==(const RecoveryChoice &, const RecoveryChoice &) = default;
+};
+
+/// What is missing from a database that was read in spite of damage.
+struct DatabaseLoss
+{
+    /// Changes with these revisions, both included, may be missing.
+    struct Gap
+    {
+        qint64 first = 0;
+        qint64 last = 0;
+    };
+
+    /// A key that was last changed at or before this revision may have been changed or deleted in a gap. All
+    /// other keys are certain: the member had them so at the revision shown. 0 = every key is certain.
+    qint64 uncertainUpTo = 0;
+
+    RecoveryChoice::Keys shown = RecoveryChoice::Keys::Both; ///< never Best
+    qint64 certainKeys = 0;
+    qint64 uncertainKeys = 0;
+
+    std::vector<Gap> gaps = {}; ///< the first thousand; whole keys may be lost in them
+    bool isEndLost = false;     ///< the newest changes are in a gap, so no stored key is certain
+    bool isGarbled = false;     ///< bytes were changed, not only lost, so no stored key is certain
+    bool usesOlderMeta = false; ///< the state may be that before the last commit
+    qint64 missingBytes = 0;    ///< of a file that was cut short
+    qint64 badPages = 0;
+    qint64 looseVersions = 0;           ///< found on pages that nothing points to
+    QByteArrayList damagedBuckets = {}; ///< other than "key"; what they hold is incomplete
+    QString detail = {};                ///< of the first damage; technical and untranslated
+
+    [[nodiscard]] bool isCertain(qint64 modRevision) const { return modRevision > uncertainUpTo; }
+};
+
+} // namespace etcdscope

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+class QWidget;
+
+namespace etcdscope {
+
+class Session;
+
+/// Opens the dialog Save as Snapshot. `session` is that of a data directory, a database or a snapshot.
+void saveAsSnapshot(Session &session, QWidget *parent);
+
+} // namespace etcdscope
