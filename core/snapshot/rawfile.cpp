@@ -70,7 +70,7 @@ void RawFile::close(int descriptor)
     ::_close(descriptor);
 }
 
-std::optional<SnapshotFault> RawFile::open(const QString &path)
+std::optional<SnapshotFault> RawFile::open(const QString &path, IfLocked ifLocked)
 {
     using enum SnapshotFault::Kind;
     if (const QFileInfo info(path); info.exists() && !info.isFile())
@@ -90,23 +90,23 @@ std::optional<SnapshotFault> RawFile::open(const QString &path)
     lastByte.Offset = lastByte.OffsetHigh = MAXDWORD;
     if (::LockFileEx(file, LOCKFILE_FAIL_IMMEDIATELY, 0, 1, 0, &lastByte))
         ::UnlockFileEx(file, 0, 1, 0, &lastByte);
-    else if (::GetLastError() == ERROR_LOCK_VIOLATION)
+    else
+        m_wasLocked = ::GetLastError() == ERROR_LOCK_VIOLATION;
+    if (m_wasLocked && ifLocked == IfLocked::Refuse)
         return SnapshotFault{Locked};
     m_size = sizeOf(status);
     m_modified = modifiedOf(status);
     return std::nullopt;
 }
 
-bool RawFile::hasChanged() const
+bool RawFile::hasOwnFileChanged() const
 {
-    if (m_isNameless)
-        return false;
     BY_HANDLE_FILE_INFORMATION status = {};
     return !::GetFileInformationByHandle(handleOf(m_descriptor), &status) || sizeOf(status) != m_size ||
            modifiedOf(status) != m_modified;
 }
 
-bool RawFile::read(qint64 offset, char *into, qint64 size) const
+bool RawFile::readOwnFile(qint64 offset, char *into, qint64 size) const
 {
     while (size > 0) {
         OVERLAPPED place = {};
@@ -130,7 +130,7 @@ void RawFile::close(int descriptor)
     ::close(descriptor);
 }
 
-std::optional<SnapshotFault> RawFile::open(const QString &path)
+std::optional<SnapshotFault> RawFile::open(const QString &path, IfLocked ifLocked)
 {
     using enum SnapshotFault::Kind;
     // Without O_NONBLOCK, opening a pipe waits for its writer.
@@ -142,7 +142,8 @@ std::optional<SnapshotFault> RawFile::open(const QString &path)
     }
     if (!S_ISREG(status.st_mode))
         return SnapshotFault{NotAFile};
-    if (::flock(m_descriptor, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK)
+    m_wasLocked = ::flock(m_descriptor, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+    if (m_wasLocked && ifLocked == IfLocked::Refuse)
         return SnapshotFault{Locked};
     ::flock(m_descriptor, LOCK_UN);
     m_size = status.st_size;
@@ -150,16 +151,14 @@ std::optional<SnapshotFault> RawFile::open(const QString &path)
     return std::nullopt;
 }
 
-bool RawFile::hasChanged() const
+bool RawFile::hasOwnFileChanged() const
 {
-    if (m_isNameless)
-        return false;
     struct stat status = {};
     return ::fstat(m_descriptor, &status) != 0 || status.st_size != m_size ||
            modifiedOf(status) != m_modified;
 }
 
-bool RawFile::read(qint64 offset, char *into, qint64 size) const
+bool RawFile::readOwnFile(qint64 offset, char *into, qint64 size) const
 {
     while (size > 0) {
         const ssize_t count = ::pread(m_descriptor, into, size_t(size), offset);
@@ -192,16 +191,50 @@ void RawFile::adopt(int descriptor, qint64 size)
     m_isNameless = true;
 }
 
+qint64 RawFile::attach(std::shared_ptr<const RawFile> other)
+{
+    // A byte lies between two files, so that no read runs from one into the next.
+    const qint64 begin = 1 + (m_attached.empty() ? m_size : endAt(m_attached.back().begin));
+    m_attached.push_back({begin, std::move(other)});
+    return begin;
+}
+
+const RawFile::Attached *RawFile::attachedAt(qint64 offset) const
+{
+    const auto next = std::ranges::upper_bound(m_attached, offset, {}, &Attached::begin);
+    return next == m_attached.begin() ? nullptr : &next[-1];
+}
+
+qint64 RawFile::endAt(qint64 offset) const
+{
+    const Attached *const attached = attachedAt(offset);
+    return attached ? attached->begin + attached->file->size() : m_size;
+}
+
+bool RawFile::hasChanged() const
+{
+    return (m_descriptor >= 0 && !m_isNameless && hasOwnFileChanged()) ||
+           std::ranges::any_of(m_attached, [](const Attached &one) { return one.file->hasChanged(); });
+}
+
+bool RawFile::read(qint64 offset, char *into, qint64 size) const
+{
+    const Attached *const attached = attachedAt(offset);
+    return attached ? attached->file->read(offset - attached->begin, into, size)
+                    : readOwnFile(offset, into, size);
+}
+
 std::optional<QByteArrayView> FileWindow::bytes(qint64 offset, qint64 size)
 {
-    if (offset < 0 || size < 0 || offset > m_file.size() || size > m_file.size() - offset)
+    const qint64 end = m_file.endAt(offset);
+    if (offset < 0 || size < 0 || offset > end || size > end - offset)
         return std::nullopt;
     if (size == 0)
         return QByteArrayView();
     if (offset < m_begin || offset + size > m_end) {
         const bool followsClosely = m_end > 0 && offset >= m_begin && offset <= m_end + nearBytes;
         m_ahead = followsClosely ? std::min(2 * m_ahead + 4'096, mostBytesAhead) : 0;
-        const qint64 wanted = std::min(size + m_ahead, m_file.size() - offset);
+        const qint64 wanted = std::min(size + m_ahead, end - offset);
         if (qint64(m_buffer.size()) < wanted)
             m_buffer.resize(size_t(wanted));
         m_begin = m_end = 0;
