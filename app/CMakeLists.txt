@@ -108,6 +108,7 @@ target_link_libraries(
           etcdscope_v2
           etcdscope_store
           etcdscope_snapshot
+          etcdscope_datadir
           etcdscope_keys
           etcdscope_query
           etcdscope_edit
@@ -130,6 +131,8 @@ target_link_libraries(
           etcdscope_widgets
           etcdscope_ui_workspace
           etcdscope_ui_objectstext
+          etcdscope_ui_datadirtext
+          etcdscope_ui_datadir
           etcdscope_ui_query
           etcdscope_ui_usagetext
           etcdscope_ui_values
