@@ -8,6 +8,7 @@ etcdscope_room(
   api.h
   change.cpp
   change.h
+  completeness.h
   condition.h
   entry.h
   keyrange.cpp

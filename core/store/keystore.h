@@ -4,6 +4,7 @@
 #include "core/base/call.h"
 #include "core/store/api.h"
 #include "core/store/change.h"
+#include "core/store/completeness.h"
 #include "core/store/entry.h"
 #include "core/store/keyrange.h"
 
@@ -39,6 +40,7 @@ struct StoreFeatures
     qint64 requestLimit = 1'572'864; ///< most bytes in one write; the server's default
     /// Over HTTP/1.1 a proxy may hold back all messages of a watch until the watch ends.
     bool watchesMayBeHeldBack = false;
+    Completeness completeness = Completeness::Complete; ///< a salvaged database lacks keys
 };
 
 struct ReadOptions

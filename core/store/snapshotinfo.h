@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/store/completeness.h"
 #include "core/store/entry.h"
 #include "core/store/maintenance.h"
 #include "core/store/recovery.h"
@@ -33,6 +34,15 @@ struct SnapshotFacts
     RecoveryChoice choice = {};            ///< with which it was read
     std::optional<DatabaseLoss> loss = {}; ///< empty = the database is intact
     qint64 appliedRequests = 0; ///< of the write-ahead log, in memory; the facts above include them
+
+    [[nodiscard]] Completeness completeness() const
+    {
+        if (!loss)
+            return Completeness::Complete;
+        const bool hasUncertain = loss->shown == RecoveryChoice::Keys::Uncertain ||
+                                  (loss->shown != RecoveryChoice::Keys::Certain && loss->uncertainKeys > 0);
+        return hasUncertain ? Completeness::Uncertain : Completeness::Incomplete;
+    }
 };
 
 /// The file behind a store that is a snapshot. Such a store never changes, and has no server to ask.
