@@ -32,6 +32,8 @@ QByteArray startOfHead(const SourceFacts &facts)
                       QByteArray(facts.api == Api::V2 ? "v2" : "v3") + R"(","cluster":)" +
                       hexId(facts.clusterId) + R"(,"revision":)" + QByteArray::number(facts.position.value) +
                       ',';
+    if (facts.completeness != Completeness::Complete)
+        text.append(R"("salvaged":")").append(salvageMark(facts.completeness)).append("\",");
     appendBytes(text, "prefix", facts.prefix);
     return text;
 }

@@ -65,6 +65,7 @@ struct SourceFacts
     QByteArrayList skipped = {};  ///< the first maxNames keys of QueryTally::skipped()
     /// Of a source that isFiltered(): a bit for each key that was looked at, set if it is wanted.
     std::optional<QBitArray> picks = {};
+    Completeness completeness = Completeness::Complete; ///< of the store, or as the head of a file says
 
     /// For a progress bar: the keys that were looked at, when `given` were handed out.
     [[nodiscard]] qint64 lookedAt(qint64 given) const { return picks ? picks->size() : given; }

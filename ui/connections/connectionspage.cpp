@@ -13,6 +13,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/menusection.h"
+#include "ui/workspace/savepath.h"
 
 #include <QFileDialog>
 #include <QLabel>
@@ -396,7 +397,7 @@ void ConnectionsPage::exportSelected()
     dialog->setNameFilters({tr("Connections (*.json)"), tr("All files (*)")});
     dialog->setDefaultSuffix(QStringLiteral("json"));
     dialog->selectFile(QStringLiteral("etcdscope-connections.json"));
-    connect(dialog, &QFileDialog::fileSelected, this, [this, ids](const QString &path) {
+    onSavePathChosen(*dialog, this, [this, ids](const QString &path) {
         // Names and addresses of clusters are nobody else's business.
         const auto written =
             WholeFile(path, WholeFile::Rights::Owner).write(m_connections.store().exported(ids));

@@ -3,6 +3,7 @@
 
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"
+#include "core/edit/stage/staging.h"
 #include "core/preferences/preferences.h"
 #include "core/session/session.h"
 #include "ui/transfer/importoptions.h"
@@ -147,9 +148,7 @@ void SurveyPage::stage(const Place &place, const std::function<StagedChanges()> 
         if (!open)
             return;
         StagedChanges fresh = made;
-        const qint64 leftOut = fresh.removeIf(
-            [keys](const SharedChange &change) { return bool(keys->stage().find(change->write.key)); });
-        keys->stage().add(fresh);
+        const qint64 leftOut = addUnstaged(keys->stage(), fresh);
         if (made.isEmpty())
             message().showMessage(
                 MessageBar::Severity::Information,

@@ -54,6 +54,7 @@ etcdscope_room(
   kubernetes
   preferences
   widgets
+  ui_workspace
   LIBRARIES
   Qt6::Gui
   Qt6::Widgets)

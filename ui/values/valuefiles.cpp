@@ -10,7 +10,6 @@
 
 #include <QDir>
 #include <QFile>
-#include <QFileDialog>
 #include <QFileInfo>
 #include <QPushButton>
 
@@ -77,21 +76,6 @@ QString shown(const QString &path)
 }
 
 } // namespace
-
-void askForFile(QWidget *parent, const QString &title, const QString &suggestedName,
-                const std::function<void(const QString &path)> &chosen)
-{
-    auto *const dialog = new QFileDialog(parent, title);
-    dialog->setObjectName(QStringLiteral("fileDialog"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    const bool saving = !suggestedName.isEmpty();
-    dialog->setAcceptMode(saving ? QFileDialog::AcceptSave : QFileDialog::AcceptOpen);
-    dialog->setFileMode(saving ? QFileDialog::AnyFile : QFileDialog::ExistingFile);
-    if (saving)
-        dialog->selectFile(suggestedName);
-    QObject::connect(dialog, &QFileDialog::fileSelected, parent, chosen);
-    dialog->open();
-}
 
 ValueFiles::ValueFiles(ValueEditor &editor, MessageBar &bar, QObject *parent)
     : QObject(parent)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "ui/workspace/savepath.h"
+
 #include <QByteArray>
 #include <QObject>
 #include <QString>
@@ -21,10 +23,6 @@ struct FileWork;
 /// `chosen` when the user has chosen a file.
 using FileQuestion = std::function<void(QWidget *parent, const QString &title, const QString &suggestedName,
                                         std::function<void(const QString &path)> chosen)>;
-
-/// Asks with the dialog of the platform.
-void askForFile(QWidget *parent, const QString &title, const QString &suggestedName,
-                const std::function<void(const QString &path)> &chosen);
 
 /// Loads a file into a value editor, and saves the value to a file, byte for byte. A worker reads and writes,
 /// one file at a time. Progress, results and errors are shown in the message bar. Owned by the page of the

@@ -20,6 +20,7 @@
 #include "ui/widgets/rowtable.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/savepath.h"
 #include "ui/workspace/sheetstack.h"
 #include "ui/workspace/writetarget.h"
 
@@ -220,8 +221,10 @@ void WatchWorkspace::askForFile(bool records)
     if (records)
         dialog->selectFile(
             QDateTime::currentDateTime().toString(QStringLiteral("'events-'yyyyMMdd-HHmmss'.jsonl'")));
-    connect(dialog, &QFileDialog::fileSelected, this,
-            [this, records](const QString &path) { records ? record(path) : replay(path, 0); });
+    if (records)
+        onSavePathChosen(*dialog, this, [this](const QString &path) { record(path); });
+    else
+        connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) { replay(path, 0); });
     dialog->open();
 }
 

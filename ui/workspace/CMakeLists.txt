@@ -33,6 +33,12 @@ etcdscope_room(
   listworkspace.h
   menusection.cpp
   menusection.h
+  opentabs.cpp
+  opentabs.h
+  recoveredkeys.cpp
+  recoveredkeys.h
+  savepath.cpp
+  savepath.h
   sheet.cpp
   sheet.h
   sheetstack.cpp
@@ -65,6 +71,7 @@ etcdscope_room(
   keys
   query
   edit
+  transfer
   values
   tunnel
   profiles

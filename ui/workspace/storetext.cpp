@@ -41,6 +41,41 @@ QString unchangeableText()
     return StoreWords::tr("A snapshot cannot be changed.");
 }
 
+QString salvagedText(Completeness completeness)
+{
+    switch (completeness) {
+    case Completeness::Complete:
+        break;
+    case Completeness::Incomplete:
+        return StoreWords::tr("This is incomplete: it has only the certain keys of a damaged database.");
+    case Completeness::Uncertain:
+        return StoreWords::tr("These keys are uncertain: they may have had other values, or may have been "
+                              "deleted. Other keys are missing.");
+    }
+    return {};
+}
+
+QString absenceText(Completeness completeness)
+{
+    if (completeness == Completeness::Complete)
+        return {};
+    return completeness == Completeness::Incomplete
+               ? StoreWords::tr("The database is damaged. A key that is not here may be among the uncertain "
+                                "keys, or lost.")
+               : StoreWords::tr("The database is damaged. A key that is not here may be among the certain "
+                                "keys, or lost.");
+}
+
+QString salvagedFileName(const QString &name, Completeness completeness)
+{
+    if (completeness == Completeness::Complete)
+        return name;
+    const qsizetype dot = name.lastIndexOf(u'.');
+    return QString(name).insert(
+        dot > 0 ? dot : name.size(),
+        QLatin1String(completeness == Completeness::Incomplete ? "-incomplete" : "-uncertain"));
+}
+
 QString spaceState(Link &link)
 {
     KeySpace &keys = link.keys();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/store/completeness.h"
+
 #include <QByteArray>
 #include <QString>
 
@@ -19,6 +21,13 @@ struct StoreFeatures;
 [[nodiscard]] QString spaceState(Link &link);
 /// Why a store without StoreFeatures::changes offers no editing.
 [[nodiscard]] QString unchangeableText();
+
+/// What the user must know about salvaged keys, as sentences; empty for Completeness::Complete.
+[[nodiscard]] QString salvagedText(Completeness completeness);
+/// That a key which was not found may have existed; empty for Completeness::Complete.
+[[nodiscard]] QString absenceText(Completeness completeness);
+/// "keys-uncertain.jsonl" for "keys.jsonl": the name to suggest for a file with such keys.
+[[nodiscard]] QString salvagedFileName(const QString &name, Completeness completeness);
 
 /// Return why the store cannot have this key or value; empty when it can.
 [[nodiscard]] QString keyProblem(const StoreFeatures &features, const QByteArray &key);

@@ -2,6 +2,7 @@
 #include "core/edit/stage/staging.h"
 
 #include "core/edit/bulk/bulkcopy.h"
+#include "core/edit/stage/stage.h"
 #include "core/store/lockrecipe.h"
 
 #include <algorithm>
@@ -28,6 +29,14 @@ Entry entryAfter(const JournalEntry &entry)
 }
 
 } // namespace
+
+qsizetype addUnstaged(Stage &stage, StagedChanges &changes)
+{
+    const qsizetype leftOut = changes.removeIf(
+        [&stage](const SharedChange &change) { return bool(stage.find(change->write.key)); });
+    stage.add(changes);
+    return leftOut;
+}
 
 Write oppositeOf(const JournalEntry &entry)
 {

@@ -11,6 +11,11 @@ namespace etcdscope {
 
 class BulkMapping;
 class BulkPlan;
+class Stage;
+
+/// Stages those of `changes` whose keys have no staged change, and takes the others out of the list. Returns
+/// their number.
+qsizetype addUnstaged(Stage &stage, StagedChanges &changes);
 
 // These make changes for Stage::add(). Their time grows with the number of keys; they may be called on any
 // thread.

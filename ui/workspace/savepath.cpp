@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/workspace/savepath.h"
+
+#include "core/session/session.h"
+#include "core/store/snapshotinfo.h"
+#include "ui/workspace/opentabs.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QStringList>
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+struct SavePathText
+{
+    Q_DECLARE_TR_FUNCTIONS(SavePath)
+};
+
+/// Where the bytes would land. Unlike a canonical path, it need not exist, and a link may lead nowhere yet.
+QString resolvedPath(const QString &path)
+{
+    constexpr int maxLinks = 40;
+    QFileInfo info(path);
+    for (int links = 0; links < maxLinks && info.isSymLink() && !info.exists(); ++links)
+        info.setFile(info.symLinkTarget());
+    QString rest;
+    while (!info.exists() && info.path() != info.filePath()) {
+        rest.prepend(u'/' + info.fileName());
+        info.setFile(info.path());
+    }
+    return QDir::cleanPath(info.canonicalFilePath() + rest);
+}
+
+bool isAtOrBelow(const QString &path, const QString &folder)
+{
+    return path == folder || path.startsWith(folder.endsWith(u'/') ? folder : folder + u'/');
+}
+
+QStringList protectedPaths(const SnapshotFacts &opened)
+{
+    if (const QLatin1String database("/snap/db");
+        opened.path.endsWith(QLatin1String("/member") + database) && !opened.isDataDirectory)
+        return {opened.path.chopped(database.size())};
+    if (!opened.isDataDirectory)
+        return opened.loss ? QStringList{opened.path} : QStringList();
+    QStringList paths{opened.path};
+    for (const char *inside : {"member", "member/wal", "member/snap", "member/snap/db", "wal", "snap"})
+        paths += opened.path + u'/' + QLatin1String(inside); // each may be a link to another disk
+    return paths;
+}
+
+} // namespace
+
+QString savePathRefusal(const SnapshotFacts &opened, const QString &path)
+{
+    const QString target = resolvedPath(path);
+    for (const QString &kept : protectedPaths(opened)) {
+        if (const QString real = QFileInfo(kept).canonicalFilePath();
+            !real.isEmpty() && (isAtOrBelow(target, real) || isAtOrBelow(real, target)))
+            return SavePathText::tr("Nothing was saved at %1, because that could change %2. Etcdscope never "
+                                    "writes into files that it recovers from. Choose another place.")
+                .arg(QDir::toNativeSeparators(path), QDir::toNativeSeparators(kept));
+    }
+    return {};
+}
+
+QString savePathRefusal(const QWidget &part, const QString &path)
+{
+    const OpenTabs *const tabs = OpenTabs::of(part);
+    for (const Session *const session : tabs ? tabs->sessions() : QList<Session *>()) {
+        const SnapshotInfo *const file = session->snapshot();
+        if (QString refusal = file ? savePathRefusal(file->facts(), path) : QString(); !refusal.isEmpty())
+            return refusal;
+    }
+    return {};
+}
+
+void onSavePathChosen(QFileDialog &dialog, QObject *context, std::function<void(const QString &path)> chosen)
+{
+    QObject::connect(&dialog, &QFileDialog::fileSelected, context,
+                     [&dialog, chosen = std::move(chosen)](const QString &path) {
+                         if (const QString refusal = savePathRefusal(dialog, path); refusal.isEmpty())
+                             chosen(path);
+                         else
+                             emit OpenTabs::of(dialog)->problemFound(refusal);
+                     });
+}
+
+void askForFile(QWidget *parent, const QString &title, const QString &suggestedName,
+                const std::function<void(const QString &path)> &chosen)
+{
+    auto *const dialog = new QFileDialog(parent, title);
+    dialog->setObjectName(QStringLiteral("fileDialog"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    const bool saving = !suggestedName.isEmpty();
+    dialog->setAcceptMode(saving ? QFileDialog::AcceptSave : QFileDialog::AcceptOpen);
+    dialog->setFileMode(saving ? QFileDialog::AnyFile : QFileDialog::ExistingFile);
+    if (saving) {
+        dialog->selectFile(suggestedName);
+        onSavePathChosen(*dialog, parent, chosen);
+    } else {
+        QObject::connect(dialog, &QFileDialog::fileSelected, parent, chosen);
+    }
+    dialog->open();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QString>
+
+#include <functional>
+
+class QFileDialog;
+class QObject;
+class QWidget;
+
+namespace etcdscope {
+
+struct SnapshotFacts;
+
+/// Why the user may not save at `path`, as sentences; empty when the user may. Nothing is saved inside an
+/// opened data directory, over its archive, or over a damaged file that was salvaged. Links are followed. An
+/// existing folder that contains one of these is refused too, because an export writes below it.
+[[nodiscard]] QString savePathRefusal(const SnapshotFacts &opened, const QString &path);
+/// The same for all tabs of the window that `part` belongs to.
+[[nodiscard]] QString savePathRefusal(const QWidget &part, const QString &path);
+
+/// Calls `chosen` with the path that the user chooses in `dialog`, unless savePathRefusal() objects. Then the
+/// tab in front says why.
+void onSavePathChosen(QFileDialog &dialog, QObject *context, std::function<void(const QString &path)> chosen);
+
+/// Asks with the dialog of the platform for a file to read, or, with a `suggestedName`, for a file to write.
+/// Returns at once. Calls `chosen` when the user has chosen a file; see onSavePathChosen().
+void askForFile(QWidget *parent, const QString &title, const QString &suggestedName,
+                const std::function<void(const QString &path)> &chosen);
+
+} // namespace etcdscope
