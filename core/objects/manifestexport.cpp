@@ -22,9 +22,9 @@ ManifestExport::ManifestExport(std::shared_ptr<const EncryptionKeys> keys)
 {
 }
 
-QByteArray ManifestExport::head(const SourceFacts &, const ExportCounts &) const
+QByteArray ManifestExport::head(const SourceFacts &facts, const ExportCounts &) const
 {
-    return "# Kubernetes manifests\n";
+    return "# Kubernetes manifests\n" + salvageComment(facts.completeness);
 }
 
 void ManifestExport::append(QByteArray &text, const SourcePart &part, qsizetype i)

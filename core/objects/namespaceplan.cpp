@@ -44,6 +44,7 @@ struct NamespaceReading
     std::shared_ptr<std::atomic<qint64>> objectsRead = {};
     std::vector<PlanEntry> entries = {};
     std::set<QByteArray> relatedPaths = {}; ///< below a prefix: what the entries need of the whole cluster
+    Completeness completeness = Completeness::Complete;
 
     void add(PlanEntry entry)
     {
@@ -79,7 +80,8 @@ struct NamespaceReading
             NamespacePlan{.name = name,
                           .at = source.at,
                           .objects = advisedObjects(std::move(entries), source.encryptionKeys.get()),
-                          .encryptionKeys = source.encryptionKeys});
+                          .encryptionKeys = source.encryptionKeys,
+                          .completeness = completeness});
     }
 };
 
@@ -156,7 +158,8 @@ Call<SharedPlan> planNamespace(KeyStore &store, const ObjectSource &source, cons
     const auto reading = freedOnWorker(NamespaceReading{.source = source,
                                                         .name = name,
                                                         .objectsRead = std::move(objectsRead),
-                                                        .relatedPaths = {"namespaces/" + name}});
+                                                        .relatedPaths = {"namespaces/" + name},
+                                                        .completeness = store.features().completeness});
     const auto ranges = std::make_shared<std::vector<KeyRange>>();
     const auto takeFolders = [reading, ranges](const ListedFolders &folders) {
         reading->source.at = folders.at;
@@ -222,12 +225,24 @@ Manifest plannedManifest(const NamespacePlan &plan, qsizetype index)
     return manifestOf(decodePlannedObject(copy, plan.encryptionKeys.get()));
 }
 
+QByteArray salvageComment(Completeness completeness)
+{
+    if (completeness == Completeness::Complete)
+        return {};
+    return completeness == Completeness::Incomplete
+               ? "# Incomplete: salvaged from a damaged database. Do not apply with --prune.\n"
+               : "# Uncertain: salvaged from a damaged database, and perhaps outdated or deleted. Do not "
+                 "apply "
+                 "with --prune.\n";
+}
+
 ManifestFile manifestFile(const NamespacePlan &plan, const QBitArray &chosen, SecretValues values,
                           qsizetype uncovered)
 {
     ManifestFile file{.firstLines = std::vector<qsizetype>(plan.objects.size(), -1),
                       .lineCounts = std::vector<qsizetype>(plan.objects.size(), 0)};
-    qsizetype line = 0;
+    file.text = salvageComment(plan.completeness);
+    qsizetype line = file.text.count('\n');
     for (qsizetype i = 0; i < std::min(chosen.size(), qsizetype(plan.objects.size())); ++i) {
         const Manifest manifest = chosen.testBit(i) ? plannedManifest(plan, i) : Manifest();
         if (manifest.datum.kind == Datum::Kind::Null)

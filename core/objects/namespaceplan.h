@@ -3,6 +3,7 @@
 
 #include "core/base/call.h"
 #include "core/objects/manifest.h"
+#include "core/store/completeness.h"
 #include "core/store/keystore.h"
 #include "core/values/encryption.h"
 
@@ -87,12 +88,16 @@ struct NamespacePlan
     /// In an order that applies. Objects of one kind stand together, by name. Empty = no such namespace.
     std::vector<PlannedObject> objects = {};
     std::shared_ptr<const EncryptionKeys> encryptionKeys = {};
+    Completeness completeness = Completeness::Complete; ///< of the store
 
     /// A bit for each object, set if the advice is Restore.
     [[nodiscard]] QBitArray advised() const;
 };
 
 using SharedPlan = std::shared_ptr<const NamespacePlan>;
+
+/// The line with which a file of manifests says that its objects were salvaged; empty if they were not.
+[[nodiscard]] QByteArray salvageComment(Completeness completeness);
 
 /// The manifest of any object of the plan. It may decode that object. Empty if the advice is Impossible.
 [[nodiscard]] Manifest plannedManifest(const NamespacePlan &plan, qsizetype index);

@@ -35,6 +35,7 @@ ObjectCheck::ObjectCheck(KeySpace &keys, const Options &options)
         containers.push_back(KeyRange::prefix(definitionsOf(prefix)));
         m_expected += estimatedKeys(keys, prefix);
     }
+    m_isSalvaged = keys.store().features().completeness != Completeness::Complete;
     const KeyRanges wanted(std::move(all));
     m_readable = wanted.within(keys.feed().ranges());
     m_unread = wanted.minus(m_readable);
@@ -115,6 +116,8 @@ void ObjectCheck::collect()
 void ObjectCheck::learnContainers()
 {
     const QHash<QByteArray, bool> &found = m_context->containers = m_tally->containers();
+    if (m_isSalvaged) // a Namespace that is not here need not be gone
+        return;
     for (const QByteArray &prefix : std::as_const(m_context->prefixes)) {
         const QByteArray folder = namespacesOf(prefix);
         const auto isInFolder = [&folder](const QByteArray &key) { return key.startsWith(folder); };
@@ -136,7 +139,7 @@ void ObjectCheck::end(State state)
     m_reading.cancel();
     m_turns.clear();
     m_source.reset();
-    m_report = m_tally->report(*m_context, state == State::Finished && m_unread.isEmpty());
+    m_report = m_tally->report(*m_context, state == State::Finished && m_unread.isEmpty() && !m_isSalvaged);
     m_report.at = m_at;
     m_report.unread = m_unread;
     setState(state);

@@ -84,6 +84,7 @@ private:
     qint64 m_judged = 0;
     qint64 m_expected = 0;
     bool m_isRead = false; // the present source has ended
+    bool m_isSalvaged = false;
     bool m_hasContainers = false;
 };
 

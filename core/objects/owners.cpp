@@ -131,14 +131,20 @@ Call<std::vector<ObjectOwner>> findOwners(KeySpace &keys, const PlacedObject &ob
                           places](const Result<std::vector<Entry>> &entries) {
         if (!entries)
             return answered<Owners>(entries.error());
-        return onWorker<Owners>(&keys, [references, places, read = *entries,
-                                        secret = keys.preferences().rules().encryptionKeys()] {
-            Owners owners;
-            owners.reserve(references.size());
-            for (size_t i = 0; i < references.size(); ++i)
-                owners.push_back(ownerAmong(references[i], places[i], read, secret.get()));
-            return owners;
-        });
+        return onWorker<Owners>(
+            &keys, [references, places, read = *entries, secret = keys.preferences().rules().encryptionKeys(),
+                    isSalvaged = keys.store().features().completeness != Completeness::Complete] {
+                Owners owners;
+                owners.reserve(references.size());
+                for (size_t i = 0; i < references.size(); ++i)
+                    owners.push_back(ownerAmong(references[i], places[i], read, secret.get()));
+                for (ObjectOwner &owner : owners) {
+                    using enum ObjectOwner::Status;
+                    if (isSalvaged && (owner.status == Gone || owner.status == Replaced))
+                        owner.status = Unknown;
+                }
+                return owners;
+            });
     };
     return chained<Owners>(readKeys(keys.store(), candidates, {}, DeniedKeys::Fail), &keys, compare);
 }

@@ -39,6 +39,8 @@ void FolderExport::readNext()
 {
     m_reading = m_source->next();
     m_reading.then(this, [this](const Result<SharedPart> &part) {
+        if (facts().completeness != Completeness::Complete)
+            m_writer->forbidDeleting();
         if (part)
             return take(*part);
         m_failure = m_source->failure();

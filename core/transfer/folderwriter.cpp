@@ -158,7 +158,7 @@ FolderWriter::Failure FolderWriter::write(const SourcePart &part, const std::ato
 
 FolderWriter::Failure FolderWriter::deleteUnmatched(const std::atomic<bool> &isStopped)
 {
-    while (m_plan.deleted < m_plan.unmatched.size() && !isStopped) {
+    while (m_plan.mayDelete && m_plan.deleted < m_plan.unmatched.size() && !isStopped) {
         const QByteArray path = m_plan.unmatched.at(m_plan.deleted);
         Result<void> removed = m_folder.remove(path);
         if (removed && isHashedName(path.mid(path.lastIndexOf('/') + 1)))

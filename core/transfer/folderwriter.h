@@ -28,6 +28,7 @@ struct FolderPlan
     qint64 created = 0;
     QByteArrayList replaced = {};  ///< files with other bytes than their keys
     QByteArrayList unmatched = {}; ///< files whose keys would be exported, but do not exist
+    bool mayDelete = true; ///< false if the source is salvaged: the keys of `unmatched` may only be lost
 
     qint64 written = 0;
     qint64 deleted = 0;
@@ -54,6 +55,9 @@ public:
     };
 
     explicit FolderWriter(Order order);
+
+    /// deleteUnmatched() does nothing from now on.
+    void forbidDeleting() { m_plan.mayDelete = false; }
 
     // With `isStopped` set, these end soon. A null part is the end of the keys. The file of a key in
     // SourcePart::leftOut is left alone.

@@ -89,6 +89,7 @@ StoreSource::StoreSource(const SourceChoice &choice, KeySpace *keys)
     }
     connect(keys, &KeySpace::closing, this, close);
     m_facts = {.api = keys->store().api(), .clusterId = keys->feed().clusterId(), .notFound = choice.hidden};
+    m_facts.completeness = keys->store().features().completeness;
     m_readsValues = !choice.namesOnly || readsValues(Query(choice.query), keys->store().features());
     const KeyRanges ranges = choice.ranges.within(keys->feed().ranges());
     if (!keys->store().features().pages) {

@@ -96,7 +96,9 @@ void NoKeysNotice::sayNoKeys()
     case LiveFeed::State::Live:
     case LiveFeed::State::Reconnecting:
     case LiveFeed::State::Comparing:
-        if (!m_keys.store().features().changes)
+        if (const QString absence = absenceText(m_keys.store().features().completeness); !absence.isEmpty())
+            say(tr("No keys"), absence, Remedy::None);
+        else if (!m_keys.store().features().changes)
             say(tr("No keys"), tr("The snapshot has no keys at its last revision."), Remedy::None);
         else if (const QString scope = scopeNames(feed.ranges()); scope.isEmpty() && m_hasOthers)
             say(tr("No %1", "v3 keys").arg(spaceName(m_keys.store())),
@@ -127,6 +129,8 @@ void NoKeysNotice::sayNoResult()
         text += QLatin1Char(' ') + tr("Values searched: %1.").arg(formatNumber(m_values.tally().searched));
     if (m_hasOthers)
         text += QLatin1Char(' ') + tr("Only the %1 were searched.", "v3 keys").arg(spaceName(m_keys.store()));
+    if (const QString absence = absenceText(m_keys.store().features().completeness); !absence.isEmpty())
+        text += QLatin1Char(' ') + absence;
     const QString title = noResultTitle(m_keys, m_found);
     if (onServer)
         say(title, text, Remedy::SearchServer, tr("Search the Server"));

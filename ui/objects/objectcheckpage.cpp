@@ -20,6 +20,7 @@
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
 
 #include <QFocusEvent>
 #include <QLabel>
@@ -234,6 +235,9 @@ void ObjectCheckPage::showOutcome()
 void ObjectCheckPage::showNotes(const ObjectReport &report)
 {
     QStringList gaps;
+    if (const QString salvaged = salvagedText(m_link.keys().store().features().completeness);
+        !salvaged.isEmpty())
+        gaps += salvaged;
     if (const std::optional<TransferFailure> &failure = m_check->failure())
         gaps += failure->cause == TransferFailure::Cause::Closed ? tr("The connection was closed.")
                                                                  : errorSentence(failure->error);

@@ -8,8 +8,11 @@
 #include "ui/widgets/card.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
+#include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
 #include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
 #include "ui/workspace/transferrequest.h"
 
 #include <QCheckBox>
@@ -25,6 +28,7 @@ namespace etcdscope {
 DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, QWidget *parent)
     : SurveyPage(QStringLiteral("differences"), places, parent)
     , m_deletes(new QCheckBox(tr("Also stage the &deletion of selected keys that have no file"), this))
+    , m_salvaged(new NoteLine(Glyph::Warning, QStringLiteral("differencesSalvaged"), this))
     , m_toLeft(addButton(tr("Stage Copy to Left"), "ToLeft"))
     , m_toRight(addButton(tr("Stage Copy to Right"), "ToRight"))
     , m_compare(addButton(tr("Compare"), "Start"))
@@ -36,6 +40,7 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, QWidget *
              session);
     m_source->queryRows()->setRemark(tr("A key is compared if it matches on either side."));
     m_deletes->setObjectName(QStringLiteral("differencesDelete"));
+    card().add(m_salvaged);
     card().add(m_deletes);
     setButtonRole(*m_compare, ButtonRole::Main);
     for (const PlaceForm *const side : {m_source, m_destination})
@@ -82,6 +87,21 @@ QString DifferencesPage::problem() const
                                                              : SurveyPage::problem();
 }
 
+QString DifferencesPage::salvagedSides() const
+{
+    QStringList lines;
+    for (const auto &[side, words] :
+         {std::pair{m_source, tr("Left: %1")}, {m_destination, tr("Right: %1")}}) {
+        const QString salvaged =
+            side->keys() ? salvagedText(side->keys()->store().features().completeness) : QString();
+        if (!salvaged.isEmpty())
+            lines += words.arg(salvaged);
+    }
+    if (!lines.isEmpty())
+        lines += tr("A key that such a side lacks may have existed there.");
+    return lines.join(u' ');
+}
+
 void DifferencesPage::refresh()
 {
     using enum KeyPair::Standing;
@@ -89,6 +109,7 @@ void DifferencesPage::refresh()
     m_compare->setVisible(!isWorking());
     setObjection(*m_compare, problem());
     m_deletes->setChecked(false); // it is asked for each comparison
+    m_salvaged->setText(salvagedSides());
     if (!found) {
         const bool isBegun = isWorking() || m_source->hasSelection() ||
                              !m_source->choice().query.isEmpty(); // the card needs the room

@@ -7,6 +7,7 @@ class QCheckBox;
 
 namespace etcdscope {
 
+class NoteLine;
 struct TransferRequest;
 
 /// Compares the keys below two prefixes, of one cluster or of two. Values can be staged for either side.
@@ -28,10 +29,12 @@ private:
     [[nodiscard]] bool sharesPrefix() const override { return !hasFolder(); }
     [[nodiscard]] QString problem() const override;
     void refresh() override;
+    [[nodiscard]] QString salvagedSides() const;
     void offerStaging();
     void stageFor(const PlaceForm &side);
 
     QCheckBox *m_deletes;
+    NoteLine *m_salvaged;
     QPushButton *m_toLeft;
     QPushButton *m_toRight;
     QPushButton *m_compare;

@@ -25,6 +25,7 @@
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/keytext.h"
+#include "ui/workspace/savepath.h"
 #include "ui/workspace/storetext.h"
 
 #include <QComboBox>
@@ -117,6 +118,7 @@ ExportPage::ExportPage(OpenPlaces &places, Session &session, QWidget *parent)
     , m_format(new QComboBox(this))
     , m_about(makeSentences(QStringLiteral("exportAbout"), this))
     , m_count(new NoteLine(Glyph::Information, QStringLiteral("exportCount"), this))
+    , m_salvaged(new NoteLine(Glyph::Warning, QStringLiteral("exportSalvaged"), this))
     , m_names(new GroupedList({{tr("Key")}}, GroupedList::Lines::One,
                               std::bind_front(&ExportPage::cell, this), this))
     , m_plan(new FolderPlanView(this))
@@ -140,7 +142,7 @@ ExportPage::ExportPage(OpenPlaces &places, Session &session, QWidget *parent)
     auto *const preview = new QVBoxLayout(m_previewParts);
     preview->setContentsMargins(0, 0, 0, 0);
     preview->setSpacing(4);
-    for (QWidget *const part : QList<QWidget *>{m_count, m_names, m_about})
+    for (QWidget *const part : QList<QWidget *>{m_salvaged, m_count, m_names, m_about})
         preview->addWidget(part);
     card().add(m_previewParts);
     card().add(m_plan);
@@ -288,6 +290,8 @@ void ExportPage::refresh()
                      ? tr("Empty directories are left out.")
                      : tr("Empty directories are exported in addition to the keys.");
     m_about->setText(about.join(u' '));
+    m_salvaged->setText(m_source->keys() ? salvagedText(m_source->keys()->store().features().completeness)
+                                         : QString());
     const bool isAsking = m_folder && !isWorking();
     m_previewParts->setVisible(!isAsking);
     for (QWidget *const part : QList<QWidget *>{m_plan, m_cancel, m_proceed})
@@ -324,11 +328,12 @@ void ExportPage::askForFile()
         dialog->setOption(QFileDialog::ShowDirsOnly);
     } else {
         dialog->setAcceptMode(QFileDialog::AcceptSave);
-        dialog->selectFile((prefix.size() < 2 ? QStringLiteral("keys")
-                                              : safeFileName(prefix, m_source->keys()->index().separator())) +
-                           u'.' + ending);
+        const QString stem = prefix.size() < 2 ? QStringLiteral("keys")
+                                               : safeFileName(prefix, m_source->keys()->index().separator());
+        dialog->selectFile(
+            salvagedFileName(stem + u'.' + ending, m_source->keys()->store().features().completeness));
     }
-    connect(dialog, &QFileDialog::fileSelected, this, &ExportPage::start);
+    onSavePathChosen(*dialog, this, [this](const QString &path) { start(path); });
     dialog->open();
 }
 

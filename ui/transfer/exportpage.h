@@ -62,6 +62,7 @@ private:
     QComboBox *m_format;
     QLabel *m_about;
     NoteLine *m_count;
+    NoteLine *m_salvaged;
     GroupedList *m_names;
     FolderPlanView *m_plan;
     QWidget *m_previewParts;

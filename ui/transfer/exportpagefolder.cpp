@@ -87,7 +87,10 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
             Severity::Error,
             tr("The export to %1 has failed. %2 %3").arg(path, cause, FolderPlanView::unfinished(plan)));
     } else {
-        const QString missing = TransferText::leftOut(m_compared);
+        QString missing = TransferText::leftOut(m_compared);
+        if (m_compared.completeness != Completeness::Complete)
+            missing +=
+                u' ' + tr("A folder cannot say that. Do not delete keys because it has no file for them.");
         message().showMessage(
             missing.isEmpty() ? Severity::Information : Severity::Warning,
             tr("Exported %1 at %2 to %3. %4 %5")

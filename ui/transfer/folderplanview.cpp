@@ -56,7 +56,7 @@ void FolderPlanView::present(const FolderPlan &plan, const QString &folder)
     constexpr int maxShownRows = 5;
     m_plan = plan;
     m_deletes->setChecked(false);
-    m_deletes->setVisible(!plan.unmatched.isEmpty());
+    m_deletes->setVisible(!plan.unmatched.isEmpty() && plan.mayDelete);
     QStringList sentences{tr("%1 has files already.").arg(folder)};
     if (plan.created > 0)
         sentences += tr("%Ln file(s) will be created.", nullptr, int(plan.created));
@@ -67,6 +67,9 @@ void FolderPlanView::present(const FolderPlan &plan, const QString &folder)
         sentences += tr("No file needs to be written.");
     if (!plan.unmatched.isEmpty())
         sentences += tr("There is no key for %Ln file(s).", nullptr, int(plan.unmatched.size()));
+    if (!plan.mayDelete)
+        sentences += tr("The keys come from a damaged database. No file is deleted, and the folder will not "
+                        "tell the salvaged keys from the others.");
     sentences += tr("Changes to files cannot be undone here.");
     m_note->setText(sentences.join(u' '));
     const int rows = int(rowsOfPlanned(plan.replaced) + rowsOfPlanned(plan.unmatched));

@@ -6,6 +6,7 @@
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
 
 #include <QFileInfo>
 #include <QStringList>
@@ -129,6 +130,8 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
     const PairCounts &counts = survey.counts();
     const ImportFacts &file = survey.sourceFacts().import;
     QStringList sentences = ImportText::warnings(file);
+    if (const QString salvaged = salvagedText(survey.sourceFacts().completeness); !salvaged.isEmpty())
+        sentences.prepend(salvaged);
     if (const qint64 unknown =
             counts.taken({choices.existing, CopyChoices::Expiring::Forever}, KeyPair::Sort::Ended);
         unknown > 0 && file.unknownTtls > 0 && choices.expiring == CopyChoices::Expiring::SameTime)
@@ -202,7 +205,9 @@ QString TransferText::leftOut(const SourceFacts &facts)
         skipped == 0 ? QString()
                      : tr("Skipped %Ln key(s) that the query could not check: %1.", nullptr, int(skipped))
                            .arg(names(facts.skipped, skipped));
-    return QString(ofQuery + u' ' + notFound(facts)).trimmed();
+    QStringList sentences{salvagedText(facts.completeness), ofQuery, notFound(facts)};
+    sentences.removeAll(QString());
+    return sentences.join(u' ');
 }
 
 QString TransferText::notFound(const SourceFacts &facts)

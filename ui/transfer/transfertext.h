@@ -35,7 +35,8 @@ public:
     [[nodiscard]] static QString outcome(const CopyRun &run);
     /// What a source with the v2 API lacks.
     [[nodiscard]] static QString hiddenKeys();
-    /// The keys that the query has skipped, and the hidden paths that do not exist; empty if there are none.
+    /// That the keys were salvaged, the keys that the query has skipped, and the hidden paths that do not
+    /// exist. Empty if nothing of that applies.
     [[nodiscard]] static QString leftOut(const SourceFacts &facts);
 
 private:

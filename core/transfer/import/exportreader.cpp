@@ -48,6 +48,7 @@ private:
         head.clusterId = isFirst || cluster == head.clusterId ? cluster : 0;
         head.revision = isFirst ? revision : std::min(head.revision, revision);
         head.keys = isFirst ? keys : keys < 0 || head.keys < 0 ? -1 : std::min(head.keys + keys, maxCount);
+        head.completeness = std::max(head.completeness, completenessOfMark(m_record.text("salvaged")));
         proposePrefix(bytesOf("prefix", "prefixBase64").value_or(QByteArray()));
     }
 

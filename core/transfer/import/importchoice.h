@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/store/completeness.h"
 #include "core/text/textinput.h"
 
 #include <QByteArray>
@@ -74,6 +75,7 @@ struct FileHead
     qint64 revision = 0;
     QByteArray prefix = {}; ///< shrinks when a key is read that does not begin with it
     qint64 keys = -1;       ///< of all heads together
+    Completeness completeness = Completeness::Complete; ///< the worst of all heads
 };
 
 /// What a reader has found out. Counts and flags grow until the last key is read.

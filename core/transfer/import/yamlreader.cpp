@@ -111,7 +111,8 @@ private:
                         .clusterId = head["cluster"_L1].toString().toULongLong(nullptr, 16),
                         .revision = head["revision"_L1].toInteger(),
                         .prefix = fromPrintable(head["prefix"_L1].toString()),
-                        .keys = head["keys"_L1].toInteger(-1)};
+                        .keys = head["keys"_L1].toInteger(-1),
+                        .completeness = completenessOfMark(head["salvaged"_L1].toString().toUtf8())};
     }
 
     /// Does nothing for line 0.

@@ -177,7 +177,11 @@ void KeyPage::connectFiles(char separator)
 {
     m_editor->setMenuActions({m_actions.loadFile, m_actions.saveFile, m_actions.find});
     connect(m_actions.loadFile, &QAction::triggered, m_files, &ValueFiles::askLoad);
-    const auto save = [this, separator] { m_files->askSave(safeFileName(m_key.key(), separator)); };
+    const auto save = [this, separator] {
+        const QString name = safeFileName(m_key.key(), separator);
+        const bool isUncertain = m_key.features().completeness == Completeness::Uncertain;
+        m_files->askSave(isUncertain ? salvagedFileName(name, Completeness::Uncertain) : name);
+    };
     connect(m_actions.saveFile, &QAction::triggered, this, save);
     connect(m_editor, &ValueEditor::saveToFileRequested, this, save);
     connect(m_actions.find, &QAction::triggered, m_cover, &SecretCover::uncover);
@@ -258,6 +262,8 @@ void KeyPage::showNotice()
                 tr("This key was deleted"),
                 tr("Deleted at %1.").arg(positionText(m_key.features(), m_key.readAt().value)),
                 writable ? tr("Create Again…") : QString());
+        else if (const QString absence = absenceText(m_key.features().completeness); !absence.isEmpty())
+            m_notice->setContent(tr("This key was not found"), absence);
         else
             m_notice->setContent(
                 tr("This key does not exist"),
@@ -310,6 +316,7 @@ void KeyPage::showFacts()
         words = m_key.hasExpired() ? tr("expired", "of a key that is gone")
                 : m_key.wasDeleted() || (m_key.draft() && !m_key.staged()) ? tr("deleted")
                 : m_key.staged()                                           ? tr("new key")
+                : m_key.features().completeness != Completeness::Complete  ? tr("not found")
                                                                            : tr("does not exist");
     else if (state == OpenKey::State::Failed)
         words = tr("not loaded");

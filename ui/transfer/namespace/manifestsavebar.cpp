@@ -12,6 +12,8 @@
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/savepath.h"
+#include "ui/workspace/storetext.h"
 
 #include <QBoxLayout>
 #include <QClipboard>
@@ -114,7 +116,7 @@ void ManifestSaveBar::describe(const ManifestFile &file)
 
 QString ManifestSaveBar::proposedName() const
 {
-    return safeFileName(m_plan->name, '/') + QLatin1String(".yaml");
+    return salvagedFileName(safeFileName(m_plan->name, '/') + QLatin1String(".yaml"), m_plan->completeness);
 }
 
 QString ManifestSaveBar::missingText(Missing missing)
@@ -142,7 +144,8 @@ void ManifestSaveBar::refresh()
     const QString secrets =
         m_secrets == 0 ? QString()
                        : tr("Anyone who has the file can read its %Ln Secret(s).", nullptr, int(m_secrets));
-    m_warning->setText(QString(secrets + u' ' + missingText(m_missing)).trimmed());
+    const QString salvaged = m_plan ? salvagedText(m_plan->completeness) : QString();
+    m_warning->setText(QString(salvaged + u' ' + secrets + u' ' + missingText(m_missing)).simplified());
     // It stays enabled while it saves, so that it keeps the keyboard.
     m_save->setEnabled(hasObjects);
     m_save->setToolTip(plainToolTip(hasObjects ? QString() : tr("No object is ticked.")));
@@ -156,10 +159,10 @@ void ManifestSaveBar::askForFile()
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->selectFile(proposedName());
-    connect(dialog, &QFileDialog::fileSelected, this,
-            [this, plan = m_plan, ticked = m_ticked, missing = m_missing](const QString &path) {
-                save(path, plan, ticked, missing);
-            });
+    onSavePathChosen(*dialog, this,
+                     [this, plan = m_plan, ticked = m_ticked, missing = m_missing](const QString &path) {
+                         save(path, plan, ticked, missing);
+                     });
     dialog->open();
 }
 
@@ -183,7 +186,9 @@ void ManifestSaveBar::save(const QString &path, const SharedPlan &plan, const QB
                 .arg(shown);
         // Some objects are decoded only for the file, and may fail then.
         const QString lacking =
-            missingText({missing.withoutKey, missing.others + ticked.count(true) - outcome.second});
+            QString(salvagedText(plan->completeness) + u' ' +
+                    missingText({missing.withoutKey, missing.others + ticked.count(true) - outcome.second}))
+                .trimmed();
         m_message.showMessage(!lacking.isEmpty() ? MessageBar::Severity::Warning
                                                  : MessageBar::Severity::Information,
                               QString(saved + u' ' + lacking).trimmed());

@@ -20,6 +20,7 @@
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
 
 #include <QApplication>
 #include <QFileDialog>
@@ -266,6 +267,9 @@ void NamespacePage::explainEmptyList()
         explain(tr("You have stopped the reading"), {}, NextStep::ReadAgain);
     } else if (m_reader->state() == Failed) {
         explainFailure();
+    } else if (const QString absence = absenceText(m_keys.store().features().completeness);
+               !name.isEmpty() && !absence.isEmpty()) {
+        explain(tr("There is no namespace %1 here").arg(name), absence, NextStep::OpenSnapshot);
     } else if (!name.isEmpty()) {
         explain(tr("There is no namespace %1 here").arg(name),
                 tr("Choose a revision or a snapshot from before its deletion."), NextStep::OpenSnapshot);
