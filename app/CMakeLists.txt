@@ -13,6 +13,8 @@ add_library(
   filekind.h
   fileopener.cpp
   fileopener.h
+  filereopener.cpp
+  filereopener.h
   healthchecks.cpp
   healthchecks.h
   healthstore.cpp

@@ -4,6 +4,7 @@
 #include "app/arrival.h"
 #include "app/cacheshelf.h"
 #include "app/fileopener.h"
+#include "app/filereopener.h"
 #include "app/playgroundlauncher.h"
 #include "app/productionoffer.h"
 #include "app/profileservices.h"
@@ -12,6 +13,7 @@
 #include "app/startlist.h"
 #include "app/tabconnections.h"
 #include "app/workshelf.h"
+#include "core/datadir/memberfiles.h"
 #include "core/net/etcdlink.h"
 #include "core/playground/playgroundfolder.h"
 #include "core/profiles/profileimport.h"
@@ -44,6 +46,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
+#include <functional>
 #include <utility>
 
 namespace etcdscope {
@@ -111,6 +114,7 @@ void Application::buildFiles()
     m_files = std::make_unique<FileOpener>(*m_window, m_profiles->connections);
     connect(m_files.get(), &FileOpener::ready, this, &Application::snapshotReady);
     connect(m_files.get(), &FileOpener::failed, this, &Application::fileFailed);
+    m_reopener = std::make_unique<FileReopener>(*m_window, std::bind_front(&Application::showFiles, this));
     if (!m_commandLine.screenshot.isEmpty())
         connect(m_files.get(), &FileOpener::offered, this,
                 [this] { QTimer::singleShot(startPageTime, this, &Application::takeScreenshot); });
@@ -132,6 +136,7 @@ void Application::buildStartList()
 Application::~Application()
 {
     m_startList.reset();
+    m_reopener.reset();
     m_files.reset();
     m_restore.reset();
     m_tabs.reset();
@@ -431,9 +436,21 @@ void Application::playgroundFailed(const QString &text, const QString &details)
 
 void Application::snapshotReady(std::unique_ptr<Session> &session)
 {
-    SessionView *view = showSession(std::move(session));
+    const bool isDirected = !m_firstShown && (m_commandLine.key || !m_commandLine.workspace.isEmpty());
+    const std::shared_ptr<const MemberFiles> member = memberFilesOf(session->snapshot());
+    SessionView *const view = showFiles(std::move(session), nullptr);
+    if (member && !member->faults.empty() && !isDirected) {
+        view->showWorkspace("cluster");
+        view->focusFirst();
+    }
+}
+
+SessionView *Application::showFiles(std::unique_ptr<Session> session, SessionView *replaced)
+{
+    SessionView *const view = showSession(std::move(session), replaced);
     if (m_restore)
         m_restore->leaveOut(view); // nothing in a snapshot is kept, not even the names of its keys
+    return view;
 }
 
 void Application::fileFailed(const QString &text, const QString &details)

@@ -25,6 +25,7 @@ class Session;
 class SessionRestore;
 class SessionView;
 class FileOpener;
+class FileReopener;
 class StartList;
 struct EtcdLink;
 struct RememberedTab;
@@ -79,6 +80,7 @@ private:
     void playgroundReady(std::unique_ptr<Session> &session);
     void playgroundFailed(const QString &text, const QString &details);
     void snapshotReady(std::unique_ptr<Session> &session);
+    SessionView *showFiles(std::unique_ptr<Session> session, SessionView *replaced);
     void fileFailed(const QString &text, const QString &details);
     [[nodiscard]] std::unique_ptr<Session> makeSession(SessionSettings settings) const;
     /// Shows the session in a new tab, or in place of `replaced`.
@@ -99,6 +101,7 @@ private:
     std::unique_ptr<SessionRestore> m_restore; // null = tabs are neither saved nor restored
     std::unique_ptr<PlaygroundLauncher> m_playground;
     std::unique_ptr<FileOpener> m_files;
+    std::unique_ptr<FileReopener> m_reopener;
     std::unique_ptr<StartList> m_startList;
     QPointer<SessionView> m_playgroundView;
     QString m_loadProblem;          // from loading the connections; still to be shown

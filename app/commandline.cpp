@@ -64,7 +64,7 @@ struct Options
         CommandLineText::tr("Starts a local etcd with sample data. Closing the window deletes it.")};
     QCommandLineOption snapshot{
         QStringLiteral("snapshot"),
-        CommandLineText::tr("Opens this snapshot, or the db file of a stopped member, without a server."),
+        CommandLineText::tr("Opens this snapshot or data directory without a server."),
         QStringLiteral("FILE")};
     QCommandLineOption theme{QStringLiteral("theme"), CommandLineText::tr("Theme: system, light or dark."),
                              QStringLiteral("THEME")};

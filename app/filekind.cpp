@@ -2,6 +2,7 @@
 #include "app/filekind.h"
 
 #include "core/base/error.h"
+#include "core/datadir/storedfiles.h"
 #include "core/logs/logfile.h"
 #include "core/profiles/foreignconnections.h"
 #include "core/profiles/profiledocument.h"
@@ -157,21 +158,33 @@ bool isMemberDatabase(const QFileInfo &database)
            (file.open(QIODevice::ReadOnly) && isBoltFile(file.read(fileHeadSize)));
 }
 
+/// The folder above "wal" or "snap", if that is of a member; otherwise empty.
+QString dataDirectoryAbove(const QDir &folder)
+{
+    const QString above = QFileInfo(folder.absolutePath()).path();
+    const bool isPart =
+        (folder.dirName() == u"wal" || folder.dirName() == u"snap") &&
+        !folder
+             .entryList({QStringLiteral("*.wal"), QStringLiteral("*.snap"), QStringLiteral("db")},
+                        QDir::Files)
+             .isEmpty();
+    return isPart && isDataDirectory(above) ? above : QString();
+}
+
 /// The user may choose the data directory or a folder in it.
 RecognisedFile recogniseFolder(const QString &path)
 {
     if (!QFileInfo(path).isReadable())
         return {.kind = FileKind::Unreadable, .path = path, .detail = QStringLiteral("Permission denied")};
     const QDir folder(path);
-    for (const char *inside : {"member/snap/db", "snap/db", "db"}) {
-        if (const QFileInfo database(folder.filePath(QLatin1String(inside))); isMemberDatabase(database))
-            return {.kind = FileKind::DataDirectory, .path = database.filePath(), .size = database.size()};
-    }
-    const bool isOfMember =
-        std::ranges::any_of(std::array{"member/wal", "wal", "."}, [&folder](const char *inside) {
-            return !QDir(folder.filePath(QLatin1String(inside)), QStringLiteral("*.wal")).isEmpty();
-        });
-    return {.kind = isOfMember ? FileKind::OtherFolder : FileKind::KeyFolder, .path = path};
+    if (const QString above = dataDirectoryAbove(folder); !above.isEmpty())
+        return {.kind = FileKind::DataDirectory, .path = above};
+    if (isDataDirectory(path))
+        return {.kind = FileKind::DataDirectory, .path = path};
+    if (const QFileInfo database(folder.filePath(QStringLiteral("db"))); isMemberDatabase(database))
+        return {.kind = FileKind::DataDirectory, .path = database.filePath(), .size = database.size()};
+    const bool hasLog = !folder.entryList({QStringLiteral("*.wal")}, QDir::Files).isEmpty();
+    return {.kind = hasLog ? FileKind::OtherFolder : FileKind::KeyFolder, .path = path};
 }
 
 /// A file in another character set is recognised all the same; its reader then asks about that.
@@ -227,6 +240,10 @@ RecognisedFile recogniseFile(const QString &path)
         return recogniseFolder(path);
     if (!info.isFile()) // to open a pipe or a device could block for ever
         return {.kind = info.exists() ? FileKind::Unknown : FileKind::Missing, .path = path};
+    // Its content may be what is damaged.
+    if (const QString above = info.suffix() == u"wal" ? dataDirectoryAbove(info.dir()) : QString();
+        !above.isEmpty())
+        return {.kind = FileKind::DataDirectory, .path = above};
     QFile file(path);
     const QByteArray head = file.open(QIODevice::ReadOnly) ? file.read(fileHeadSize) : QByteArray();
     if (file.error() != QFile::NoError)

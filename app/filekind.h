@@ -19,19 +19,19 @@ struct RecognisedFile
         Connections,             ///< exported by this program or another, or commands and variables
         EncryptionConfiguration, ///< of a Kubernetes API server
         // These can only be named.
-        Packed,      ///< in a way that is not read, or damaged
-        Script,      ///< an export as commands of etcdctl
-        PlainOutput, ///< of etcdctl
-        WriteAheadLog,
-        Certificate, ///< or a key
-        OtherFolder, ///< of a member, without its database
+        Packed,        ///< in a way that is not read, or damaged
+        Script,        ///< an export as commands of etcdctl
+        PlainOutput,   ///< of etcdctl
+        WriteAheadLog, ///< outside of a data directory
+        Certificate,   ///< or a key
+        OtherFolder,   ///< with files of a write-ahead log, outside of a data directory
         Unknown,
         Missing,
         Unreadable,
     };
 
     Kind kind = Kind::Unknown;
-    QString path = {}; ///< of the file to read: for a data directory, its database
+    QString path = {}; ///< to read: for a part of a data directory, that directory
     qint64 size = 0;   ///< bytes, of that file
     QString detail =
         {}; ///< for Unreadable, the words of the operating system; for Packed, a packing that is not read

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/fileopener.h"
 
+#include "app/filereopener.h"
 #include "app/logtab.h"
 #include "app/snapshotfaultsentence.h"
 #include "core/base/onworker.h"
+#include "core/datadir/memberfiles.h"
+#include "core/datadir/snapshotopening.h"
 #include "core/logs/logfile.h"
 #include "core/session/session.h"
-#include "core/snapshot/snapshotopening.h"
 #include "core/timeline/timelinerecorder.h"
 #include "core/transfer/import/importchoice.h"
 #include "ui/connections/connections.h"
@@ -18,6 +20,7 @@
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
 #include "ui/window/startpage.h"
+#include "ui/workspace/opentabs.h"
 #include "ui/workspace/transferrequest.h"
 #include "ui/workspace/workspace.h"
 
@@ -43,15 +46,6 @@ namespace {
 
 constexpr std::chrono::milliseconds timeWithoutProgress(400);
 constexpr std::chrono::milliseconds progressInterval(100);
-
-/// The database of every member is called "db", so the name of its data folder is added.
-QString snapshotName(const QString &path)
-{
-    const QLatin1String ofMember("/member/snap/db");
-    const QString folder =
-        path.endsWith(ofMember) ? QFileInfo(path.chopped(ofMember.size())).fileName() : QString();
-    return folder.isEmpty() ? QFileInfo(path).fileName() : folder + QLatin1String("/db");
-}
 
 /// Says what the file is. Empty for a kind that can be opened.
 QString whyNotOpened(const RecognisedFile &file, const QString &name)
@@ -85,14 +79,15 @@ QString whyNotOpened(const RecognisedFile &file, const QString &name)
     case PlainOutput:
         return importFaultText({.cause = ImportFault::Cause::PlainOutput});
     case WriteAheadLog:
-        return FileOpener::tr("%1 is a write-ahead log of etcd, which Etcdscope cannot read. To see the "
-                              "keys, open the member's data directory.")
+        return FileOpener::tr("%1 is a write-ahead log of etcd outside of a data directory. Put it into a "
+                              "folder member/wal with the other files of that log, and open member.")
             .arg(name);
     case Certificate:
         return FileOpener::tr("%1 is a certificate or a key. Choose it on the TLS page of a connection.")
             .arg(name);
     case OtherFolder:
-        return FileOpener::tr("%1 is not a data directory of etcd 3: it has no file member/snap/db.")
+        return FileOpener::tr("%1 has files of a write-ahead log, but is not a data directory. Put them into "
+                              "a folder member/wal, and open member.")
             .arg(name);
     case Missing:
         return faultSentence({SnapshotFault::Kind::Missing}, name);
@@ -139,6 +134,13 @@ FileOpener::FileOpener(MainWindow &window, Connections &connections)
         connect(page, &StartPage::folderRequested, this, [this] { ask(true); });
         connect(page, &StartPage::fileCancelled, this, &FileOpener::stop);
     });
+    connect(OpenTabs::of(window), &OpenTabs::pathRequested, this, &FileOpener::openSnapshot);
+    const QAction *const folder =
+        window.actions().add(&window, {.id = "file.openFolder",
+                                       .text = tr("Open a &Data Directory…"),
+                                       .group = QCoreApplication::translate("etcdscope::MainWindow", "File"),
+                                       .section = MenuSection::Open});
+    connect(folder, &QAction::triggered, this, [this] { ask(true); });
     const QAction *const paste =
         window.actions().add(&window, {.id = "file.pasteLog",
                                        .text = tr("Paste a &Log of etcd"),
@@ -195,7 +197,7 @@ void FileOpener::begin(const QString &path)
 {
     stop();
     m_path = QDir::cleanPath(QFileInfo(path).absoluteFilePath());
-    m_name = snapshotName(m_path);
+    m_name = nameOfFile(m_path);
     m_progress.start(timeWithoutProgress);
 }
 
@@ -314,8 +316,8 @@ void FileOpener::addToTimeline(const std::function<QString(LogSet &)> &add)
 void FileOpener::readSnapshot(const RecognisedFile &file)
 {
     m_file = file;
-    m_name = snapshotName(file.path);
-    m_opening = std::make_unique<SnapshotOpening>(file.path);
+    m_name = nameOfFile(file.path);
+    m_opening = std::make_unique<SnapshotOpening>(file.path, RecoveryChoice{.salvages = true});
     connect(m_opening.get(), &SnapshotOpening::finished, this, &FileOpener::finishSnapshot);
 }
 
@@ -330,8 +332,12 @@ void FileOpener::finishSnapshot()
         return emit failed(whyNotOpened(m_file, m_name), {});
     if (fault)
         return emit failed(faultSentence(*fault, m_name), fault->detail);
-    auto session =
-        std::make_unique<Session>(SessionSettings{.name = m_name, .endpoints = {}}, opening->services());
+    if (const std::shared_ptr<const MemberFiles> &member = opening->member()) {
+        if (m_file.kind == RecognisedFile::Kind::DataDirectory || QFileInfo(m_file.path).isDir())
+            m_file.size = member->databaseBytes + member->log->facts().bytes;
+        m_file.kind = RecognisedFile::Kind::DataDirectory;
+    }
+    std::unique_ptr<Session> session = sessionOfFiles(*opening, m_name);
     emit ready(session);
     emit opened(m_path, m_file);
 }

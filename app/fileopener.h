@@ -24,7 +24,7 @@ class SnapshotOpening;
 class StartPage;
 
 /// Opens what the user chooses, drops on the window or passes as an argument: one file, or several logs.
-/// - A snapshot or a data directory becomes a session.
+/// - A snapshot or a data directory becomes a session. What is damaged is salvaged.
 /// - Logs join the timeline in front, or else get a tab of their own. They can also be pasted.
 /// - Connections are imported.
 /// - An EncryptionConfiguration decrypts the tab in front.
@@ -47,7 +47,7 @@ public:
     void open(const QString &path);
     /// The same for one file, or for several that must be logs.
     void openAll(const QStringList &paths);
-    /// The same for a file that is said to be a snapshot.
+    /// The same for a file that is said to be a snapshot, or for a data directory.
     void openSnapshot(const QString &path);
 
 signals:

@@ -51,11 +51,12 @@ QString faultSentence(const SnapshotFault &fault, const QString &name)
     case SnapshotFault::Kind::Unreadable:
         return FileOpener::tr("%1 cannot be read: %2.").arg(name, fault.detail);
     case SnapshotFault::Kind::NotAFile:
-        return FileOpener::tr("%1 is not a file. In the data folder of a member, choose member/snap/db.")
-            .arg(name);
+        return FileOpener::
+            tr("%1 is neither a file nor a data directory of etcd 3, which has member/snap or member/wal.")
+                .arg(name);
     case SnapshotFault::Kind::Locked:
-        return FileOpener::tr(
-                   "A running etcd has locked %1. Stop that member, or save a snapshot of it and open that.")
+        return FileOpener::tr("A running etcd has locked %1. Open its data directory instead, or save a "
+                              "snapshot of it and open that.")
             .arg(name);
     case SnapshotFault::Kind::NoDatabase:
         return FileOpener::tr("%1 is not a snapshot of etcd 3. If it is compressed, unpack it first.")
@@ -72,7 +73,8 @@ QString faultSentence(const SnapshotFault &fault, const QString &name)
         return FileOpener::tr("%1 contains no snapshot of etcd 3, only %2.", "an archive, files")
             .arg(name, filesInside(fault));
     case SnapshotFault::Kind::SeveralInside:
-        return FileOpener::tr("%1 contains several databases: %2. Unpack the one that you want, and open it.")
+        return FileOpener::tr("%1 contains several databases: %2. Open one of them. If it is in an archive, "
+                              "unpack it first.")
             .arg(name, filesInside(fault));
     case SnapshotFault::Kind::Encrypted:
         return FileOpener::tr("%1 is encrypted. Unpack it with its password, and open the snapshot.")

@@ -40,6 +40,8 @@ etcdscope_room(
   messagestack.h
   readonlyswitch.cpp
   readonlyswitch.h
+  recoverybars.cpp
+  recoverybars.h
   restoredpage.cpp
   restoredpage.h
   sessionmessages.cpp
@@ -69,6 +71,7 @@ etcdscope_room(
   preferences
   net
   store
+  datadir
   edit
   tunnel
   profiles
@@ -80,6 +83,7 @@ etcdscope_room(
   ui_values
   ui_workspace
   ui_values
+  ui_datadirtext
   ui_log
   ui_connections
   LIBRARIES

@@ -11,12 +11,14 @@
 #include "ui/window/commandpalette.h"
 #include "ui/window/keyboardkeeper.h"
 #include "ui/window/lockbutton.h"
+#include "ui/window/messagestack.h"
 #include "ui/window/restoredpage.h"
 #include "ui/window/sessiontab.h"
 #include "ui/window/sessiontabs.h"
 #include "ui/window/sessionview.h"
 #include "ui/window/shortcutdialog.h"
 #include "ui/window/startpage.h"
+#include "ui/workspace/opentabs.h"
 #include "ui/workspace/workspace.h"
 
 #include <QActionGroup>
@@ -50,6 +52,7 @@ MainWindow::MainWindow(QSettings &settings, std::vector<WorkspaceSpec> workspace
     : QMainWindow(parent)
     , m_settings(settings)
     , m_workspaces(std::move(workspaces))
+    , m_openTabs(new OpenTabs(*this))
     , m_tabs(new SessionTabs(this))
     , m_corner(new QWidget(m_tabs))
     , m_lock(new LockButton(m_corner))
@@ -58,6 +61,7 @@ MainWindow::MainWindow(QSettings &settings, std::vector<WorkspaceSpec> workspace
     installAccessibility();
     setObjectName(QStringLiteral("window"));
     buildTabs();
+    followOpenTabs();
     buildMenus();
     m_palette = new CommandPalette(this);
     connect(m_palette, &CommandPalette::chosen, this, &MainWindow::runFromPalette);
@@ -75,6 +79,7 @@ MainWindow::MainWindow(QSettings &settings, std::vector<WorkspaceSpec> workspace
 MainWindow::~MainWindow()
 {
     m_tabs->disconnect(this);
+    m_openTabs->setSessions({});
     // Their actions are unregistered while the registry is still there.
     delete m_tabs;
 }
@@ -263,6 +268,37 @@ void MainWindow::buildTabs()
     m_tabs->setCornerWidget(m_corner, Qt::TopRightCorner);
     setCentralWidget(m_tabs);
     connect(m_tabs, &QTabWidget::currentChanged, this, &MainWindow::tabChanged);
+}
+
+void MainWindow::followOpenTabs()
+{
+    connect(this, &MainWindow::tabsChanged, m_openTabs, [this] {
+        QList<Session *> open;
+        for (SessionView *const view : sessions())
+            open += &view->session();
+        m_openTabs->setSessions(open);
+    });
+    connect(m_openTabs, &OpenTabs::leadRequested, this,
+            [this](const Session &session, const Destination &to) {
+                for (SessionView *const view : sessions()) {
+                    if (&view->session() != &session)
+                        continue;
+                    view->showWorkspace(to.workspace);
+                    bringToFront(view);
+                    if (Workspace *const workspace = view->workspace(to.workspace))
+                        workspace->showItem(to);
+                }
+            });
+    connect(m_openTabs, &OpenTabs::warningFound, this, [this](const QString &text) {
+        if (SessionView *const view = currentSession())
+            view->messages().show("otherTab", {.severity = MessageBar::Severity::Warning, .text = text});
+    });
+    connect(m_openTabs, &OpenTabs::problemFound, this, [this](const QString &text) {
+        if (SessionView *const view = currentSession())
+            view->showProblem(text, {});
+        else
+            showStartPage()->showProblem(text);
+    });
 }
 
 void MainWindow::addCornerButton(QWidget &button, const SessionView &view)

@@ -23,6 +23,7 @@ namespace etcdscope {
 class CommandPalette;
 class Finder;
 class LockButton;
+class OpenTabs;
 class RestoredPage;
 class SessionTabs;
 class SessionView;
@@ -109,6 +110,7 @@ private:
     };
 
     void buildTabs();
+    void followOpenTabs();
     void buildMenus();
     void addFileActions();
     void addEditActions();
@@ -143,6 +145,7 @@ private:
     QSettings &m_settings;
     const std::vector<WorkspaceSpec> m_workspaces;
     ActionRegistry m_actions;
+    OpenTabs *m_openTabs;
     SessionTabs *m_tabs;
     QWidget *m_corner;  // beside the tabs
     LockButton *m_lock; // for the session in front

@@ -8,6 +8,7 @@
 #include "ui/connections/tokentext.h"
 #include "ui/widgets/format.h"
 #include "ui/window/messagestack.h"
+#include "ui/window/recoverybars.h"
 #include "ui/window/sessionview.h"
 #include "ui/window/statusline.h"
 #include "ui/window/workspacerail.h"
@@ -147,7 +148,6 @@ void SessionView::showRefusingMember(const QUrl &endpoint, const Error &error)
 void SessionView::followAlerts(AlertingWorkspace &workspace, int index)
 {
     m_alerting = &workspace;
-    connect(m_status, &StatusLine::alertClicked, this, &SessionView::showFindings);
     connect(&m_session->network(), &NetworkAccess::operationFinished, &workspace,
             [this](const Operation &operation) { showAlarmRefusal(operation); });
     connect(&workspace, &AlertingWorkspace::alertChanged, this, [this, index] {
@@ -171,8 +171,20 @@ void SessionView::followAlerts(AlertingWorkspace &workspace, int index)
     });
 }
 
+void SessionView::markDamage()
+{
+    if (const SnapshotInfo *const files = m_session->snapshot())
+        m_filesAlert = alertOfFiles(*files);
+    for (size_t i = 0; m_filesAlert && i < m_entries.size(); ++i) {
+        if (m_entries[i].spec.id == "cluster")
+            m_rail->setAlert(int(i), m_filesAlert);
+    }
+}
+
 void SessionView::showFindings()
 {
+    if (m_filesAlert)
+        showWorkspace("cluster");
     if (!m_alerting)
         return;
     m_messages->dismiss(topic::alarm);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/sessionsummary.h"
 
+#include "core/datadir/memberfiles.h"
 #include "core/session/session.h"
 #include "core/session/signedout.h"
 #include "core/tunnel/tunnel.h"
@@ -14,6 +15,9 @@
 #include <QDir>
 #include <QLocale>
 #include <QStringList>
+
+#include <algorithm>
+#include <memory>
 
 namespace etcdscope {
 
@@ -92,6 +96,18 @@ void describeSnapshot(SpaceWords &words, const SnapshotInfo &snapshot)
                             : SessionWords::tr("snapshot at r %1").arg(number);
     words.detail = SessionWords::tr("This tab shows the file %1. It is not connected to a cluster.")
                        .arg(QDir::toNativeSeparators(snapshot.facts().path));
+    if (snapshot.facts().isDataDirectory) {
+        words.state = SessionWords::tr("data directory at r %1").arg(number);
+        words.detail = SessionWords::tr("This tab shows the data directory %1. Nothing is written there.")
+                           .arg(QDir::toNativeSeparators(snapshot.facts().path));
+    }
+}
+
+QString memberFilesLine(const MemberFiles &member)
+{
+    const QString size = formatSize(member.databaseBytes + member.log->facts().bytes);
+    const QString version = QString::fromLatin1(member.version).section(u'.', 0, 1);
+    return version.isEmpty() ? size : SessionWords::tr("%1 · written by etcd %2").arg(size, version);
 }
 
 void describeLive(SpaceWords &words, Link &link)
@@ -197,7 +213,12 @@ SpaceWords describe(Link &link)
     }
     const qint64 keys = feed.loadedKeys();
     const qint64 total = feed.totalKeys();
-    if (feed.isComplete() || total <= 0)
+    const Completeness completeness = link.keys().store().features().completeness;
+    if (completeness == Completeness::Uncertain)
+        words.keys = SessionWords::tr("%Ln uncertain key(s)", nullptr, int(std::max(keys, total)));
+    else if (completeness == Completeness::Incomplete)
+        words.keys = SessionWords::tr("%Ln certain key(s)", nullptr, int(std::max(keys, total)));
+    else if (feed.isComplete() || total <= 0)
         words.keys = SessionWords::tr("%1 key(s)", nullptr, int(keys)).arg(formatNumber(keys));
     else
         words.keys = SessionWords::tr("%1 of %2 keys").arg(formatNumber(keys), formatNumber(total));
@@ -343,6 +364,8 @@ SessionSummary SessionSummary::of(const Session &session)
             summary.user.clear();
     }
     describeEdits(summary, session);
+    if (const std::shared_ptr<const MemberFiles> member = memberFilesOf(session.snapshot()))
+        summary.files = memberFilesLine(*member);
     if (Link *const link = session.firstLink(); link && link->pulse().roundTrip())
         summary.roundTrip = roundTripText(*link->pulse().roundTrip());
 

@@ -18,6 +18,7 @@
 #include "ui/window/layoutmemory.h"
 #include "ui/window/messagestack.h"
 #include "ui/window/readonlyswitch.h"
+#include "ui/window/recoverybars.h"
 #include "ui/window/statusline.h"
 #include "ui/window/workspacerail.h"
 #include "ui/workspace/actionregistry.h"
@@ -93,6 +94,7 @@ SessionView::SessionView(std::unique_ptr<Session> session, std::vector<Workspace
     buildSessionActions(actions);
     new DecryptionAction(*this, actions);
     followSession();
+    markDamage();
     if (m_session->state() == Session::State::Open)
         makeWorkspaces();
     setCurrent(0);
@@ -277,6 +279,10 @@ void SessionView::buildLayout()
 
     auto *middle = new QVBoxLayout;
     middle->setSpacing(0);
+    if (const SnapshotInfo *const files = m_session->snapshot()) {
+        m_recovery = new RecoveryBars(*files, this);
+        middle->addWidget(m_recovery);
+    }
     middle->addWidget(m_bar);
     auto *reason = new MessageBar(this); // for panels without a place of their own
     reason->setObjectName(QStringLiteral("session.reason"));
@@ -387,6 +393,7 @@ void SessionView::followSession()
     connect(m_session.get(), &Session::statusChanged, this, &SessionView::scheduleUpdate);
     connect(m_session.get(), &Session::endpointChanged, this, &SessionView::scheduleUpdate);
     connect(&m_session->jobs(), &JobList::changed, this, &SessionView::scheduleUpdate);
+    connect(m_status, &StatusLine::alertClicked, this, &SessionView::showFindings);
     connect(m_status, &StatusLine::jobClicked, this, [this](const Job &job) {
         if (Workspace *const shown = workspace(JobLabel::of(job).workspace)) {
             reveal(shown);
@@ -542,8 +549,7 @@ void SessionView::scheduleUpdate()
 void SessionView::updateNow()
 {
     m_summary = SessionSummary::of(*m_session);
-    if (m_alerting)
-        m_summary.alert = m_alerting->alert();
+    m_summary.alert = m_alerting && !m_filesAlert ? m_alerting->alert() : m_filesAlert;
     if (m_summary.alert.blocksSession) // nobody can sign in
         m_summary.user.clear();
     m_status->showJobs(m_session->jobs());

@@ -38,6 +38,7 @@ class MessageBar;
 class MessageStack;
 class OperationLogModel;
 class ReadOnlySwitch;
+class RecoveryBars;
 class StatusLine;
 class WorkspaceRail;
 
@@ -79,6 +80,9 @@ public:
     void focusFirst();
     /// Brings a workspace to the front, also before the session is open. False if there is none with this id.
     bool showWorkspace(const QByteArray &id);
+    [[nodiscard]] QByteArray currentWorkspace() const { return m_entries[size_t(m_current)].spec.id; }
+    /// Null unless the session shows files.
+    [[nodiscard]] RecoveryBars *recoveryBars() const { return m_recovery; }
 
     /// Goes to the findings about the cluster. Does nothing if no workspace has them.
     void showFindings();
@@ -161,6 +165,7 @@ private:
     void proposeLoadingOnDemand(const LiveFeed &feed);
     void followAlerts(AlertingWorkspace &workspace, int index);
     void showAlarmRefusal(const Operation &operation);
+    void markDamage();
     void showChecksum();
     void showRefusedLogin(const Error &error);
     void sayTlsTrouble();
@@ -181,6 +186,8 @@ private:
     ConnectingPage *m_connecting;
     LogPanel *m_pinnedLog = nullptr;
     AlertingWorkspace *m_alerting = nullptr;
+    RecoveryBars *m_recovery = nullptr;
+    Alert m_filesAlert;
     StatusLine *m_status;
     QActionGroup *m_group;
     QAction *m_refresh = nullptr;

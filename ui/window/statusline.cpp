@@ -67,6 +67,7 @@ StatusLine::StatusLine(QWidget *parent)
     , m_state(new StatusDot(this))
     , m_endpoint(label("status.endpoint", this))
     , m_keys(label("status.keys", this))
+    , m_files(label("status.files", this))
     , m_unsaved(label("status.unsaved", this))
     , m_roundTrip(label("status.roundTrip", this))
     , m_user(label("status.user", this))
@@ -86,7 +87,7 @@ StatusLine::StatusLine(QWidget *parent)
     layout->setSpacing(20);
     layout->addWidget(m_alert);
     layout->addWidget(m_state);
-    for (QLabel *fact : {m_endpoint, m_keys, m_unsaved, m_roundTrip, m_user})
+    for (QLabel *fact : {m_endpoint, m_keys, m_files, m_unsaved, m_roundTrip, m_user})
         layout->addWidget(fact);
     layout->addWidget(m_note, 1);
     layout->addWidget(m_offer);
@@ -143,6 +144,7 @@ void StatusLine::showSummary(const SessionSummary &summary)
                 ? tr("Endpoint: %1").arg(summary.endpoint)
                 : tr("Endpoint: %1, %2", "endpoint, API").arg(summary.endpoint, summary.transport));
     setText(m_keys, summary.keys, tr("Loaded: %1").arg(summary.keys));
+    setText(m_files, summary.files, summary.files);
     setText(m_unsaved, summary.unsaved, summary.unsavedDetail);
     setText(m_roundTrip, summary.roundTrip, tr("Round trip: %1").arg(summary.roundTrip));
     setText(m_user, summary.user, tr("Signed in as %1").arg(summary.user));

@@ -61,6 +61,7 @@ private:
     StatusDot *m_state;
     QLabel *m_endpoint;
     QLabel *m_keys;
+    QLabel *m_files;
     QLabel *m_unsaved;
     QLabel *m_roundTrip;
     QLabel *m_user;

@@ -213,10 +213,12 @@ private slots:
     {
         start({u"--snapshot"_s, m_files.filePath(u"none.db"_s)});
         ETCDSCOPE_SOON(shows(u"The file none.db does not exist."_s));
-        openFromMenu(copyWith(u"cut.db"_s, [](const QByteArray &bytes) { return bytes.left(10'000); }));
-        QTRY_COMPARE(m_run->said(), u"cut.db is incomplete: the end of the file is missing."_s);
         openFromMenu(m_server.databasePath());
         QTRY_VERIFY(m_run->said().startsWith(u"A running etcd has locked data/db."));
+
+        openFromMenu(copyWith(u"cut.db"_s, [](const QByteArray &bytes) { return bytes.left(10'000); }));
+        QTRY_VERIFY(m_run->said().contains(u"cut short"));
+        QCOMPARE(view()->summary().alert.word, u"Damaged"_s);
 
         const QString changed =
             copyWith(u"bit.db"_s, [](QByteArray bytes) { return bytes.replace("green", "greet"); });

@@ -441,16 +441,22 @@ private slots:
         QVERIFY(rows().isEmpty());
     }
 
-    void theOtherFilesOfAMemberAreNamed()
+    void theOtherFilesOfAMemberLeadToItsDataDirectory()
     {
         EtcdServer server;
         QVERIFY(server.start());
         server.stop();
         const QDir wal(server.databasePath().replace(u"snap/db"_s, u"wal"_s));
         start({wal.entryInfoList({u"*.wal"_s}).value(0).filePath()});
-        START_SOON(said().contains(u"is a write-ahead log"));
+        START_SOON(view() && view()->name().endsWith(u"(data directory)"));
         drop(wal.path());
-        START_SOON(said().startsWith(u"wal is not a data directory"));
+        START_SOON(m_run->window->sessions().size() == 2);
+
+        const QTemporaryDir elsewhere;
+        QFile segment(wal.entryInfoList({u"*.wal"_s}).value(0).filePath());
+        QVERIFY(segment.rename(elsewhere.filePath(u"0.wal"_s)));
+        drop(segment.fileName());
+        START_SOON(said().contains(u"is a write-ahead log of etcd outside of a data directory"));
     }
 };
 

@@ -1,0 +1,376 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/session/session.h"
+#include "core/transfer/folderexport.h"
+#include "tests/support/etcdserver.h"
+#include "tests/support/otherclient.h"
+#include "tests/support/realmember.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/window/programrun.h"
+#include "tests/ui/window/windowsupport.h"
+#include "ui/window/sessionview.h"
+#include "ui/workspace/opentabs.h"
+#include "ui/workspace/recoveredkeys.h"
+#include "ui/workspace/savepath.h"
+#include "ui/workspace/transferrequest.h"
+#include "ui/workspace/workspace.h"
+
+#include <QComboBox>
+#include <QFileDialog>
+#include <QLabel>
+#include <QMenu>
+#include <QProcess>
+
+#include <unistd.h>
+
+using namespace etcdscope;
+using namespace etcdscope::testing;
+using namespace Qt::StringLiterals;
+
+/// The whole program with the files of a real member: intact, behind its log, and damaged.
+class TestRecoveryTabs : public QObject
+{
+    Q_OBJECT
+
+    template<class T = QWidget> [[nodiscard]] T *part(const char *name) const
+    {
+        const QList<T *> all = m_run->window->findChildren<T *>(QLatin1String(name));
+        const auto found = std::ranges::find_if(all, &QWidget::isVisible);
+        return found == all.end() ? nullptr : *found;
+    }
+
+    [[nodiscard]] SessionView *view() const { return m_run->window->currentSession(); }
+    [[nodiscard]] KeySpace &keys() const { return view()->session().firstLink()->keys(); }
+    [[nodiscard]] bool has(const QByteArray &key) const { return keys().index().find(key).has_value(); }
+    [[nodiscard]] bool isLoaded(const QString &name) const
+    {
+        return view() && view()->name() == name && view()->workspace("transfer") &&
+               keys().feed().isComplete();
+    }
+
+    [[nodiscard]] QString shown() const
+    {
+        QStringList texts;
+        for (const QWidget *widget : m_run->window->findChildren<QWidget *>()) {
+            if (widget->isVisible())
+                texts << widget->property("text").toString() << widget->property("plainText").toString();
+        }
+        texts.removeAll(QString());
+        return texts.join(u'|');
+    }
+    [[nodiscard]] bool shows(const char *text) const { return shown().contains(QString::fromUtf8(text)); }
+
+    [[nodiscard]] bool click(const char *name) const
+    {
+        const bool isThere = QTest::qWaitFor([&] { return part(name) && part(name)->isEnabled(); }, 10'000);
+        if (isThere)
+            part<QAbstractButton>(name)->click();
+        return isThere;
+    }
+
+    /// Returns the name that the dialog has suggested.
+    QString choose(const QString &path) const
+    {
+        const QList<QFileDialog *> dialogs = m_run->window->findChildren<QFileDialog *>();
+        QFileDialog *const dialog = dialogs.last();
+        QString suggested = QFileInfo(dialog->selectedFiles().value(0)).fileName();
+        dialog->close();
+        emit dialog->fileSelected(path);
+        return suggested;
+    }
+
+    void pick(const char *menu, int entry) const
+    {
+        QMenu *const open = part<QMenu>(menu);
+        QVERIFY(open);
+        open->close();
+        open->actions().at(entry)->trigger();
+    }
+
+    void start(const QStringList &arguments)
+    {
+        const ParsedCommandLine parsed = parseCommandLine(QStringList{u"etcdscope"_s} + arguments, {});
+        QCOMPARE(parsed.text, QString());
+        m_run.reset();
+        m_run = std::make_unique<ProgramRun>(*m_state, parsed.commandLine);
+        m_run->window->resize(1'280, 800);
+    }
+
+    void transfer(const TransferRequest &request) const
+    {
+        Workspace::lead(
+            view()->workspace("keys"),
+            {.workspace = "transfer", .item = {}, .transfer = std::make_shared<TransferRequest>(request)});
+    }
+
+    [[nodiscard]] static QByteArray contentOf(const QString &path)
+    {
+        QFile file(path);
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+
+    /// Zeroes the page that has a key of the second of three transactions.
+    [[nodiscard]] static bool damage(const QString &database)
+    {
+        const qint64 page = ::sysconf(_SC_PAGESIZE);
+        const qint64 place = contentOf(database).indexOf("/mid/30");
+        QFile file(database);
+        return place > 0 && file.open(QIODevice::ReadWrite) && file.seek(place / page * page) &&
+               file.write(QByteArray(page, '\0')) == page;
+    }
+
+    EtcdServer m_server{laggingMember()};
+    std::unique_ptr<CopiedMember> m_member;
+    QString m_name; // of its tab
+    QTemporaryDir m_files;
+    const QString m_hurt = m_files.filePath(u"hurt.db"_s);
+    std::unique_ptr<QTemporaryDir> m_state;
+    std::unique_ptr<ProgramRun> m_run;
+
+private slots:
+    void initTestCase()
+    {
+        QVERIFY(m_server.start());
+        for (const QByteArray &group : QByteArrayList{"old", "mid", "new"}) {
+            QByteArray steps = "\n";
+            for (int i = 10; i < 70; ++i)
+                steps += "put /" + group + '/' + QByteArray::number(i) + ' ' + group.repeated(100) + '\n';
+            m_server.etcdctl({"txn"}, steps + "\n\n");
+        }
+        m_server.etcdctl({"role", "add", "commits-the-database"});
+        m_server.etcdctl({"put", "/only-in-the-log", "1"});
+        m_name = u"%1 (data directory)"_s.arg(
+            QString::fromUtf8(m_server.etcdctl({"member", "list"}).split(',').value(2).trimmed()));
+        m_server.kill();
+        m_member = std::make_unique<CopiedMember>(m_server);
+        QVERIFY(m_member->isComplete() && m_server.restart());
+        QVERIFY(QFile::copy(m_member->databasePath(), m_hurt) && damage(m_hurt));
+    }
+
+    void init() { m_state = std::make_unique<QTemporaryDir>(); }
+
+    void cleanup()
+    {
+        if (m_run && QTest::currentTestFailed())
+            qInfo().noquote() << shown();
+        m_run.reset();
+    }
+
+    void everyPartOfADataDirectoryOpensIt()
+    {
+        const QString archive = m_files.filePath(u"member.tar"_s);
+        QCOMPARE(QProcess::execute(u"tar"_s, {u"-cf"_s, archive, u"-C"_s, m_member->path(), u"member"_s}), 0);
+        const QByteArray before = checksumOfFolder(m_member->path());
+        for (const QString &path : QStringList{m_member->path(), m_member->path() + u"/member", archive,
+                                               m_member->path() + u"/member/snap", m_member->segments()[0]}) {
+            start({path});
+            ETCDSCOPE_SOON(isLoaded(m_name) && view()->summary().state == u"data directory at r 4");
+        }
+        QVERIFY(view()->summary().files.contains(u"written by etcd 3."));
+        QVERIFY(!view()->summary().alert && view()->currentWorkspace() == "keys" &&
+                !part("session.salvaged"));
+        m_run->window->findChild<QAction *>(u"file.openFolder"_s)->trigger();
+        choose(m_member->path());
+        ETCDSCOPE_SOON(m_run->window->sessions().size() == 2 && isLoaded(m_name));
+        QCOMPARE(OpenTabs::of(*view())->sessions().size(), 2);
+        QCOMPARE(checksumOfFolder(m_member->path()), before);
+    }
+
+    void requestsAreAppliedInTheTabsPlace()
+    {
+        start({u"--snapshot"_s, m_member->path(), u"--key"_s, u"/new/42"_s});
+        ETCDSCOPE_SOON(isLoaded(m_name) && shows("newnewnew") && shows("that the database lacks"));
+        QVERIFY(!has("/only-in-the-log") && click("session.applyAgreed"));
+        ETCDSCOPE_SOON(part("session.applied") && isLoaded(m_name) && has("/only-in-the-log") &&
+                       shows("newnewnew"));
+        QVERIFY(m_run->window->tabs().size() == 1 && view()->showWorkspace("access"));
+        QVERIFY(click("session.databaseAlone"));
+        ETCDSCOPE_SOON(!part("session.applied") && isLoaded(m_name) && !has("/only-in-the-log"));
+        QCOMPARE(view()->currentWorkspace(), "access");
+    }
+
+    void aFailedReopeningLeavesTheTab()
+    {
+        const QString path = m_files.filePath(u"gone.db"_s);
+        QVERIFY(QFile::copy(m_hurt, path));
+        start({path});
+        ETCDSCOPE_SOON(isLoaded(u"gone.db"_s));
+        QVERIFY(QFile::remove(path) && click("session.unusedPages"));
+        ETCDSCOPE_SOON(shows("The file gone.db does not exist.") && has("/new/42"));
+    }
+
+    void aRunningMemberIsNamed()
+    {
+        start({dataDirectoryOf(m_server)});
+        ETCDSCOPE_SOON(isLoaded(m_name) && part("session.inUse") && part("session.readAgain"));
+    }
+
+    void aDamagedDataDirectoryLandsOnCluster()
+    {
+        const CopiedMember copy(m_member->path());
+        QVERIFY(damage(copy.databasePath()));
+        start({copy.path()});
+        ETCDSCOPE_SOON(isLoaded(m_name) && view()->summary().keys.endsWith(u" certain keys"));
+        QCOMPARE(view()->currentWorkspace(), "cluster");
+        QCOMPARE(view()->summary().alert.word, u"Damaged"_s);
+        QVERIFY(view()->showWorkspace("usage") && click("status.alert"));
+        QCOMPARE(view()->currentWorkspace(), "cluster");
+        start({copy.path(), u"--workspace"_s, u"keys"_s});
+        ETCDSCOPE_SOON(isLoaded(m_name));
+        QCOMPARE(view()->currentWorkspace(), "keys");
+    }
+
+    void uncertainKeysGetATabOfTheirOwn()
+    {
+        start({m_hurt, u"--key"_s, u"/old/42"_s});
+        ETCDSCOPE_SOON(isLoaded(u"hurt.db"_s) && shows("This key was not found") &&
+                       shows("among the uncertain keys"));
+        QVERIFY(has("/new/42") && !has("/old/42"));
+        for (const char *id : {"keys", "leases", "cluster", "usage", "access", "transfer"})
+            QVERIFY2(view()->showWorkspace(id) && part("session.salvaged"), id);
+        QCOMPARE(namelessWidgets(*view()->findChild<QWidget *>(u"session.recovery"_s)), QString());
+
+        QVERIFY(click("session.otherKeys"));
+        ETCDSCOPE_SOON(isLoaded(u"hurt.db (uncertain keys)"_s) &&
+                       view()->summary().keys.endsWith(u" uncertain keys"));
+        QVERIFY(has("/old/42") && !has("/new/42") && click("session.otherKeys"));
+        QCOMPARE(view()->name(), u"hurt.db"_s);
+        QVERIFY(click("session.otherKeys") && click("session.unusedPages"));
+        ETCDSCOPE_SOON(shows("Leave Out Unused Pages") && isLoaded(u"hurt.db (uncertain keys)"_s));
+        QCOMPARE(m_run->window->tabs().size(), 2);
+
+        QVERIFY(m_run->window->close());
+        start({});
+        QVERIFY(m_run->window->tabs().size() == 1 && m_run->window->startPage());
+    }
+
+    void anExportAndItsImportSayWhatTheKeysAre()
+    {
+        const QString path = m_files.filePath(u"keys.jsonl"_s);
+        start({m_hurt});
+        QVERIFY(click("session.otherKeys"));
+        ETCDSCOPE_SOON(isLoaded(u"hurt.db (uncertain keys)"_s));
+        transfer({.kind = TransferRequest::Kind::Export, .keys = &keys()});
+        QVERIFY(part("exportSalvaged") && click("exportStart"));
+        QCOMPARE(choose(path), u"keys-uncertain.jsonl"_s);
+        ETCDSCOPE_SOON(m_run->said().contains(u"Exported") && m_run->said().contains(u"keys are uncertain"));
+        QVERIFY(contentOf(path).contains("\"salvaged\":\"uncertain\"") && !contentOf(path).contains("/new/"));
+
+        start({u"--endpoint"_s, m_server.url().toString()});
+        ETCDSCOPE_SOON(view()->workspace("transfer"));
+        transfer({.kind = TransferRequest::Kind::Import, .file = path});
+        ETCDSCOPE_SOON(part("copyWarning") && shows("These keys are uncertain"));
+    }
+
+    void nothingIsDeletedBecauseASalvagedStoreLacksIt()
+    {
+        start({u"--endpoint"_s, m_server.url().toString()});
+        ETCDSCOPE_SOON(view()->workspace("transfer") && keys().feed().isComplete());
+        SessionView *const cluster = view();
+        openAsTab(*cluster, m_hurt);
+        ETCDSCOPE_SOON(isLoaded(u"hurt.db"_s));
+
+        const QTemporaryDir folder;
+        QFile kept(folder.filePath(u"lost-key"_s));
+        QVERIFY(kept.open(QIODevice::WriteOnly));
+        const auto writer = std::make_shared<FolderWriter>(FolderWriter::Order{folder.path(), "/new/"});
+        for (const auto step : {FolderExport::Step::Compare, FolderExport::Step::WriteAndDelete}) {
+            const FolderExport run(step, KeySource::open({.ranges = KeyRange::prefix("/new/")}, &keys()),
+                                   writer, 0);
+            QTRY_COMPARE(run.state(), Job::State::Finished);
+        }
+        QVERIFY(kept.exists() && QFile::exists(folder.filePath(u"42"_s)));
+
+        transfer({.kind = TransferRequest::Kind::Compare, .keys = &keys()});
+        QVERIFY(shows("may have existed there") && click("differencesStart"));
+        ETCDSCOPE_SOON(shows("only right") && part("differencesRows"));
+        part<QAbstractItemView>("differencesRows")->selectAll();
+        QVERIFY(!part("differencesDelete") && click("differencesToRight"));
+        ETCDSCOPE_SOON(shows("a copy never deletes keys"));
+
+        const KeySpace *const salvaged = &keys();
+        m_run->window->bringToFront(cluster);
+        QVERIFY(keys().stage().changes().isEmpty());
+        transfer({.kind = TransferRequest::Kind::CopyHere, .keys = salvaged});
+        QVERIFY(click("copyPreview"));
+        ETCDSCOPE_SOON(part("copyWarning") && shows("This is incomplete"));
+    }
+
+    void nothingIsSavedIntoTheDataDirectory()
+    {
+        const QByteArray before = checksumOfFolder(m_member->path());
+        start({m_member->path(), u"--key"_s, u"/new/42"_s});
+        ETCDSCOPE_SOON(isLoaded(m_name) && shows("newnewnew"));
+        const QString link = m_files.filePath(u"link"_s);
+        const QString dangling = m_files.filePath(u"dangling"_s);
+        QVERIFY(QFile::link(m_member->path() + u"/member", link) &&
+                QFile::link(m_member->path() + u"/new", dangling));
+        for (const QString &path :
+             QStringList{m_member->path() + u"/a", m_member->databasePath(), link + u"/wal/new/a", dangling,
+                         link + u"/../a", QFileInfo(m_member->path()).path()})
+            QVERIFY2(!savePathRefusal(*view(), path).isEmpty(), qPrintable(path));
+        QCOMPARE(savePathRefusal(*view(), m_member->path() + u".jsonl"), QString());
+
+        view()->findChild<QAction *>(u"keys.saveFile"_s)->trigger();
+        choose(m_member->path() + u"/value");
+        QVERIFY(m_run->said().contains(u"Nothing was saved at " + m_member->path() + u"/value"));
+        transfer({.kind = TransferRequest::Kind::Export, .keys = &keys()});
+        QVERIFY(click("exportStart"));
+        choose(link + u"/keys.jsonl");
+        QVERIFY(m_run->said().contains(u"Nothing was saved at " + link) && !part("exportStop"));
+        QCOMPARE(checksumOfFolder(m_member->path()), before);
+    }
+
+    void recoveredValuesAreSavedAndStagedByKind()
+    {
+        start({u"--endpoint"_s, m_server.url().toString()});
+        ETCDSCOPE_SOON(view()->workspace("transfer") && keys().feed().isComplete());
+        SessionView *const cluster = view();
+        KeySpace &live = keys();
+        const Position before = live.feed().position();
+        openAsTab(*cluster, m_member->path());
+        ETCDSCOPE_SOON(isLoaded(m_name));
+        SessionView *const files = view();
+        auto *const bar = new RecoveredKeysBar(u"found"_s, live.feed().clusterId(), files);
+        bar->resize(900, 200);
+        bar->show();
+
+        bar->setKeys({{"/gone", "\xff\0a"_ba}});
+        QVERIFY(shows("does not have this key.") && click("foundSave"));
+        const QString path = m_files.filePath(u"value"_s);
+        QCOMPARE(choose(path), u"gone"_s);
+        QTRY_COMPARE(contentOf(path), "\xff\0a"_ba);
+        QVERIFY(!(QFile::permissions(path) & (QFile::ReadGroup | QFile::ReadOther)));
+
+        bar->setKeys({{"/gone", "older"},
+                      {"/gone", "1"},
+                      {"/new/10", "other"},
+                      {"/only-in-the-log", "1"},
+                      {"/perhaps", "2", true}});
+        QVERIFY(shows("lacks 2 of these keys.") && click("foundSave"));
+        pick("foundSaveMenu", 1);
+        QCOMPARE(choose(path), u"recovered-uncertain.jsonl"_s);
+        QTRY_VERIFY(contentOf(path).endsWith("\n{\"key\":\"/perhaps\",\"value\":\"2\"}\n"));
+        QVERIFY(contentOf(path).contains("\"salvaged\":\"uncertain\"") && !contentOf(path).contains("/gone"));
+
+        QVERIFY(click("foundStage"));
+        QVERIFY(part<QMenu>("foundStageMenu")->actions().at(1)->text().endsWith(u"same cluster ID"));
+        pick("foundStageMenu", 1);
+        ETCDSCOPE_SOON(view() == cluster && cluster->currentWorkspace() == "changes");
+        QCOMPARE(live.stage().changes().size(), 2);
+        QVERIFY(!live.stage().find("/gone")->write.expected &&
+                live.stage().find("/gone")->write.value == "1");
+        QCOMPARE(live.stage().find("/new/10")->write.expected->value, "new"_ba.repeated(100));
+        QVERIFY(!m_run->said().contains(u"uncertain"));
+
+        m_run->window->bringToFront(files);
+        QVERIFY(click("foundStage"));
+        pick("foundStageMenu", 3);
+        ETCDSCOPE_SOON(view() == cluster && m_run->said().contains(u"uncertain"));
+        QVERIFY(live.stage().find("/perhaps"));
+        QCOMPARE(m_server.etcdctl({"get", "/gone", "/perhaps0", "--keys-only"}).count("/gone"), 0);
+        QCOMPARE(live.feed().position(), before);
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestRecoveryTabs, QApplication)
+#include "tst_recoverytabs.moc"

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/window/recoverybars.h"
+
+#include "core/datadir/memberfiles.h"
+#include "core/store/snapshotinfo.h"
+#include "ui/datadirtext/losstext.h"
+#include "ui/datadirtext/membertext.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/opentabs.h"
+
+#include <QBoxLayout>
+#include <QLabel>
+#include <QProgressBar>
+#include <QPushButton>
+
+#include <memory>
+
+namespace etcdscope {
+
+Alert alertOfFiles(const SnapshotInfo &files)
+{
+    const std::shared_ptr<const MemberFiles> member = memberFilesOf(&files);
+    const MemberFaultText verdict = member ? MemberFilesText::verdict(*member) : MemberFaultText();
+    const std::optional<DatabaseLoss> &loss = files.facts().loss;
+    const bool isCritical = verdict.severity == ClusterFinding::Severity::Critical;
+    if (loss && !isCritical)
+        return {.severity = Alert::Severity::Critical,
+                .word = RecoveryBars::tr("Damaged"),
+                .summary = RecoveryBars::tr("Damaged database"),
+                .detail = LossText::headline(*loss)};
+    if (!member || verdict.severity == ClusterFinding::Severity::Note)
+        return {};
+    const MemberFault::Kind worst = member->faults.front().kind;
+    const bool isDamage = worst == MemberFault::Kind::Log || worst == MemberFault::Kind::DatabaseDamaged;
+    return {.severity = isCritical ? Alert::Severity::Critical : Alert::Severity::Warning,
+            .word = isDamage && isCritical ? RecoveryBars::tr("Damaged") : verdict.word,
+            .summary = verdict.word,
+            .detail = verdict.headline};
+}
+
+RecoveryBars::RecoveryBars(const SnapshotInfo &files, QWidget *parent)
+    : QWidget(parent)
+    , m_reading(new QWidget(this))
+    , m_progress(new QProgressBar(m_reading))
+{
+    setObjectName(QStringLiteral("session.recovery"));
+    auto *const column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    const SnapshotFacts &facts = files.facts();
+    if (facts.loss)
+        addLoss(facts);
+    if (const std::shared_ptr<const MemberFiles> member = memberFilesOf(&files)) {
+        addRequests(facts, *member);
+        if (member->isInUse)
+            offer(addBar("session.inUse", MessageBar::Severity::Warning, MemberFilesText::inUse(*member)),
+                  tr("Read Again"), "session.readAgain", facts.choice);
+    }
+    addProgress();
+}
+
+void RecoveryBars::addLoss(const SnapshotFacts &facts)
+{
+    const DatabaseLoss &loss = *facts.loss;
+    MessageBar &bar = addBar("session.salvaged", MessageBar::Severity::Warning,
+                             LossText::headline(loss) + u' ' + LossText::shownKeys(loss),
+                             LossText::meaning(loss) + u'\n' + LossText::details(loss).join(u'\n'));
+    bar.setClosable(false);
+    const bool isUncertain = facts.completeness() == Completeness::Uncertain;
+    if ((isUncertain ? loss.certainKeys : loss.uncertainKeys) > 0) {
+        RecoveryChoice other = facts.choice;
+        other.keys = isUncertain ? RecoveryChoice::Keys::Certain : RecoveryChoice::Keys::Uncertain;
+        offer(bar, isUncertain ? tr("Show Certain Keys") : tr("Show Uncertain Keys"), "session.otherKeys",
+              other);
+    }
+    RecoveryChoice searching = facts.choice;
+    searching.readsLoosePages = !facts.choice.readsLoosePages;
+    offer(bar, searching.readsLoosePages ? tr("Search Unused Pages") : tr("Leave Out Unused Pages"),
+          "session.unusedPages", searching);
+}
+
+void RecoveryBars::addRequests(const SnapshotFacts &facts, const MemberFiles &member)
+{
+    using Apply = RecoveryChoice::Apply;
+    const LogReplay::Reach agreed = member.replay->reachOf(Apply::Agreed);
+    RecoveryChoice other = facts.choice;
+    if (facts.appliedRequests > 0) {
+        const bool hasUnagreed = facts.appliedRequests > agreed.requests;
+        MessageBar &bar =
+            addBar("session.applied",
+                   hasUnagreed ? MessageBar::Severity::Warning : MessageBar::Severity::Information,
+                   LossText::applied(facts));
+        bar.setClosable(false);
+        other.apply = Apply::None;
+        offer(bar, tr("Show the Database Alone"), "session.databaseAlone", other);
+    } else if (agreed.revision > facts.position.value && member.faults.empty()) {
+        // With a fault, the tab opens on Cluster, which says this.
+        other.apply = Apply::Agreed;
+        offer(addBar("session.lacking", MessageBar::Severity::Information,
+                     tr("The write-ahead log has %Ln agreed request(s) that the database lacks.", nullptr,
+                        int(agreed.requests))),
+              tr("Apply in Memory"), "session.applyAgreed", other);
+    }
+}
+
+void RecoveryBars::addProgress()
+{
+    const QString text = tr("Reading the files again…");
+    m_progress->setObjectName(QStringLiteral("session.readingProgress"));
+    m_progress->setAccessibleName(text);
+    m_progress->setTextVisible(false);
+    m_progress->setFixedHeight(4);
+    auto *const cancel = new QPushButton(tr("Cancel"), m_reading);
+    cancel->setObjectName(QStringLiteral("session.cancelReading"));
+    cancel->setAutoDefault(true); // Enter presses it while it has the focus
+    connect(cancel, &QPushButton::clicked, this, &RecoveryBars::cancelRequested);
+    auto *const row = new QHBoxLayout(m_reading);
+    row->setContentsMargins(16, 4, 12, 4);
+    row->setSpacing(12);
+    row->addWidget(plainLabel(text, m_reading));
+    row->addWidget(m_progress, 1);
+    row->addWidget(cancel);
+    layout()->addWidget(m_reading);
+    m_reading->hide();
+}
+
+void RecoveryBars::setProgress(std::optional<double> progress)
+{
+    m_progress->setValue(int(progress.value_or(0) * m_progress->maximum()));
+    m_reading->setVisible(progress.has_value());
+}
+
+MessageBar &RecoveryBars::addBar(const char *name, MessageBar::Severity severity, const QString &text,
+                                 const QString &details)
+{
+    auto *const bar = new MessageBar(this);
+    bar->setObjectName(QLatin1String(name));
+    layout()->addWidget(bar);
+    bar->showMessage(severity, text, details);
+    return *bar;
+}
+
+void RecoveryBars::offer(MessageBar &bar, const QString &text, const char *name, const RecoveryChoice &choice)
+{
+    connect(bar.addButton(text, QLatin1String(name)), &QPushButton::clicked, this,
+            [this, choice] { reopenFiles(*this, choice); });
+}
+
+} // namespace etcdscope
