@@ -35,6 +35,8 @@ _etcdscope() {
 
     case $previous in
     --api) choices='auto v3 v2' ;;
+    --apply) choices='agreed all' ;;
+    --salvage) choices='certain uncertain' ;;
     --transport) choices='auto grpc gateway' ;;
     --theme) choices='system light dark' ;;
     --load) choices='everything on-demand' ;;

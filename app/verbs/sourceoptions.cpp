@@ -185,6 +185,38 @@ Result<void> takePlace(const QCommandLineParser &parser, const QProcessEnvironme
     return takeProfile(parser.value(u"profile"_s).trimmed(), request);
 }
 
+bool isKindOfKeys(const QString &word)
+{
+    return word == u"certain" || word == u"uncertain";
+}
+
+Result<void> takeRecovery(const QCommandLineParser &parser, SourceRequest &request)
+{
+    for (const QString &name : {u"salvage"_s, u"unused-pages"_s, u"apply"_s}) {
+        if (parser.isSet(name) && request.snapshot.isEmpty())
+            return Error::local(
+                OptionText::tr("%1 needs %2.", "two options").arg(u"--"_s + name, u"--snapshot"_s));
+    }
+    RecoveryChoice &choice = request.choice;
+    choice.salvages = parser.isSet(u"salvage"_s);
+    choice.readsLoosePages = parser.isSet(u"unused-pages"_s);
+    if (choice.readsLoosePages && !choice.salvages)
+        return Error::local(
+            OptionText::tr("%1 needs %2.", "two options").arg(u"--unused-pages"_s, u"--salvage"_s));
+    const QString keys = parser.value(u"salvage"_s);
+    if (choice.salvages && (!isKindOfKeys(keys) || parser.values(u"salvage"_s).size() > 1))
+        return Error::local(OptionText::tr("--salvage must be either certain or uncertain."));
+    if (keys == u"uncertain")
+        choice.keys = RecoveryChoice::Keys::Uncertain;
+    if (!parser.isSet(u"apply"_s))
+        return {};
+    const QString apply = parser.value(u"apply"_s);
+    if (apply != u"agreed" && apply != u"all")
+        return Error::local(OptionText::tr("--apply must be agreed or all."));
+    choice.apply = apply == u"all" ? RecoveryChoice::Apply::All : RecoveryChoice::Apply::Agreed;
+    return {};
+}
+
 Result<void> takeEncryptionKeys(const QCommandLineParser &parser, SourceRequest &request)
 {
     const QString name = encryptionOption().names().constFirst();
@@ -219,8 +251,15 @@ QList<QCommandLineOption> sourceOptions()
         {u"rev"_s, OptionText::tr("Reads the keys as they were at this revision."), u"N"_s},
         {u"api"_s, OptionText::tr("API: v3, v2 or auto."), u"API"_s},
         {u"profile"_s, OptionText::tr("Reads the saved connection with this name."), u"NAME"_s},
-        {u"snapshot"_s, OptionText::tr("Reads this snapshot, or the db file of a stopped member."),
-         u"FILE"_s}};
+        {u"snapshot"_s, OptionText::tr("Reads this snapshot or data directory, also in an archive."),
+         u"FILE"_s},
+        {u"salvage"_s,
+         OptionText::tr("Reads the keys of a damaged database: certain (the default) or uncertain."),
+         u"KEYS"_s},
+        {u"unused-pages"_s,
+         OptionText::tr("With --salvage, also searches the pages that nothing points to.")},
+        {u"apply"_s, OptionText::tr("Applies requests of the write-ahead log in memory: agreed or all."),
+         u"WHICH"_s}};
     QCommandLineOption listProfiles(u"list-profiles"_s); // for completion
     listProfiles.setFlags(QCommandLineOption::HiddenFromHelp);
     return own + connectionOptions() + QList{listProfiles};
@@ -228,9 +267,12 @@ QList<QCommandLineOption> sourceOptions()
 
 QStringList withValuesOfSwitches(QStringList arguments)
 {
-    for (QString &argument : arguments) {
+    for (qsizetype i = 0; i < arguments.size(); ++i) {
+        QString &argument = arguments[i];
         if (argument == u"--")
             break;
+        if (argument == u"--salvage" && !isKindOfKeys(arguments.value(i + 1)))
+            argument += u"=certain";
         const auto info = argument.startsWith(u"--") ? etcdctlFlag(argument.sliced(2)) : std::nullopt;
         if (info && !info->takesValue && argument != u"--help")
             argument += u"=true";
@@ -243,6 +285,8 @@ Result<SourceRequest> readSourceOptions(const QCommandLineParser &parser,
 {
     SourceRequest request;
     if (const Result<void> taken = takePlace(parser, environment, request); !taken)
+        return taken.error();
+    if (const Result<void> taken = takeRecovery(parser, request); !taken)
         return taken.error();
     if (parser.isSet(u"api"_s)) {
         using enum Profile::ApiChoice;

@@ -4,6 +4,7 @@
 #include "core/base/result.h"
 #include "core/profiles/profile.h"
 #include "core/store/entry.h"
+#include "core/store/recovery.h"
 
 #include <QByteArrayList>
 #include <QCommandLineOption>
@@ -24,15 +25,17 @@ class EncryptionKeys;
 /// Which keys a verb shall read. It may have a secret.
 struct SourceRequest
 {
-    QString snapshot = {};                ///< a file; empty = the cluster of `profile`
+    QString snapshot = {};                ///< a file or a folder; empty = the cluster of `profile`
     Profile profile = {};                 ///< without an id, unless it is a saved one
     std::optional<QString> password = {}; ///< or the token, see Profile::usesToken
     QByteArrayList prefixes = {};         ///< empty = all keys of the source
     Position at = {};                     ///< invalid = now
     bool needsV3 = false;
     bool readsKeys = true; ///< false = the verb only asks the members about themselves
-    std::shared_ptr<const EncryptionKeys> encryptionKeys = {}; ///< see encryptionOption()
-    QStringList warnings = {};                                 ///< sentences
+    std::shared_ptr<const EncryptionKeys> encryptionKeys = {};       ///< see encryptionOption()
+    QStringList warnings = {};                                       ///< sentences
+    RecoveryChoice choice = {.keys = RecoveryChoice::Keys::Certain}; ///< how `snapshot` is read
+    bool tellsOfRecovery = true; ///< standard error says what was salvaged, applied, or left in the log
 };
 
 /// The options with which every verb is given its source: its own, and the connection flags of etcdctl.
@@ -41,6 +44,7 @@ struct SourceRequest
 /// its key space.
 [[nodiscard]] QCommandLineOption encryptionOption();
 /// A switch of etcdctl may have a value, which one of Qt may not. So a bare one becomes `--switch=true`.
+/// Likewise, a bare `--salvage` becomes `--salvage=certain`.
 [[nodiscard]] QStringList withValuesOfSwitches(QStringList arguments);
 
 /// Flags override variables, and without either the endpoint is etcdctl's default. Nothing is connected.

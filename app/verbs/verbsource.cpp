@@ -7,6 +7,8 @@
 #include "app/workshelf.h"
 #include "core/base/printable.h"
 #include "core/base/result.h"
+#include "core/datadir/memberfiles.h"
+#include "core/datadir/snapshotopening.h"
 #include "core/net/tlsfiles.h"
 #include "core/net/token.h"
 #include "core/preferences/preferences.h"
@@ -14,11 +16,13 @@
 #include "core/session/profilesettings.h"
 #include "core/session/session.h"
 #include "core/session/v2finder.h"
-#include "core/snapshot/snapshotopening.h"
 #include "core/store/snapshotinfo.h"
 #include "core/tunnel/tunnelfailure.h"
+#include "ui/datadirtext/losstext.h"
+#include "ui/datadirtext/membertext.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
+#include "ui/workspace/storetext.h"
 #include "ui/workspace/tunneltext.h"
 
 #include <QStandardPaths>
@@ -80,20 +84,68 @@ Link &VerbSource::link() const
 
 void VerbSource::openSnapshot()
 {
-    m_snapshot = std::make_unique<SnapshotOpening>(m_request.snapshot);
+    m_snapshot = std::make_unique<SnapshotOpening>(m_request.snapshot, m_request.choice);
     m_console.showProgress([this] {
         return (m_snapshot->isUnpacking() ? tr("Unpacking the snapshot: %1%")
                                           : tr("Reading the snapshot: %1%"))
             .arg(int(m_snapshot->progress() * 100));
     });
-    connect(m_snapshot.get(), &SnapshotOpening::finished, this, [this] {
-        if (m_snapshot->fault())
-            return m_console.fail(faultSentence(*m_snapshot->fault(), m_request.snapshot));
-        m_settings.loadsKeys = false;
-        m_session = std::make_unique<Session>(m_settings, m_snapshot->services());
-        m_session->open();
-        chooseRanges();
-    });
+    connect(m_snapshot.get(), &SnapshotOpening::finished, this, &VerbSource::takeSnapshot);
+}
+
+void VerbSource::takeSnapshot()
+{
+    if (const std::optional<SnapshotFault> &fault = m_snapshot->fault()) {
+        QString sentences = faultSentence(*fault, m_request.snapshot);
+        if (!m_request.choice.salvages &&
+            (fault->kind == SnapshotFault::Kind::Truncated || fault->kind == SnapshotFault::Kind::Damaged))
+            sentences += u' ' + tr("To read what is left of it, add --salvage.");
+        return m_console.fail(sentences);
+    }
+    if (!m_snapshot->member() && m_request.choice.apply != RecoveryChoice::Apply::None)
+        return m_console.fail(
+            tr("--apply needs a data directory. %1 has no write-ahead log.").arg(m_request.snapshot));
+    m_settings.loadsKeys = false;
+    m_session = std::make_unique<Session>(m_settings, m_snapshot->services());
+    const std::optional<DatabaseLoss> &loss = m_session->snapshot()->facts().loss;
+    if (loss && !m_request.choice.salvages) // such as a data directory without a database
+        return m_console.fail(LossText::headline(*loss) + u' ' +
+                              tr("To read what is left of it, add --salvage."));
+    if (!loss && m_request.choice.keys == RecoveryChoice::Keys::Uncertain)
+        return m_console.fail(tr("The database is intact, so it has no uncertain keys."));
+    for (const QString &note : m_request.tellsOfRecovery ? recoveryNotes() : QStringList())
+        m_console.say(note);
+    m_session->open();
+    chooseRanges();
+}
+
+QStringList VerbSource::recoveryNotes() const
+{
+    using Apply = RecoveryChoice::Apply;
+    const SnapshotFacts &facts = m_session->snapshot()->facts();
+    QStringList notes{LossText::summary(facts)};
+    if (facts.loss) {
+        notes << LossText::details(*facts.loss) << LossText::meaning(*facts.loss);
+        if (facts.choice.keys == RecoveryChoice::Keys::Certain && facts.loss->uncertainKeys > 0)
+            notes += tr("To read the uncertain keys instead, use --salvage=uncertain.");
+    }
+    const std::shared_ptr<const MemberFiles> &member = m_snapshot->member();
+    if (!member)
+        return notes;
+    notes += MemberFilesText::inUse(*member);
+    const LogReplay::Reach agreed = member->replay->reachOf(Apply::Agreed);
+    const LogReplay::Reach all = member->replay->reachOf(Apply::All);
+    if (facts.choice.apply == Apply::None && agreed.revision > facts.position.value)
+        notes += tr("The write-ahead log has %Ln agreed request(s) that the database lacks.", nullptr,
+                    int(agreed.requests)) +
+                 u' ' + tr("To apply them in memory, add --apply agreed.");
+    if (facts.choice.apply != Apply::All && all.revision > agreed.revision)
+        notes += tr("%Ln more request(s) may have been agreed. To apply them too, use --apply all.", nullptr,
+                    int(all.requests - agreed.requests));
+    if (const MemberFaultText verdict = MemberFilesText::verdict(*member);
+        verdict.severity != ClusterFinding::Severity::Note)
+        notes += verdict.headline;
+    return notes;
 }
 
 void VerbSource::findEndpoints()
@@ -274,6 +326,9 @@ void VerbSource::finishOpening()
 QStringList VerbSource::omissions() const
 {
     QStringList sentences;
+    if (const QString absence = absenceText(link().keys().store().features().completeness);
+        !absence.isEmpty())
+        sentences += absence;
     if (!m_settings.prefixes.isEmpty() && m_request.prefixes.isEmpty())
         sentences += tr("This connection is limited to %1.")
                          .arg(describeRanges(KeyRanges::prefixes(m_settings.prefixes)));
@@ -331,7 +386,9 @@ void VerbSource::whenVerified(const std::function<void()> &proceed)
 {
     using enum SnapshotInfo::Checksum;
     const SnapshotInfo *const snapshot = m_session->snapshot();
-    const SnapshotInfo::Checksum checksum = snapshot ? snapshot->checksum() : Absent;
+    // The damage of a salvaged file was told at the start.
+    const SnapshotInfo::Checksum checksum =
+        snapshot && !snapshot->facts().loss ? snapshot->checksum() : Absent;
     if (checksum == Checking) {
         connect(snapshot, &SnapshotInfo::checked, this, [this, proceed] { whenVerified(proceed); });
     } else if (checksum == Differs || checksum == Unreadable) {

@@ -63,6 +63,8 @@ signals:
 
 private:
     void openSnapshot();
+    void takeSnapshot();
+    [[nodiscard]] QStringList recoveryNotes() const;
     void findEndpoints();
     void makeSettings();
     void findSecrets(QList<SecretKind> kinds);
