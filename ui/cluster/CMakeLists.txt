@@ -69,6 +69,10 @@ etcdscope_room(
   ui_report
   timeline
   ui_timeline
+  datadir
+  objects
+  ui_datadirtext
+  ui_datadir
   LIBRARIES
   Qt6::Gui
   Qt6::Network
