@@ -160,8 +160,9 @@ private slots:
         const QString archive = m_files.filePath(u"member.tar"_s);
         QCOMPARE(QProcess::execute(u"tar"_s, {u"-cf"_s, archive, u"-C"_s, m_member->path(), u"member"_s}), 0);
         const QByteArray before = checksumOfFolder(m_member->path());
-        for (const QString &path : QStringList{m_member->path(), m_member->path() + u"/member", archive,
-                                               m_member->path() + u"/member/snap", m_member->segments()[0]}) {
+        for (const QString &path :
+             QStringList{m_member->path(), m_member->path() + u"/member"_s, archive,
+                         m_member->path() + u"/member/snap"_s, m_member->segments()[0]}) {
             start({path});
             ETCDSCOPE_SOON(isLoaded(m_name) && view()->summary().state == u"data directory at r 4");
         }
@@ -302,21 +303,21 @@ private slots:
         ETCDSCOPE_SOON(isLoaded(m_name) && shows("newnewnew"));
         const QString link = m_files.filePath(u"link"_s);
         const QString dangling = m_files.filePath(u"dangling"_s);
-        QVERIFY(QFile::link(m_member->path() + u"/member", link) &&
-                QFile::link(m_member->path() + u"/new", dangling));
+        QVERIFY(QFile::link(m_member->path() + u"/member"_s, link) &&
+                QFile::link(m_member->path() + u"/new"_s, dangling));
         for (const QString &path :
-             QStringList{m_member->path() + u"/a", m_member->databasePath(), link + u"/wal/new/a", dangling,
-                         link + u"/../a", QFileInfo(m_member->path()).path()})
+             QStringList{m_member->path() + u"/a"_s, m_member->databasePath(), link + u"/wal/new/a"_s,
+                         dangling, link + u"/../a"_s, QFileInfo(m_member->path()).path()})
             QVERIFY2(!savePathRefusal(*view(), path).isEmpty(), qPrintable(path));
-        QCOMPARE(savePathRefusal(*view(), m_member->path() + u".jsonl"), QString());
+        QCOMPARE(savePathRefusal(*view(), m_member->path() + u".jsonl"_s), QString());
 
         view()->findChild<QAction *>(u"keys.saveFile"_s)->trigger();
-        choose(m_member->path() + u"/value");
-        QVERIFY(m_run->said().contains(u"Nothing was saved at " + m_member->path() + u"/value"));
+        choose(m_member->path() + u"/value"_s);
+        QVERIFY(m_run->said().contains(u"Nothing was saved at "_s + m_member->path() + u"/value"_s));
         transfer({.kind = TransferRequest::Kind::Export, .keys = &keys()});
         QVERIFY(click("exportStart"));
-        choose(link + u"/keys.jsonl");
-        QVERIFY(m_run->said().contains(u"Nothing was saved at " + link) && !part("exportStop"));
+        choose(link + u"/keys.jsonl"_s);
+        QVERIFY(m_run->said().contains(u"Nothing was saved at "_s + link) && !part("exportStop"));
         QCOMPARE(checksumOfFolder(m_member->path()), before);
     }
 
