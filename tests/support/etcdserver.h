@@ -59,6 +59,8 @@ public:
     /// the same cluster id, another history.
     /// `arguments` are further ones for `snapshot restore`.
     [[nodiscard]] bool restoreBackup(const QStringList &arguments = {});
+    /// The same with any snapshot file.
+    [[nodiscard]] bool restoreFrom(const QString &snapshot) { return replaceData(snapshot, {}) && restart(); }
     /// Compacts all history and restarts at `revision`, as `--bump-revision` would. That flag is too new for
     /// the etcd of Debian 12. Something must have been written before.
     [[nodiscard]] bool leapToRevision(qint64 revision);

@@ -1,0 +1,309 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/snapshotwriter.h"
+
+#include "core/base/wholefile.h"
+#include "core/datadir/boltwriter.h"
+#include "core/snapshot/snapshotcontents.h"
+
+#include <QtEndian>
+
+#include <openssl/evp.h>
+
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+using BucketRecords = std::map<QByteArray, std::map<QByteArray, QByteArray>>;
+
+constexpr qsizetype writtenPieceSize = qsizetype(1024) * 1024;
+
+/// QCryptographicHash of Qt 6.4 does not use the processor's instructions, and takes five times as long.
+class FileDigest final
+{
+public:
+    static constexpr qsizetype size = 32;
+
+    FileDigest() { m_isValid = m_hash && EVP_DigestInit_ex(m_hash.get(), EVP_sha256(), nullptr) == 1; }
+
+    void add(QByteArrayView bytes)
+    {
+        m_isValid = m_isValid && EVP_DigestUpdate(m_hash.get(), bytes.data(), size_t(bytes.size())) == 1;
+    }
+
+    /// Empty if OpenSSL has failed.
+    [[nodiscard]] QByteArray finish()
+    {
+        QByteArray digest(size, '\0');
+        const bool isMade =
+            m_isValid &&
+            EVP_DigestFinal_ex(m_hash.get(), reinterpret_cast<uchar *>(digest.data()), nullptr) == 1;
+        return isMade ? digest : QByteArray();
+    }
+
+private:
+    std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> m_hash{EVP_MD_CTX_new(), EVP_MD_CTX_free};
+    bool m_isValid = false;
+};
+
+QByteArray bigEndianBytes(qint64 number)
+{
+    QByteArray bytes(8, '\0');
+    qToBigEndian(number, bytes.data());
+    return bytes;
+}
+
+QByteArray revisionAsStored(qint64 main, qint64 sub)
+{
+    return bigEndianBytes(main) + '_' + bigEndianBytes(sub);
+}
+
+/// Appends the head of a protobuf field, unless its number or its length is 0.
+void appendFieldHead(QByteArray &message, char tag, qint64 number)
+{
+    if (number == 0)
+        return;
+    message += tag;
+    auto rest = quint64(number);
+    for (; rest >= 0x80; rest >>= 7)
+        message += char(rest | 0x80);
+    message += char(rest);
+}
+
+/// An mvccpb.KeyValue. A deletion has only its key.
+void encodeKeyValue(QByteArray &message, const StoredVersion &version, QByteArrayView value)
+{
+    message.resize(0);
+    appendFieldHead(message, 0x0a, version.key.size());
+    message.append(version.key);
+    if (version.isDelete())
+        return;
+    appendFieldHead(message, 0x10, version.createRevision);
+    appendFieldHead(message, 0x18, version.modRevision);
+    appendFieldHead(message, 0x20, version.version);
+    appendFieldHead(message, 0x2a, value.size());
+    message.append(value);
+    appendFieldHead(message, 0x30, version.lease);
+}
+
+/// A history with gaps would be false. And once the last change is compacted away, no history is left.
+bool keepsHistory(const SnapshotContents &contents)
+{
+    const VersionLog &log = contents.log;
+    const qint64 lastRevision = log.size() > 0 ? log.at(log.size() - 1).modRevision : 1;
+    return !contents.facts.loss && lastRevision >= contents.facts.position.value;
+}
+
+/// For each version, whether it is the value of its key at the end.
+std::vector<bool> currentVersionsOf(const SnapshotContents &contents)
+{
+    std::vector<bool> isCurrent(contents.log.size());
+    for (const KeyOrder::Life &life : contents.order.within(KeyRange::all()))
+        isCurrent[life.number] = life.isCurrentAt(contents.log.size());
+    return isCurrent;
+}
+
+WrittenSnapshot summaryOf(const SnapshotContents &contents, const std::vector<bool> &isCurrent,
+                          const QByteArrayList &usersWithoutPassword)
+{
+    const Accounts &accounts = contents.accounts;
+    const bool canRootSignIn =
+        accounts.rolesOf(rootName).contains(rootName) && !usersWithoutPassword.contains(rootName);
+    WrittenSnapshot written{.revision = contents.facts.position.value,
+                            .leases = qint64(contents.leases.size()),
+                            .users = qint64(accounts.users.size()),
+                            .members = contents.members,
+                            .clusterVersion = contents.facts.clusterVersion,
+                            .hasAuthentication = accounts.isEnabled && canRootSignIn,
+                            .isAuthenticationTurnedOff = accounts.isEnabled && !canRootSignIn,
+                            .usersWithoutPassword = usersWithoutPassword,
+                            .droppedAlarms = qint64(contents.facts.alarms.size())};
+    for (VersionNumber number = 0; number < contents.log.size(); ++number) {
+        if (!isCurrent[number])
+            continue;
+        const StoredVersion version = contents.log.at(number);
+        ++written.keys;
+        if (version.lease != 0 && !contents.leases.contains(version.lease))
+            ++written.keysWithoutLease;
+        written.isKubernetes = written.isKubernetes || version.key.startsWith("/registry/");
+    }
+    written.versions = keepsHistory(contents) ? qint64(contents.log.size()) : written.keys;
+    return written;
+}
+
+BucketRecords recordsToWrite(const SnapshotContents &contents, const WrittenSnapshot &written)
+{
+    BucketRecords records = contents.records;
+    for (const char *name : {"alarm", "auth", "authRoles", "authUsers", "cluster", "key", "lease", "members",
+                             "members_removed", "meta"})
+        records.try_emplace(name);
+    records["alarm"].clear();
+    if (written.isAuthenticationTurnedOff)
+        records["auth"]["authEnabled"] = QByteArray(1, '\0');
+
+    // etcd takes its revision from the last version or from the finished compaction. It carries out a
+    // compaction that is only scheduled when it starts.
+    auto &meta = records["meta"];
+    if (written.revision > 1 && !keepsHistory(contents)) {
+        meta["scheduledCompactRev"] = revisionAsStored(written.revision, 0);
+        meta["finishedCompactRev"] = revisionAsStored(written.revision, 0);
+    }
+    meta["consistent_index"] = bigEndianBytes(contents.facts.appliedIndex);
+    return records;
+}
+
+/// One pass over all that a snapshot has.
+class SnapshotLayout final
+{
+public:
+    SnapshotLayout(const SnapshotContents &contents, std::vector<bool> isCurrent, BucketRecords records,
+                   SnapshotProgress &progress)
+        : m_contents(contents)
+        , m_isCurrent(std::move(isCurrent))
+        , m_records(std::move(records))
+        , m_progress(progress)
+    {
+    }
+
+    /// Returns the meta pages. Without `readsValues` the values are zeros, which gives the same meta pages.
+    /// Empty if a value cannot be read, `isFailed` was set, or it was cancelled.
+    [[nodiscard]] std::optional<QByteArray> run(bool readsValues, const BoltWriter::Sink &sink,
+                                                const bool &isFailed) const
+    {
+        BoltWriter bolt(sink);
+        for (const auto &[name, items] : m_records) {
+            if (name != "key") {
+                for (const auto &[key, value] : items)
+                    bolt.add(key, value);
+            } else if (!addVersions(bolt, readsValues, isFailed)) {
+                return std::nullopt;
+            }
+            bolt.endBucket(name);
+        }
+        return bolt.finish();
+    }
+
+private:
+    [[nodiscard]] bool addVersions(BoltWriter &bolt, bool readsValues, const bool &isFailed) const
+    {
+        const bool hasHistory = keepsHistory(m_contents);
+        FileWindow window(m_contents.file);
+        QByteArray zeros;
+        QByteArray message;
+        qint64 revision = 0;
+        qint64 sub = 0;
+        for (VersionNumber number = 0; number < m_contents.log.size(); ++number) {
+            if (!hasHistory && !m_isCurrent[number])
+                continue;
+            const StoredVersion version = m_contents.log.at(number);
+            std::optional<QByteArrayView> value;
+            if (readsValues && version.valueSize > 0) {
+                value = window.bytes(version.valueOffset, version.valueSize);
+            } else {
+                zeros.resize(std::max(zeros.size(), qsizetype(version.valueSize)), '\0');
+                value = QByteArrayView(zeros).first(version.valueSize);
+            }
+            if (!value || isFailed || m_progress.isCancelled)
+                return false;
+            sub = std::exchange(revision, version.modRevision) == version.modRevision ? sub + 1 : 0;
+            encodeKeyValue(message, version, *value);
+            bolt.add(revisionAsStored(revision, sub) + (version.isDelete() ? "t" : ""), message);
+        }
+        return true;
+    }
+
+    const SnapshotContents &m_contents;
+    const std::vector<bool> m_isCurrent;
+    const BucketRecords m_records;
+    SnapshotProgress &m_progress;
+};
+
+} // namespace
+
+Result<WrittenSnapshot> writeSnapshot(const SnapshotContents &contents,
+                                      const QByteArrayList &usersWithoutPassword, const QString &path,
+                                      SnapshotProgress &progress)
+{
+    const Error unreadable{.kind = ErrorKind::Unreadable};
+    // What an intact database has must not go missing without a word.
+    if (!contents.areRecordsComplete && !contents.facts.loss)
+        return Error::local(QStringLiteral("the database has buckets that cannot be copied"));
+
+    std::vector<bool> isCurrent = currentVersionsOf(contents);
+    WrittenSnapshot written = summaryOf(contents, isCurrent, usersWithoutPassword);
+    const SnapshotLayout layout(contents, std::move(isCurrent), recordsToWrite(contents, written), progress);
+
+    // The checksum begins with the meta pages, and these name the last page. So a first pass only measures.
+    bool isFailed = false;
+    const std::optional<QByteArray> metaPages = layout.run(
+        false, [&written](QByteArrayView pages) { written.bytes += pages.size(); }, isFailed);
+    if (!metaPages)
+        return unreadable;
+    written.bytes += metaPages->size() + FileDigest::size;
+    progress.done = 0;
+    progress.total = written.bytes;
+
+    WholeFile::Writer file(path, WholeFile::Rights::Owner);
+    FileDigest digest;
+    QByteArray piece = *metaPages;
+    Result<void> result;
+    const auto flush = [&] {
+        digest.add(piece);
+        if (result)
+            result = file.append(piece);
+        isFailed = !result;
+        progress.done += piece.size();
+        piece.resize(0);
+    };
+    const auto take = [&](QByteArrayView pages) {
+        if (piece.append(pages).size() >= writtenPieceSize)
+            flush();
+    };
+    const bool isWhole = layout.run(true, take, isFailed) == metaPages;
+    flush();
+    if (result && (!isWhole || contents.file.hasChanged()))
+        return unreadable;
+    if (result)
+        result = file.append(digest.finish());
+    if (result)
+        result = file.synchronize();
+    if (result && progress.isCancelled)
+        return unreadable;
+    if (result)
+        result = file.commit();
+    if (!result)
+        return result.error();
+    return written;
+}
+
+Result<void> checkWrittenSnapshot(const QString &path, const WrittenSnapshot &written,
+                                  SnapshotProgress &progress)
+{
+    SnapshotContents contents;
+    if (const std::optional<SnapshotFault> fault = contents.read(path, progress))
+        return Error::local(fault->detail);
+    const WrittenSnapshot found = summaryOf(contents, currentVersionsOf(contents), {});
+    if (contents.file.size() != written.bytes || found.revision != written.revision ||
+        found.keys != written.keys || found.versions != written.versions || found.leases != written.leases ||
+        found.users != written.users)
+        return Error::local(QStringLiteral("it does not have what was written"));
+
+    const qint64 end = written.bytes - FileDigest::size;
+    FileWindow window(contents.file);
+    FileDigest digest;
+    progress.total = end;
+    for (qint64 offset = 0; offset < end && !progress.isCancelled; offset += writtenPieceSize) {
+        digest.add(window.bytes(offset, std::min(qint64(writtenPieceSize), end - offset)).value_or(""));
+        progress.done = offset;
+    }
+    if (window.bytes(end, FileDigest::size).value_or("-").toByteArray() != digest.finish())
+        return Error::local(QStringLiteral("its SHA-256 differs"));
+    return {};
+}
+
+} // namespace etcdscope
