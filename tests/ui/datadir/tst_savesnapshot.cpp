@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/session/session.h"
+#include "tests/support/etcdserver.h"
+#include "tests/support/realmember.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/window/programrun.h"
+#include "tests/ui/window/viewaudit.h"
+#include "ui/datadir/restorecommandsview.h"
+#include "ui/datadir/savesnapshot.h"
+#include "ui/datadir/savesnapshotdialog.h"
+#include "ui/window/sessionview.h"
+
+#include <QCheckBox>
+#include <QFileDialog>
+#include <QLabel>
+#include <QPushButton>
+#include <QRadioButton>
+#include <QTest>
+
+using namespace etcdscope;
+using namespace etcdscope::testing;
+using namespace Qt::StringLiterals;
+
+class SaveSnapshotTest final : public QObject
+{
+    Q_OBJECT
+
+    static CommandLine opening(const QString &path)
+    {
+        CommandLine commandLine;
+        commandLine.snapshot = path;
+        return commandLine;
+    }
+
+    static QDialog *dialogOf(const ProgramRun &run)
+    {
+        if (!QTest::qWaitFor([&] { return run.window->currentSession() != nullptr; }, 30'000))
+            return nullptr;
+        saveAsSnapshot(run.window->currentSession()->session(), run.window->currentSession());
+        return run.window->findChild<SaveSnapshotDialog *>();
+    }
+
+    static void saveTo(const QDialog &dialog, const QString &path)
+    {
+        auto *const save = dialog.findChild<QPushButton *>(u"saveSnapshotSave"_s);
+        QTRY_VERIFY(save->isEnabled());
+        save->click();
+        auto *const chooser = dialog.findChildren<QFileDialog *>().constLast();
+        emit chooser->fileSelected(path);
+        chooser->close();
+    }
+
+    static QString barText(const QDialog &dialog, const QString &name)
+    {
+        const auto *const bar = dialog.findChild<MessageBar *>(name);
+        return bar->isVisible() ? bar->text() : QString();
+    }
+
+    static bool hasSaved(const QDialog &dialog)
+    {
+        return dialog.findChild<RestoreCommandsView *>()->isVisible();
+    }
+
+    static void audit(QDialog &dialog, const QString &view)
+    {
+        ViewAudit audit;
+        audit.examine(dialog, view);
+        QCOMPARE(audit.findings().join(u'\n'), QString());
+        if (qEnvironmentVariableIsSet("ETCDSCOPE_REPORTS"))
+            dialog.grab().save(u"%1/%2.png"_s.arg(qEnvironmentVariable("ETCDSCOPE_REPORTS"), view));
+    }
+
+private Q_SLOTS:
+    void savesTheAgreedRequestsOutsideTheFolder()
+    {
+        EtcdServer server(laggingMember());
+        QVERIFY(server.start());
+        server.etcdctl({"put", "only-in-the-log", "1"});
+        server.kill();
+        const QString folder = dataDirectoryOf(server);
+        const QByteArray before = checksumOfFolder(folder);
+        const QTemporaryDir state;
+        const ProgramRun run(state, opening(folder));
+        QDialog *const dialog = dialogOf(run);
+        QVERIFY(dialog);
+        QVERIFY(dialog->findChild<QRadioButton *>(u"saveSnapshotAgreed"_s)->isChecked());
+        audit(*dialog, u"choices"_s);
+
+        saveTo(*dialog, folder + u"/member/new.db"_s);
+        QVERIFY(!barText(*dialog, u"saveSnapshotMessage"_s).isEmpty());
+        saveTo(*dialog, state.filePath(u"no/such/folder.db"_s));
+        QTRY_VERIFY(barText(*dialog, u"saveSnapshotMessage"_s).contains(u"cannot be written"));
+        saveTo(*dialog, state.filePath(u"new.db"_s));
+        QTRY_VERIFY(hasSaved(*dialog));
+        QVERIFY(
+            dialog->findChild<QLabel *>(u"saveSnapshotStatus"_s)->text().contains(u"Keys: 1. Revision: 2."));
+        audit(*dialog, u"saved"_s);
+        QCOMPARE(checksumOfFolder(folder), before);
+
+        QVERIFY(server.restoreFrom(state.filePath(u"new.db"_s)));
+        QCOMPARE(server.etcdctl({"get", "only-in-the-log", "--print-value-only"}), "1\n");
+    }
+
+    void saysWhatADamagedSourceMeans_data()
+    {
+        QTest::addColumn<bool>("losesPage");
+        QTest::newRow("a lost page") << true;
+        QTest::newRow("a changed byte") << false;
+    }
+
+    void saysWhatADamagedSourceMeans()
+    {
+        QFETCH(const bool, losesPage);
+        EtcdServer server(quickMember());
+        QVERIFY(server.start());
+        for (int i = 10; i < 30; ++i)
+            server.etcdctl({"put", "key" + QByteArray::number(i), QByteArray(1'000, char('A' + i))});
+        const QTemporaryDir state;
+        QFile file(state.filePath(u"damaged.db"_s));
+        server.etcdctl({"defrag"}); // then each value is in the file once
+        server.etcdctl({"snapshot", "save", QFile::encodeName(file.fileName())});
+        QVERIFY(file.open(QIODevice::ReadWrite));
+        const qint64 offset = file.readAll().indexOf(QByteArray(1'000, 'A' + 20));
+        QVERIFY(file.seek(losesPage ? offset / 4096 * 4096 : offset));
+        file.write(losesPage ? QByteArray(4096, '\0') : QByteArray("?"));
+        file.close();
+
+        const ProgramRun run(state, opening(file.fileName()));
+        QDialog *const dialog = dialogOf(run);
+        QVERIFY(dialog);
+        QTRY_VERIFY(barText(*dialog, u"saveSnapshotWarning"_s)
+                        .contains(losesPage ? u"only the certain keys"_s : u"does not fit its checksum"_s));
+        if (!losesPage)
+            return;
+        dialog->findChild<QCheckBox *>(u"saveSnapshotUncertain"_s)->click();
+        QVERIFY(barText(*dialog, u"saveSnapshotWarning"_s).contains(u"may be outdated or deleted"));
+        audit(*dialog, u"damaged"_s);
+        saveTo(*dialog, state.filePath(u"new.db"_s));
+        QTRY_VERIFY(hasSaved(*dialog));
+        QVERIFY(server.restoreFrom(state.filePath(u"new.db"_s)));
+        const QByteArray keys = server.etcdctl({"get", "key", "--prefix", "--keys-only"});
+        QVERIFY(keys.contains("key10") && keys.contains("key29") && !keys.contains("key20"));
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(SaveSnapshotTest, QApplication)
+
+#include "tst_savesnapshot.moc"

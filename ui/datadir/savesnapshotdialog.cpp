@@ -1,0 +1,314 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/datadir/savesnapshotdialog.h"
+
+#include "core/commands/restorecommands.h"
+#include "core/datadir/memberfiles.h"
+#include "core/datadir/snapshotsaving.h"
+#include "ui/datadir/restorecommandsview.h"
+#include "ui/datadirtext/losstext.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/jobbar.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/savepath.h"
+
+#include <QButtonGroup>
+#include <QCheckBox>
+#include <QDialogButtonBox>
+#include <QDir>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QLabel>
+#include <QPushButton>
+#include <QRadioButton>
+#include <QScreen>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+SaveSnapshotDialog::SaveSnapshotDialog(const SnapshotInfo &source, QWidget *parent)
+    : QDialog(parent)
+    , m_source(source)
+    , m_member(memberFilesOf(&source))
+    , m_requests(new QButtonGroup(this))
+    , m_warning(new MessageBar(this))
+    , m_status(makeSentences(u"saveSnapshotStatus"_s, this))
+    , m_progress(new JobBar(u"saveSnapshotProgress"_s, this))
+    , m_message(new MessageBar(this))
+    , m_commands(new RestoreCommandsView(this))
+{
+    setObjectName(u"saveSnapshotDialog"_s);
+    setWindowTitle(tr("Save as Snapshot"));
+    m_choices = buildChoices();
+    m_warning->setObjectName(u"saveSnapshotWarning"_s);
+    m_warning->setClosable(false);
+    m_message->setObjectName(u"saveSnapshotMessage"_s);
+    m_message->setClosable(false);
+    m_status->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_commands->hide();
+
+    auto *const buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    m_close = buttons->button(QDialogButtonBox::Cancel);
+    m_close->setObjectName(u"saveSnapshotClose"_s);
+    m_save = buttons->addButton(tr("&Save…"), QDialogButtonBox::AcceptRole);
+    m_save->setObjectName(u"saveSnapshotSave"_s);
+    m_save->setDefault(true);
+    connect(buttons, &QDialogButtonBox::accepted, this, &SaveSnapshotDialog::chooseFile);
+    connect(buttons, &QDialogButtonBox::rejected, this, &SaveSnapshotDialog::reject);
+    connect(m_progress, &JobBar::ticked, this, &SaveSnapshotDialog::showStep);
+    connect(&source, &SnapshotInfo::checked, this, &SaveSnapshotDialog::showWarning);
+
+    auto *const layout = new QVBoxLayout(this);
+    layout->addWidget(m_choices);
+    layout->addWidget(m_warning);
+    layout->addWidget(m_status);
+    layout->addWidget(m_progress);
+    layout->addWidget(m_message);
+    layout->addWidget(m_commands, 1);
+    layout->addStretch();
+    layout->addWidget(buttons);
+    showWarning();
+    constexpr int usualWidth = 680;
+    resize(usualWidth, layout->totalHeightForWidth(usualWidth) + 3 * fontMetrics().height());
+}
+
+SaveSnapshotDialog::~SaveSnapshotDialog() = default;
+
+QWidget *SaveSnapshotDialog::buildChoices()
+{
+    auto *const choices = new QWidget(this);
+    auto *const layout = new QVBoxLayout(choices);
+    layout->setContentsMargins(0, 0, 0, 0);
+    QLabel *const note = makeSentences(u"saveSnapshotNote"_s, choices);
+    note->setText(
+        tr("This writes a new file from which etcd can restore a cluster, with leases, users and roles. "
+           "It has all values and the hashes of passwords, so only you can read it."));
+    layout->addWidget(note);
+    if (m_member)
+        addRequestChoices(*choices);
+
+    const std::optional<DatabaseLoss> &loss = m_source.facts().loss;
+    if (loss && loss->uncertainKeys > 0) {
+        m_uncertain = new QCheckBox(
+            tr("Also save the &uncertain keys (%1)").arg(formatNumber(loss->uncertainKeys)), choices);
+        m_uncertain->setObjectName(u"saveSnapshotUncertain"_s);
+        layout->addWidget(m_uncertain);
+        connect(m_uncertain, &QCheckBox::toggled, this, &SaveSnapshotDialog::showWarning);
+    }
+    return choices;
+}
+
+void SaveSnapshotDialog::addRequestChoices(QWidget &choices)
+{
+    using enum RecoveryChoice::Apply;
+    const auto add = [&](RecoveryChoice::Apply apply, const QString &text, const QString &name) {
+        const LogReplay::Reach reach = m_member->replay->reachOf(apply);
+        auto *const button = new QRadioButton(text, &choices);
+        button->setObjectName(name);
+        QLabel *const gives = makeSentences(name + u"Gives"_s, &choices);
+        gives->setText(
+            tr("Keys: %1. Revision: %2. Entries from the log: %3.")
+                .arg(formatNumber(reach.keys), formatNumber(reach.revision), formatNumber(reach.requests)));
+        gives->setIndent(2 * fontMetrics().height());
+        button->setAccessibleDescription(gives->text());
+        choices.layout()->addWidget(button);
+        choices.layout()->addWidget(gives);
+        m_requests->addButton(button, int(apply));
+        button->setChecked(apply != All || m_source.facts().choice.apply == All);
+    };
+    add(None, tr("The &database alone"), u"saveSnapshotDatabase"_s);
+    const qint64 agreed = m_member->replay->reachOf(Agreed).requests;
+    if (agreed > 0)
+        add(Agreed, tr("With the &agreed requests that it lacks"), u"saveSnapshotAgreed"_s);
+    if (m_member->replay->reachOf(All).requests > agreed)
+        add(All, tr("Also with the requests that are &not known to be agreed"), u"saveSnapshotAll"_s);
+    connect(m_requests, &QButtonGroup::idClicked, this, &SaveSnapshotDialog::showWarning);
+}
+
+RecoveryChoice SaveSnapshotDialog::choice() const
+{
+    RecoveryChoice chosen = m_source.facts().choice;
+    chosen.apply = RecoveryChoice::Apply(std::max(m_requests->checkedId(), 0));
+    chosen.keys =
+        m_uncertain && m_uncertain->isChecked() ? RecoveryChoice::Keys::Both : RecoveryChoice::Keys::Certain;
+    return chosen;
+}
+
+void SaveSnapshotDialog::showWarning()
+{
+    using enum SnapshotInfo::Checksum;
+    using enum RecoveryChoice::Apply;
+    const SnapshotFacts &facts = m_source.facts();
+    const RecoveryChoice chosen = choice();
+    const bool hasUncertain = chosen.keys == RecoveryChoice::Keys::Both;
+    QStringList sentences;
+    if (facts.loss) {
+        sentences += LossText::headline(*facts.loss);
+        sentences += tr("Keys may be missing from the snapshot, and it has no history.");
+        if (hasUncertain)
+            sentences +=
+                tr("An uncertain key may be outdated or deleted. The snapshot cannot mark these keys.");
+        else if (m_uncertain)
+            sentences += tr("It gets only the certain keys (%1).").arg(formatNumber(facts.loss->certainKeys));
+    } else if (m_source.checksum() == Differs) {
+        sentences +=
+            tr("This file does not fit its checksum, so any value in it may be wrong. The new snapshot "
+               "gets a new checksum, which hides that.");
+    }
+    if (m_member) {
+        const LogReplay &replay = *m_member->replay;
+        if (chosen.apply != All && replay.reachOf(All).requests > replay.reachOf(chosen.apply).requests)
+            sentences += tr("The requests that are left out may have been acknowledged to clients.");
+        if (chosen.apply == All)
+            sentences += tr("The cluster may have dropped the requests that are not known to be agreed.");
+        if (replay.reachOf(All).isCutShort)
+            sentences += tr("Entries after %1 cannot be applied, so later changes are missing.")
+                             .arg(formatNumber(replay.reachOf(All).lastIndex));
+    }
+    if (sentences.isEmpty() || m_commands->isVisible())
+        m_warning->dismiss();
+    else
+        m_warning->showMessage(MessageBar::Severity::Warning, sentences.join(u' '));
+    // A new checksum must not hide a wrong one, so the old one is known first.
+    m_save->setEnabled(m_source.checksum() != Checking && m_choices->isEnabled());
+    if (!m_saving)
+        m_status->setText(m_source.checksum() == Checking ? tr("Comparing the file with its checksum…")
+                                                          : QString());
+}
+
+void SaveSnapshotDialog::chooseFile()
+{
+    const RecoveryChoice chosen = choice();
+    const SnapshotFacts &facts = m_source.facts();
+    const qint64 revision =
+        m_member ? m_member->replay->reachOf(chosen.apply).revision : facts.position.value;
+    const QString kind = !facts.loss                                 ? u"snapshot"_s
+                         : chosen.keys == RecoveryChoice::Keys::Both ? u"salvaged-with-uncertain"_s
+                                                                     : u"salvaged"_s;
+    auto *const dialog = new QFileDialog(this, tr("Save as Snapshot"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    dialog->setDefaultSuffix(u"db"_s);
+    dialog->selectFile(u"%1-r%2.db"_s.arg(kind).arg(revision));
+    connect(dialog, &QFileDialog::fileSelected, this, &SaveSnapshotDialog::save);
+    dialog->open();
+}
+
+void SaveSnapshotDialog::save(const QString &path)
+{
+    const SnapshotFacts &facts = m_source.facts();
+    QString refusal = savePathRefusal(facts, path);
+    if (refusal.isEmpty())
+        refusal = savePathRefusal(*parentWidget(), path);
+    if (refusal.isEmpty() && QFileInfo(path) == QFileInfo(facts.path))
+        refusal = tr("That is the file which is open. Choose a new name.");
+    if (!refusal.isEmpty())
+        return m_message->showMessage(MessageBar::Severity::Error, refusal);
+
+    m_message->dismiss();
+    m_path = QFileInfo(path).absoluteFilePath();
+    m_saving = std::make_unique<SnapshotSaving>(facts.path, choice(), m_path);
+    connect(m_saving.get(), &Job::finished, this, &SaveSnapshotDialog::showOutcome);
+    m_progress->setJob(m_saving.get());
+    m_close->setFocus();
+    m_choices->setEnabled(false);
+    m_save->setEnabled(false);
+    showStep();
+}
+
+void SaveSnapshotDialog::showStep()
+{
+    if (!m_saving || !m_saving->isActive())
+        return;
+    const SnapshotSaving::Step step = m_saving->step();
+    m_status->setText(step == SnapshotSaving::Step::Reading   ? tr("Reading the files…")
+                      : step == SnapshotSaving::Step::Writing ? tr("Writing the snapshot…")
+                                                              : tr("Checking the snapshot…"));
+}
+
+void SaveSnapshotDialog::reject()
+{
+    if (m_saving && m_saving->state() == Job::State::Running)
+        m_saving->stop();
+    else
+        QDialog::reject();
+}
+
+void SaveSnapshotDialog::showOutcome()
+{
+    if (m_saving->state() == Job::State::Finished)
+        return showSaved();
+
+    using enum MessageBar::Severity;
+    const SnapshotSaving::Outcome &outcome = m_saving->outcome();
+    const QString name = QDir::toNativeSeparators(m_path);
+    const bool isWritten = outcome.step == SnapshotSaving::Step::Checking;
+    const QString detail = outcome.error ? outcome.error->detail : QString();
+    if (m_saving->state() == Job::State::Stopped)
+        m_message->showMessage(Information, isWritten ? tr("%1 was written, but not checked.").arg(name)
+                                                      : tr("Stopped. Nothing was saved."));
+    else if (isWritten)
+        m_message->showMessage(Error, tr("%1 was written, but fails its check. Do not restore it.").arg(name),
+                               detail);
+    else if (outcome.error && outcome.error->kind == ErrorKind::Local)
+        m_message->showMessage(Error, tr("%1 cannot be written: %2").arg(name, detail));
+    else
+        m_message->showMessage(Error,
+                               tr("Nothing was saved, because %1 has changed or cannot be read any more.")
+                                   .arg(QDir::toNativeSeparators(m_source.facts().path)),
+                               outcome.fault ? outcome.fault->detail : detail);
+    m_status->clear();
+    m_choices->setEnabled(true);
+    m_save->setEnabled(true);
+    m_save->setFocus();
+}
+
+void SaveSnapshotDialog::showSaved()
+{
+    const WrittenSnapshot &written = m_saving->outcome().written;
+    const std::optional<DatabaseLoss> &loss = m_saving->outcome().source.loss;
+    m_status->setText(tr("%1 is saved and checked (%2). Keys: %3. Revision: %4. Leases: %5. Users: %6.")
+                          .arg(QDir::toNativeSeparators(m_path), formatSize(written.bytes),
+                               formatNumber(written.keys), formatNumber(written.revision),
+                               formatNumber(written.leases), formatNumber(written.users)));
+    QStringList sentences;
+    if (loss)
+        sentences += tr("It is made from a damaged database, so keys may be missing.");
+    if (written.isAuthenticationTurnedOff)
+        sentences +=
+            tr("Authentication is off in it, because root could not sign in. Set the password of root, "
+               "and turn authentication on before clients can reach the cluster.");
+    else if (loss && !written.hasAuthentication && loss->damagedBuckets.contains("auth"))
+        sentences += tr("Authentication is off in it. Whether the member had it on is not known.");
+    if (loss && (loss->damagedBuckets.contains("authUsers") || loss->damagedBuckets.contains("authRoles")))
+        sentences += tr("Users and roles may be missing.");
+    if (!written.usersWithoutPassword.isEmpty())
+        sentences += tr("These users need a new password: %1.")
+                         .arg(QString::fromUtf8(written.usersWithoutPassword.join(", ")));
+    if (written.keysWithoutLease > 0)
+        sentences +=
+            tr("Keys whose lease is lost will not expire (%1).").arg(formatNumber(written.keysWithoutLease));
+    if (written.droppedAlarms > 0)
+        sentences += tr("The alarms are left out, so that the restored cluster takes requests.");
+    if (!sentences.isEmpty())
+        m_message->showMessage(MessageBar::Severity::Warning, sentences.join(u' '));
+
+    m_commands->setTask({.members = written.members,
+                         .version = written.clusterVersion,
+                         .isKubernetes = written.isKubernetes,
+                         .snapshotPath = m_path});
+    m_choices->hide();
+    m_warning->dismiss();
+    m_save->hide();
+    m_commands->show();
+    m_close->setText(tr("Close"));
+    m_close->setDefault(true);
+    resize(QSize(900, 660).boundedTo(screen()->availableSize() - QSize(32, 64)));
+    move(parentWidget()->window()->frameGeometry().center() - rect().center());
+}
+
+} // namespace etcdscope

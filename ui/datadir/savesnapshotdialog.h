@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/store/recovery.h"
+
+#include <QDialog>
+
+#include <memory>
+
+class QButtonGroup;
+class QCheckBox;
+class QLabel;
+class QPushButton;
+
+namespace etcdscope {
+
+class JobBar;
+class MessageBar;
+class RestoreCommandsView;
+class SnapshotInfo;
+class SnapshotSaving;
+struct MemberFiles;
+
+/// Asks what of a data directory or a damaged database is to be saved, writes the new snapshot, and then
+/// shows the commands that restore it. Closing it cancels the work.
+class SaveSnapshotDialog final : public QDialog
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(SaveSnapshotDialog)
+
+public:
+    /// `source` is borrowed and outlives `parent`.
+    SaveSnapshotDialog(const SnapshotInfo &source, QWidget *parent);
+    ~SaveSnapshotDialog() override;
+
+    void reject() override;
+
+private:
+    [[nodiscard]] QWidget *buildChoices();
+    void addRequestChoices(QWidget &choices);
+    void showWarning();
+    [[nodiscard]] RecoveryChoice choice() const;
+    void chooseFile();
+    void save(const QString &path);
+    void showStep();
+    void showOutcome();
+    void showSaved();
+
+    const SnapshotInfo &m_source;
+    const std::shared_ptr<const MemberFiles> m_member; // null for a single file
+    QButtonGroup *m_requests;
+    QCheckBox *m_uncertain = nullptr;
+    QWidget *m_choices = nullptr;
+    MessageBar *m_warning;
+    QLabel *m_status;
+    JobBar *m_progress;
+    MessageBar *m_message;
+    RestoreCommandsView *m_commands;
+    QPushButton *m_save = nullptr;
+    QPushButton *m_close = nullptr;
+    QString m_path;
+    std::unique_ptr<SnapshotSaving> m_saving;
+};
+
+} // namespace etcdscope
