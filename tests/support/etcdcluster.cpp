@@ -103,10 +103,15 @@ bool EtcdCluster::restoreBackup(int source)
     for (const auto &member : m_members)
         member->kill();
     const QString snapshot = at(source).backupPath();
-    const auto all = [this](const auto &step) { return std::ranges::all_of(m_members, step); };
-    return all([&](const auto &member) { return member->replaceData(snapshot, {}); }) &&
-           all([](const auto &member) { return member->launch(); }) &&
-           all([](const auto &member) { return member->waitUntilReady(); });
+    return std::ranges::all_of(m_members,
+                               [&](const auto &member) { return member->replaceData(snapshot, {}); }) &&
+           restart();
+}
+
+bool EtcdCluster::restart()
+{
+    return std::ranges::all_of(m_members, [](const auto &member) { return member->launch(); }) &&
+           std::ranges::all_of(m_members, [](const auto &member) { return member->waitUntilReady(); });
 }
 
 EtcdServer *EtcdCluster::addLearner()

@@ -35,6 +35,8 @@ public:
     void killMember(int member) { at(member).kill(); }
     /// Starts it again on its ports and data, and waits until it serves.
     [[nodiscard]] bool restartMember(int member) { return at(member).restart(); }
+    /// Starts all members again, after all were killed, and waits until each serves.
+    [[nodiscard]] bool restart();
     /// Ends all members, restores each from EtcdServer::saveBackup() of `source`, and waits until they serve.
     [[nodiscard]] bool restoreBackup(int source);
 
