@@ -1,0 +1,275 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/replay/replayedaccounts.h"
+
+#include "core/datadir/replay/replayedcluster.h"
+#include "core/snapshot/storedrecords.h"
+
+#include <QtEndian>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+// The fields of authpb.User, authpb.Role and authpb.Permission.
+namespace authpb {
+constexpr quint32 name = 1;
+constexpr quint32 password = 2;
+constexpr quint32 roles = 3;
+constexpr quint32 options = 4;
+constexpr quint32 permissions = 2;
+constexpr quint32 key = 2;
+constexpr quint32 rangeEnd = 3;
+} // namespace authpb
+
+/// The key and the end of the range.
+std::pair<QByteArray, QByteArray> rangeOfPermission(const QByteArray &message)
+{
+    const StoredMessage permission = StoredMessage::read(message).value_or(StoredMessage());
+    return {permission.bytes(authpb::key), permission.bytes(authpb::rangeEnd)};
+}
+
+} // namespace
+
+ReplayedAccounts::ReplayedAccounts(BucketRecords &records, const ReplayedCluster &cluster)
+    : m_records(records)
+    , m_cluster(cluster)
+{
+    const QByteArray *const enabled = recordIn(records, "auth", "authEnabled");
+    m_accounts.isEnabled = enabled && enabled->startsWith('\1');
+    if (const QByteArray *const revision = recordIn(records, "auth", "authRevision");
+        revision && revision->size() == 8)
+        m_revision = std::max<quint64>(1, qFromBigEndian<quint64>(revision->constData()));
+    for (const auto &[name, user] : records["authUsers"])
+        m_accounts.users[name] = stored::rolesOfUser(user).value_or(QByteArrayList());
+    m_accounts.roles.try_emplace(rootName); // it can be granted without having been added
+    for (const auto &[name, role] : records["authRoles"])
+        m_accounts.roles[name] = stored::permissionsOfRole(role).value_or(PermissionList());
+}
+
+bool ReplayedAccounts::isFromRoot(const LoggedRequest &request) const
+{
+    return !m_accounts.isEnabled || m_accounts.rolesOf(request.user).contains(rootName);
+}
+
+const AccessRights &ReplayedAccounts::rightsOf(const LoggedRequest &request)
+{
+    static const AccessRights everything{.readable = {}, .writable = {}, .everything = true};
+    static const AccessRights nothing;
+    if (!m_accounts.isEnabled)
+        return everything;
+    if (quint64(request.authRevision) < m_revision || !m_accounts.users.contains(request.user))
+        return nothing;
+    const auto [rights, isNew] = m_rights.try_emplace(request.user);
+    if (isNew)
+        rights->second = m_accounts.rightsOf(m_accounts.rolesOf(request.user));
+    return rights->second;
+}
+
+ReplayVerdict ReplayedAccounts::apply(const StoredMessage &entry)
+{
+    static constexpr std::array<std::pair<quint32, Change>, 11> changes{{
+        {1000, &ReplayedAccounts::enable},
+        {1011, &ReplayedAccounts::disable},
+        {1100, &ReplayedAccounts::addUser},
+        {1101, &ReplayedAccounts::deleteUser},
+        {1103, &ReplayedAccounts::changePassword},
+        {1104, &ReplayedAccounts::grantRole},
+        {1105, &ReplayedAccounts::revokeRole},
+        {1200, &ReplayedAccounts::addRole},
+        {1201, &ReplayedAccounts::deleteRole},
+        {1203, &ReplayedAccounts::grantPermission},
+        {1204, &ReplayedAccounts::revokePermission},
+    }};
+    for (const auto &[field, change] : changes) {
+        if (!entry.hasItems(field))
+            continue;
+        const std::optional<StoredMessage> request = StoredMessage::read(entry.bytes(field));
+        return request ? (this->*change)(*request) : ReplayVerdict::DependsOnServer;
+    }
+    return ReplayVerdict::Allowed; // it only reads
+}
+
+std::optional<StoredMessage> ReplayedAccounts::storedAs(const QByteArray &bucket,
+                                                        const QByteArray &name) const
+{
+    const QByteArray *const record = recordIn(m_records, bucket, name);
+    return record ? StoredMessage::read(*record) : std::nullopt;
+}
+
+void ReplayedAccounts::storeUser(const StoredMessage &user)
+{
+    m_records["authUsers"][user.bytes(authpb::name)] = user.written();
+    m_accounts.users[user.bytes(authpb::name)] = user.items(authpb::roles);
+}
+
+void ReplayedAccounts::storeRole(const StoredMessage &role)
+{
+    const QByteArray &record = m_records["authRoles"][role.bytes(authpb::name)] = role.written();
+    m_accounts.roles[role.bytes(authpb::name)] = stored::permissionsOfRole(record).value_or(PermissionList());
+}
+
+ReplayVerdict ReplayedAccounts::nextRevision()
+{
+    m_records["auth"]["authRevision"] = storedNumber(qint64(++m_revision));
+    m_rights.clear();
+    return ReplayVerdict::Allowed;
+}
+
+ReplayVerdict ReplayedAccounts::enable(const StoredMessage &)
+{
+    if (!m_accounts.rolesOf(rootName).contains(rootName))
+        return ReplayVerdict::Refused;
+    m_accounts.isEnabled = true;
+    m_records["auth"]["authEnabled"] = QByteArray(1, '\1');
+    return ReplayVerdict::Allowed; // etcd does not count this change
+}
+
+ReplayVerdict ReplayedAccounts::disable(const StoredMessage &)
+{
+    if (!std::exchange(m_accounts.isEnabled, false))
+        return ReplayVerdict::Allowed;
+    m_records["auth"]["authEnabled"] = QByteArray(1, '\0');
+    return nextRevision();
+}
+
+ReplayVerdict ReplayedAccounts::storeWithPassword(StoredMessage user, const QByteArray &clear,
+                                                  const QByteArray &hashed)
+{
+    constexpr qsizetype longestForBcrypt = 72; // newer libraries refuse more, older ones cut it
+    const bool wantsPassword =
+        StoredMessage::read(user.bytes(authpb::options)).value_or(StoredMessage()).number(1) == 0;
+    const auto hash = QByteArray::fromBase64Encoding(hashed, QByteArray::AbortOnBase64DecodingErrors);
+    if (wantsPassword && !hash)
+        return ReplayVerdict::Refused;
+    if (wantsPassword && hashed.isEmpty() && clear.size() > longestForBcrypt)
+        return ReplayVerdict::DependsOnServer;
+    m_usersWithoutPassword.removeOne(user.bytes(authpb::name));
+    if (wantsPassword && hashed.isEmpty())
+        m_usersWithoutPassword += user.bytes(authpb::name);
+    storeUser(user.setBytes(authpb::password, wantsPassword ? *hash : QByteArray()));
+    return nextRevision();
+}
+
+ReplayVerdict ReplayedAccounts::addUser(const StoredMessage &request)
+{
+    const QByteArray name = request.bytes(1);
+    if (name.isEmpty() || m_accounts.users.contains(name))
+        return ReplayVerdict::Refused;
+    return storeWithPassword(
+        StoredMessage().setBytes(authpb::name, name).setItems(authpb::options, {request.bytes(3)}),
+        request.bytes(2), request.bytes(4));
+}
+
+ReplayVerdict ReplayedAccounts::deleteUser(const StoredMessage &request)
+{
+    const QByteArray name = request.bytes(1);
+    if ((m_accounts.isEnabled && name == rootName) || m_accounts.users.erase(name) == 0)
+        return ReplayVerdict::Refused;
+    m_records["authUsers"].erase(name);
+    m_usersWithoutPassword.removeOne(name);
+    return nextRevision();
+}
+
+ReplayVerdict ReplayedAccounts::changePassword(const StoredMessage &request)
+{
+    const std::optional<StoredMessage> user = storedAs("authUsers", request.bytes(1));
+    return user ? storeWithPassword(*user, request.bytes(2), request.bytes(3)) : ReplayVerdict::Refused;
+}
+
+ReplayVerdict ReplayedAccounts::grantRole(const StoredMessage &request)
+{
+    std::optional<StoredMessage> user = storedAs("authUsers", request.bytes(1));
+    const QByteArray role = request.bytes(2);
+    if (!user || !m_accounts.roles.contains(role))
+        return ReplayVerdict::Refused;
+    QByteArrayList roles = user->items(authpb::roles);
+    if (roles.contains(role))
+        return ReplayVerdict::Allowed;
+    roles += role;
+    std::sort(roles.begin(), roles.end());
+    storeUser(user->setItems(authpb::roles, roles));
+    return nextRevision();
+}
+
+ReplayVerdict ReplayedAccounts::revokeRole(const StoredMessage &request)
+{
+    std::optional<StoredMessage> user = storedAs("authUsers", request.bytes(1));
+    const QByteArray role = request.bytes(2);
+    QByteArrayList roles = user ? user->items(authpb::roles) : QByteArrayList();
+    if ((m_accounts.isEnabled && request.bytes(1) == rootName && role == rootName) ||
+        roles.removeAll(role) == 0)
+        return ReplayVerdict::Refused;
+    storeUser(user->setItems(authpb::roles, roles));
+    return nextRevision();
+}
+
+ReplayVerdict ReplayedAccounts::addRole(const StoredMessage &request)
+{
+    const QByteArray name = request.bytes(1);
+    if (name.isEmpty() || recordIn(m_records, "authRoles", name))
+        return ReplayVerdict::Refused;
+    storeRole(StoredMessage().setBytes(authpb::name, name));
+    return nextRevision();
+}
+
+ReplayVerdict ReplayedAccounts::deleteRole(const StoredMessage &request)
+{
+    const QByteArray role = request.bytes(1);
+    if ((m_accounts.isEnabled && role == rootName) || m_records["authRoles"].erase(role) == 0)
+        return ReplayVerdict::Refused;
+    m_accounts.roles.erase(role);
+    m_accounts.roles.try_emplace(rootName);
+    for (const QByteArray &name : m_accounts.usersOf(role)) {
+        if (std::optional<StoredMessage> user = storedAs("authUsers", name)) {
+            QByteArrayList roles = user->items(authpb::roles);
+            roles.removeAll(role);
+            storeUser(user->setItems(authpb::roles, roles));
+        }
+    }
+    return nextRevision();
+}
+
+ReplayVerdict ReplayedAccounts::grantPermission(const StoredMessage &request)
+{
+    std::optional<StoredMessage> role = storedAs("authRoles", request.bytes(1));
+    const std::optional<StoredMessage> permission = StoredMessage::read(request.bytes(2));
+    if (!role || !permission || !request.hasItems(2))
+        return ReplayVerdict::Refused;
+    const QByteArray granted = permission->written();
+    const std::pair<QByteArray, QByteArray> range = rangeOfPermission(granted);
+    if (range.first.isEmpty() ||
+        requestedRange(range.first, range.second).isEmpty()) // older releases store it
+        return m_cluster.isAtLeast(6) ? ReplayVerdict::Refused : ReplayVerdict::DependsOnServer;
+
+    // etcd compares only with the first permission that has this key, so a range can be there twice.
+    QByteArrayList all = role->items(authpb::permissions);
+    qsizetype at = 0;
+    while (at < all.size() && rangeOfPermission(all[at]).first < range.first)
+        ++at;
+    if (at < all.size() && rangeOfPermission(all[at]) == range) {
+        all[at] = granted;
+    } else {
+        while (at < all.size() && rangeOfPermission(all[at]).first == range.first)
+            ++at;
+        all.insert(at, granted);
+    }
+    storeRole(role->setItems(authpb::permissions, all));
+    return nextRevision();
+}
+
+ReplayVerdict ReplayedAccounts::revokePermission(const StoredMessage &request)
+{
+    std::optional<StoredMessage> role = storedAs("authRoles", request.bytes(1));
+    QByteArrayList all = role ? role->items(authpb::permissions) : QByteArrayList();
+    const std::pair range(request.bytes(2), request.bytes(3));
+    if (all.removeIf([&range](const QByteArray &one) { return rangeOfPermission(one) == range; }) == 0)
+        return ReplayVerdict::Refused;
+    storeRole(role->setItems(authpb::permissions, all));
+    return nextRevision();
+}
+
+} // namespace etcdscope

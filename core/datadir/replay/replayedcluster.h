@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/datadir/replay/replayverdict.h"
+#include "core/datadir/replay/storedmessage.h"
+#include "core/store/members.h"
+
+#include <QByteArray>
+
+#include <vector>
+
+namespace etcdscope {
+
+struct LoggedRequest;
+
+/// Applies requests to the members, the version and the alarms in the records of a database.
+class ReplayedCluster final
+{
+public:
+    /// `records` are borrowed.
+    explicit ReplayedCluster(BucketRecords &records);
+
+    /// Whether the cluster has version 3.`minor` or a newer one. False if the records do not say.
+    [[nodiscard]] bool isAtLeast(int minor) const { return m_minorVersion >= minor; }
+    [[nodiscard]] bool isOnlyVoter(quint64 memberId) const;
+
+    /// What the alarms do with a request.
+    [[nodiscard]] ReplayVerdict alarmVerdict(const LoggedRequest &request) const;
+    /// Up to 3.5 an alarm switches the check of permissions off, until the member restarts.
+    [[nodiscard]] bool maySkipPermissions() const { return !isAtLeast(6) && (m_isFull || m_isCorrupt); }
+
+    // These change nothing unless the request is allowed.
+    [[nodiscard]] ReplayVerdict applyToMembers(const LoggedRequest &request);
+    void applyToVersion(const LoggedRequest &request);
+    void applyToAlarms(const LoggedRequest &request);
+
+private:
+    [[nodiscard]] std::vector<Member> members() const;
+    void store(const Member &member);
+    void readVersion();
+    void readAlarms();
+
+    BucketRecords &m_records;
+    int m_minorVersion = 0;
+    bool m_isFull = false;
+    bool m_isCorrupt = false;
+    bool m_hadBothAlarms = false; // since there was none
+};
+
+} // namespace etcdscope

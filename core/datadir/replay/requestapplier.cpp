@@ -1,0 +1,370 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/replay/requestapplier.h"
+
+#include "core/snapshot/snapshotcontents.h"
+
+#include <algorithm>
+#include <array>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr RequestApplier::Result refusedByEtcd{.effect = RequestOutcome::Effect::Refused};
+constexpr RequestApplier::Result needsLostData{.stop = LogReplay::Stop::DamagedDatabase};
+
+/// For a request that changes no keys.
+RequestApplier::Result resultOfVerdict(ReplayVerdict verdict)
+{
+    if (verdict == ReplayVerdict::DependsOnServer)
+        return {.stop = LogReplay::Stop::DependsOnServer};
+    return verdict == ReplayVerdict::Refused ? refusedByEtcd : RequestApplier::Result();
+}
+
+template<class T> bool passesTest(const T &found, LoggedRequest::Comparison::Test test, const T &wanted)
+{
+    using enum LoggedRequest::Comparison::Test;
+    return test == Equal      ? found == wanted
+           : test == NotEqual ? found != wanted
+           : test == Less     ? found < wanted
+                              : wanted < found;
+}
+
+qint64 comparedNumber(const StoredVersion &version, LoggedRequest::Comparison::Target target)
+{
+    using enum LoggedRequest::Comparison::Target;
+    return target == Created    ? version.createRevision
+           : target == Modified ? version.modRevision
+           : target == Lease    ? version.lease
+                                : version.version;
+}
+
+/// Whether the revision is lost, or something that decides on every request.
+bool hasLostState(const SnapshotContents &database)
+{
+    if (!database.facts.loss)
+        return !database.areRecordsComplete;
+    const DatabaseLoss &loss = *database.facts.loss;
+    constexpr std::array needed{"meta", "lease", "alarm", "auth", "authUsers", "authRoles"};
+    return loss.isEndLost || loss.isGarbled || std::ranges::any_of(needed, [&loss](const char *name) {
+               return loss.damagedBuckets.contains(name);
+           });
+}
+
+} // namespace
+
+RequestApplier::RequestApplier(const RaftLog &log, const SnapshotContents &database, ReplayedKeys &keys)
+    : m_log(log)
+    , m_reader(log)
+    , m_keys(keys)
+    , m_records(database.records)
+    , m_compacted(database.facts.compacted.isValid() ? database.facts.compacted.value : -1)
+    , m_isStateLost(hasLostState(database))
+{
+}
+
+RequestApplier::Result RequestApplier::apply(qsizetype row)
+{
+    using enum LoggedRequest::Kind;
+    if (m_isStateLost)
+        return needsLostData;
+    const std::optional<QByteArrayView> data = m_reader.dataOf(row);
+    if (!data)
+        return {.stop = LogReplay::Stop::DamagedLog};
+    const LoggedRequest request = decodeRequest(*data, m_log.at(row).isConfChange);
+    switch (request.kind) {
+    case Unknown:
+        return {.stop = LogReplay::Stop::UnknownRequest};
+    case Put:
+    case Delete:
+    case Txn:
+        return changeKeys(request);
+    case Compact:
+        return compact(request);
+    case GrantLease:
+        return grantLease(request);
+    case RevokeLease:
+        return revokeLease(request);
+    case Access:
+        return changeAccounts(request, *data);
+    case Member:
+        return resultOfVerdict(m_cluster.applyToMembers(request));
+    case CheckpointLeases:
+        checkpointLeases(request);
+        break;
+    case Alarm:
+        m_cluster.applyToAlarms(request);
+        break;
+    case Cluster:
+        m_cluster.applyToVersion(request);
+        break;
+    case NewLeader:
+    case Range:
+    case SignIn:
+    case V2:
+        break;
+    }
+    return {};
+}
+
+bool RequestApplier::hasLease(qint64 id) const
+{
+    return recordIn(m_records, "lease", storedNumber(id)) != nullptr;
+}
+
+ReplayVerdict RequestApplier::denial() const
+{
+    return m_cluster.maySkipPermissions() ? ReplayVerdict::DependsOnServer : ReplayVerdict::Refused;
+}
+
+/// A member for which no client waits drops the transaction's own ranges unchecked, so members can disagree.
+/// The other checks came with patch releases.
+ReplayVerdict RequestApplier::refusalOfNewest() const
+{
+    return m_cluster.isAtLeast(7) ? ReplayVerdict::Refused : ReplayVerdict::DependsOnServer;
+}
+
+std::optional<bool> RequestApplier::permitsLease(const LoggedRequest &request, qint64 lease)
+{
+    const AccessRights &rights = m_accounts.rightsOf(request);
+    if (rights.everything || !hasLease(lease))
+        return true;
+    const std::optional<std::vector<StoredVersion>> keys = m_keys.ofLease(lease);
+    if (!keys)
+        return std::nullopt;
+    return std::ranges::all_of(*keys,
+                               [&rights](const StoredVersion &one) { return rights.mayWrite(one.key); });
+}
+
+std::optional<bool> RequestApplier::permits(const LoggedRequest &request, const Step &step, Checks checks)
+{
+    using enum LoggedRequest::Kind;
+    const AccessRights &rights = m_accounts.rightsOf(request);
+    const auto covers = [](const KeyRanges &ranges, const QByteArray &key, const QByteArray &end) {
+        // For a range that ends before it begins, etcd wants a permission that reaches over both ends.
+        const KeyRange range = requestedRange(key, end);
+        return ranges.covers(range.isEmpty() ? KeyRange::span(end, successorOf(key)) : range);
+    };
+    if (step.kind == Delete)
+        return covers(rights.writable, step.key, step.rangeEnd) &&
+               (!step.wantsPrevious || covers(rights.readable, step.key, step.rangeEnd));
+    if (step.kind == Put && !rights.mayWrite(step.key))
+        return false;
+    if (checks == Checks::OfAllServers && &step != &request.step)
+        return true;
+    if (step.kind == Range)
+        return covers(rights.readable, step.key, step.rangeEnd);
+    if (step.kind == Put)
+        return step.wantsPrevious && !rights.mayRead(step.key) ? false : permitsLease(request, step.lease);
+
+    for (const LoggedRequest::Comparison &comparison : step.comparisons) {
+        if (!covers(rights.readable, comparison.key, comparison.rangeEnd))
+            return false;
+    }
+    for (const std::vector<Step> *branch : {&step.success, &step.failure}) {
+        for (const Step &inner : *branch) {
+            if (const std::optional<bool> isPermitted = permits(request, inner, checks); isPermitted != true)
+                return isPermitted;
+        }
+    }
+    return true;
+}
+
+std::optional<ReplayVerdict> RequestApplier::permissionVerdict(const LoggedRequest &request)
+{
+    if (m_accounts.rightsOf(request).everything)
+        return ReplayVerdict::Allowed;
+    for (const Checks checks : {Checks::OfAllServers, Checks::OfStrictest}) {
+        const std::optional<bool> isPermitted = permits(request, request.step, checks);
+        if (!isPermitted)
+            return std::nullopt;
+        if (!*isPermitted)
+            return checks == Checks::OfAllServers ? denial() : refusalOfNewest();
+    }
+    return ReplayVerdict::Allowed;
+}
+
+std::optional<bool> RequestApplier::holds(const LoggedRequest::Comparison &comparison) const
+{
+    const KeyRange range = requestedRange(comparison.key, comparison.rangeEnd);
+    if (!m_keys.knows(range))
+        return std::nullopt;
+    const bool isOfValue = comparison.target == LoggedRequest::Comparison::Target::Value;
+    const std::vector<StoredVersion> versions = m_keys.within(range);
+    if (versions.empty())
+        return !isOfValue && passesTest<qint64>(0, comparison.test, comparison.number);
+    for (const StoredVersion &version : versions) {
+        const std::optional<QByteArray> value =
+            isOfValue ? m_keys.valueOf(version, comparison.value.size() + 1) : QByteArray();
+        if (!value)
+            return std::nullopt;
+        if (isOfValue
+                ? !passesTest(*value, comparison.test, comparison.value)
+                : !passesTest(comparedNumber(version, comparison.target), comparison.test, comparison.number))
+            return false;
+    }
+    return true;
+}
+
+std::optional<bool> RequestApplier::chooseSteps(const Step &transaction,
+                                                std::vector<const Step *> &chosen) const
+{
+    std::optional<bool> succeeds = true;
+    for (auto next = transaction.comparisons.begin();
+         succeeds == true && next != transaction.comparisons.end(); ++next)
+        succeeds = holds(*next);
+    if (!succeeds)
+        return std::nullopt;
+    for (const Step &step : *succeeds ? transaction.success : transaction.failure) {
+        if (step.kind != LoggedRequest::Kind::Txn)
+            chosen.push_back(&step);
+        else if (!chooseSteps(step, chosen).has_value())
+            return std::nullopt;
+    }
+    return succeeds;
+}
+
+/// False for a step that no etcd puts into its log.
+bool RequestApplier::write(const Step &step)
+{
+    if (step.kind == LoggedRequest::Kind::Delete) {
+        for (const StoredVersion &version : m_keys.within(requestedRange(step.key, step.rangeEnd)))
+            m_keys.remove(version.key);
+    } else if (step.kind == LoggedRequest::Kind::Put) {
+        const bool keeps = step.keepsValue || step.keepsLease;
+        const std::optional<StoredVersion> former = keeps ? m_keys.find(step.key) : std::nullopt;
+        if (step.key.isEmpty() || (keeps && !former))
+            return false;
+        StoredVersion version{.key = step.key, .lease = step.keepsLease ? former->lease : step.lease};
+        if (step.keepsValue) {
+            version.valueOffset = former->valueOffset;
+            version.valueSize = former->valueSize;
+        } else if (!step.value.isEmpty()) {
+            const RaftLog::Place place = m_reader.place();
+            version.valueOffset = m_keys.valueOffsetOf(place.file, place.offset + step.valueOffset);
+            version.valueSize = step.value.size();
+        }
+        m_keys.put(version);
+    }
+    return true;
+}
+
+/// As in etcd, all comparisons and checks see the keys as they were before the request.
+RequestApplier::Result RequestApplier::changeKeys(const LoggedRequest &request)
+{
+    using enum LoggedRequest::Kind;
+    const std::optional<ReplayVerdict> permission = permissionVerdict(request);
+    ReplayVerdict verdict =
+        std::max(m_cluster.alarmVerdict(request), permission.value_or(ReplayVerdict::Allowed));
+    if (verdict == ReplayVerdict::Refused)
+        return refusedByEtcd;
+    std::vector<const Step *> steps;
+    std::optional<bool> succeeds = true;
+    if (request.kind == Txn)
+        succeeds = chooseSteps(request.step, steps);
+    else
+        steps.push_back(&request.step);
+    if (!permission || !succeeds)
+        return needsLostData;
+
+    const std::vector<Step> &ownSteps = *succeeds ? request.step.success : request.step.failure;
+    for (const Step *step : steps) {
+        if (step->kind == Range) {
+            if (step->revision == 0 || (step->revision >= m_compacted && step->revision <= m_keys.revision()))
+                continue;
+            const bool isOwn =
+                std::ranges::any_of(ownSteps, [step](const Step &own) { return &own == step; });
+            verdict = std::max(verdict, isOwn ? refusalOfNewest() : ReplayVerdict::Refused);
+        } else if (step->lease != 0 && !hasLease(step->lease)) {
+            verdict = ReplayVerdict::Refused;
+        } else if (!m_keys.knows(requestedRange(step->key, step->rangeEnd))) {
+            return needsLostData; // a put too, because the key's version and creation follow from its past
+        } else if ((step->keepsValue || step->keepsLease) && !m_keys.find(step->key)) {
+            return refusedByEtcd;
+        }
+        if (verdict == ReplayVerdict::Refused)
+            return refusedByEtcd;
+    }
+
+    if (!std::ranges::all_of(steps, [&](const Step *step) { return write(*step); }))
+        return {.stop = LogReplay::Stop::UnknownRequest};
+    const bool hasChanged = m_keys.finishRequest();
+    if (verdict == ReplayVerdict::DependsOnServer)
+        return hasChanged ? resultOfVerdict(verdict) : Result();
+    const auto branch = *succeeds ? RequestOutcome::Branch::Success : RequestOutcome::Branch::Failure;
+    return {.effect = hasChanged ? RequestOutcome::Effect::Changed : RequestOutcome::Effect::NoChange,
+            .branch = request.kind == Txn ? branch : RequestOutcome::Branch::Unknown};
+}
+
+RequestApplier::Result RequestApplier::compact(const LoggedRequest &request)
+{
+    if (request.number <= m_compacted || request.number > m_keys.revision())
+        return refusedByEtcd;
+    const ReplayVerdict verdict = m_cluster.alarmVerdict(request);
+    if (verdict == ReplayVerdict::Allowed) {
+        // The old versions stay, as they do in etcd until it has worked through them.
+        m_compacted = request.number;
+        m_records["meta"]["scheduledCompactRev"] = storedNumber(m_compacted) + '_' + storedNumber(0);
+    }
+    return resultOfVerdict(verdict);
+}
+
+RequestApplier::Result RequestApplier::grantLease(const LoggedRequest &request)
+{
+    constexpr qint64 longest = 9'000'000'000; // seconds; etcd's MaxLeaseTTL
+    if (request.lease == 0 || request.number > longest || hasLease(request.lease))
+        return refusedByEtcd;
+    const ReplayVerdict verdict = m_cluster.alarmVerdict(request);
+    // etcd's shortest time depends on a flag. It raises a shorter one when it loads the lease.
+    if (verdict == ReplayVerdict::Allowed)
+        m_records["lease"][storedNumber(request.lease)] =
+            StoredMessage()
+                .setNumber(1, request.lease)
+                .setNumber(2, std::max<qint64>(1, request.number))
+                .written();
+    return resultOfVerdict(verdict);
+}
+
+RequestApplier::Result RequestApplier::revokeLease(const LoggedRequest &request)
+{
+    if (!hasLease(request.lease) || m_cluster.alarmVerdict(request) == ReplayVerdict::Refused)
+        return refusedByEtcd;
+    const std::optional<std::vector<StoredVersion>> keys = m_keys.ofLease(request.lease);
+    if (!keys)
+        return needsLostData;
+    ReplayVerdict verdict = m_cluster.alarmVerdict(request);
+    // Before 3.6, some patch releases refuse even root's request if users or roles have changed meanwhile.
+    const ReplayVerdict rootVerdict =
+        m_cluster.isAtLeast(6) ? ReplayVerdict::Allowed : ReplayVerdict::DependsOnServer;
+    if (permitsLease(request, request.lease) != true)
+        verdict = std::max(verdict, m_accounts.isFromRoot(request) ? rootVerdict : denial());
+    if (verdict != ReplayVerdict::Allowed)
+        return resultOfVerdict(verdict);
+    for (const StoredVersion &version : *keys)
+        m_keys.remove(version.key);
+    m_records["lease"].erase(storedNumber(request.lease));
+    return {.effect =
+                m_keys.finishRequest() ? RequestOutcome::Effect::Changed : RequestOutcome::Effect::NoChange};
+}
+
+void RequestApplier::checkpointLeases(const LoggedRequest &request)
+{
+    for (const auto &[id, secondsLeft] : request.checkpoints) {
+        const QByteArray *const record = recordIn(m_records, "lease", storedNumber(id));
+        if (std::optional<StoredMessage> lease = record ? StoredMessage::read(*record) : std::nullopt)
+            m_records["lease"][storedNumber(id)] = lease->setNumber(3, secondsLeft).written();
+    }
+}
+
+RequestApplier::Result RequestApplier::changeAccounts(const LoggedRequest &request, QByteArrayView data)
+{
+    if (request.name.endsWith("-get") || request.name.endsWith("-list") || request.name == "auth-status")
+        return {};
+    if (!m_accounts.isFromRoot(request))
+        return resultOfVerdict(denial());
+    const std::optional<StoredMessage> entry = StoredMessage::read(data);
+    return entry ? resultOfVerdict(m_accounts.apply(*entry))
+                 : Result{.stop = LogReplay::Stop::UnknownRequest};
+}
+
+} // namespace etcdscope

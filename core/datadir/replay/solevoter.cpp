@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/replay/solevoter.h"
+
+#include "core/datadir/loggedrequest.h"
+#include "core/datadir/raftlog.h"
+#include "core/datadir/replay/replayedcluster.h"
+#include "core/snapshot/snapshotcontents.h"
+
+#include <algorithm>
+#include <iterator>
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+SoleVoter::SoleVoter(const RaftLog &log, const SnapshotContents &database)
+{
+    const qint64 applied = database.facts.appliedIndex;
+    std::vector<qsizetype> changes;
+    bool isWhole = true; // from the first entry of the cluster
+    for (qsizetype row = 0; row < log.size(); ++row) {
+        const RaftLog::Entry entry = log.at(row);
+        if (entry.isOverwritten)
+            continue;
+        if (entry.index != m_lastIndex + 1 && entry.index - 1 > applied)
+            break; // the missing entries may have changed the members
+        isWhole = isWhole && entry.index == m_lastIndex + 1;
+        m_lastIndex = entry.index;
+        if (entry.isConfChange)
+            changes.push_back(row);
+    }
+
+    // The log is the better witness: after a restore, etcd 3.4 keeps the former members in its database.
+    // Applying a change that the database already has does no harm, because an id is never used twice.
+    BucketRecords records;
+    for (const auto &[bucket, items] : database.records) {
+        if (bucket == "cluster" || (!isWhole && bucket.startsWith("members")))
+            records[bucket] = items;
+    }
+    const std::optional<DatabaseLoss> &loss = database.facts.loss;
+    if (!isWhole && loss && (loss->isGarbled || loss->damagedBuckets.contains("members")))
+        return;
+    ReplayedCluster cluster(records);
+    const quint64 self = log.facts().memberId;
+    m_after[0] = cluster.isOnlyVoter(self);
+    for (const qsizetype row : changes) {
+        const RaftLog::Entry entry = log.at(row);
+        const std::optional<QByteArray> data = log.dataOf(row);
+        const LoggedRequest request = data ? decodeRequest(*data, true) : LoggedRequest();
+        const bool isKnown = request.kind == LoggedRequest::Kind::Member &&
+                             (!entry.mayBeOverwritten || wasAt(entry.index)) &&
+                             cluster.applyToMembers(request) != ReplayVerdict::DependsOnServer;
+        m_after[entry.index] = isKnown && cluster.isOnlyVoter(self);
+        if (!isKnown)
+            return;
+    }
+}
+
+bool SoleVoter::wasAt(qint64 index) const
+{
+    const auto next = m_after.lower_bound(index);
+    return index <= m_lastIndex && next != m_after.begin() && std::prev(next)->second;
+}
+
+qint64 SoleVoter::lastAgreedAfter(qint64 agreed) const
+{
+    while (agreed < m_lastIndex && wasAt(agreed + 1)) {
+        const auto change = m_after.upper_bound(agreed);
+        agreed = change == m_after.end() ? m_lastIndex : change->first;
+    }
+    return agreed;
+}
+
+} // namespace etcdscope

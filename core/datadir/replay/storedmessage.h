@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/wire.h"
+
+#include <QByteArray>
+#include <QByteArrayList>
+#include <QtEndian>
+
+#include <map>
+#include <optional>
+
+namespace etcdscope {
+
+/// As SnapshotContents::records.
+using BucketRecords = std::map<QByteArray, std::map<QByteArray, QByteArray>>;
+
+/// Null if the bucket has no such item.
+[[nodiscard]] inline const QByteArray *recordIn(const BucketRecords &records, const QByteArray &bucket,
+                                                const QByteArray &key)
+{
+    const auto items = records.find(bucket);
+    if (items == records.end())
+        return nullptr;
+    const auto item = items->second.find(key);
+    return item == items->second.end() ? nullptr : &item->second;
+}
+
+[[nodiscard]] inline QByteArray storedNumber(qint64 number)
+{
+    QByteArray bytes(8, '\0');
+    qToBigEndian(number, bytes.data());
+    return bytes;
+}
+
+/// A small protobuf message of numbers and byte strings, to read, change and write again.
+class StoredMessage final
+{
+public:
+    /// Empty if the bytes are malformed.
+    [[nodiscard]] static std::optional<StoredMessage> read(QByteArrayView bytes)
+    {
+        StoredMessage message;
+        const char *const end = bytes.data() + bytes.size();
+        for (const char *at = bytes.data(); at != end;) {
+            wire::Head head;
+            if (wire::readHead(at, end, head) != wire::Outcome::Ok)
+                return std::nullopt;
+            if (head.type != wire::Type::Length) {
+                message.m_fields[head.field].number = head.value;
+                continue;
+            }
+            if (head.value > quint64(end - at))
+                return std::nullopt;
+            message.m_fields[head.field].items += QByteArray(at, qsizetype(head.value));
+            at += head.value;
+        }
+        return message;
+    }
+
+    [[nodiscard]] qint64 number(quint32 field) const { return qint64(fieldOf(field).number); }
+    [[nodiscard]] QByteArrayList items(quint32 field) const { return fieldOf(field).items; }
+    [[nodiscard]] bool hasItems(quint32 field) const { return !items(field).isEmpty(); }
+    /// The last item, which is the value of a field that is not repeated.
+    [[nodiscard]] QByteArray bytes(quint32 field) const
+    {
+        const QByteArrayList all = items(field);
+        return all.isEmpty() ? QByteArray() : all.last();
+    }
+
+    StoredMessage &setNumber(quint32 field, qint64 number)
+    {
+        m_fields[field] = {.number = quint64(number)};
+        return *this;
+    }
+    StoredMessage &setItems(quint32 field, const QByteArrayList &items)
+    {
+        m_fields[field] = {.items = items};
+        return *this;
+    }
+    /// Leaves the field out if `bytes` is empty.
+    StoredMessage &setBytes(quint32 field, const QByteArray &bytes)
+    {
+        return setItems(field, bytes.isEmpty() ? QByteArrayList() : QByteArrayList{bytes});
+    }
+
+    /// In the order of the fields and without zeros, as etcd writes it.
+    [[nodiscard]] QByteArray written() const
+    {
+        QByteArray bytes;
+        const auto add = [&bytes](quint64 number) {
+            for (; number >= 0x80; number >>= 7)
+                bytes += char(number | 0x80);
+            bytes += char(number);
+        };
+        for (const auto &[field, value] : m_fields) {
+            if (value.number != 0) {
+                add(quint64(field) << 3 | quint64(wire::Type::Varint));
+                add(value.number);
+            }
+            for (const QByteArray &item : value.items) {
+                add(quint64(field) << 3 | quint64(wire::Type::Length));
+                add(quint64(item.size()));
+                bytes += item;
+            }
+        }
+        return bytes;
+    }
+
+private:
+    struct Field
+    {
+        quint64 number = 0;
+        QByteArrayList items = {};
+    };
+
+    [[nodiscard]] Field fieldOf(quint32 field) const
+    {
+        const auto found = m_fields.find(field);
+        return found == m_fields.end() ? Field() : found->second;
+    }
+
+    std::map<quint32, Field> m_fields;
+};
+
+} // namespace etcdscope
