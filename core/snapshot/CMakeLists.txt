@@ -1,10 +1,15 @@
 etcdscope_room(
   snapshot
   SOURCES
+  boltlayout.cpp
+  boltlayout.h
   boltreader.cpp
   boltreader.h
+  boltsalvager.cpp
+  boltsalvager.h
   checkedsnapshot.cpp
   checkedsnapshot.h
+  chosenkeys.cpp
   footprints.cpp
   footprints.h
   keyorder.cpp
@@ -18,6 +23,8 @@ etcdscope_room(
   pageuse.h
   rawfile.cpp
   rawfile.h
+  salvage.cpp
+  salvage.h
   scratchfile.cpp
   scratchfile.h
   snapshotcontents.cpp
@@ -27,6 +34,7 @@ etcdscope_room(
   snapshotopening.h
   snapshotreader.cpp
   snapshotreader.h
+  snapshotrecords.cpp
   snapshotservices.cpp
   snapshotservices.h
   snapshotstreams.cpp
@@ -34,6 +42,8 @@ etcdscope_room(
   storedrecords.cpp
   storedrecords.h
   storedversion.h
+  treesurvey.cpp
+  treesurvey.h
   versionlog.cpp
   versionlog.h
   USES

@@ -95,6 +95,7 @@ void sortByDigit(std::span<Sortable> items, std::vector<Sortable> &spare)
 /// key once for seven bytes.
 bool KeyOrder::build(const std::atomic<bool> &isCancelled)
 {
+    m_lives = std::vector<Life>();
     std::vector<Sortable> all(m_log.size());
     for (VersionNumber number = 0; number < m_log.size(); ++number)
         all[number].number = number;

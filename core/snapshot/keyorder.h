@@ -31,7 +31,7 @@ public:
     {
     }
 
-    /// Sorts the log, which is complete. Returns false if `isCancelled` was set meanwhile.
+    /// Sorts the log, anew after it has changed. Returns false if `isCancelled` was set meanwhile.
     [[nodiscard]] bool build(const std::atomic<bool> &isCancelled);
 
     /// All versions of the keys in the range, by key. The versions of one key come oldest first.

@@ -148,10 +148,17 @@ QByteArrayView PackedReader::read()
     if (m_fault)
         return {};
     m_piece.resize(entryPieceSize);
-    qsizetype size = archive_read_data(m_archive, m_piece.data(), size_t(m_piece.size()));
-    if (size < 0) {
-        noteArchiveFault();
-        return {};
+    qsizetype size = 0;
+    while (size < m_piece.size()) { // in small steps, because libarchive drops all of a read that fails
+        const qsizetype count = archive_read_data(m_archive, m_piece.data() + size,
+                                                  size_t(std::min<qsizetype>(4'096, m_piece.size() - size)));
+        if (count < 0) {
+            noteArchiveFault();
+            return {m_piece.constData(), size};
+        }
+        if (count == 0)
+            break;
+        size += count;
     }
     if (m_sparseRest >= 0) { // libarchive stops short before a hole at the end, as `tar --sparse` leaves it
         std::fill(m_piece.begin() + size, m_piece.end(), '\0');

@@ -44,7 +44,17 @@ std::optional<SnapshotFault> copyEntry(PackedReader &reader, QByteArrayView piec
         if (auto fault = scratch.append(piece))
             return fault;
     }
-    return reader.fault();
+    return std::nullopt;
+}
+
+/// Whether the bytes that were unpacked before this fault are to be read. Then notes it as a loss.
+bool salvagePacking(const SnapshotFault &fault, SnapshotFacts &facts)
+{
+    const bool isGarbled = fault.kind == SnapshotFault::Kind::Damaged;
+    if (!facts.choice.salvages || (!isGarbled && fault.kind != SnapshotFault::Kind::Truncated))
+        return false;
+    facts.loss = DatabaseLoss{.isGarbled = isGarbled, .detail = fault.detail};
+    return true;
 }
 
 /// Reads to the end of the archive, because a second database may follow the first.
@@ -73,7 +83,7 @@ std::optional<SnapshotFault> copyOnlyDatabase(PackedReader &reader, ScratchFile 
         if (auto fault = copyEntry(reader, head, scratch, progress))
             return fault;
     }
-    if (auto fault = reader.fault())
+    if (auto fault = reader.fault(); fault && !(databases == 1 && salvagePacking(*fault, facts)))
         return fault;
     if (databases == 1)
         return std::nullopt;

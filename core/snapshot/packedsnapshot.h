@@ -20,7 +20,8 @@ struct SnapshotProgress;
 [[nodiscard]] bool holdsPackedSnapshot(const QString &path);
 
 /// If `file` is packed, unpacks the one database in it into a ScratchFile, which `file` reads from then on,
-/// and notes the packing in `facts`. Leaves any other file as it is. Blocks.
+/// and notes the packing in `facts`. Leaves any other file as it is. Blocks. If `facts.choice` salvages, a
+/// packing that ends early or is damaged after the database has begun is no fault, but `facts.loss`.
 [[nodiscard]] std::optional<SnapshotFault> unpackSnapshot(RawFile &file, SnapshotFacts &facts,
                                                           SnapshotProgress &progress);
 

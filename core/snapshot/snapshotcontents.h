@@ -41,8 +41,28 @@ struct SnapshotContents final
     [[nodiscard]] std::optional<SnapshotFault> read(const QString &path, SnapshotProgress &progress);
     /// The same for a `file` that is open, and not packed.
     [[nodiscard]] std::optional<SnapshotFault> readOpenFile(SnapshotProgress &progress);
+    /// Instead of reading: the contents of a cluster in which nothing was written. Also serves after a fault.
+    /// Keeps `file`, `facts.loss`, and the facts that are not from the database.
+    void makeEmpty();
+
+    /// Adds a version after the last one, and raises `facts.position` to it. Its value is anywhere in `file`.
+    /// `order` lacks it until `order.build()` is called again.
+    void append(const StoredVersion &version);
+    /// Empties the log and what points into it, except `order`, so that a part can be appended again.
+    [[nodiscard]] VersionLog takeLog();
+    /// Keeps an item of a bucket other than "key" in `records`, and adds what it says to `facts`, `leases`,
+    /// `accounts` or `members`. False, and not kept, if etcd cannot have written it.
+    [[nodiscard]] bool addRecord(const QByteArray &bucket, QByteArrayView key, QByteArrayView value);
+    /// After `records` were changed: makes `accounts`, `members`, `leases`, and the alarms, the cluster's
+    /// version in `facts` fit them again. The applied index and the compaction change if `records` has them.
+    void decodeRecords();
+
     /// Leaves the kind of keys that `facts.choice` asks for, and counts both kinds in `facts.loss`. Call it
-    /// once, after any requests were applied. Does nothing to an intact database. False if it was cancelled.
+    /// once, after any requests were applied and `order` was built. Does nothing to an intact database. False
+    /// if it was cancelled.
+    ///
+    /// Certain keys lose their history up to their last uncertain version, and `facts.compacted` rises to the
+    /// end of the last gap. Uncertain keys keep all of theirs.
     [[nodiscard]] bool keepChosenKeys(SnapshotProgress &progress);
     /// Whether a SHA-256 follows the database.
     [[nodiscard]] bool hasChecksum() const;
@@ -58,6 +78,14 @@ struct SnapshotContents final
     /// The items of all buckets but "key", by bucket and key, as they are stored. They have the hashes of
     /// passwords, so they serve only to apply requests and to write a new snapshot.
     std::map<QByteArray, std::map<QByteArray, QByteArray>> records;
+    /// False if a bucket is damaged, has buckets inside, or exceeds `maxRecordBytes` with the others.
+    bool areRecordsComplete = true;
+    qint64 recordBytes = 0; ///< of memory, roughly
+    static constexpr qint64 maxRecordBytes = qint64(512) * 1024 * 1024;
 };
+
+/// What SnapshotContents::readOpenFile() does unless it salvages: the first damage is a fault.
+[[nodiscard]] std::optional<SnapshotFault> readIntactDatabase(SnapshotContents &contents,
+                                                              SnapshotProgress &progress);
 
 } // namespace etcdscope

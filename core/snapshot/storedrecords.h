@@ -6,11 +6,17 @@
 #include "core/store/maintenance.h"
 #include "core/store/members.h"
 
+#include <array>
 #include <optional>
 
 /// Decoders for what etcd stores in its buckets. Each returns nothing for bytes that etcd cannot have
 /// written.
 namespace etcdscope::stored {
+
+/// The buckets that are decoded, in the order of reading. The leases come before the keys, which are attached
+/// to them.
+inline constexpr std::array knownBuckets{"meta",      "lease",   "key",     "auth", "authUsers",
+                                         "authRoles", "members", "cluster", "alarm"};
 
 /// The key of an item in the bucket "key", and the value of the compaction marks in the bucket "meta".
 struct Revision

@@ -4,6 +4,7 @@
 #include <QByteArrayList>
 #include <QString>
 
+#include <algorithm>
 #include <vector>
 
 namespace etcdscope {
@@ -44,8 +45,8 @@ struct DatabaseLoss
         qint64 last = 0;
     };
 
-    /// A key that was last changed at or before this revision may have been changed or deleted in a gap. All
-    /// other keys are certain: the member had them so at the revision shown. 0 = every key is certain.
+    /// A key that was last changed at or before this revision may have been changed or deleted in a gap.
+    /// 0 = no gap can do that. Ask isCertain() about a key, because `doubted` counts too.
     qint64 uncertainUpTo = 0;
 
     RecoveryChoice::Keys shown = RecoveryChoice::Keys::Both; ///< never Best
@@ -53,7 +54,9 @@ struct DatabaseLoss
     qint64 uncertainKeys = 0;
 
     std::vector<Gap> gaps = {}; ///< the first thousand; whole keys may be lost in them
-    bool isEndLost = false;     ///< the newest changes are in a gap, so no stored key is certain
+    /// The newest changes are in a gap, so no stored key is certain. The last gap then reaches further than
+    /// it says, and the member's revision is not known.
+    bool isEndLost = false;
     bool isGarbled = false;     ///< bytes were changed, not only lost, so no stored key is certain
     bool usesOlderMeta = false; ///< the state may be that before the last commit
     qint64 missingBytes = 0;    ///< of a file that was cut short
@@ -62,7 +65,17 @@ struct DatabaseLoss
     QByteArrayList damagedBuckets = {}; ///< other than "key"; what they hold is incomplete
     QString detail = {};                ///< of the first damage; technical and untranslated
 
-    [[nodiscard]] bool isCertain(qint64 modRevision) const { return modRevision > uncertainUpTo; }
+    qint64 zeroedValues = 0; ///< have a sector of zeros, which may be a lost one; they make no gap
+    /// Further revisions whose versions are uncertain, in order and apart: those of the zeroed values, and
+    /// the gaps in the compacted history, which cannot hide a change of another key.
+    std::vector<Gap> doubted = {};
+
+    /// Whether the member had a key with this last change so at the revision shown.
+    [[nodiscard]] bool isCertain(qint64 modRevision) const
+    {
+        const auto next = std::ranges::lower_bound(doubted, modRevision, {}, &Gap::last);
+        return modRevision > uncertainUpTo && (next == doubted.end() || next->first > modRevision);
+    }
 };
 
 } // namespace etcdscope

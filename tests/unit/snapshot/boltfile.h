@@ -4,6 +4,7 @@
 #include <QByteArray>
 #include <QtEndian>
 
+#include <utility>
 #include <vector>
 
 namespace etcdscope {
@@ -71,6 +72,19 @@ public:
         for (const quint64 child : children)
             body += little<quint64>(0) + little(child);
         return add(1, children.size(), body);
+    }
+
+    /// With the first key of each child, as bbolt writes it.
+    quint64 addKeyedBranch(const std::vector<std::pair<QByteArray, quint64>> &children)
+    {
+        QByteArray elements;
+        QByteArray keys;
+        for (const auto &[key, child] : children) {
+            elements += little(quint32(qsizetype(children.size()) * 16 - elements.size() + keys.size())) +
+                        little(quint32(key.size())) + little(child);
+            keys += key;
+        }
+        return add(1, children.size(), elements + keys);
     }
 
     /// Adds the root, and returns the whole file.

@@ -8,6 +8,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <array>
 #include <sys/stat.h>
 
 using namespace etcdscope;
@@ -46,6 +47,35 @@ class TestHostileSnapshots : public QObject
              B::bucket("meta", {{"consistent_index", B::big(12)},
                                 {"finishedCompactRev", B::revision(2)},
                                 {"scheduledCompactRev", B::revision(3)}})});
+    }
+
+    /// As etcd leaves it after a compaction at 6. The leaves are 2, 3 with 4, 5 and 6; 7 with 8 is stale.
+    static QByteArray compacted()
+    {
+        const auto put = [](qint64 at, const QByteArray &key, qint64 created, quint64 version,
+                            const QByteArray &value = "v") {
+            return B::Item{B::revision(at), B::field(1, key) + B::field(2, quint64(created)) +
+                                                B::field(3, quint64(at)) + B::field(4, version) +
+                                                B::field(5, value)};
+        };
+        const std::vector<std::vector<B::Item>> leaves{
+            {put(2, "/old", 2, 1), put(3, "/changed", 3, 1)},
+            {put(4, "/large", 4, 1, QByteArray(1'800, 'x'))},
+            {put(7, "/deleted", 7, 1), put(8, "/changed", 3, 2), B::deletion(9, "/deleted")},
+            {put(10, "/new", 10, 1), put(11, "/changed", 3, 3)}};
+        B file;
+        std::vector<std::pair<QByteArray, quint64>> children;
+        for (const std::vector<B::Item> &items : leaves)
+            children.emplace_back(items.front().key, file.addLeaf(items));
+        file.addLeaf({leaves[1].front(), put(5, "/compacted", 5, 1)});
+        const quint64 keys =
+            file.addKeyedBranch({{children[0].first, file.addKeyedBranch({children[0], children[1]})},
+                                 {children[2].first, file.addKeyedBranch({children[2], children[3]})}});
+        const quint64 leases = file.addLeaf({{B::big(9), B::field(1, 9) + B::field(2, 60)}});
+        return file.finish({B::bucket("key", keys), B::bucket("lease", leases),
+                            B::bucket("members_removed", {{"a", "removed"}}),
+                            B::bucket("meta", {{"finishedCompactRev", B::revision(6)},
+                                               {"scheduledCompactRev", B::revision(6)}})});
     }
 
     static QByteArray withKeys(B file, quint64 page)
@@ -233,6 +263,135 @@ private slots:
         QTRY_VERIFY(m_file.seek(0) && m_file.write(QByteArray(sound().size(), 'x')) > 0 &&
                     !readAll(contents));
         QCOMPARE(readAll(contents).error().kind, ErrorKind::Unreadable);
+    }
+
+    void isSalvaged_data()
+    {
+        QTest::addColumn<QByteArray>("bytes");
+        QTest::addColumn<bool>("readsLoosePages");
+        QTest::addColumn<QByteArray>("certain");
+        QTest::addColumn<QByteArray>("uncertain");
+        const auto zeroed = [](qsizetype page, qsizetype pages = 1) {
+            return compacted().replace(page * B::pageSize, pages * B::pageSize,
+                                       QByteArray(pages * B::pageSize, '\0'));
+        };
+        const auto changed = [](qsizetype offset, char byte) {
+            return compacted().replace(offset, 1, &byte, 1);
+        };
+        const auto row = [](const char *name, const QByteArray &bytes, bool isLoose, const char *certain,
+                            const char *uncertain) {
+            QTest::newRow(name) << bytes << isLoose << QByteArray(certain) << QByteArray(uncertain);
+        };
+        const char *const all = "/changed/large/new/old";
+        const qsizetype leases = compacted().size() / B::pageSize - 2;
+        row("a meta page", zeroed(0), false, all, "");
+        row("another bucket", zeroed(leases), false, all, "");
+        row("a leaf of the compacted history", zeroed(3), false, "/changed/new/old", "");
+        row("that, and a stale page", zeroed(3), true, "/changed/new/old", "/compacted/large");
+        row("the overflow of a value", zeroed(4), false, "/changed/new/old", "/large");
+        row("a later leaf", zeroed(5), false, "/changed/new", "/large/old");
+        row("the last leaf", zeroed(6), false, "", "/changed/large/old");
+        row("the root", compacted().chopped(B::pageSize), false, "", "");
+        row("the root, with loose pages", compacted().chopped(B::pageSize), true, "",
+            "/changed/compacted/large/new/old");
+        row("both meta pages", zeroed(0, 2), false, "", "");
+        row("both, with loose pages", zeroed(0, 2), true, "", "/changed/compacted/large/new/old");
+        row("a smaller count", changed(6 * B::pageSize + 10, 1), false, "", all);
+        row("another name of a deleted key", changed(compacted().lastIndexOf("/deleted") + 1, 'e'), false, "",
+            "/changed/deleted/large/new/old");
+        row("a meta page's checksum", changed(72, 'x').replace(73, 1, "x"), false, "", all);
+    }
+
+    void isSalvaged()
+    {
+        QFETCH(QByteArray, bytes);
+        QFETCH(bool, readsLoosePages);
+        QFETCH(QByteArray, certain);
+        QFETCH(QByteArray, uncertain);
+        for (const auto keys : {RecoveryChoice::Keys::Certain, RecoveryChoice::Keys::Uncertain}) {
+            SnapshotContents contents;
+            SnapshotProgress progress;
+            contents.facts.choice = {.salvages = true, .readsLoosePages = readsLoosePages, .keys = keys};
+            QVERIFY(!read(bytes, contents) && contents.keepChosenKeys(progress));
+            QVERIFY(contents.facts.loss && !contents.facts.loss->detail.isEmpty());
+            const Result<TransactionResult> all = readAll(contents);
+            QByteArray names;
+            for (const Entry &entry : all->steps[0].entries)
+                names += entry.key;
+            QCOMPARE(names, keys == RecoveryChoice::Keys::Certain ? certain : uncertain);
+            QCOMPARE(contents.facts.loss->certainKeys, certain.count('/'));
+            QCOMPARE(contents.facts.loss->uncertainKeys, uncertain.count('/'));
+        }
+    }
+
+    void salvageKeepsTheFaultsOfOtherFiles()
+    {
+        const auto faultOf = [this](const QByteArray &bytes) {
+            SnapshotContents contents;
+            contents.facts.choice.salvages = true;
+            const std::optional<SnapshotFault> fault = read(bytes, contents);
+            return fault ? std::optional(fault->kind) : std::nullopt;
+        };
+        QVERIFY(faultOf({}) == Kind::NoDatabase);
+        QVERIFY(faultOf(QByteArray(50'000, 'x')) == Kind::NoDatabase);
+        QVERIFY(faultOf(B().finish({B::bucket("users", std::vector<B::Item>())})) == Kind::NotOfEtcd);
+        QVERIFY(!faultOf(compacted()));
+        SnapshotContents contents;
+        contents.facts.choice.salvages = true;
+        SnapshotProgress progress{.isCancelled = true};
+        QCOMPARE(contents.read(m_file.fileName(), progress)->kind, Kind::Cancelled);
+    }
+
+    void salvagedMutationsDoNoHarm()
+    {
+        const std::array seeds{sound(), compacted()};
+        std::array<std::vector<qsizetype>, 2> places;
+        for (size_t seed = 0; seed < seeds.size(); ++seed) {
+            for (qsizetype i = 0; i < seeds[seed].size(); ++i) {
+                if (seeds[seed][i] != '\0' && seeds[seed][i] != 'x')
+                    places[seed].push_back(i);
+            }
+        }
+        QRandomGenerator random(1);
+        const int runs = std::max(3'000, qEnvironmentVariableIntValue("ETCDSCOPE_FUZZ_RUNS"));
+        int withLoss = 0;
+        for (int run = 0; run < runs; ++run) {
+            QByteArray bytes = mutated(seeds[run % 2], places[run % 2], random);
+            while (bytes.size() >= 512 && random.bounded(3) == 0)
+                bytes.replace(random.bounded(bytes.size() / 512) * 512, 512, QByteArray(512, '\0'));
+            if (random.bounded(8) == 0)
+                bytes.truncate(random.bounded(bytes.size() + 1));
+            SnapshotContents contents;
+            SnapshotProgress progress;
+            contents.facts.choice = {.salvages = true,
+                                     .readsLoosePages = random.bounded(2) == 0,
+                                     .keys = RecoveryChoice::Keys(random.bounded(4))};
+            if (const std::optional<SnapshotFault> fault = read(bytes, contents)) {
+                QVERIFY(fault->kind == Kind::NoDatabase || fault->kind == Kind::NotOfEtcd);
+                continue;
+            }
+            QVERIFY(contents.keepChosenKeys(progress));
+            const Result<TransactionResult> all = readAll(contents);
+            QVERIFY(all);
+            const std::optional<DatabaseLoss> &loss = contents.facts.loss;
+            withLoss += loss ? 1 : 0;
+            qint64 former = 0;
+            for (VersionNumber number = 0; number < contents.log.size(); ++number) {
+                const qint64 revision = contents.log.at(number).modRevision;
+                QVERIFY(std::exchange(former, revision) <= revision &&
+                        revision <= contents.facts.position.value);
+                QVERIFY(!loss || loss->shown != RecoveryChoice::Keys::Certain || loss->isCertain(revision));
+            }
+            if (loss)
+                QCOMPARE(all->steps[0].count,
+                         (loss->shown == RecoveryChoice::Keys::Uncertain ? 0 : loss->certainKeys) +
+                             (loss->shown == RecoveryChoice::Keys::Certain ? 0 : loss->uncertainKeys));
+            EntryBatch changes;
+            QCOMPARE(*SnapshotReader(contents).replay(changes, {.wantPrevious = true}, 0),
+                     contents.log.size());
+        }
+        qInfo("%d of %d mutations were opened with a loss", withLoss, runs);
+        QVERIFY(withLoss > runs / 2 && withLoss < runs);
     }
 
     void mutationsDoNoHarm()

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArrayView>
+#include <QtEndian>
+
+#include <array>
+
+namespace etcdscope {
+class FileWindow;
+}
+
+/// The layout of go.etcd.io/bbolt, internal/common: page.go, meta.go and bucket.go.
+namespace etcdscope::bolt {
+
+inline constexpr qint64 pageHeadSize = 16;
+inline constexpr qint64 elementSize = 16;
+inline constexpr qint64 bucketHeadSize = 16;
+inline constexpr quint16 branchFlag = 0x01;
+inline constexpr quint16 leafFlag = 0x02;
+inline constexpr quint32 bucketFlag = 0x01;
+
+inline constexpr qint64 smallestPage = 1024;
+inline constexpr qint64 usualPage = 4096;
+/// A page with its overflow, which is read in one piece.
+inline constexpr qint64 largestExtent = qint64(256) * 1024 * 1024;
+inline constexpr quint64 mostPages = 1 << 28; ///< a terabyte with the usual page size
+
+/// Precondition: the number lies inside `bytes`.
+template<class T> [[nodiscard]] T numberAt(QByteArrayView bytes, qint64 offset)
+{
+    Q_ASSERT(offset >= 0 && offset + qint64(sizeof(T)) <= bytes.size());
+    return qFromLittleEndian<T>(bytes.data() + offset);
+}
+
+struct Meta
+{
+    bool hasMagic = false;
+    bool isIntact = false;
+    qint64 pageSize = 0;
+    quint64 rootPage = 0;
+    quint64 pages = 0;
+    quint64 transaction = 0;
+};
+
+/// The two meta pages. The first of the result is the newest intact one, or else that of page 0.
+[[nodiscard]] std::array<Meta, 2> metasOf(FileWindow &window);
+
+} // namespace etcdscope::bolt

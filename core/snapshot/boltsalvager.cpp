@@ -1,0 +1,336 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/snapshot/boltsalvager.h"
+
+#include <QByteArray>
+
+#include <algorithm>
+#include <array>
+#include <cstring>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+using PageDamage = BoltSalvager::Damage;
+
+constexpr qint64 sectorSize = 512;
+
+/// Precondition: a sector at most.
+bool areZeros(QByteArrayView bytes)
+{
+    static constexpr std::array<char, sectorSize> zeros{};
+    return bytes.isEmpty() ||
+           (bytes.front() == '\0' && std::memcmp(bytes.data(), zeros.data(), size_t(bytes.size())) == 0);
+}
+
+/// The part of `bytes` that lies between these two places.
+QByteArrayView clipped(QByteArrayView bytes, qint64 begin, qint64 end)
+{
+    begin = std::clamp<qint64>(begin, 0, bytes.size());
+    return bytes.sliced(begin, std::clamp<qint64>(end, begin, bytes.size()) - begin);
+}
+
+/// Damage to a head or an element, of which `bytes` are left.
+PageDamage damageOf(QByteArrayView bytes, const char *what, qint64 offset)
+{
+    const bool isLost = bytes.size() < bolt::elementSize || areZeros(bytes);
+    return {isLost ? PageDamage::Kind::Lost : PageDamage::Kind::Changed, what, offset};
+}
+
+bool isPageHead(std::optional<QByteArrayView> head, quint64 id)
+{
+    if (!head || bolt::numberAt<quint64>(*head, 0) != id)
+        return false;
+    const auto flags = bolt::numberAt<quint16>(*head, 8);
+    return flags == bolt::leafFlag || flags == bolt::branchFlag;
+}
+
+qint64 extentOf(QByteArrayView head, qint64 pageSize)
+{
+    return (qint64(bolt::numberAt<quint32>(head, 12)) + 1) * pageSize;
+}
+
+/// `leaf.bytes` have a head at least, and are the first of `extent` bytes.
+void readItems(BoltSalvager::Leaf &leaf, qint64 extent)
+{
+    const QByteArrayView page = leaf.bytes;
+    const qint64 elementsEnd = bolt::pageHeadSize + bolt::elementSize * bolt::numberAt<quint16>(page, 10);
+    const auto note = [&leaf](const PageDamage &damage) { leaf.damage = leaf.damage.value_or(damage); };
+    qint64 formerEnd = elementsEnd;
+    for (qint64 at = bolt::pageHeadSize; at < elementsEnd; at += bolt::elementSize) {
+        const QByteArrayView element = clipped(page, at, at + bolt::elementSize);
+        if (element.size() < bolt::elementSize) {
+            note({page.size() < extent ? PageDamage::Kind::Lost : PageDamage::Kind::Changed,
+                  "a page has more items than room", leaf.offset});
+            return;
+        }
+        const auto flags = bolt::numberAt<quint32>(element, 0);
+        const qint64 keyBegin = at + bolt::numberAt<quint32>(element, 4);
+        const qint64 valueBegin = keyBegin + bolt::numberAt<quint32>(element, 8);
+        const qint64 end = valueBegin + bolt::numberAt<quint32>(element, 12);
+        const bool isBucket = flags == bolt::bucketFlag;
+        const bool fits = flags <= bolt::bucketFlag && keyBegin >= formerEnd && valueBegin > keyBegin &&
+                          end <= extent && (!isBucket || end - valueBegin >= bolt::bucketHeadSize);
+        if (!fits || keyBegin != formerEnd)
+            note(damageOf(element, "an item lies outside of its place", leaf.offset + at));
+        if (!fits)
+            continue;
+        if (end > page.size()) {
+            note({PageDamage::Kind::Lost, "a page is cut off", leaf.offset});
+            return;
+        }
+        formerEnd = end;
+        BoltReader::Item &item = leaf.items.emplace_back();
+        item.key = page.sliced(keyBegin, valueBegin - keyBegin);
+        item.value = page.sliced(valueBegin, end - valueBegin);
+        item.valueOffset = leaf.offset + valueBegin;
+        if (isBucket)
+            item.bucket = {.rootPage = bolt::numberAt<quint64>(item.value, 0),
+                           .offset = item.valueOffset + bolt::bucketHeadSize,
+                           .size = item.value.size() - bolt::bucketHeadSize};
+    }
+    if (!areZeros(clipped(page, formerEnd, formerEnd + bolt::elementSize)))
+        note({PageDamage::Kind::Changed, "bytes follow the last item of a page", leaf.offset});
+    if (leaf.firstKey.isEmpty() || (!leaf.items.empty() && leaf.items.front().key == leaf.firstKey))
+        return;
+    const bool isZeroed = !leaf.items.empty() && leaf.zeroedBytesOf(leaf.items.front().key) > 0;
+    note({isZeroed ? PageDamage::Kind::Lost : PageDamage::Kind::Misplaced,
+          "a page does not begin as its branch says", leaf.offset});
+}
+
+struct WaitingPage
+{
+    quint64 id = 0;
+    QByteArray firstKey = {};
+    std::optional<PageDamage> damage = {}; ///< instead of the page
+};
+
+/// Adds the children of a branch, the first one last. `branch.bytes` have a head at least.
+void addChildren(const BoltSalvager::Leaf &branch, qint64 extent, std::vector<WaitingPage> &waiting)
+{
+    const QByteArrayView page = branch.bytes;
+    const auto before = qsizetype(waiting.size());
+    const qint64 elementsEnd = bolt::pageHeadSize + bolt::elementSize * bolt::numberAt<quint16>(page, 10);
+    std::optional<PageDamage> flaw; // of the keys; all children are reached in spite of it
+    qint64 formerEnd = elementsEnd;
+    if (elementsEnd == bolt::pageHeadSize || elementsEnd > extent) {
+        const PageDamage damage{.what = "a branch has no children, or more than room",
+                                .offset = branch.offset};
+        waiting.push_back({.damage = damage});
+        return;
+    }
+    for (qint64 at = bolt::pageHeadSize; at < elementsEnd; at += bolt::elementSize) {
+        const QByteArrayView element = clipped(page, at, at + bolt::elementSize);
+        if (element.size() < bolt::elementSize || areZeros(element)) {
+            if (qsizetype(waiting.size()) == before || !waiting.back().damage)
+                waiting.push_back({.damage = damageOf(element, "a part of a branch is lost", branch.offset)});
+            continue;
+        }
+        const qint64 begin = at + bolt::numberAt<quint32>(element, 0);
+        const qint64 end = begin + bolt::numberAt<quint32>(element, 4);
+        const bool followsChild = qsizetype(waiting.size()) == before || !waiting.back().damage;
+        WaitingPage &child = waiting.emplace_back(WaitingPage{.id = bolt::numberAt<quint64>(element, 8)});
+        if (begin == at && end == at) // it has no key to compare
+            continue;
+        if (begin < formerEnd || end > extent || (followsChild && begin != formerEnd)) {
+            flaw = {PageDamage::Kind::Changed, "a key of a branch lies outside of its place", branch.offset};
+            continue;
+        }
+        formerEnd = end;
+        const QByteArrayView key = clipped(page, begin, end);
+        const qint64 zeroed = end - begin - key.size() + branch.zeroedBytesOf(key);
+        if (zeroed == 0)
+            child.firstKey = key.toByteArray();
+        else if (zeroed > 8 && !flaw) // a revision ends with eight zeros, which may begin a sector
+            flaw = {PageDamage::Kind::Lost, "keys of a branch are lost", branch.offset, false};
+    }
+    WaitingPage &first = waiting[size_t(before)];
+    if (first.firstKey.isEmpty())
+        first.firstKey = branch.firstKey.toByteArray();
+    else if (!branch.firstKey.isEmpty() && branch.firstKey != QByteArrayView(first.firstKey) && !flaw)
+        flaw = {PageDamage::Kind::Misplaced, "a page does not begin as its branch says", branch.offset};
+    std::reverse(waiting.begin() + before, waiting.end());
+    if (flaw)
+        waiting.push_back({.damage = flaw});
+}
+
+} // namespace
+
+qint64 BoltSalvager::Leaf::zeroedBytesOf(QByteArrayView part) const
+{
+    if (part.isEmpty())
+        return 0;
+    const qint64 begin = part.data() - bytes.data();
+    qint64 zeroed = 0;
+    for (qint64 sector = begin - (offset + begin) % sectorSize; sector < begin + part.size();
+         sector += sectorSize) {
+        if (areZeros(clipped(bytes, sector, sector + sectorSize)))
+            zeroed += clipped(part, sector - begin, sector - begin + sectorSize).size();
+    }
+    return zeroed;
+}
+
+bool BoltSalvager::Leaf::hasAlignedZeros(QByteArrayView part) const
+{
+    constexpr qint64 slack = 3;     // the bytes beside a lost sector may be zeros by chance
+    constexpr qint64 shortest = 16; // many values end with a few zeros, though no text does
+    const qint64 begin = part.data() - bytes.data();
+    const auto isOfText = [](char byte) { return uchar(byte) >= '\t'; };
+    const auto isZeroSector = [&](qint64 at) {
+        return at < part.size() && areZeros(clipped(bytes, begin + at, begin + at + sectorSize));
+    };
+    for (qint64 at = (sectorSize - (offset + begin) % sectorSize) % sectorSize; at < part.size();
+         at += sectorSize) {
+        const qint64 first = at;
+        while (isZeroSector(at))
+            at += sectorSize;
+        if (at == first)
+            continue;
+        const bool isLong = clipped(part, first, at).size() >= shortest;
+        if ((isLong || (first > 0 && std::ranges::all_of(part.first(first), isOfText))) &&
+            (first == 0 || !areZeros(clipped(part, first - slack, first))) &&
+            (at >= part.size() || !areZeros(clipped(part, at, at + slack))))
+            return true;
+    }
+    return false;
+}
+
+std::optional<qint64> BoltSalvager::guessPageSize(const RawFile &file)
+{
+    constexpr qint64 samples = 4'096;
+    constexpr qint64 largestInUse = 65'536;
+    FileWindow window(file);
+    std::optional<qint64> best;
+    qint64 mostFound = 0;
+    for (qint64 size = bolt::smallestPage; size <= largestInUse; size *= 2) {
+        const qint64 pages = file.size() / size;
+        qint64 found = 0;
+        for (qint64 id = 2; id < pages; id += id < samples ? 1 : (pages / samples) | 1)
+            found += isPageHead(window.bytes(id * size, bolt::pageHeadSize), quint64(id)) ? 1 : 0;
+        if (found > mostFound) {
+            mostFound = found;
+            best = size;
+        }
+    }
+    return best;
+}
+
+BoltSalvager::BoltSalvager(const RawFile &file, const bolt::Meta &meta, BoltReader::Progress progress)
+    : m_file(file)
+    , m_window(file)
+    , m_progress(std::move(progress))
+    , m_pageSize(meta.pageSize)
+    , m_pages(meta.pages)
+    , m_isRead(std::min(m_pages, quint64((file.size() + m_pageSize - 1) / m_pageSize)))
+{
+}
+
+std::optional<QByteArrayView> BoltSalvager::bytes(qint64 offset, qint64 size)
+{
+    // The second try does not read ahead, where a bad sector of another page may be.
+    const std::optional<QByteArrayView> found = m_window.bytes(offset, size);
+    return found ? found : m_window.bytes(offset, size);
+}
+
+std::optional<PageDamage> BoltSalvager::readPage(quint64 id, QByteArrayView &page)
+{
+    using enum Damage::Kind;
+    if (id < 2 || id >= m_pages)
+        return Damage{Changed, "a pointer leads to no page"};
+    const qint64 offset = qint64(id) * m_pageSize;
+    const qint64 rest = m_file.size() - offset;
+    if (rest < bolt::pageHeadSize)
+        return Damage{Lost, "a page lies beyond the end of the file", offset};
+    if (isRead(id))
+        return Damage{Misplaced, "a page is used twice", offset};
+    const std::optional<QByteArrayView> head = bytes(offset, std::min(m_pageSize, rest));
+    if (!head)
+        return Damage{Lost, "the disk does not deliver a page", offset};
+    if (!isPageHead(head, id))
+        return damageOf(head->first(bolt::pageHeadSize), "a page has a wrong head", offset);
+    const qint64 extent = extentOf(*head, m_pageSize);
+    const quint64 end = id + quint64(extent / m_pageSize);
+    if (end > m_pages || extent > bolt::largestExtent)
+        return Damage{Changed, "a page is too long", offset};
+    for (quint64 part = id; part < std::min<quint64>(end, m_isRead.size()); ++part) {
+        if (m_isRead[part])
+            return Damage{Misplaced, "a page is used twice", offset};
+        m_isRead[part] = true;
+    }
+    const std::optional<QByteArrayView> whole = bytes(offset, std::min(extent, rest));
+    if (!whole)
+        return Damage{Lost, "the disk does not deliver a page", offset};
+    page = *whole;
+    m_bytesRead += page.size();
+    return std::nullopt;
+}
+
+bool BoltSalvager::walk(const BoltReader::Bucket &bucket, const Visitor &visit)
+{
+    Leaf leaf;
+    if (bucket.rootPage == 0) {
+        leaf.offset = bucket.offset;
+        leaf.bytes = bytes(bucket.offset, bucket.size).value_or(QByteArrayView());
+        if (leaf.bytes.size() >= bolt::pageHeadSize &&
+            bolt::numberAt<quint16>(leaf.bytes, 8) == bolt::leafFlag)
+            readItems(leaf, bucket.size);
+        else
+            leaf.damage =
+                damageOf(clipped(leaf.bytes, 0, bolt::pageHeadSize), "a bucket has no page", bucket.offset);
+        visit(leaf);
+        return m_progress(m_bytesRead);
+    }
+    std::vector<WaitingPage> waiting{{.id = bucket.rootPage}}; // the next is last
+    while (!waiting.empty()) {
+        const WaitingPage next = std::move(waiting.back());
+        waiting.pop_back();
+        leaf.items.clear();
+        leaf.bytes = {};
+        leaf.firstKey = next.firstKey;
+        leaf.damage = next.damage ? next.damage : readPage(next.id, leaf.bytes);
+        leaf.offset = leaf.damage ? leaf.damage->offset : qint64(next.id) * m_pageSize;
+        if (!m_progress(m_bytesRead))
+            return false;
+        if (!leaf.damage && bolt::numberAt<quint16>(leaf.bytes, 8) == bolt::branchFlag) {
+            addChildren(leaf, extentOf(leaf.bytes, m_pageSize), waiting);
+            continue;
+        }
+        if (!leaf.damage)
+            readItems(leaf, extentOf(leaf.bytes, m_pageSize));
+        visit(leaf);
+    }
+    return true;
+}
+
+bool BoltSalvager::walkLoose(const Visitor &visit)
+{
+    Leaf leaf;
+    for (quint64 id = 2; qint64(id) * m_pageSize < m_file.size(); ++id) {
+        leaf.offset = qint64(id) * m_pageSize;
+        if (!m_progress(leaf.offset))
+            return false;
+        const auto head = isRead(id) ? std::nullopt : bytes(leaf.offset, bolt::pageHeadSize);
+        if (!isPageHead(head, id) || bolt::numberAt<quint16>(*head, 8) != bolt::leafFlag)
+            continue;
+        // The overflow of a freed page may have been used again. Then the page ends there.
+        const qint64 extent = extentOf(*head, m_pageSize);
+        const qint64 most = std::min({extent, bolt::largestExtent, m_file.size() - leaf.offset});
+        qint64 size = m_pageSize;
+        for (; size < most && !isRead(id + 1) &&
+               !isPageHead(bytes(leaf.offset + size, bolt::pageHeadSize), id + 1);
+             size += m_pageSize)
+            ++id;
+        const std::optional<QByteArrayView> page = bytes(leaf.offset, std::min(size, most));
+        if (!page)
+            continue;
+        leaf.bytes = *page;
+        leaf.items.clear();
+        leaf.damage.reset();
+        readItems(leaf, extent);
+        visit(leaf);
+    }
+    return true;
+}
+
+} // namespace etcdscope

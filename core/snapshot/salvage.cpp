@@ -1,0 +1,330 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/snapshot/salvage.h"
+
+#include "core/snapshot/boltlayout.h"
+#include "core/snapshot/boltsalvager.h"
+#include "core/snapshot/snapshotcontents.h"
+#include "core/snapshot/treesurvey.h"
+#include "core/store/snapshotstream.h"
+
+#include <openssl/evp.h>
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <memory>
+#include <span>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr size_t maxGaps = 1'000;
+constexpr qint64 salvagePieceSize = 256 * 1024;
+
+bool checksumFits(const RawFile &file, SnapshotProgress &progress)
+{
+    const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> hash(EVP_MD_CTX_new(), EVP_MD_CTX_free);
+    if (!hash || EVP_DigestInit_ex(hash.get(), EVP_sha256(), nullptr) != 1)
+        return false;
+    FileWindow window(file);
+    const qint64 end = file.size() - SnapshotStream::checksumSize;
+    for (qint64 offset = 0; offset < end; offset += salvagePieceSize) {
+        const auto piece = window.bytes(offset, std::min(salvagePieceSize, end - offset));
+        if (!piece || progress.isCancelled)
+            return false;
+        EVP_DigestUpdate(hash.get(), piece->data(), size_t(piece->size()));
+        progress.done = offset;
+    }
+    std::array<char, SnapshotStream::checksumSize> found{};
+    return EVP_DigestFinal_ex(hash.get(), reinterpret_cast<uchar *>(found.data()), nullptr) == 1 &&
+           window.bytes(end, SnapshotStream::checksumSize) == QByteArrayView(found.data(), found.size());
+}
+
+/// Where the zeros begin with which the first `end` bytes of the file end.
+qint64 startOfLastZeros(const RawFile &file, qint64 end, const SnapshotProgress &progress)
+{
+    FileWindow window(file);
+    while (end > 0 && !progress.isCancelled) {
+        const qint64 size = std::min(salvagePieceSize, end);
+        const QByteArrayView piece = window.bytes(end - size, size).value_or(QByteArrayView());
+        const auto last = std::find_if(piece.rbegin(), piece.rend(), [](char byte) { return byte != '\0'; });
+        if (last != piece.rend())
+            return end - (last - piece.rbegin());
+        end -= size;
+    }
+    return end;
+}
+
+/// One reading of a file that may be damaged.
+class Salvage final
+{
+public:
+    Salvage(SnapshotContents &contents, SnapshotProgress &progress)
+        : m_contents(contents)
+        , m_file(contents.file)
+        , m_progress(progress)
+        , m_loss(contents.facts.loss.value_or(DatabaseLoss()))
+        , m_isPackingDamaged(contents.facts.loss.has_value())
+    {
+    }
+
+    std::optional<SnapshotFault> run()
+    {
+        if (auto fault = readBetterTree())
+            return fault;
+        TreeSurvey::Findings &findings = m_survey->findings;
+        const bool hasChecksum = m_loss.missingBytes == 0 && m_contents.hasChecksum();
+        m_loss.usesOlderMeta = m_loss.usesOlderMeta && !hasChecksum; // a snapshot's two name one tree
+
+        // Lost pages explain a checksum that differs. That of a file that looks whole is compared after the
+        // opening, unless somebody asks for one kind of keys.
+        const bool isAsked = m_contents.facts.choice.keys != RecoveryChoice::Keys::Best;
+        if (hasChecksum && !findings.hasLost && (looksDamaged() || isAsked)) {
+            if (!checksumFits(m_file, m_progress)) {
+                if (!findings.hasAlignedZeros)
+                    noteGarbled(QStringLiteral("the SHA-256 of the snapshot differs"));
+            } else if (!readIntactDatabase(m_contents, m_progress)) {
+                m_contents.facts.loss.reset();
+                return std::nullopt;
+            }
+        }
+
+        if (m_contents.facts.choice.readsLoosePages && !findings.holes.empty()) {
+            m_progress.total = m_file.size();
+            if (!m_survey->readLoosePages())
+                return SnapshotFault{SnapshotFault::Kind::Cancelled};
+        }
+        m_survey->moveTo(m_contents);
+        if (!m_contents.order.build(m_progress.isCancelled))
+            return SnapshotFault{SnapshotFault::Kind::Cancelled};
+        if (!hasChecksum || looksDamaged())
+            checkHistories();
+        if (looksDamaged())
+            m_contents.facts.loss = finishLoss();
+        if (m_progress.isCancelled)
+            return SnapshotFault{SnapshotFault::Kind::Cancelled};
+        return std::nullopt;
+    }
+
+private:
+    [[nodiscard]] bool looksDamaged() const
+    {
+        const TreeSurvey::Findings &findings = m_survey->findings;
+        return m_isPackingDamaged || m_loss.isGarbled || m_loss.missingBytes > 0 || findings.hasDamage() ||
+               findings.hasAlignedZeros;
+    }
+
+    void noteGarbled(const QString &detail)
+    {
+        m_loss.isGarbled = true;
+        if (m_survey->findings.detail.isEmpty())
+            m_survey->findings.detail = detail;
+    }
+
+    std::optional<SnapshotFault> readBetterTree()
+    {
+        FileWindow window(m_file);
+        std::array<bolt::Meta, 2> metas = bolt::metasOf(window);
+        for (bolt::Meta &meta : metas)
+            meta.isIntact = meta.isIntact && meta.pages <= bolt::mostPages && meta.rootPage < bolt::mostPages;
+        auto &[newer, older] = metas;
+        if (!newer.isIntact) {
+            const std::optional<qint64> pageSize = BoltSalvager::guessPageSize(m_file);
+            if (!pageSize && !newer.hasMagic)
+                return SnapshotFault{SnapshotFault::Kind::NoDatabase};
+            newer = {.pageSize = pageSize.value_or(bolt::usualPage)};
+            newer.pages = quint64(m_file.size() / newer.pageSize);
+            older = {};
+        }
+        const qint64 size = qint64(newer.pages) * newer.pageSize;
+        m_loss.missingBytes = std::max<qint64>(0, size - m_file.size());
+        m_progress.total = std::min(size, m_file.size());
+
+        m_survey = std::make_unique<TreeSurvey>(m_file, newer, m_progress);
+        if (auto fault = m_survey->read())
+            return fault;
+        if (!older.isIntact) {
+            noteBadMetas(window, newer);
+            return std::nullopt;
+        }
+        const TreeSurvey::Findings &first = m_survey->findings;
+        if (older.rootPage == newer.rootPage || (first.holes.empty() && !first.isMetaDamaged()))
+            return std::nullopt;
+
+        // A commit that has not reached the disk as a whole leaves the tree before it. But the next commit
+        // may have used the pages of that tree again, which the survey shows as misplaced ones.
+        auto other = std::make_unique<TreeSurvey>(m_file, older, m_progress);
+        if (other->read() || !(rankOf(other->findings) < rankOf(first)))
+            return std::nullopt;
+        TreeSurvey::Findings &second = other->findings;
+        second.hasLost = true; // at least the last commit
+        second.hasChanged = second.hasChanged || first.hasChanged;
+        second.badPages = std::max(second.badPages, first.badPages);
+        second.detail = first.detail;
+        m_loss.usesOlderMeta = true;
+        m_survey = std::move(other);
+        return std::nullopt;
+    }
+
+    /// The tree with the smaller rank has more that is certain.
+    static std::tuple<qint64, bool, bool> rankOf(const TreeSurvey::Findings &findings)
+    {
+        const bool hasNoCertain = findings.isEndLost() || findings.hasChanged || findings.hasMisplaced;
+        return {hasNoCertain ? TreeSurvey::noEnd.first : findings.uncertainUpTo(), findings.isMetaDamaged(),
+                !findings.holes.empty()};
+    }
+
+    /// Nothing tells whether a meta page that is lost was the newer one.
+    void noteBadMetas(FileWindow &window, const bolt::Meta &left)
+    {
+        using enum BoltSalvager::Damage::Kind;
+        m_loss.usesOlderMeta = left.isIntact;
+        int lost = 0;
+        for (const qint64 offset : {qint64(0), left.pageSize}) {
+            const QByteArrayView meta = window.bytes(offset, 80).value_or(QByteArrayView());
+            if (std::ranges::all_of(meta, [](char byte) { return byte == '\0'; })) {
+                m_survey->findings.note({Lost, "a meta page is lost", offset});
+                ++lost;
+            }
+        }
+        if (lost < (left.isIntact ? 1 : 2)) {
+            ++m_survey->findings.badPages;
+            noteGarbled(QStringLiteral("a meta page has a wrong checksum"));
+        }
+    }
+
+    /// Holds each version against the former one of its key, where no gap and no compaction lies between.
+    void checkHistories()
+    {
+        constexpr size_t ahead = 16;
+        TreeSurvey::Findings &findings = m_survey->findings;
+        if (findings.isEndLost() || findings.isMetaDamaged())
+            return;
+        const VersionLog &log = m_contents.log;
+        const qint64 lastLost = findings.holes.empty() ? -1 : findings.holes.back().lastRevision();
+        const DatabaseLoss holes{.doubted = rangesOf(findings.holes, {})};
+        const std::span<const KeyOrder::Life> lives = m_contents.order.within(KeyRange::all());
+        StoredVersion former;
+        for (size_t i = 0; i < lives.size() && !m_progress.isCancelled; ++i) {
+            if (i + 2 * ahead < lives.size()) { // by key, the versions lie scattered in memory
+                log.expectAddress(lives[i + 2 * ahead].number);
+                log.expectKey(lives[i + ahead].number);
+            }
+            const StoredVersion version = log.at(lives[i].number);
+            if (former.key != version.key)
+                former = {};
+            // Another program may have written the mark of a compaction without removing anything.
+            if (former.modRevision > 0 && version.modRevision <= findings.finishedCompaction &&
+                holes.isCertain(former.modRevision))
+                findings.finishedCompaction = 0;
+            // A deletion ends with the name of its key, so lost bytes can turn it into that of another.
+            const bool mustFollow =
+                former.modRevision > lastLost || (version.isDelete() && version.key.endsWith('\0'));
+            if (version.modRevision > m_contents.facts.compacted.value && mustFollow &&
+                !follows(version, former))
+                noteGarbled(
+                    QStringLiteral("the version of a key at revision %1 does not follow the former one")
+                        .arg(version.modRevision));
+            former = version;
+        }
+    }
+
+    /// `former` counts as a deletion if the key had no version.
+    static bool follows(const StoredVersion &version, const StoredVersion &former)
+    {
+        if (version.isDelete())
+            return !former.isDelete();
+        return version.version == former.version + 1 &&
+               version.createRevision == (former.isDelete() ? version.modRevision : former.createRevision);
+    }
+
+    /// The revisions of these holes and these single ones, in order and apart.
+    [[nodiscard]] std::vector<DatabaseLoss::Gap> rangesOf(const std::vector<TreeSurvey::Hole> &holes,
+                                                          const std::vector<qint64> &singles) const
+    {
+        std::vector<DatabaseLoss::Gap> all;
+        all.reserve(holes.size() + singles.size());
+        for (const TreeSurvey::Hole &hole : holes) {
+            const qint64 first = hole.begin.first;
+            const qint64 last = hole.end == TreeSurvey::noEnd
+                                    ? std::max(first, m_contents.facts.position.value)
+                                    : hole.lastRevision();
+            all.push_back({std::min(first, last), last});
+        }
+        for (const qint64 revision : singles)
+            all.push_back({revision, revision});
+        std::ranges::sort(all, {}, &DatabaseLoss::Gap::first);
+        std::vector<DatabaseLoss::Gap> apart;
+        for (const DatabaseLoss::Gap &gap : all) {
+            if (apart.empty() || gap.first > apart.back().last + 1)
+                apart.push_back(gap);
+            apart.back().last = std::max(apart.back().last, gap.last);
+        }
+        return apart;
+    }
+
+    /// A download into a file of the full size leaves zeros from any byte on, not only from a sector.
+    void doubtValueAtLastZeros()
+    {
+        const PageUse &pages = m_contents.pages;
+        const qint64 zeros = startOfLastZeros(m_file, pages.allBytes, m_progress);
+        std::vector<qint64> &zeroed = m_survey->findings.zeroed;
+        if (pages.allBytes - zeros < pages.pageSize)
+            return;
+        for (VersionNumber number = 0; number < m_contents.log.size(); ++number) {
+            const StoredVersion version = m_contents.log.at(number);
+            if (version.valueOffset <= zeros && version.valueOffset + version.valueSize > zeros &&
+                std::ranges::find(zeroed, version.modRevision) == zeroed.end())
+                zeroed.push_back(version.modRevision);
+        }
+    }
+
+    DatabaseLoss finishLoss()
+    {
+        doubtValueAtLastZeros();
+        const TreeSurvey::Findings &findings = m_survey->findings;
+        DatabaseLoss loss = m_loss;
+        loss.isGarbled = loss.isGarbled || findings.hasChanged || findings.hasMisplaced;
+        loss.isEndLost = findings.isEndLost();
+        loss.uncertainUpTo =
+            loss.isGarbled || loss.isEndLost ? m_contents.facts.position.value : findings.uncertainUpTo();
+        loss.gaps = rangesOf(findings.holes, {});
+        loss.gaps.resize(std::min(loss.gaps.size(), maxGaps));
+        loss.doubted = rangesOf(findings.holes, findings.zeroed);
+        std::erase_if(loss.doubted, [&loss](const DatabaseLoss::Gap &gap) {
+            return loss.isEndLost || gap.last <= loss.uncertainUpTo;
+        });
+        loss.zeroedValues = qint64(findings.zeroed.size());
+        loss.badPages = findings.badPages;
+        loss.looseVersions = findings.looseVersions;
+        loss.damagedBuckets = findings.damagedBuckets;
+        if (loss.detail.isEmpty() && loss.missingBytes > 0)
+            loss.detail =
+                QStringLiteral("%1 of %2 bytes").arg(m_file.size()).arg(m_file.size() + loss.missingBytes);
+        if (loss.detail.isEmpty())
+            loss.detail = findings.hasDamage() || loss.isGarbled
+                              ? findings.detail
+                              : QStringLiteral("a value has a sector of zeros");
+        return loss;
+    }
+
+    SnapshotContents &m_contents;
+    const RawFile &m_file;
+    SnapshotProgress &m_progress;
+    DatabaseLoss m_loss;
+    const bool m_isPackingDamaged;
+    std::unique_ptr<TreeSurvey> m_survey;
+};
+
+} // namespace
+
+std::optional<SnapshotFault> salvageDatabase(SnapshotContents &contents, SnapshotProgress &progress)
+{
+    return Salvage(contents, progress).run();
+}
+
+} // namespace etcdscope
