@@ -99,6 +99,17 @@ void readItems(BoltSalvager::Leaf &leaf, qint64 extent)
           "a page does not begin as its branch says", leaf.offset});
 }
 
+/// Where the write of an overflow page was lost, the page that was there before may still be.
+void cutAtOlderPage(BoltSalvager::Leaf &leaf, qint64 pageSize)
+{
+    for (qint64 at = pageSize; at + bolt::pageHeadSize <= leaf.bytes.size(); at += pageSize) {
+        if (isPageHead(leaf.bytes.sliced(at), quint64((leaf.offset + at) / pageSize))) {
+            leaf.bytes = leaf.bytes.first(at);
+            leaf.damage = {PageDamage::Kind::Misplaced, "a page lies inside another", leaf.offset + at};
+        }
+    }
+}
+
 struct WaitingPage
 {
     quint64 id = 0;
@@ -296,8 +307,10 @@ bool BoltSalvager::walk(const BoltReader::Bucket &bucket, const Visitor &visit)
             addChildren(leaf, extentOf(leaf.bytes, m_pageSize), waiting);
             continue;
         }
-        if (!leaf.damage)
+        if (!leaf.damage) {
+            cutAtOlderPage(leaf, m_pageSize);
             readItems(leaf, extentOf(leaf.bytes, m_pageSize));
+        }
         visit(leaf);
     }
     return true;

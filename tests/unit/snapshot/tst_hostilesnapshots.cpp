@@ -289,6 +289,9 @@ private slots:
         row("a leaf of the compacted history", zeroed(3), false, "/changed/new/old", "");
         row("that, and a stale page", zeroed(3), true, "/changed/new/old", "/compacted/large");
         row("the overflow of a value", zeroed(4), false, "/changed/new/old", "/large");
+        row("an old page in that place",
+            compacted().replace(4 * B::pageSize, 10, B::little<quint64>(4) + B::little<quint16>(2)), false,
+            "", "/changed/new/old");
         row("a later leaf", zeroed(5), false, "/changed/new", "/large/old");
         row("the last leaf", zeroed(6), false, "", "/changed/large/old");
         row("the root", compacted().chopped(B::pageSize), false, "", "");
