@@ -9,6 +9,8 @@ etcdscope_room(
   childprocess.cpp
   childprocess.h
   chained.h
+  crc32c.cpp
+  crc32c.h
   error.cpp
   error.h
   fileclaim.cpp

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/crc32c.h"
 #include "core/values/formats/formats.h"
 
 #include <QByteArrayList>
@@ -150,13 +151,7 @@ constexpr QByteArrayView snappyMagic("\xff\x06\0\0sNaPpY", 10);
 
 quint32 snappyChecksum(QByteArrayView bytes)
 {
-    quint32 crc = ~0U; // CRC-32C
-    for (const char byte : bytes) {
-        crc ^= uchar(byte);
-        for (int bit = 0; bit < 8; ++bit)
-            crc = crc >> 1 ^ (crc & 1) * 0x82f63b78;
-    }
-    return std::rotr(~crc, 15) + 0xa282ead8;
+    return std::rotr(crc32c(bytes), 15) + 0xa282ead8;
 }
 
 QByteArray snappyBlock(Coding &coding, QByteArrayView block, qsizetype offset)
