@@ -57,10 +57,17 @@ struct LoggedRequest
         std::vector<Comparison> comparisons = {};
         std::vector<Step> success = {};
         std::vector<Step> failure = {};
+        qint64 valueOffset = 0; ///< where `value` begins in the data of the entry
+    };
+    struct Checkpoint
+    {
+        qint64 lease = 0;
+        qint64 secondsLeft = 0;
     };
 
     Kind kind = Kind::Unknown;
-    QByteArray name = {}; ///< for scripts: "put", "delete", "txn", "lease-grant", "user-add", …
+    /// For scripts: "put", "delete", "txn", "lease-grant", "user-add", … docs/command-line.md lists them.
+    QByteArray name = {};
     QByteArray user = {}; ///< empty = authentication was off, or etcd itself asked
     qint64 authRevision = 0;
     qint64 size = 0; ///< bytes of the entry
@@ -70,6 +77,12 @@ struct LoggedRequest
     qint64 number = 0;       ///< the seconds of a lease, the revision of a compaction
     quint64 memberId = 0;    ///< of an alarm or a change of members
     QByteArray subject = {}; ///< the user, role, alarm, member, version or v2 path that it is about
+    /// The role that a user gets or loses, the key of a permission, a member's URLs, the value of a v2 key.
+    QByteArray detail = {};
+    std::vector<Checkpoint> checkpoints = {};
+
+    /// The ranges, puts and deletes of the request, from all branches, in their order. They point into it.
+    [[nodiscard]] std::vector<const Step *> keySteps() const;
 };
 
 /// Any bytes are safe to pass.

@@ -16,9 +16,10 @@ function(etcdscope_sanitized_sources room)
   set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${room} SKIP_AUTOGEN ON)
 endfunction()
 
-etcdscope_sanitized_sources(base error printable steadytime threadclock utf8 wholefile)
+etcdscope_sanitized_sources(base crc32c error printable steadytime threadclock utf8 wholefile)
 etcdscope_sanitized_sources(cluster metrics)
 etcdscope_sanitized_sources(commands quoting txnsource)
+etcdscope_sanitized_sources(datadir loggedrequest logrecord raftlog raftlogbuilder segmentscan)
 etcdscope_sanitized_sources(edit journal savedwork secretfilter stage/stagedchange write writeaheadfile)
 etcdscope_sanitized_sources(keys decodedkey fuzzypattern indexfile indexwalk keyblock keychanges keycursor keyindex
                             keymatcher keytree)
@@ -36,7 +37,8 @@ etcdscope_sanitized_sources(
   queryparser querysyntax querytally querytext querytree textpattern)
 etcdscope_sanitized_sources(rpc gatewayjson status)
 etcdscope_sanitized_sources(snapshot boltreader keyorder packedreader packedsnapshot packedstream rawfile scratchfile
-                            snapshotcontents snapshotreader storedrecords versionlog)
+                            snapshotcontents snapshotreader storedrecords versionlog boltlayout boltsalvager chosenkeys
+                            salvage snapshotrecords treesurvey)
 etcdscope_sanitized_sources(store)
 etcdscope_sanitized_sources(text)
 etcdscope_sanitized_sources(timeline savedtimeline)
@@ -72,6 +74,7 @@ foreach(
   fuzz/tst_mutatedqueries
   fuzz/tst_mutatedtext
   fuzz/tst_mutatedtextfiles
+  fuzz/tst_mutatedwal
   fuzz/tst_sanitizers
   unit/edit/tst_txnparser
   unit/kubernetes/tst_storedobject

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/requestfilter.h"
+
+#include "core/base/printable.h"
+#include "core/datadir/loggedrequest.h"
+#include "core/datadir/raftlog.h"
+#include "core/query/querymatcher.h"
+#include "core/query/verdictlogic.h"
+
+#include <QByteArray>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+bool isInRequestGroup(const LoggedRequest &request, RequestGroup group)
+{
+    using enum LoggedRequest::Kind;
+    const auto hasStep = [&request](LoggedRequest::Kind kind) {
+        return request.kind == kind ||
+               (request.kind == Txn &&
+                std::ranges::any_of(request.keySteps(), [kind](auto *step) { return step->kind == kind; }));
+    };
+    switch (group) {
+    case RequestGroup::All:
+        break;
+    case RequestGroup::Deletes:
+        return hasStep(Delete);
+    case RequestGroup::Writes:
+        return hasStep(Put);
+    case RequestGroup::Leases:
+        return request.kind == GrantLease || request.kind == RevokeLease || request.kind == CheckpointLeases;
+    case RequestGroup::Members:
+        return request.kind == Member || request.kind == Cluster || request.kind == Alarm ||
+               request.kind == NewLeader;
+    case RequestGroup::Access:
+        return request.kind == Access || request.kind == SignIn;
+    }
+    return true;
+}
+
+/// Judges requests in the order of the log.
+class LoggedRequestMatcher final
+{
+public:
+    LoggedRequestMatcher(const RequestFilter &filter, std::shared_ptr<std::atomic<bool>> isCancelled)
+        : m_filter(filter)
+        , m_matcher(filter.query, filter.rules, std::move(isCancelled))
+        , m_isPlain(filter.query.kind() == Query::Kind::Plain)
+        , m_needsValues(filter.query.needsValues())
+        , m_usesLease(filter.query.uses(QuerySubject::Kind::Lease))
+    {
+        if (m_isPlain && filter.query.text().pattern.kind == KeyPattern::Kind::Substring)
+            learnName(fromPrintable(filter.query.text().pattern.text));
+        else if (filter.query.kind() == Query::Kind::Condition)
+            learnLiterals(filter.query.root());
+    }
+
+    /// Takes note of the names that a request puts. Call it for those of other groups too.
+    void learnNames(const LoggedRequest &request)
+    {
+        if (m_filter.query.kind() == Query::Kind::Empty || m_nameBytes > maxNameBytes)
+            return;
+        for (const LoggedRequest::Step *step : request.keySteps()) {
+            if (step->kind == LoggedRequest::Kind::Put)
+                learnName(step->key);
+        }
+    }
+
+    QueryVerdict judge(const LoggedRequest &request)
+    {
+        using enum LoggedRequest::Kind;
+        if (m_filter.query.kind() == Query::Kind::Empty)
+            return QueryVerdict::Yes;
+        QueryVerdict verdict = m_isPlain ? judgeWords(request) : QueryVerdict::No;
+        if (request.kind == Range || request.kind == Put || request.kind == Delete || request.kind == Txn)
+            return verdict == QueryVerdict::Yes ? verdict : eitherVerdict(verdict, judgeStep(request.step));
+        if (request.kind == GrantLease || request.kind == RevokeLease)
+            verdict = eitherVerdict(verdict, judgeLease(request.lease));
+        for (const LoggedRequest::Checkpoint &checkpoint : request.checkpoints)
+            verdict = eitherVerdict(verdict, judgeLease(checkpoint.lease));
+        return verdict;
+    }
+
+private:
+    // So many names match that the query is no search for one key.
+    static constexpr qsizetype maxNameBytes = 16 << 20;
+
+    void learnLiterals(const QueryNode &node)
+    {
+        if (node.kind == QueryNode::Kind::Text || node.subject.kind == QuerySubject::Kind::Key)
+            learnName(fromPrintable(node.literal));
+        for (const QueryNode &child : node.children)
+            learnLiterals(child);
+    }
+
+    void learnName(const QByteArray &key)
+    {
+        constexpr qsizetype overhead = 96;
+        if (judgeName(key) == QueryVerdict::Yes && m_names.insert(key).second)
+            m_nameBytes += key.size() + overhead;
+    }
+
+    /// A request without a value does not match a condition on values, and that is no gap in the search.
+    QueryVerdict judgeName(QByteArrayView key)
+    {
+        const QueryVerdict verdict = m_matcher.peek({.key = key, .lease = 0, .isValueLost = true});
+        return verdict == QueryVerdict::LacksFact && (m_isPlain || m_needsValues) ? QueryVerdict::No
+                                                                                  : verdict;
+    }
+
+    QueryVerdict judgeWords(const LoggedRequest &request)
+    {
+        QueryVerdict verdict = QueryVerdict::No;
+        const bool hasV2Value = request.kind == LoggedRequest::Kind::V2;
+        for (const QByteArray &word :
+             {request.user, request.subject,
+              hasV2Value && !m_filter.query.text().inValues ? QByteArray() : request.detail,
+              request.memberId != 0 ? QByteArray::number(request.memberId, 16) : QByteArray()}) {
+            if (!word.isEmpty())
+                verdict = eitherVerdict(verdict, judgeName(word));
+        }
+        return verdict;
+    }
+
+    QueryVerdict judgeLease(qint64 lease)
+    {
+        if (m_isPlain)
+            return judgeName(QByteArray::number(quint64(lease), 16).rightJustified(16, '0'));
+        return verdictIf(m_usesLease && m_matcher.peek({.lease = lease}) == QueryVerdict::Yes);
+    }
+
+    QueryVerdict judgeStep(const LoggedRequest::Step &step)
+    {
+        using enum LoggedRequest::Kind;
+        if (step.kind == Txn)
+            return judgeTransaction(step);
+        if ((m_filter.group == RequestGroup::Deletes && step.kind != Delete) ||
+            (m_filter.group == RequestGroup::Writes && step.kind != Put))
+            return QueryVerdict::No;
+        if (step.kind == Put) {
+            return m_matcher.peek(
+                {.key = step.key,
+                 .value = step.keepsValue ? std::nullopt : std::optional(QByteArrayView(step.value)),
+                 .lease = step.keepsLease ? KeyLease::unknown() : KeyLease(step.lease)});
+        }
+        if (step.kind == Delete && !step.rangeEnd.isEmpty()) {
+            const auto inside = m_names.lower_bound(step.key);
+            if (inside != m_names.end() && (step.rangeEnd == QByteArray(1, '\0') || *inside < step.rangeEnd))
+                return QueryVerdict::Yes;
+        }
+        return judgeName(step.key);
+    }
+
+    QueryVerdict judgeTransaction(const LoggedRequest::Step &step)
+    {
+        QueryVerdict verdict = QueryVerdict::No;
+        for (const auto *branch : {&step.success, &step.failure}) {
+            for (auto inner = branch->begin(); inner != branch->end() && verdict != QueryVerdict::Yes;
+                 ++inner)
+                verdict = eitherVerdict(verdict, judgeStep(*inner));
+        }
+        for (const LoggedRequest::Comparison &comparison : step.comparisons) {
+            if (m_filter.group == RequestGroup::All && verdict != QueryVerdict::Yes)
+                verdict = eitherVerdict(verdict, judgeName(comparison.key));
+        }
+        return verdict;
+    }
+
+    const RequestFilter &m_filter;
+    QueryMatcher m_matcher;
+    const bool m_isPlain;
+    const bool m_needsValues;
+    const bool m_usesLease;
+    std::set<QByteArray> m_names; // that match without a value
+    qsizetype m_nameBytes = 0;
+};
+
+} // namespace
+
+std::optional<FilteredRequests> filterRequests(const RaftLog &log, const RequestFilter &filter,
+                                               const std::shared_ptr<RequestFilterProgress> &progress)
+{
+    FilteredRequests found;
+    LoggedRequestMatcher matcher(filter, {progress, &progress->isCancelled});
+    RaftLog::Reader reader(log);
+    const bool takesAll = filter.takesAll();
+    const bool hasDeletes = filter.group == RequestGroup::All || filter.group == RequestGroup::Deletes;
+    const auto judge = [&](qsizetype row) -> std::optional<QueryVerdict> {
+        const std::optional<QByteArrayView> data = reader.dataOf(row);
+        const LoggedRequest request = data ? decodeRequest(*data, log.at(row).isConfChange) : LoggedRequest();
+        found.unreadable += int(request.kind == LoggedRequest::Kind::Unknown);
+        if (hasDeletes)
+            matcher.learnNames(request);
+        if (request.kind == LoggedRequest::Kind::Unknown || !isInRequestGroup(request, filter.group))
+            return std::nullopt;
+        return matcher.judge(request);
+    };
+    for (qsizetype row = 0; row < log.size() && !progress->isCancelled; ++row) {
+        const std::optional<QueryVerdict> verdict = takesAll ? QueryVerdict::Yes : judge(row);
+        if (verdict)
+            found.tally.count(*verdict);
+        if (verdict == QueryVerdict::Yes)
+            found.rows.push_back(quint32(row));
+        progress->rows.store(row + 1, std::memory_order_relaxed);
+        progress->matches.store(qint64(found.rows.size()), std::memory_order_relaxed);
+    }
+    if (progress->isCancelled)
+        return std::nullopt;
+    return found;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,348 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/segmentscan.h"
+
+#include "core/base/crc32c.h"
+#include "core/datadir/logrecord.h"
+#include "core/snapshot/rawfile.h"
+#include "core/snapshot/snapshotcontents.h"
+
+#include <QtEndian>
+
+#include <algorithm>
+#include <cstring>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qint64 logSectorBytes = 512;
+constexpr qint64 logChunkBytes = 128 * 1024;
+constexpr qint64 maxSegmentBytes = LogRecord::frameBytes << 32; // what an Anchor can point to
+constexpr qint64 logMetadataOffset = 16; // at most; it follows the checksum that begins a segment
+
+bool hasOnlyZeroBytes(QByteArrayView bytes)
+{
+    return bytes.isEmpty() ||
+           (bytes.front() == 0 && std::memcmp(bytes.data(), bytes.data() + 1, size_t(bytes.size() - 1)) == 0);
+}
+
+// No checksum covers the type of a record. These bounds tell a term or an index from the id of a member.
+bool isRaftTerm(quint64 number)
+{
+    return number > 0 && number < 1ULL << 40;
+}
+
+bool isRaftIndex(quint64 number)
+{
+    return number < 1ULL << 56;
+}
+
+} // namespace
+
+class SegmentScan::Scanner final
+{
+public:
+    Scanner(const RawFile &file, bool isLast, SnapshotProgress &progress, SegmentScan &scan)
+        : m_size(file.size())
+        , m_isLast(isLast)
+        , m_progress(progress)
+        , m_scan(scan)
+        , m_window(file)
+        , m_probe(file)
+        , m_searchBudget(8 * m_size + 16 * logChunkBytes)
+    {
+        // A segment gets its name only after its first records are on the disk.
+        m_scan.syncedOffset = logMetadataOffset;
+    }
+
+    void run()
+    {
+        while (m_offset < m_reported + logChunkBytes || reportProgress(m_offset)) {
+            const LogRecord record = LogRecord::read(m_window, m_size, m_offset);
+            const Problem problem = take(record);
+            if (problem == Problem::None) {
+                m_offset = record.end;
+            } else if (problem == Problem::Zero && m_offset > 0 && writtenEnd() <= m_offset) {
+                m_scan.checksumAfter = m_checksum;
+                break;
+            } else if (!passDamage(record, problem)) {
+                break;
+            }
+        }
+        m_scan.bytes = std::max(m_offset, m_writtenEnd.value_or(0));
+        m_scan.anchors.shrink_to_fit();
+        m_progress.done += m_size - m_reported;
+    }
+
+private:
+    enum class Problem { None, Zero, PastEnd, Frame, Checksum, Contents, Unreadable };
+    struct Resumption
+    {
+        qint64 offset = 0;
+        quint32 checksum = 0;
+    };
+
+    /// False if the work is cancelled.
+    bool reportProgress(qint64 offset)
+    {
+        if (offset > m_reported)
+            m_progress.done += offset - std::exchange(m_reported, offset);
+        return !m_progress.isCancelled;
+    }
+
+    Problem take(const LogRecord &record)
+    {
+        switch (record.status) {
+        case LogRecord::Status::Ok:
+            break;
+        case LogRecord::Status::Zero:
+            return Problem::Zero;
+        case LogRecord::Status::PastEnd:
+            return Problem::PastEnd;
+        case LogRecord::Status::Malformed:
+            return Problem::Frame;
+        case LogRecord::Status::Unreadable:
+            return Problem::Unreadable;
+        }
+        if (record.type == LogRecord::Type::Checksum) {
+            if (record.dataSize > 0)
+                return Problem::Contents;
+            if (m_offset == 0)
+                m_checksum = record.checksum;
+            return record.checksum == m_checksum ? Problem::None : Problem::Checksum;
+        }
+        const std::optional<QByteArrayView> bytes = m_window.bytes(record.dataOffset, record.dataSize);
+        if (!bytes)
+            return Problem::Unreadable;
+        m_computed = crc32c(*bytes, m_checksum);
+        if (m_computed != record.checksum)
+            return Problem::Checksum;
+        const qint64 synced = m_entryBeforeState;
+        const std::optional<LogRecordData> data = LogRecordData::read(*bytes);
+        if (!data || !takeData(record.type, *data))
+            return Problem::Contents;
+        // etcd writes entries, then a hard state, and waits for the disk before it writes anything else.
+        m_scan.syncedOffset = std::max(m_scan.syncedOffset, synced);
+        m_checksum = m_computed;
+        return Problem::None;
+    }
+
+    bool takeData(LogRecord::Type type, const LogRecordData &data)
+    {
+        const auto [first, second, third] = data.numbers;
+        switch (type) {
+        case LogRecord::Type::Entry:
+            if (first > 2 || !isRaftTerm(second) || third == 0 || !isRaftIndex(third) || data.bytesField == 3)
+                return false;
+            addEntry(qint64(third), qint64(second), first != 0);
+            return true;
+        case LogRecord::Type::HardState:
+            if (!isRaftTerm(first) || !isRaftIndex(third) || data.bytesField != 0)
+                return false;
+            m_scan.state = {qint64(first), qint64(third)};
+            m_entryBeforeState = m_lastEntry;
+            return true;
+        case LogRecord::Type::Snapshot:
+            if (!isRaftIndex(first) || (first == 0 ? second != 0 : !isRaftTerm(second)) || third != 0)
+                return false;
+            m_scan.events.push_back({.kind = Event::Kind::Snapshot,
+                                     .before = m_scan.state,
+                                     .index = qint64(first),
+                                     .term = qint64(second)});
+            return true;
+        case LogRecord::Type::Metadata:
+            if (m_offset > logMetadataOffset)
+                return m_scan.ids == std::pair(first, second);
+            m_scan.ids = {first, second};
+            m_scan.checksumBefore = m_checksum;
+            return true;
+        default:
+            return false;
+        }
+    }
+
+    void addEntry(qint64 index, qint64 term, bool isConfChange)
+    {
+        m_scan.anchors.push_back({quint32(m_offset / LogRecord::frameBytes), m_checksum});
+        m_lastEntry = m_offset;
+        if (!m_scan.events.empty()) {
+            Event &last = m_scan.events.back();
+            if (last.kind == Event::Kind::Entries && last.index + last.count == index && last.term == term &&
+                last.isConfChange == isConfChange) {
+                ++last.count;
+                return;
+            }
+        }
+        m_scan.events.push_back(
+            {.isConfChange = isConfChange, .before = m_scan.state, .index = index, .term = term, .count = 1});
+    }
+
+    /// Where the zeros begin with which etcd has filled the segment.
+    qint64 writtenEnd()
+    {
+        for (qint64 end = m_size; !m_writtenEnd; end -= logChunkBytes) {
+            const qint64 begin = std::max(m_offset, end - logChunkBytes);
+            const std::optional<QByteArrayView> bytes = m_probe.bytes(begin, end - begin);
+            if (!bytes || m_progress.isCancelled) {
+                m_writtenEnd = end;
+            } else if (!hasOnlyZeroBytes(*bytes)) {
+                const auto last = std::find_if(bytes->rbegin(), bytes->rend(), [](char c) { return c != 0; });
+                m_writtenEnd = end - (last - bytes->rbegin());
+            } else if (begin == m_offset) {
+                m_writtenEnd = begin;
+            }
+        }
+        return *m_writtenEnd;
+    }
+
+    /// The first `limit` stretches of sectors, or parts of sectors at either end, that have only zeros.
+    std::vector<RaftLogFault::Span> zeroSectors(qint64 begin, qint64 end, size_t limit)
+    {
+        std::vector<RaftLogFault::Span> spans;
+        while (begin < end && !m_progress.isCancelled) {
+            const qint64 size = std::min(logSectorBytes - begin % logSectorBytes, end - begin);
+            m_searchBudget -= size;
+            if (const auto bytes = m_probe.bytes(begin, size); bytes && hasOnlyZeroBytes(*bytes)) {
+                if (!spans.empty() && spans.back().offset + spans.back().bytes == begin)
+                    spans.back().bytes += size;
+                else
+                    spans.push_back({begin, size});
+            } else if (spans.size() == limit) {
+                break;
+            }
+            begin += size;
+        }
+        return spans;
+    }
+
+    /// etcd's own rule: a write is torn if it is in the last segment, and a sector of it is missing.
+    bool isTornForEtcd(const LogRecord &record, Problem problem)
+    {
+        if (!m_isLast)
+            return false;
+        if (problem == Problem::Frame || problem == Problem::Checksum)
+            return !zeroSectors(m_offset + LogRecord::frameBytes, record.end, 1).empty();
+        return problem == Problem::Zero || problem == Problem::PastEnd;
+    }
+
+    bool verifies(const Resumption &candidate)
+    {
+        m_searchBudget -= 64;
+        const LogRecord record = LogRecord::read(m_probe, m_size, candidate.offset);
+        if (record.status != LogRecord::Status::Ok || record.dataSize == 0)
+            return false;
+        m_searchBudget -= record.dataSize;
+        const std::optional<QByteArrayView> bytes = m_probe.bytes(record.dataOffset, record.dataSize);
+        return bytes && crc32c(*bytes, candidate.checksum) == record.checksum;
+    }
+
+    /// The checksum runs on from record to record. So a record verifies again once the head of the record
+    /// before it can be read, even if the data of that one is lost.
+    std::optional<Resumption> findResumption(const LogRecord &damaged, Problem problem)
+    {
+        if (problem == Problem::Checksum && verifies({damaged.end, m_computed})) // only its checksum was hit
+            return Resumption{damaged.end, m_computed};
+        for (qint64 offset = m_offset; offset < writtenEnd() && m_searchBudget > 0;
+             offset += LogRecord::frameBytes) {
+            if (offset % logChunkBytes == 0 && !reportProgress(offset))
+                break;
+            const LogRecord record = LogRecord::read(m_window, m_size, offset);
+            if (record.status == LogRecord::Status::Unreadable) // a failing disk takes long for each try
+                offset = (offset / logChunkBytes + 1) * logChunkBytes - LogRecord::frameBytes;
+            else if (record.status == LogRecord::Status::Ok && verifies({record.end, record.checksum}))
+                return Resumption{record.end, record.checksum};
+        }
+        return std::nullopt;
+    }
+
+    /// Other bytes than a frame and a head of etcd's form may be data, and so may be a password.
+    QByteArray headOf(const LogRecord &record)
+    {
+        const bool hasHead = record.status == LogRecord::Status::Ok;
+        const auto bytes =
+            m_probe.bytes(m_offset, hasHead ? record.dataOffset - m_offset : LogRecord::frameBytes);
+        if (!bytes)
+            return {};
+        const auto frame = qFromLittleEndian<quint64>(bytes->data());
+        const bool isFrame = (frame >> 24 & 0xffffffff) == 0 && ((frame >> 56 & 7) + frame) % 8 == 0;
+        return hasHead || isFrame ? bytes->toByteArray() : QByteArray();
+    }
+
+    RaftLogFault faultOf(const LogRecord &record, Problem problem, const std::optional<Resumption> &next)
+    {
+        using enum RaftLogFault::Kind;
+        RaftLogFault fault{.offset = m_offset, .head = headOf(record)};
+        fault.bytes = std::max<qint64>(std::max(writtenEnd(), next ? next->offset : 0) - m_offset, 0);
+        fault.damagedBytes = next ? next->offset - m_offset : fault.bytes;
+        fault.zeros = zeroSectors(m_offset, m_offset + fault.damagedBytes, 16);
+        fault.passesFileEnd = problem == Problem::PastEnd && record.end > 0;
+        if (problem == Problem::Zero) {
+            fault.detail = fault.bytes == 0 ? u"the segment is empty"_s : u"zeros in place of a record"_s;
+            fault.kind = fault.bytes == 0 && !m_isLast ? CutShort : Malformed;
+        } else if (problem == Problem::PastEnd) {
+            fault.detail = u"a record is longer than the rest of the file"_s;
+            fault.kind = next || m_isLast ? Malformed : CutShort;
+        } else if (problem == Problem::Checksum) {
+            fault.detail = u"crc mismatch"_s;
+            fault.kind = WrongChecksum;
+        } else if (problem == Problem::Unreadable) {
+            fault.detail = u"the file cannot be read here"_s;
+            fault.kind = Unreadable;
+        } else {
+            fault.detail = problem == Problem::Frame ? u"a record does not fit its frame"_s
+                                                     : u"a record does not fit its type"_s;
+        }
+        return fault;
+    }
+
+    /// False if nothing verifies after the damage.
+    bool passDamage(const LogRecord &record, Problem problem)
+    {
+        m_scan.events.push_back({.kind = Event::Kind::Damage,
+                                 .isTornForEtcd = isTornForEtcd(record, problem),
+                                 .before = m_scan.state,
+                                 .index = m_offset});
+        const std::optional<Resumption> next =
+            m_searchBudget > 0 ? findResumption(record, problem) : std::nullopt;
+        if (m_scan.faults.size() < maxFaults)
+            m_scan.faults.push_back(faultOf(record, problem, next));
+        if (next) {
+            m_offset = next->offset;
+            m_checksum = next->checksum;
+        }
+        return next.has_value();
+    }
+
+    const qint64 m_size;
+    const bool m_isLast;
+    SnapshotProgress &m_progress;
+    SegmentScan &m_scan;
+    FileWindow m_window;
+    FileWindow m_probe;    // for looks elsewhere, so that m_window keeps what it has read ahead
+    qint64 m_searchBudget; // bytes; a hostile file could make each of its words cost a pass over all
+    qint64 m_offset = 0;
+    qint64 m_reported = 0;
+    quint32 m_checksum = 0; // before m_offset
+    quint32 m_computed = 0; // with the record at m_offset
+    qint64 m_lastEntry = 0; // offsets
+    qint64 m_entryBeforeState = 0;
+    std::optional<qint64> m_writtenEnd;
+};
+
+SegmentScan SegmentScan::read(const RawFile *file, bool isLast, SnapshotProgress &progress)
+{
+    SegmentScan scan;
+    if (file != nullptr && file->size() <= maxSegmentBytes) {
+        Scanner(*file, isLast, progress, scan).run();
+    } else {
+        scan.events.push_back({.kind = Event::Kind::Damage});
+        scan.faults.push_back({.kind = RaftLogFault::Kind::Unreadable,
+                               .detail = file != nullptr ? u"the file is too large for a segment"_s
+                                                         : u"the file cannot be opened"_s});
+    }
+    return scan;
+}
+
+} // namespace etcdscope
