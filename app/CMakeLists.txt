@@ -92,6 +92,10 @@ add_library(
   verbs/verbs.h
   verbs/verbsource.cpp
   verbs/verbsource.h
+  verbs/wal.cpp
+  verbs/wal.h
+  verbs/waloutput.cpp
+  verbs/waloutput.h
   waitingwork.cpp
   waitingwork.h
   workoffer.cpp

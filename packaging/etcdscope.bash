@@ -37,6 +37,7 @@ _etcdscope() {
     --api) choices='auto v3 v2' ;;
     --apply) choices='agreed all' ;;
     --salvage) choices='certain uncertain' ;;
+    --only) choices='deletes writes leases members access' ;;
     --transport) choices='auto grpc gateway' ;;
     --theme) choices='system light dark' ;;
     --load) choices='everything on-demand' ;;

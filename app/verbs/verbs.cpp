@@ -9,6 +9,7 @@
 #include "app/verbs/sourceoptions.h"
 #include "app/verbs/terminal.h"
 #include "app/verbs/usage.h"
+#include "app/verbs/wal.h"
 #include "ui/connections/profiletext.h"
 
 #include <QCommandLineParser>
@@ -31,7 +32,7 @@ struct VerbText
 
 std::vector<Verb> allVerbs()
 {
-    return {findVerb(), usageVerb(), manifestsVerb(), reportVerb()};
+    return {findVerb(), usageVerb(), manifestsVerb(), reportVerb(), walVerb()};
 }
 
 struct VerbCall
@@ -84,7 +85,7 @@ QString parsingProblem(const QCommandLineParser &parser)
 
 QString verbsHelp()
 {
-    constexpr qsizetype width = 10; // of "find QUERY"
+    constexpr qsizetype width = 11; // of "wal [QUERY]"
     QString text = u'\n' + VerbText::tr("Verbs, which need no display (see etcdscope VERB --help):") + u'\n';
     for (const Verb &verb : allVerbs())
         text += QStringLiteral("  %1  %2\n")

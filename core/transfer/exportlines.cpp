@@ -10,17 +10,6 @@ namespace etcdscope {
 
 namespace {
 
-void appendBytes(QByteArray &text, const char *name, QByteArrayView bytes)
-{
-    text.append('"').append(name);
-    if (std::ranges::all_of(bytes, [](char c) { return c >= ' ' && c < 0x7f && c != '"' && c != '\\'; }))
-        text.append("\":\"").append(bytes).append('"');
-    else if (firstInvalidUtf8(bytes) < 0)
-        text.append("\":").append(jsonQuoted(bytes));
-    else
-        text.append("Base64\":\"").append(bytes.toByteArray().toBase64()).append('"');
-}
-
 QByteArray hexId(quint64 id)
 {
     return '"' + QByteArray::number(id, 16).rightJustified(16, '0') + '"';
@@ -34,11 +23,22 @@ QByteArray startOfHead(const SourceFacts &facts)
                       ',';
     if (facts.completeness != Completeness::Complete)
         text.append(R"("salvaged":")").append(salvageMark(facts.completeness)).append("\",");
-    appendBytes(text, "prefix", facts.prefix);
+    appendExportedBytes(text, "prefix", facts.prefix);
     return text;
 }
 
 } // namespace
+
+void appendExportedBytes(QByteArray &text, const char *name, QByteArrayView bytes)
+{
+    text.append('"').append(name);
+    if (std::ranges::all_of(bytes, [](char c) { return c >= ' ' && c < 0x7f && c != '"' && c != '\\'; }))
+        text.append("\":\"").append(bytes).append('"');
+    else if (firstInvalidUtf8(bytes) < 0)
+        text.append("\":").append(jsonQuoted(bytes));
+    else
+        text.append("Base64\":\"").append(bytes.toByteArray().toBase64()).append('"');
+}
 
 QByteArray openHeadLine(const SourceFacts &facts)
 {
@@ -56,11 +56,11 @@ QByteArray headLine(const SourceFacts &facts, const ExportCounts &counts)
 void appendKeyLine(QByteArray &text, const SourcePart &part, qsizetype i)
 {
     const EntryBatch::Item &item = part.keys.at(i);
-    appendBytes(text.append('{'), "key", part.keys.key(i));
+    appendExportedBytes(text.append('{'), "key", part.keys.key(i));
     if (item.kind == Entry::Kind::Directory)
         text.append(R"(,"directory":true)");
     else
-        appendBytes(text.append(','), "value", part.keys.value(i));
+        appendExportedBytes(text.append(','), "value", part.keys.value(i));
     if (item.lease != 0)
         text.append(R"(,"lease":)").append(hexId(item.lease.stored()));
     if (const qint64 seconds = part.seconds[size_t(i)]; seconds != 0)

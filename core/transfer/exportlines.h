@@ -20,6 +20,8 @@ struct ExportCounts
 [[nodiscard]] QByteArray headLine(const SourceFacts &facts, const ExportCounts &counts);
 /// A head without counts, for lines that go into a pipe.
 [[nodiscard]] QByteArray openHeadLine(const SourceFacts &facts);
+/// Appends a member of an object: `"name":"text"`, or `"nameBase64":"…"` unless the bytes are UTF-8.
+void appendExportedBytes(QByteArray &text, const char *name, QByteArrayView bytes);
 /// Appends the line of one key, with its line end.
 void appendKeyLine(QByteArray &text, const SourcePart &part, qsizetype i);
 

@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/verbs/wal.h"
+
+#include "app/snapshotfaultsentence.h"
+#include "app/verbs/console.h"
+#include "app/verbs/findtext.h"
+#include "app/verbs/sourceoptions.h"
+#include "app/verbs/terminaltext.h"
+#include "app/verbs/waloutput.h"
+#include "core/base/call.h"
+#include "core/base/error.h"
+#include "core/base/onworker.h"
+#include "core/base/result.h"
+#include "core/datadir/memberfiles.h"
+#include "core/datadir/requestfilter.h"
+#include "core/datadir/requestoutcomes.h"
+#include "core/datadir/snapshotopening.h"
+#include "core/values/encryption.h"
+#include "ui/datadirtext/membertext.h"
+#include "ui/datadirtext/requesttext.h"
+#include "ui/query/querysentences.h"
+#include "ui/widgets/encryptiontext.h"
+#include "ui/widgets/format.h"
+
+#include <QByteArray>
+#include <QCommandLineParser>
+#include <QCoreApplication>
+#include <QObject>
+
+#include <memory>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Prints the requests part by part, so that a slow reader does not make memory grow.
+class WalRun final : public QObject
+{
+    Q_DECLARE_TR_FUNCTIONS(Wal)
+    Q_DISABLE_COPY_MOVE(WalRun)
+
+public:
+    WalRun(QString path, RequestFilter filter, bool isJson, Console &console)
+        : m_path(std::move(path))
+        , m_filter(std::move(filter))
+        , m_isJson(isJson)
+        , m_console(console)
+        , m_opening(m_path, {.salvages = true})
+    {
+        m_console.showProgress(
+            [this] { return tr("Reading the files: %1%").arg(int(m_opening.progress() * 100)); });
+        connect(&m_opening, &SnapshotOpening::finished, this, &WalRun::search);
+    }
+
+    ~WalRun() override
+    {
+        m_progress->isCancelled = true;
+        m_console.showProgress({});
+    }
+
+private:
+    void search()
+    {
+        if (m_opening.fault())
+            return m_console.fail(faultSentence(*m_opening.fault(), m_path));
+        m_files = m_opening.member();
+        if (!m_files || m_files->log->facts().segments == 0)
+            return m_console.fail(
+                tr("%1 has no write-ahead log. Name a data directory, which has member/wal.").arg(m_path));
+        m_reader.emplace(*m_files->log);
+        m_console.showProgress([this] {
+            return tr("Searched %1, found %2…", "numbers of requests")
+                .arg(formatNumber(m_progress->rows), formatNumber(m_progress->matches));
+        });
+        m_searching = onWorker(
+            this,
+            [files = m_files, filter = m_filter, progress = m_progress] {
+                std::optional<FilteredRequests> found = filterRequests(*files->log, filter, progress);
+                auto outcomes = found && !found->rows.empty()
+                                    ? RequestOutcomes::match(*files, progress->isCancelled)
+                                    : nullptr;
+                return std::pair(std::move(found).value_or(FilteredRequests()), std::move(outcomes));
+            },
+            [this](auto result) {
+                m_found = std::move(result.first);
+                m_outcomes = std::move(result.second);
+                printNext();
+            });
+    }
+
+    void printNext()
+    {
+        constexpr qsizetype partBytes = 256 * 1024;
+        if (m_printed == m_found.rows.size())
+            return conclude();
+        QByteArray text = m_printed == 0 && !m_isJson ? walTableHead() : QByteArray();
+        for (; m_printed < m_found.rows.size() && text.size() < partBytes; ++m_printed) {
+            const qsizetype row = m_found.rows[m_printed];
+            const RaftLog::Entry entry = m_files->log->at(row);
+            const std::optional<QByteArrayView> data = m_reader->dataOf(row);
+            if (!data)
+                return m_console.fail(
+                    tr("Entry %1 can no longer be read. Its file has changed, or the disk fails.")
+                        .arg(formatNumber(entry.index)));
+            const WalRow line{entry, decodeRequest(*data, entry.isConfChange), m_files->standingOf(entry),
+                              m_outcomes->at(row)};
+            m_hasUser = m_hasUser || !line.request.user.isEmpty();
+            text += m_isJson ? walJsonLine(line) : walTableLine(line);
+        }
+        m_writing = m_console.write(m_isJson && m_console.isTerminal() ? withEscapedControls(text) : text);
+        m_writing.then(this, [this](const Result<Console::Reader> &reader) {
+            if (!reader) {
+                m_console.fail(tr("The output cannot be written: %1").arg(reader.error().detail));
+            } else if (*reader == Console::Reader::Gone) { // as after `| head`
+                sayFaults();
+                m_console.finish(ExitStatus::Success);
+            } else {
+                printNext();
+            }
+        });
+    }
+
+    /// They follow the rows, because a terminal has scrolled on by then.
+    void sayFaults()
+    {
+        m_console.say(MemberFilesText::inUse(*m_files));
+        for (const MemberFaultText &fault : MemberFilesText::faults(*m_files))
+            m_console.say(QString(fault.headline + u' ' + fault.detail).trimmed());
+    }
+
+    void conclude()
+    {
+        const Query &query = m_filter.query;
+        const RaftLog::Facts &facts = m_files->log->facts();
+        if (m_files->log->size() == 0) {
+            m_console.say(tr("The log has no entry that can be read."));
+        } else if (m_found.rows.empty()) {
+            m_console.say(tr("Nothing found in the entries %1 to %2. Older entries are no longer in the log.")
+                              .arg(formatNumber(facts.firstIndex), formatNumber(facts.lastIndex)));
+            if (query.kind() != Query::Kind::Empty)
+                m_console.say(tr("The query means: %1.").arg(queryMeaning(query)));
+            for (const QString &advice : adviceSentences(query))
+                m_console.say(advice);
+        } else if (!m_isJson) {
+            m_console.say(m_hasUser
+                              ? tr("The log has no times.")
+                              : tr("The log has no times, and names users only while authentication is on."));
+        }
+        m_console.say(skippedRequestsText(m_found));
+        if (m_found.tally.encrypted > 0 && !m_filter.rules.encryptionKeys())
+            m_console.say(tr("To search encrypted values, add --encryption-config."));
+        sayFaults();
+        m_console.finish(m_found.rows.empty() ? ExitStatus::Nothing : ExitStatus::Success);
+    }
+
+    const QString m_path;
+    const RequestFilter m_filter;
+    const bool m_isJson;
+    Console &m_console;
+    SnapshotOpening m_opening;
+    const std::shared_ptr<RequestFilterProgress> m_progress = std::make_shared<RequestFilterProgress>();
+    std::shared_ptr<const MemberFiles> m_files;
+    std::optional<RaftLog::Reader> m_reader;
+    FilteredRequests m_found;
+    std::shared_ptr<const RequestOutcomes> m_outcomes;
+    size_t m_printed = 0; // of m_found
+    bool m_hasUser = false;
+    Call<void> m_searching;
+    Call<Console::Reader> m_writing;
+};
+
+std::optional<RequestGroup> requestGroupIn(const QCommandLineParser &parser)
+{
+    const QStringList names{u"all"_s, u"deletes"_s, u"writes"_s, u"leases"_s, u"members"_s, u"access"_s};
+    const QStringList given = parser.values(u"only"_s);
+    const qsizetype place = given.size() > 1 ? -1 : names.indexOf(given.value(0, names.front()));
+    return place < 0 ? std::nullopt : std::optional(RequestGroup(place));
+}
+
+/// Why the arguments and the options do not fit; empty if they do.
+QString walUsageProblem(const QCommandLineParser &parser)
+{
+    if (parser.values(u"snapshot"_s).size() != 1 || parser.value(u"snapshot"_s).isEmpty())
+        return WalRun::tr("--snapshot needs the name of one data directory.");
+    if (parser.positionalArguments().size() > 2)
+        return WalRun::tr("Only one query can be given. Put it in quotes: 'kind = Pod'");
+    if (parser.isSet(u"text"_s) && parser.isSet(u"regex"_s))
+        return WalRun::tr("%1 cannot be used together with %2.", "two options")
+            .arg(u"--text"_s, u"--regex"_s);
+    if (!requestGroupIn(parser))
+        return WalRun::tr("--only needs one of these: %1").arg(u"deletes, writes, leases, members, access"_s);
+    return {};
+}
+
+std::unique_ptr<QObject> startWal(const QCommandLineParser &parser, Console &console)
+{
+    if (const QString problem = walUsageProblem(parser); !problem.isEmpty()) {
+        refuseUsage(console, parser, problem);
+        return nullptr;
+    }
+    using enum KeyPattern::Kind;
+    RequestFilter filter{
+        .query = Query({.pattern = {.text = parser.positionalArguments().value(1),
+                                    .kind = parser.isSet(u"regex"_s) ? RegularExpression : Substring,
+                                    .matchCase = parser.isSet(u"match-case"_s)},
+                        .inValues = parser.isSet(u"values"_s),
+                        .isLiteral = parser.isSet(u"text"_s)}),
+        .group = *requestGroupIn(parser)};
+    if (filter.query.mistake()) {
+        console.fail(markedMistake(filter.query));
+        return nullptr;
+    }
+    if (parser.isSet(encryptionOption())) {
+        const QString path = parser.value(encryptionOption());
+        const EncryptionKeys::Reading reading = EncryptionKeys::read(path);
+        if (reading.error) {
+            console.fail(EncryptionText::fileError(path, *reading.error));
+            return nullptr;
+        }
+        filter.rules.setEncryptionKeys(reading.keys);
+    }
+    return std::make_unique<WalRun>(parser.value(u"snapshot"_s), std::move(filter), parser.isSet(u"json"_s),
+                                    console);
+}
+
+} // namespace
+
+Verb walVerb()
+{
+    const QString examples = u"  etcdscope wal --snapshot /var/lib/etcd --only deletes /config/limits.json\n"
+                             u"  etcdscope wal --snapshot member.tar.gz --json '@kind = Secret'\n"_s;
+    return {
+        .name = u"wal"_s,
+        .arguments = u"[QUERY]"_s,
+        .summary = WalRun::tr("Prints the requests in the write-ahead log of a member."),
+        .details = WalRun::tr("The query is that of find. Plain text also finds a user:") + u'\n' + examples +
+                   u'\n' +
+                   WalRun::tr("Passwords, their hashes and tokens are never printed.\n"
+                              "Exit status: 0 if a request was found, 1 if none was, 2 after an error."),
+        .options =
+            {{u"snapshot"_s, WalRun::tr("Reads this data directory, or an archive of it."), u"FOLDER"_s},
+             {u"only"_s, WalRun::tr("Only prints deletes, writes, leases, members or access."), u"GROUP"_s},
+             {u"values"_s, WalRun::tr("Searches plain text in the values too, not only in the names.")},
+             {u"text"_s, WalRun::tr("Takes the query as plain text, even if it reads as a condition.")},
+             {u"regex"_s, WalRun::tr("Takes the query as a regular expression.")},
+             {u"match-case"_s, WalRun::tr("Tells upper and lower case apart.")},
+             {u"json"_s, WalRun::tr("Prints one JSON object a line, with the values.")},
+             encryptionOption()},
+        .start = startWal};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "app/verbs/verbs.h"
+
+namespace etcdscope {
+
+/// `etcdscope wal --snapshot FOLDER [QUERY]` prints the requests in a member's write-ahead log.
+/// docs/command-line.md describes it.
+[[nodiscard]] Verb walVerb();
+
+} // namespace etcdscope

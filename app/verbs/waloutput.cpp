@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/verbs/waloutput.h"
+
+#include "core/base/printable.h"
+#include "core/transfer/exportlines.h"
+#include "ui/datadirtext/requesttext.h"
+#include "ui/widgets/textcolumns.h"
+
+#include <QCoreApplication>
+#include <QString>
+
+#include <algorithm>
+#include <array>
+#include <vector>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct WalTableText
+{
+    Q_DECLARE_TR_FUNCTIONS(WalTableText)
+};
+
+/// The widths are fixed, so that a line can be printed before the next is read.
+QByteArray walColumns(const std::array<QString, 8> &cells)
+{
+    constexpr std::array<qsizetype, 8> widths{9, 4, 9, 12, 12, 17, 7, 0};
+    constexpr std::array isNumber{true, true, true, false, false, false, true, false};
+    QString line;
+    for (size_t i = 0; i + 1 < cells.size(); ++i) {
+        const QString padding(std::max<qsizetype>(widths[i] - columnsOf(cells[i]), 0), u' ');
+        line += isNumber[i] ? QString(padding + cells[i]) : QString(cells[i] + padding);
+        line += u"  "_s;
+    }
+    if (cells.back().isEmpty())
+        line.chop(2);
+    return QString(line + cells.back() + u'\n').toUtf8();
+}
+
+QString walStatusText(const WalRow &row)
+{
+    const bool isRefused = row.outcome.effect == RequestOutcome::Effect::Refused;
+    switch (row.standing) {
+    case RequestStanding::Applied:
+        return isRefused ? WalTableText::tr("refused") : WalTableText::tr("applied");
+    case RequestStanding::Agreed:
+        return isRefused ? WalTableText::tr("refused") : WalTableText::tr("agreed");
+    case RequestStanding::NotKnown:
+        break;
+    case RequestStanding::Overwritten:
+        return WalTableText::tr("overwritten");
+    }
+    return WalTableText::tr("not known");
+}
+
+/// Adds members to a JSON object that is open, and has one already.
+class WalJson final
+{
+public:
+    explicit WalJson(QByteArray &text)
+        : m_text(text)
+    {
+    }
+
+    void raw(const char *name, QByteArrayView json)
+    {
+        m_text.append(",\"").append(name).append("\":").append(json);
+    }
+    void number(const char *name, qint64 value) { raw(name, QByteArray::number(value)); }
+    void bytes(const char *name, QByteArrayView value)
+    {
+        appendExportedBytes(m_text.append(','), name, value);
+    }
+    void bytesIfAny(const char *name, QByteArrayView value)
+    {
+        if (!value.isEmpty())
+            bytes(name, value);
+    }
+    void id(const char *name, quint64 value)
+    {
+        bytes(name, QByteArray::number(value, 16).rightJustified(16, '0'));
+    }
+    void flag(const char *name, bool isSet)
+    {
+        if (isSet)
+            raw(name, "true");
+    }
+
+    template<class Item, class Write> void list(const char *name, const std::vector<Item> &items, Write write)
+    {
+        raw(name, "[");
+        for (const Item &item : items) {
+            m_text.append(&item == items.data() ? "{" : ",{");
+            write(item);
+            m_text.append('}');
+        }
+        m_text.append(']');
+    }
+
+    void step(const LoggedRequest::Step &step)
+    {
+        using enum LoggedRequest::Kind;
+        if (step.kind == Txn) {
+            const auto inner = [this](const LoggedRequest::Step &one) {
+                appendExportedBytes(m_text, "request",
+                                    one.kind == Put      ? "put"
+                                    : one.kind == Delete ? "delete"
+                                    : one.kind == Range  ? "range"
+                                                         : "txn");
+                this->step(one);
+            };
+            list("compare", step.comparisons, [this](const auto &one) { comparison(one); });
+            list("success", step.success, inner);
+            list("failure", step.failure, inner);
+            return;
+        }
+        bytes("key", step.key);
+        bytesIfAny("rangeEnd", step.rangeEnd);
+        if (step.kind == Put && !step.keepsValue)
+            bytes("value", step.value);
+        if (step.lease != 0)
+            id("lease", quint64(step.lease));
+        flag("ignoreValue", step.keepsValue);
+        flag("ignoreLease", step.keepsLease);
+    }
+
+    void body(const LoggedRequest &request)
+    {
+        using enum LoggedRequest::Kind;
+        if (request.kind == Range || request.kind == Put || request.kind == Delete || request.kind == Txn)
+            step(request.step);
+        if (request.kind == GrantLease || request.kind == RevokeLease)
+            id("lease", quint64(request.lease));
+        if (request.kind == GrantLease || request.kind == Compact)
+            number(request.kind == Compact ? "compactRevision" : "ttl", request.number);
+        if (request.kind == CheckpointLeases) {
+            list("leases", request.checkpoints, [this](const LoggedRequest::Checkpoint &one) {
+                m_text.append("\"ttl\":").append(QByteArray::number(one.secondsLeft));
+                id("lease", quint64(one.lease));
+            });
+        }
+        if (request.memberId != 0)
+            id("member", request.memberId);
+        bytesIfAny("subject", request.subject);
+        bytesIfAny("detail", request.detail);
+    }
+
+private:
+    void comparison(const LoggedRequest::Comparison &one)
+    {
+        using enum LoggedRequest::Comparison::Target;
+        appendExportedBytes(m_text, "key", one.key);
+        bytesIfAny("rangeEnd", one.rangeEnd);
+        bytes("target", std::array{"version", "create", "mod", "value", "lease"}[size_t(one.target)]);
+        bytes("result", std::array{"=", ">", "<", "!="}[size_t(one.test)]);
+        if (one.target == Value)
+            bytes("value", one.value);
+        else if (one.target == Lease)
+            id("lease", quint64(one.number));
+        else
+            number("number", one.number);
+    }
+
+    QByteArray &m_text;
+};
+
+} // namespace
+
+QByteArray walTableHead()
+{
+    return walColumns({WalTableText::tr("Index"), WalTableText::tr("Term"), WalTableText::tr("Revision"),
+                       WalTableText::tr("Status"), WalTableText::tr("User"), WalTableText::tr("Request"),
+                       WalTableText::tr("Bytes"), WalTableText::tr("Key")});
+}
+
+QByteArray walTableLine(const WalRow &row)
+{
+    using enum RequestOutcome::Effect;
+    const bool mayHaveOne = row.standing != RequestStanding::Overwritten &&
+                            (row.outcome.effect == Changed || row.outcome.effect == Unknown);
+    const QString revision = row.outcome.revision > 0 ? QString::number(row.outcome.revision)
+                             : mayHaveOne             ? u"?"_s
+                                                      : u"-"_s;
+    return walColumns({QString::number(row.entry.index), QString::number(row.entry.term), revision,
+                       walStatusText(row), row.request.user.isEmpty() ? u"-"_s : printable(row.request.user),
+                       requestKindText(row.request), QString::number(row.request.size),
+                       requestSubjectText(row.request).joined()});
+}
+
+QByteArray walJsonLine(const WalRow &row)
+{
+    QByteArray text = "{\"index\":" + QByteArray::number(row.entry.index);
+    WalJson json(text);
+    json.number("term", row.entry.term);
+    json.bytes("user", row.request.user);
+    json.bytes("request", row.request.name);
+    json.body(row.request);
+    json.number("size", row.request.size);
+    json.bytes("status", std::array{"applied", "agreed", "unknown", "overwritten"}[size_t(row.standing)]);
+    json.flag("afterFault", row.entry.isAfterFault);
+    if (row.standing != RequestStanding::Overwritten) {
+        json.bytes("outcome",
+                   std::array{"unknown", "changed", "unchanged", "refused"}[size_t(row.outcome.effect)]);
+        if (row.request.kind == LoggedRequest::Kind::Txn)
+            json.bytes("branch", std::array{"unknown", "success", "failure"}[size_t(row.outcome.branch)]);
+        if (row.outcome.revision > 0)
+            json.number("revision", row.outcome.revision);
+    }
+    text.append("}\n");
+    return text;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/datadir/loggedrequest.h"
+#include "core/datadir/raftlog.h"
+#include "core/datadir/requestoutcome.h"
+
+#include <QByteArray>
+
+namespace etcdscope {
+
+/// What `etcdscope wal` knows of one row of the log.
+struct WalRow
+{
+    RaftLog::Entry entry = {};
+    LoggedRequest request = {};
+    RequestStanding standing = RequestStanding::NotKnown;
+    RequestOutcome outcome = {};
+};
+
+// Each is one line, with its line end.
+[[nodiscard]] QByteArray walTableHead();
+[[nodiscard]] QByteArray walTableLine(const WalRow &row);
+[[nodiscard]] QByteArray walJsonLine(const WalRow &row);
+
+} // namespace etcdscope
