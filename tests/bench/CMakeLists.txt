@@ -1,5 +1,5 @@
 # Programs that measure, one JSON object a line. `./dev bench` builds and runs them; the target is `benches`.
-# Each takes --endpoint but bench_search, bench_editor, bench_logs and bench_view, which need no cluster.
+# Each takes --endpoint but bench_search, bench_editor, bench_logs, bench_wal and bench_view, which need no cluster.
 set_directory_properties(PROPERTIES EXCLUDE_FROM_ALL ON)
 add_custom_target(benches)
 
@@ -98,6 +98,7 @@ etcdscope_bench(bench_changes Qt6::Network Qt6::Widgets etcdscope_ui_changes)
 etcdscope_bench(bench_time Qt6::Network Qt6::Widgets etcdscope_ui_watch)
 etcdscope_bench(bench_query Qt6::Network Qt6::Widgets etcdscope_ui_keys etcdscope_snapshot)
 etcdscope_bench(bench_logs Qt6::Network Qt6::Widgets etcdscope_ui_timeline)
+etcdscope_bench(bench_wal Qt6::Network Qt6::Widgets etcdscope_app etcdscope_datadir etcdscope_snapshot etcdscope_ui_window)
 etcdscope_bench(bench_tables Qt6::Network Qt6::Widgets etcdscope_ui_tables)
 etcdscope_bench(bench_transfer Qt6::Network Qt6::Widgets etcdscope_ui_transfer)
 etcdscope_bench(bench_objects Qt6::Network Qt6::Widgets etcdscope_objects etcdscope_snapshot etcdscope_ui_workspace)
