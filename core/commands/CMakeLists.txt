@@ -5,6 +5,8 @@ etcdscope_room(
   putsource.h
   quoting.cpp
   quoting.h
+  restorecommands.cpp
+  restorecommands.h
   scriptformat.cpp
   scriptformat.h
   shellcommand.cpp

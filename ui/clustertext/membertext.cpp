@@ -4,13 +4,13 @@
 #include "core/base/steadytime.h"
 #include "core/cluster/findings.h"
 #include "core/commands/quoting.h"
+#include "core/commands/restorecommands.h"
 #include "core/net/unixendpoint.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
 
-#include <QHostAddress>
 #include <QLocale>
 #include <QStringList>
 
@@ -349,23 +349,13 @@ QString MemberText::startCommand(const ClusterState &state, const Member &added,
         for (const QString &url : one.member.peerUrls)
             peers += (one.member.id == added.id ? name : known) + u'=' + url;
     }
-    const auto listened = [](QStringList urls) { // etcd cannot listen on a host name
-        for (QString &text : urls) {
-            QUrl url(text);
-            if (QHostAddress(url.host()).isNull() && url.host() != u"localhost")
-                url.setHost(QStringLiteral("0.0.0.0"));
-            text = url.toString();
-        }
-        urls.removeDuplicates();
-        return urls.join(u',');
-    };
     QStringList lines{QStringLiteral("etcd --initial-cluster-state=existing")};
     for (const auto &[option, value] : {std::pair{"name", name},
                                         {"initial-cluster", peers.join(u',')},
                                         {"initial-advertise-peer-urls", added.peerUrls.join(u',')},
-                                        {"listen-peer-urls", listened(added.peerUrls)},
+                                        {"listen-peer-urls", listenUrls(added.peerUrls)},
                                         {"advertise-client-urls", clientUrl},
-                                        {"listen-client-urls", listened({clientUrl})}})
+                                        {"listen-client-urls", listenUrls({clientUrl})}})
         lines += QStringLiteral("  --%1=%2").arg(QLatin1String(option), shellWord(value));
     return lines.join(u" \\\n");
 }
@@ -377,7 +367,7 @@ QString MemberText::restoreCommands(const ClusterState &state, const QVersionNum
     QString command = QLatin1String(hasEtcdutl ? "etcdutl" : "ETCDCTL_API=3 etcdctl") +
                       QLatin1String(" snapshot restore ") + shellWord(path);
     // Clients then read everything again, instead of seeing revisions go back.
-    if (version >= (hasEtcdutl ? QVersionNumber(3, 5, 10) : QVersionNumber(3, 4, 28)))
+    if (canBumpRevision(version))
         command += QLatin1String(" --bump-revision 1000000000 --mark-compacted");
 
     QStringList peers;

@@ -1,0 +1,292 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/commands/restorecommands.h"
+#include "tests/unit/datadir/pastedcommands.h"
+
+#include <QRegularExpression>
+#include <QSet>
+#include <QStandardPaths>
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <vector>
+
+using namespace etcdscope;
+using namespace etcdscope::testing;
+using namespace Qt::StringLiterals;
+
+class TestRestoreCommands : public QObject
+{
+    Q_OBJECT
+
+    using Goal = RestoreTask::Goal;
+    using Kind = RestoreStep::Kind;
+
+    static std::vector<Member> threeMembers()
+    {
+        std::vector<Member> members;
+        for (int i = 1; i <= 3; ++i) {
+            members.push_back({quint64(0xa0 + i),
+                               u"m%1"_s.arg(i),
+                               {u"https://m%1.invalid:2380"_s.arg(i)},
+                               {u"https://m%1.invalid:2379"_s.arg(i)}});
+        }
+        return members;
+    }
+
+    static std::vector<Member> membersOf(const EtcdServer &server)
+    {
+        std::vector<Member> members;
+        for (const QString &line :
+             QString::fromUtf8(server.etcdctl({"member", "list"})).trimmed().split(u'\n')) {
+            const QStringList fields = line.split(u", "_s);
+            members.push_back(
+                {fields[0].toULongLong(nullptr, 16), fields.value(2), {fields.value(3)}, {fields.value(4)}});
+        }
+        std::ranges::sort(members, {}, &Member::name);
+        return members;
+    }
+
+    static QByteArray versionOf(const EtcdServer &server)
+    {
+        return server.etcdctl({"endpoint", "status"}).split(',').value(2).trimmed();
+    }
+
+    static QString commandsOf(const RestoreTask &task, Installation installation,
+                              std::optional<Kind> kind = {})
+    {
+        QStringList all;
+        for (const RestoreStep &step : restoreSteps(task, installation)) {
+            if (!kind || step.kind == kind)
+                all += step.commands;
+        }
+        return all.join(u'\n');
+    }
+
+    /// Runs in `folder`, where `tools` are the only programs. Returns the output, or nothing after a failure.
+    static std::optional<QByteArray> runWith(const QStringList &tools, const QString &commands,
+                                             const QTemporaryDir &folder)
+    {
+        QDir().mkdir(folder.filePath(u"bin"_s));
+        for (const QString &tool : tools)
+            QFile::link(QStandardPaths::findExecutable(tool), folder.filePath(u"bin/"_s + tool));
+        QProcess shell;
+        shell.setEnvironment({u"PATH="_s + folder.filePath(u"bin"_s)});
+        shell.setWorkingDirectory(folder.path());
+        shell.start(u"/bin/sh"_s, {u"-c"_s, commands});
+        return shell.waitForFinished() && shell.exitCode() == 0 ? std::optional(shell.readAll())
+                                                                : std::nullopt;
+    }
+
+    static QByteArray contentsOf(const QString &path)
+    {
+        QFile file(path);
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+
+private slots:
+    void toolAndFlagsFollowTheVersion_data()
+    {
+        QTest::addColumn<QByteArray>("version");
+        QTest::addColumn<QString>("tool");
+        QTest::addColumn<bool>("bumps");
+        QTest::newRow("a file of 3.4") << "3.4.0"_ba << u"etcdctl"_s << false;
+        QTest::newRow("3.4.28") << "3.4.28"_ba << u"etcdctl"_s << true;
+        QTest::newRow("3.5.9") << "3.5.9"_ba << u"etcdutl"_s << false;
+        QTest::newRow("a file of 3.5") << "3.5.0"_ba << u"etcdutl"_s << true;
+        QTest::newRow("3.7") << "3.7.0"_ba << u"etcdutl"_s << true;
+    }
+    void toolAndFlagsFollowTheVersion()
+    {
+        QFETCH(QByteArray, version);
+        QFETCH(QString, tool);
+        QFETCH(bool, bumps);
+        RestoreTask task{.members = threeMembers(), .version = version, .snapshotPath = u"/a.db"_s};
+        QString plain = commandsOf(task, Installation::Plain);
+        QCOMPARE(plain.count(tool + u" snapshot restore /a.db"_s), 3);
+        QVERIFY(!plain.contains(u"--bump") && !plain.contains(u"--skip-hash-check"));
+        QCOMPARE(commandsOf(task, Installation::Kubeadm).contains(u"--mark-compacted"), bumps);
+        task.isKubernetes = true;
+        task.hasChecksum = false;
+        plain = commandsOf(task, Installation::Plain);
+        QCOMPARE(plain.contains(u"--bump-revision"), bumps);
+        QCOMPARE(plain.count(u"--skip-hash-check"), 3);
+    }
+
+    void k3sAndRke2ResetOneServer()
+    {
+        RestoreTask task{.members = threeMembers(), .memberId = 0xa2, .snapshotPath = u"/a b.db"_s};
+        QCOMPARE(commandsOf(task, Installation::K3s, Kind::Restore),
+                 u"k3s server --cluster-reset --cluster-reset-restore-path='/a b.db'"_s);
+        task.hasChecksum = false;
+        QCOMPARE(restoreSteps(task, Installation::Rke2).front().kind, Kind::AddChecksum);
+        QVERIFY(!commandsOf(task, Installation::Rke2).contains(u"a b.db"));
+
+        task.goal = Goal::KeepSurvivor;
+        const QString all = commandsOf(task, Installation::Rke2);
+        const qsizetype copy = all.indexOf(u"cp -a /var/lib/rancher/rke2/server/db/etcd/member");
+        QVERIFY(copy > all.indexOf(u"rke2-killall.sh") && copy < all.indexOf(u"rke2 server --cluster-reset"));
+        QCOMPARE(all.count(u"mv /var/lib/rancher/rke2/server/db "), 2);
+    }
+
+    void nothingDeletesAndNothingRunsWithoutItsVariables()
+    {
+        const QTemporaryDir folder;
+        static const QRegularExpression deleting(uR"(\b(rm|delete|shred|truncate)\b|kubeadm reset)"_s);
+        static const QRegularExpression used(uR"(\$([A-Z_]+))"_s);
+        QSet<QString> seen;
+        for (const Goal goal : {Goal::RestoreSnapshot, Goal::KeepSurvivor, Goal::ReplaceMember}) {
+            for (int variant = 0; variant < 8; ++variant) {
+                const RestoreTask task =
+                    variant < 4 ? RestoreTask{goal} : RestoreTask{goal, threeMembers(), 0xa1};
+                for (const RestoreStep &step : restoreSteps(task, Installation(variant % 4))) {
+                    if (seen.contains(step.commands))
+                        continue;
+                    seen += step.commands;
+                    QVERIFY2(!step.commands.contains(deleting), qPrintable(step.commands));
+                    QCOMPARE(QProcess::execute(u"sh"_s, {u"-n"_s, u"-c"_s, step.commands}), 0);
+                    for (const QRegularExpressionMatch &match : used.globalMatch(step.commands))
+                        QVERIFY2(step.variables.contains(match.captured(1)), qPrintable(step.commands));
+                    if (step.variables.isEmpty())
+                        continue;
+                    // The user's shell goes on, and the first complaint is the last.
+                    const QByteArray said =
+                        runWith({}, u"exec 2>&1\n%1\necho alive"_s.arg(step.commands), folder).value_or("");
+                    QVERIFY2(said.count('\n') == 2 && said.contains(step.variables[0].toLatin1() + ": ") &&
+                                 said.endsWith("alive\n"),
+                             said.constData());
+                }
+            }
+        }
+    }
+
+    void namesStayText()
+    {
+        const QTemporaryDir folder;
+        RestoreTask task{Goal::ReplaceMember, threeMembers(), 0xa1};
+        task.members[0].name = u"-it's %1 %2 $(echo x) `y`\n;z"_s;
+        const QString spy = u"etcdctl() { printf '<%s>' \"$@\"; }\n"_s;
+        QCOMPARE(runWith({}, spy + commandsOf(task, Installation::Plain, Kind::Add), folder).value_or(""),
+                 "<member><add><--learner><--peer-urls=https://m1.invalid:2380><--><" +
+                     task.members[0].name.toUtf8() + '>');
+        QVERIFY(commandsOf(task, Installation::Kubeadm, Kind::Join).contains(u"=\"$INITIAL_CLUSTER\""));
+    }
+
+    void kubeadmGetsAChangedCopyOfItsManifest()
+    {
+        const QTemporaryDir folder;
+        for (const char *path :
+             {"etc/kubernetes/stopped", "etc/kubernetes/manifests", "var/lib/etcd/member/wal"})
+            QVERIFY(QDir().mkpath(folder.filePath(QLatin1String(path))));
+        const QByteArray head = "metadata:\n  name: etcd\nspec:\n  containers:\n  - command:\n    - etcd\n";
+        const QByteArray own = "    - --initial-cluster=m1=https://m1.invalid:2380\n";
+        const QByteArray tail = "    - --name=m1\n    image: etcd\n";
+        QFile original(folder.filePath(u"etc/kubernetes/stopped/etcd.yaml"_s));
+        QVERIFY(original.open(QIODevice::WriteOnly) && original.write(head + own + tail) > 0 &&
+                original.flush());
+        const auto manifestAfter = [&](Goal goal, Kind kind) {
+            QString commands = commandsOf({goal, threeMembers(), 0xa1}, Installation::Kubeadm, kind);
+            commands.replace(u" /etc/"_s, u' ' + folder.filePath(u"etc/"_s))
+                .replace(u" /var/"_s, u' ' + folder.filePath(u"var/"_s));
+            return runWith({u"ls"_s, u"awk"_s, u"mv"_s, u"mktemp"_s, u"date"_s}, commands, folder)
+                       ? contentsOf(folder.filePath(u"etc/kubernetes/manifests/etcd.yaml"_s))
+                       : "failed"_ba;
+        };
+        QCOMPARE(manifestAfter(Goal::KeepSurvivor, Kind::ForceNewCluster),
+                 head + "    - --force-new-cluster\n" + own + tail);
+        QCOMPARE(manifestAfter(Goal::ReplaceMember, Kind::Join),
+                 head +
+                     "    - --initial-cluster=m2=https://m2.invalid:2380,m3=https://m3.invalid:2380,"
+                     "m1=https://m1.invalid:2380\n    - --initial-cluster-state=existing\n" +
+                     tail);
+        QCOMPARE(contentsOf(original.fileName()), head + own + tail);
+        // The data is moved aside by now, and an empty cluster must not take its place.
+        QCOMPARE(manifestAfter(Goal::KeepSurvivor, Kind::ForceNewCluster), "failed"_ba);
+    }
+
+    void aPackedFileIsUnpackedBesideItself_data()
+    {
+        QTest::addColumn<QString>("packing");
+        QTest::addColumn<QString>("packer");
+        QTest::addColumn<QStringList>("tools");
+        QTest::newRow("zstd") << u"zstd"_s << u"zstd -q -o packed -- -*"_s << QStringList{u"zstd"_s};
+        QTest::newRow("tar.gz") << u"tar.gz"_s << u"tar czf packed -- -*"_s
+                                << QStringList{u"tar"_s, u"gzip"_s};
+        QTest::newRow("zip") << u"zip"_s << u"python3 -m zipfile -c packed ./-*"_s
+                             << QStringList{u"python3"_s, u"unzip"_s};
+    }
+    void aPackedFileIsUnpackedBesideItself()
+    {
+        QFETCH(QString, packing);
+        QFETCH(QString, packer);
+        QFETCH(QStringList, tools);
+        if (std::ranges::any_of(
+                tools, [](const QString &tool) { return QStandardPaths::findExecutable(tool).isEmpty(); }))
+            QSKIP("a tool for this packing is not installed");
+        const QTemporaryDir folder;
+        QVERIFY(runWith(tools, u"echo data > './-a [1].db'; "_s + packer, folder));
+        const QString unpack =
+            commandsOf({.snapshotPath = u"packed"_s, .packing = packing, .nameInArchive = u"-a [1].db"_s},
+                       Installation::Plain, Kind::Unpack);
+        QVERIFY(runWith(tools, unpack, folder));
+        QVERIFY(!runWith(tools, unpack, folder)); // it overwrites nothing
+        QCOMPARE(contentsOf(folder.filePath(u"packed.unpacked.db"_s)), "data\n"_ba);
+    }
+
+    void aClusterComesBackFromAPackedDatabase()
+    {
+        ETCDSCOPE_NEEDS_ETCD();
+        EtcdCluster cluster;
+        QVERIFY(cluster.start());
+        const QTemporaryDir folder;
+        const RestoreTask task{.members = membersOf(cluster.at(0)),
+                               .version = versionOf(cluster.at(0)),
+                               .isKubernetes = true,
+                               .snapshotPath = folder.filePath(u"it's old.gz"_s),
+                               .hasChecksum = false,
+                               .packing = u"gzip"_s};
+        QVERIFY(letFirstMemberFallBehind(cluster));
+        cluster.killMember(1);
+        cluster.killMember(2);
+        std::array shells{MemberShell(cluster.at(0)), MemberShell(cluster.at(1)), MemberShell(cluster.at(2))};
+        QVERIFY(shells[0].run(u"gzip < \"$DATA_DIR/member/snap/db\" > \"%1\""_s.arg(task.snapshotPath)));
+
+        for (const RestoreStep &step : restoreSteps(task, Installation::Plain)) {
+            for (int i = 0; step.kind == Kind::StartRestored && i < 3; ++i) {
+                const Member &member = task.members[size_t(i)];
+                shells[size_t(i)].start(u"etcd --name=%1 --data-dir=\"$DATA_DIR\" --listen-peer-urls=%2 "
+                                        "--listen-client-urls=%3 --advertise-client-urls=%3"_s.arg(
+                                            member.name, member.peerUrls[0], member.clientUrls[0]));
+            }
+            const size_t host = step.member.isEmpty() ? 0 : step.member.mid(1).toUInt() - 1;
+            QVERIFY(shells[host].run(step.commands, step.kind == Kind::Check));
+        }
+        for (int i = 0; i < 3; ++i) {
+            QCOMPARE(keysOfMember(cluster.at(i)), keysBeforeFalling);
+            QVERIFY(shells[size_t(i)].run(u"test -s \"$DATA_DIR\"/old-*/member/snap/db"_s));
+        }
+    }
+
+    void aMemberIsReplacedWhileTheOthersServe()
+    {
+        ETCDSCOPE_NEEDS_ETCD();
+        EtcdCluster cluster(impatientMembers());
+        QVERIFY(cluster.start());
+        const std::vector<Member> members = membersOf(cluster.at(0));
+        const RestoreTask task{Goal::ReplaceMember, members, members[0].id, versionOf(cluster.at(0))};
+        QVERIFY(letFirstMemberFallBehind(cluster));
+        MemberShell shell(cluster.at(0));
+        for (const RestoreStep &step : restoreSteps(task, Installation::Plain)) {
+            if (step.kind == Kind::Join)
+                shell.start(step.commands);
+            else
+                QVERIFY(shell.run(step.commands, step.kind == Kind::Promote));
+        }
+        QTRY_COMPARE(keysOfMember(cluster.at(0)), keysAfterFalling);
+        QVERIFY(membersOf(cluster.at(1))[0].id != members[0].id);
+        QCOMPARE(cluster.at(1).etcdctl({"member", "list"}).count(", false"), 3);
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestRestoreCommands, QCoreApplication)
+#include "tst_restorecommands.moc"

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/datadir/restorecommandsview.h"
+
+#include "ui/datadir/restoresteptext.h"
+#include "ui/widgets/announce.h"
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
+
+#include <QClipboard>
+#include <QComboBox>
+#include <QGuiApplication>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QPlainTextEdit *newCommandBox(const QString &commands, QWidget *parent)
+{
+    constexpr int margin = 6;
+    auto *const box = new QPlainTextEdit(commands, parent);
+    box->setObjectName(u"restoreCommands"_s);
+    box->setFont(monospaceFont());
+    box->setLayoutDirection(Qt::LeftToRight);
+    box->setReadOnly(true);
+    box->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    box->setTabChangesFocus(true);
+    box->setLineWrapMode(QPlainTextEdit::NoWrap);
+    box->document()->setDocumentMargin(margin);
+    const int lines = std::min(box->blockCount(), 30);
+    box->setFixedHeight(lines * (box->fontMetrics().lineSpacing() + 1) + 2 * (margin + box->frameWidth()) +
+                        box->horizontalScrollBar()->sizeHint().height());
+    return box;
+}
+
+} // namespace
+
+RestoreCommandsView::RestoreCommandsView(QWidget *parent)
+    : QWidget(parent)
+    , m_installation(new QComboBox(this))
+    , m_note(makeSentences(u"restoreNote"_s, this))
+    , m_steps(new QScrollArea(this))
+{
+    setObjectName(u"restoreCommandsView"_s);
+    m_installation->setObjectName(u"restoreInstallation"_s);
+    m_installation->setAccessibleName(tr("Installation"));
+    m_installation->addItems({tr("Plain etcd"), u"kubeadm"_s, u"k3s"_s, u"RKE2"_s}); // as in Installation
+    QLabel *const label = plainLabel(tr("Installation:"), this);
+    label->setBuddy(m_installation);
+    m_steps->setObjectName(u"restoreSteps"_s);
+    m_steps->setAccessibleName(tr("Steps"));
+    m_steps->setWidgetResizable(true);
+    m_steps->setFrameShape(QFrame::NoFrame);
+
+    auto *const choice = new QHBoxLayout;
+    choice->addWidget(label);
+    choice->addWidget(m_installation);
+    choice->addStretch();
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addLayout(choice);
+    layout->addWidget(m_note);
+    layout->addWidget(m_steps, 1);
+    setFirstFocus(*this, m_installation);
+    connect(m_installation, &QComboBox::currentIndexChanged, this, &RestoreCommandsView::showSteps);
+}
+
+void RestoreCommandsView::setTask(const RestoreTask &task)
+{
+    m_task = task;
+    showSteps();
+}
+
+void RestoreCommandsView::showSteps()
+{
+    const auto installation = Installation(m_installation->currentIndex());
+    m_note->setText(RestoreStepText::note(installation));
+    auto *const page = new QWidget;
+    auto *const layout = new QVBoxLayout(page);
+    layout->setContentsMargins(0, 0, 8, 0);
+    layout->setSpacing(4);
+    int number = 0;
+    for (const RestoreStep &step : restoreSteps(m_task, installation)) {
+        const RestoreStepText text = RestoreStepText::of(step, m_task, installation);
+        QLabel *const title = makeSentences(u"restoreStepTitle"_s, page);
+        title->setText(tr("%1. %2", "the number and the title of a step").arg(++number).arg(text.title));
+        makeBold(title);
+        QLabel *const advice = makeSentences(u"restoreStepAdvice"_s, page);
+        advice->setText(text.advice);
+        auto *const head = new QHBoxLayout;
+        head->addWidget(title, 1);
+        layout->addSpacing(8);
+        layout->addLayout(head);
+        layout->addWidget(advice);
+        advice->setHidden(text.advice.isEmpty());
+        if (step.commands.isEmpty())
+            continue;
+        auto *const copy = new QPushButton(glyphIcon(Glyph::Copy), tr("Copy"), page);
+        copy->setObjectName(u"restoreCopy"_s);
+        copy->setAccessibleName(tr("Copy the commands of step %1").arg(number));
+        copy->setAutoDefault(false);
+        connect(copy, &QPushButton::clicked, this, [copy, commands = step.commands] {
+            QGuiApplication::clipboard()->setText(commands);
+            copy->setIcon(glyphIcon(Glyph::Check));
+            announce(*copy, tr("Copied the commands"));
+        });
+        head->addWidget(copy);
+        QPlainTextEdit *const box = newCommandBox(step.commands, page);
+        box->setAccessibleName(title->text());
+        layout->addWidget(box);
+    }
+    layout->addStretch();
+    m_steps->setWidget(page);
+    page->setAutoFillBackground(false);
+    // New widgets are the last of their window for the Tab key.
+    QWidget *before = m_steps;
+    for (QWidget *const part : page->findChildren<QWidget *>(Qt::FindDirectChildrenOnly)) {
+        if (part->focusPolicy() & Qt::TabFocus)
+            setTabOrder(std::exchange(before, part), part);
+    }
+}
+
+} // namespace etcdscope

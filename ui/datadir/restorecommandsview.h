@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/commands/restorecommands.h"
+
+#include <QWidget>
+
+class QComboBox;
+class QLabel;
+class QScrollArea;
+
+namespace etcdscope {
+
+/// The steps of a RestoreTask with their commands, for the installation that the user chooses. It says that
+/// the program runs none of them. It scrolls by itself, so give it the room that is left.
+class RestoreCommandsView final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(RestoreCommandsView)
+
+public:
+    explicit RestoreCommandsView(QWidget *parent = nullptr);
+
+    void setTask(const RestoreTask &task);
+
+private:
+    void showSteps();
+
+    RestoreTask m_task;
+    QComboBox *m_installation;
+    QLabel *m_note;
+    QScrollArea *m_steps;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/commands/restorecommands.h"
+
+#include <QCoreApplication>
+#include <QString>
+
+namespace etcdscope {
+
+/// A RestoreStep in words. All texts are plain.
+struct RestoreStepText
+{
+    Q_DECLARE_TR_FUNCTIONS(RestoreStepText)
+
+public:
+    [[nodiscard]] static RestoreStepText of(const RestoreStep &step, const RestoreTask &task,
+                                            Installation installation);
+    /// What holds for all steps.
+    [[nodiscard]] static QString note(Installation installation);
+
+    QString title = {};
+    QString advice = {}; ///< may be empty
+
+private:
+    [[nodiscard]] static RestoreStepText ofKind(const RestoreStep &step, const RestoreTask &task,
+                                                Installation installation);
+};
+
+} // namespace etcdscope
