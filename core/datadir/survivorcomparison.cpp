@@ -1,0 +1,257 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/survivorcomparison.h"
+
+#include "core/datadir/loggedrequest.h"
+#include "core/datadir/raftlog.h"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <tuple>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// The first index at which the logs have different entries. Empty if none is known.
+std::optional<qint64> forkOfLogs(const Survivor &one, const Survivor &other,
+                                 const std::atomic<bool> &isCancelled)
+{
+    if (!one.log || !other.log || one.log == other.log)
+        return std::nullopt;
+    std::optional<qint64> fork;
+    for (qsizetype row = one.log->size() - 1; row >= 0 && !isCancelled; --row) {
+        const RaftLog::Entry entry = one.log->at(row);
+        const std::optional<qsizetype> otherRow = other.log->rowOf(entry.index);
+        if (entry.isOverwritten || !otherRow)
+            continue;
+        // Index and term are enough within one cluster, but two halves that went on alone count the same
+        // terms.
+        const std::optional<QByteArray> data = one.log->dataOf(row);
+        const std::optional<QByteArray> otherData = other.log->dataOf(*otherRow);
+        if (entry.term != other.log->at(*otherRow).term || (data && otherData && data != otherData))
+            fork = entry.index;
+        else if (data && otherData && !data->isEmpty()) // a request has an id of its own
+            break;
+    }
+    return fork;
+}
+
+/// Collects what the requests of some entries ask for.
+class RequestedKeys
+{
+public:
+    void add(const LoggedRequest &request)
+    {
+        using enum LoggedRequest::Kind;
+        const LoggedRequest::Kind kind = request.kind;
+        if (kind == Put || kind == Delete || kind == Txn) {
+            m_requests += add(request.step);
+        } else if (kind == RevokeLease || kind == Unknown || kind == V2) {
+            ++m_requests;
+            m_mayLackKeys = true;
+        } else if (kind == GrantLease || kind == Access) {
+            ++m_requests;
+        }
+    }
+
+    void fill(SurvivorLoss &loss, bool hasAllEntries) const
+    {
+        if (hasAllEntries)
+            loss.requests = m_requests;
+        loss.mayLackKeys = m_mayLackKeys || !hasAllEntries;
+        for (const auto &[range, isDelete] : m_keys)
+            loss.keys.push_back({.key = range.first,
+                                 .rangeEnd = range.second,
+                                 .isDelete = isDelete,
+                                 .isOnlyRequested = true});
+    }
+
+private:
+    /// Returns whether the step may write.
+    bool add(const LoggedRequest::Step &step)
+    {
+        using enum LoggedRequest::Kind;
+        bool writes = step.kind == Put || step.kind == Delete;
+        if (writes && m_keys.size() < LostKey::maxKeys && m_bytes < maxBytes) {
+            if (m_keys.insert_or_assign({step.key, step.rangeEnd}, step.kind == Delete).second)
+                m_bytes += step.key.size() + step.rangeEnd.size();
+        } else if (writes) {
+            m_mayLackKeys = true;
+        }
+        for (const auto *branch : {&step.failure, &step.success}) {
+            for (const LoggedRequest::Step &inner : *branch)
+                writes = add(inner) || writes;
+        }
+        return writes;
+    }
+
+    static constexpr qsizetype maxBytes = 16 * 1024 * 1024;
+
+    std::map<std::pair<QByteArray, QByteArray>, bool> m_keys;
+    qsizetype m_bytes = 0;
+    qint64 m_requests = 0;
+    bool m_mayLackKeys = false;
+};
+
+/// The entries after `after` and up to `last`.
+SurvivorLoss lossOfEntries(const Survivor &source, qint64 after, qint64 last,
+                           const std::atomic<bool> &isCancelled)
+{
+    SurvivorLoss loss{.entries = last - after};
+    RequestedKeys requested;
+    qint64 read = 0;
+    // By rows, because a damaged file can name any index.
+    for (qsizetype row = 0; source.log && row < source.log->size() && !isCancelled; ++row) {
+        const RaftLog::Entry entry = source.log->at(row);
+        if (entry.isOverwritten || entry.index <= after || entry.index > last)
+            continue;
+        if (const std::optional<QByteArray> data = source.log->dataOf(row)) {
+            requested.add(decodeRequest(*data, entry.isConfChange));
+            ++read;
+        }
+    }
+    requested.fill(loss, read == loss.entries);
+    return loss;
+}
+
+/// The history knows outcomes, where the log has only requests.
+void takeFromHistory(SurvivorLoss &loss, const Survivor &source, qint64 revision)
+{
+    if (revision <= 0 || source.revision < revision)
+        return;
+    loss.revisions = source.revision - revision;
+    const bool isWhole = loss.revisions == 0 || (source.changes && source.changesSince <= revision);
+    if (isWhole) {
+        loss.keys.clear();
+        loss.mayLackKeys = false;
+    }
+    if (!source.changes)
+        return;
+    std::map<std::pair<QByteArray, QByteArray>, LostKey> keys;
+    for (const LostKey &key : loss.keys)
+        keys[{key.key, key.rangeEnd}] = key;
+    for (const LostKey &key : *source.changes) {
+        if (key.revision > revision)
+            keys[{key.key, {}}] = key;
+    }
+    loss.keys.clear();
+    for (const auto &[range, key] : keys)
+        loss.keys.push_back(key);
+}
+
+using SurvivorForks = std::vector<std::vector<std::optional<qint64>>>;
+
+/// `order` are the survivors of the cluster, those that keep the most first.
+std::vector<SurvivorLoss> lossesOfChoosing(size_t chosen, const std::vector<Survivor> &survivors,
+                                           const std::vector<size_t> &order, const SurvivorForks &forks,
+                                           const std::atomic<bool> &isCancelled)
+{
+    std::vector<SurvivorLoss> losses;
+    // For each survivor, up to which index its entries are kept or counted.
+    std::map<size_t, qint64> covered{{chosen, survivors[chosen].keptIndex}};
+    for (const bool isAgreed : {true, false}) {
+        for (const size_t from : order) {
+            const Survivor &source = survivors[from];
+            qint64 after = 0;
+            qint64 revision = 0; // at `after`
+            for (const auto &[other, index] : covered) {
+                const qint64 shared = std::min(index, forks[from][other].value_or(index + 1) - 1);
+                if (shared > after || (shared == after && revision == 0)) {
+                    after = shared;
+                    revision = shared == survivors[other].keptIndex ? survivors[other].revision : 0;
+                }
+            }
+            const qint64 last = isAgreed ? source.keptIndex : source.lastIndex;
+            covered[from] = std::max(covered[from], last);
+            if (last <= after)
+                continue;
+            SurvivorLoss loss = lossOfEntries(source, after, last, isCancelled);
+            loss.source = from;
+            loss.isAgreed = isAgreed;
+            loss.isSplit = forks[from][chosen].value_or(last + 1) <= last;
+            if (isAgreed)
+                takeFromHistory(loss, source, revision);
+            if (loss.requests != 0 || loss.revisions > 0)
+                losses.push_back(std::move(loss));
+        }
+    }
+    return losses;
+}
+
+void findMissingMembers(SurvivorComparison &comparison, const std::vector<size_t> &order)
+{
+    for (const size_t one : order) {
+        if (comparison.members.empty())
+            comparison.members = comparison.survivors[one].members;
+    }
+    int voters = 0;
+    int usable = 0;
+    for (const Member &member : comparison.members) {
+        const auto isIt = [&](size_t one) { return comparison.survivors[one].memberId == member.id; };
+        if (std::ranges::none_of(order, isIt) && !member.name.isEmpty())
+            comparison.missing.push_back(member);
+        voters += !member.isLearner;
+        usable += std::ranges::any_of(order, [&](size_t one) {
+            return isIt(one) && !member.isLearner && comparison.survivors[one].flaw == Survivor::Flaw::None;
+        });
+    }
+    comparison.isMajority = 2 * usable > voters;
+}
+
+} // namespace
+
+SurvivorComparison SurvivorComparison::of(std::vector<Survivor> survivors,
+                                          const std::atomic<bool> &isCancelled)
+{
+    SurvivorComparison result{.survivors = std::move(survivors)};
+    std::vector<Survivor> &all = result.survivors;
+    std::vector<size_t> order;
+    quint64 clusterId = 0;
+    for (size_t i = 0; i < all.size(); ++i) {
+        clusterId = clusterId ? clusterId : all[i].clusterId;
+        if (all[i].clusterId != 0 && all[i].clusterId != clusterId)
+            all[i].flaw = Survivor::Flaw::OtherCluster;
+        else
+            order.push_back(i);
+    }
+
+    // Agreed entries are the same on all members, so their index alone compares with a member that answers.
+    const bool hasTerms = std::ranges::all_of(order, [&](size_t one) { return !all[one].path.isEmpty(); });
+    const auto logOf = [&](size_t one) {
+        return std::pair(hasTerms ? all[one].term : 0, all[one].lastIndex);
+    };
+    std::ranges::stable_sort(order, std::greater(), [&](size_t one) {
+        return std::tuple(all[one].keptIndex, logOf(one), all[one].flaw == Survivor::Flaw::None);
+    });
+    if (!order.empty())
+        result.newest = *std::ranges::max_element(order, {}, logOf);
+
+    SurvivorForks forks(all.size(), std::vector<std::optional<qint64>>(all.size()));
+    for (const size_t one : order) {
+        for (const size_t other : order) {
+            if (other >= one)
+                continue;
+            const std::optional<qint64> fork = forkOfLogs(all[one], all[other], isCancelled);
+            forks[one][other] = forks[other][one] = fork;
+            result.isSplit |= fork && *fork <= std::min(all[one].keptIndex, all[other].keptIndex);
+            // Within one history, revisions grow with the index.
+            result.isSplit |=
+                all[one].revision > 0 && all[other].revision > 0 &&
+                all[one].keptIndex != all[other].keptIndex && all[one].revision != all[other].revision &&
+                hasTerms &&
+                (all[one].keptIndex < all[other].keptIndex) != (all[one].revision < all[other].revision);
+        }
+    }
+    result.losses.resize(all.size());
+    for (const size_t one : order) {
+        result.losses[one] = lossesOfChoosing(one, all, order, forks, isCancelled);
+        if (!result.recommended && !result.isSplit && all[one].flaw == Survivor::Flaw::None)
+            result.recommended = one;
+    }
+    findMissingMembers(result, order);
+    return result;
+}
+
+} // namespace etcdscope
