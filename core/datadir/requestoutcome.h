@@ -33,4 +33,16 @@ struct RequestOutcome
     qint64 revisionAfter = 0;
 };
 
+/// The revision of a store at some time is one of these.
+struct RevisionBounds
+{
+    static constexpr qint64 unbounded = qint64(1) << 62;
+
+    qint64 low = 1;
+    qint64 high = unbounded; ///< included
+
+    [[nodiscard]] static RevisionBounds exactly(qint64 revision) { return {revision, revision}; }
+    [[nodiscard]] bool isExact() const { return low == high; }
+};
+
 } // namespace etcdscope

@@ -4,13 +4,18 @@
 #include "core/datadir/requestoutcome.h"
 
 #include <atomic>
+#include <limits>
 #include <memory>
+#include <optional>
+#include <vector>
 
 namespace etcdscope {
 
 struct MemberFiles;
 
-/// The outcomes of all rows of a member's log. It never changes, so threads may share it.
+/// The outcomes of all rows of a member's log. It never changes, so threads may share it. Where the files
+/// allow more than one outcome, it is unknown. If they contradict each other, all applied requests are
+/// unknown.
 class RequestOutcomes final
 {
 public:
@@ -20,6 +25,37 @@ public:
                                                                       const std::atomic<bool> &isCancelled);
 
     [[nodiscard]] RequestOutcome at(qsizetype row) const;
+    /// The revision of the store just before this row.
+    [[nodiscard]] RevisionBounds boundsBefore(qsizetype row) const;
+    /// The row that is known to have made this revision.
+    [[nodiscard]] std::optional<qsizetype> rowOf(qint64 revision) const;
+    /// Whether it is known that neither an alarm nor a missing permission has refused the request.
+    [[nodiscard]] bool isAdmitted(qsizetype row) const;
+    /// Whether the store had no keys when the log began.
+    [[nodiscard]] bool beginsEmpty() const { return m_beginsEmpty; }
+
+private:
+    friend class RevisionMatcher;
+
+    /// There may be millions.
+    struct Row
+    {
+        // boundsBefore(), counted from m_base. The ends of the type mean that there is no bound.
+        qint32 low = std::numeric_limits<qint32>::min();
+        qint32 high = std::numeric_limits<qint32>::max();
+        quint8 effect = 0;
+        quint8 branch = 0;
+        bool isPermitted : 1 = false;
+        bool hasNoAlarm : 1 = false;
+        bool neverWrites : 1 = false;
+    };
+
+    void setBoundsBefore(qsizetype row, const RevisionBounds &bounds);
+
+    qint64 m_base = 0;
+    bool m_beginsEmpty = false;
+    std::vector<Row> m_rows;
+    std::vector<quint32> m_numbered; // the rows whose revision is known; it is their lower bound + 1
 };
 
 } // namespace etcdscope

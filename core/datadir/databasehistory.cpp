@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/databasehistory.h"
+
+#include "core/snapshot/snapshotcontents.h"
+
+#include <algorithm>
+#include <compare>
+#include <string_view>
+
+namespace etcdscope {
+
+namespace {
+
+/// Of one revision. A deletion can have millions, and many requests may be held against it.
+constexpr VersionNumber maxCheckedVersions = 256;
+
+} // namespace
+
+DatabaseHistory::DatabaseHistory(const SnapshotContents &contents)
+    : m_contents(contents)
+    , m_compacted(std::max<qint64>(contents.facts.compacted.value, 1))
+    , m_newest(contents.facts.position.value)
+{
+    if (const std::optional<DatabaseLoss> &loss = contents.facts.loss) {
+        m_isGarbled = loss->isGarbled;
+        // The compaction is noted in the bucket "meta".
+        m_isIntact = loss->gaps.empty() && loss->doubted.empty() && loss->uncertainUpTo == 0 &&
+                     !loss->isEndLost && !m_isGarbled && loss->shown != RecoveryChoice::Keys::Uncertain &&
+                     !loss->damagedBuckets.contains("meta");
+    }
+}
+
+bool DatabaseHistory::hasAllOf(qint64 revision) const
+{
+    return m_isIntact && revision > m_compacted && revision <= m_newest;
+}
+
+std::pair<VersionNumber, VersionNumber> DatabaseHistory::versionsOf(qint64 revision) const
+{
+    if (m_isGarbled)
+        return {};
+    const VersionLog &log = m_contents.log;
+    const VersionNumber first = log.countUpTo(revision - 1);
+    const auto isOfIt = [&](VersionNumber one) {
+        return one < log.size() && log.at(one).modRevision == revision;
+    };
+    return {first, !isOfIt(first) ? first : !isOfIt(first + 1) ? first + 1 : log.countUpTo(revision)};
+}
+
+std::optional<StoredVersion> DatabaseHistory::newest(const QByteArray &key, qint64 revision) const
+{
+    const auto lives = m_contents.order.within(KeyRange::single(key));
+    const auto later = std::ranges::partition_point(lives, [&](const KeyOrder::Life &life) {
+        return m_contents.log.at(life.number).modRevision <= revision;
+    });
+    return later == lives.begin() ? std::nullopt : std::optional(m_contents.log.at(std::prev(later)->number));
+}
+
+DatabaseHistory::State DatabaseHistory::stateOf(const QByteArray &key, const RevisionBounds &at) const
+{
+    if (m_isGarbled || at.high > m_newest)
+        return {};
+    // A version that has survived the compaction was the key's value from its own revision up to there.
+    const std::optional<StoredVersion> version = newest(key, std::max(at.high, m_compacted));
+    if (!version)
+        return {.isKnown = m_isIntact && at.low >= m_compacted};
+    const std::optional<DatabaseLoss> &loss = m_contents.facts.loss;
+    const bool isCertain = m_isIntact || (!loss->isEndLost && loss->isCertain(version->modRevision) &&
+                                          !loss->damagedBuckets.contains("meta"));
+    if (version->modRevision > at.low || !isCertain)
+        return {};
+    return {true, version->isDelete() ? std::nullopt : version};
+}
+
+std::optional<QByteArray> DatabaseHistory::valueOf(const StoredVersion &version) const
+{
+    QByteArray value(version.valueSize, Qt::Uninitialized);
+    if (!m_contents.file.read(version.valueOffset, value.data(), value.size()) ||
+        m_contents.file.hasChanged())
+        return std::nullopt;
+    return value;
+}
+
+bool DatabaseHistory::mayHaveWritten(const RequestWrites::Write &write, const StoredVersion &version) const
+{
+    if (write.isDelete() || version.isDelete())
+        return write.isDelete() && version.isDelete() && write.range().contains(version.key);
+    const LoggedRequest::Step &put = *write.step;
+    if (QByteArrayView(put.key) != version.key || (!put.keepsLease && put.lease != version.lease))
+        return false;
+    // A value with a sector of zeros may differ from what was written.
+    const std::optional<DatabaseLoss> &loss = m_contents.facts.loss;
+    return put.keepsValue || (loss && loss->zeroedValues > 0 && !loss->isCertain(version.modRevision)) ||
+           (put.value.size() == version.valueSize && valueOf(version).value_or(put.value) == put.value);
+}
+
+std::optional<bool> DatabaseHistory::holds(const LoggedRequest::Comparison &comparison,
+                                           const RevisionBounds &at) const
+{
+    using Target = LoggedRequest::Comparison::Target;
+    using Test = LoggedRequest::Comparison::Test;
+    if (!comparison.rangeEnd.isEmpty())
+        return std::nullopt;
+    const bool isOfRevision = comparison.target == Target::Modified || comparison.target == Target::Created;
+    if (isOfRevision && comparison.test == Test::Equal && comparison.number > at.high)
+        return false;
+    const State state = stateOf(comparison.key, at);
+    if (!state.isKnown)
+        return std::nullopt;
+    const StoredVersion version = state.version.value_or(StoredVersion());
+    std::strong_ordering order = std::strong_ordering::equal;
+    if (comparison.target == Target::Value) {
+        if (!state.version)
+            return false; // whatever the test is
+        const std::optional<QByteArray> value = valueOf(version);
+        if (!value)
+            return std::nullopt;
+        const auto bytes = [](const QByteArray &all) {
+            return std::string_view(all.data(), size_t(all.size()));
+        };
+        order = bytes(*value).compare(bytes(comparison.value)) <=> 0;
+    } else {
+        order = (comparison.target == Target::Version    ? version.version
+                 : comparison.target == Target::Created  ? version.createRevision
+                 : comparison.target == Target::Modified ? version.modRevision
+                                                         : version.lease) <=> comparison.number;
+    }
+    return comparison.test == Test::Equal     ? std::is_eq(order)
+           : comparison.test == Test::Greater ? std::is_gt(order)
+           : comparison.test == Test::Less    ? std::is_lt(order)
+                                              : std::is_neq(order);
+}
+
+bool DatabaseHistory::mayTake(const RequestWrites &row, Branch branch, const RevisionBounds &before) const
+{
+    bool mayFail = false;
+    for (const LoggedRequest::Comparison &comparison : row.request.step.comparisons) {
+        const std::optional<bool> result = holds(comparison, before);
+        if (result && !*result)
+            return branch == Branch::Failure;
+        mayFail = mayFail || !result;
+    }
+    return branch == Branch::Success || mayFail;
+}
+
+bool DatabaseHistory::mayHaveRevoked(qint64 lease, qint64 revision) const
+{
+    const auto [first, end] = versionsOf(revision);
+    if (first == end)
+        return !hasAllOf(revision);
+    if (!m_contents.log.isDelete(first))
+        return false;
+    const State former =
+        stateOf(m_contents.log.key(first).toByteArray(), RevisionBounds::exactly(revision - 1));
+    return !former.version || former.version->lease == lease;
+}
+
+bool DatabaseHistory::mayHaveMade(const RequestWrites &row, Branch branch, qint64 revision) const
+{
+    if (row.isRevoke())
+        return branch == Branch::Success && mayHaveRevoked(row.request.lease, revision);
+    const auto anyWrite = [&](const auto &test) {
+        return std::ranges::any_of(row.writes, [&](const RequestWrites::Write &write) {
+            return write.branch == branch && test(write);
+        });
+    };
+    const auto [first, end] = versionsOf(revision);
+    if (!anyWrite([](const auto &) { return true; }) || (first == end && hasAllOf(revision)))
+        return false;
+    for (VersionNumber number = first; number < end && number - first < maxCheckedVersions; ++number) {
+        const StoredVersion version = m_contents.log.at(number);
+        if (!anyWrite([&](const RequestWrites::Write &write) { return mayHaveWritten(write, version); }))
+            return false;
+    }
+    const auto leftNoTrace = [&](const RequestWrites::Write &write) {
+        if (write.isNested || write.isRange())
+            return false;
+        const State after = stateOf(write.step->key, RevisionBounds::exactly(revision));
+        const bool isWritten = after.version && after.version->modRevision == revision;
+        // Only a transaction can delete a key and write it again.
+        return after.isKnown && !isWritten && (!write.isDelete() || after.version);
+    };
+    return !anyWrite(leftNoTrace) && mayTake(row, branch, RevisionBounds::exactly(revision - 1));
+}
+
+bool DatabaseHistory::mayHaveMade(const RequestWrites &row, qint64 revision) const
+{
+    return revision > 1 &&
+           (row.isUnknown() || row.entry.mayBeOverwritten || mayHaveMade(row, Branch::Success, revision) ||
+            mayHaveMade(row, Branch::Failure, revision));
+}
+
+bool DatabaseHistory::wouldWrite(const RequestWrites &row, Branch branch, const RevisionBounds &before) const
+{
+    // The keys that the next revision has deleted were there to be deleted.
+    const auto [first, end] = before.isExact() && hasAllOf(before.low + 1)
+                                  ? versionsOf(before.low + 1)
+                                  : std::pair<VersionNumber, VersionNumber>();
+    if (row.isRevoke()) {
+        const State state = first < end ? stateOf(m_contents.log.key(first).toByteArray(), before) : State();
+        return state.version && state.version->lease == row.request.lease && row.request.lease != 0;
+    }
+    const std::optional<QByteArray> next =
+        first < end ? std::optional(m_contents.log.key(first).toByteArray()) : std::nullopt;
+    return std::ranges::any_of(row.writes, [&](const RequestWrites::Write &write) {
+        if (write.branch != branch || write.isNested)
+            return false;
+        return !write.isDelete() ||
+               (write.isRange() ? next && write.range().contains(*next) && stateOf(*next, before).version
+                                : stateOf(write.step->key, before).version.has_value());
+    });
+}
+
+} // namespace etcdscope

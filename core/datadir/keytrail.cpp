@@ -1,0 +1,172 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/keytrail.h"
+
+#include "core/datadir/memberfiles.h"
+#include "core/datadir/requestoutcomes.h"
+#include "core/datadir/touchfate.h"
+#include "core/snapshot/snapshotcontents.h"
+
+#include <deque>
+#include <set>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// Follows one key through the log.
+class TrailWalk final
+{
+public:
+    TrailWalk(const MemberFiles &files, const RequestOutcomes &outcomes, const QByteArray &key)
+        : m_files(files)
+        , m_outcomes(outcomes)
+        , m_history(*files.contents)
+        , m_key(key)
+    {
+        if (outcomes.beginsEmpty())
+            m_presence = Presence::Absent;
+        else
+            forget();
+    }
+
+    void take(qsizetype row, const RequestWrites &one)
+    {
+        if (!one.entry.isOverwritten) {
+            const qint64 last = std::exchange(m_index, one.entry.index);
+            const bool isGap = one.isUnknown() || (last > 0 && one.entry.index != last + 1);
+            m_trail.hasGaps = m_trail.hasGaps || isGap;
+            if (isGap || one.entry.mayBeOverwritten)
+                forget();
+        }
+        if (one.isRevoke())
+            takeRevoke(row, one);
+        for (const RequestWrites::Write &write : one.writes) {
+            if (write.isRange() ? write.range().contains(m_key) : write.step->key == m_key)
+                takeWrite(row, one, write);
+        }
+    }
+
+    [[nodiscard]] KeyTrail finish()
+    {
+        m_trail.steps.assign(m_steps.begin(), m_steps.end());
+        m_trail.hasGaps = m_trail.hasGaps || m_index < m_files.databaseIndex;
+        return std::move(m_trail);
+    }
+
+private:
+    using Presence = TouchFate::Presence;
+
+    /// After entries that are not there, only the database knows of leases that the key may have.
+    void forget()
+    {
+        m_presence = Presence::Unknown;
+        if (std::exchange(m_hasStoredLeases, true))
+            return;
+        for (const KeyOrder::Life &life : m_files.contents->order.within(KeyRange::single(m_key)))
+            m_leases.insert(m_files.contents->log.at(life.number).lease);
+    }
+
+    void setLeases(std::set<qint64> leases)
+    {
+        m_leases = std::move(leases);
+        m_hasStoredLeases = false;
+    }
+
+    void add(qsizetype row, const RequestWrites &one, const TouchFate &fate, const KeyTouch &touch, int place)
+    {
+        m_steps.push_back({.row = row,
+                           .index = one.entry.index,
+                           .user = one.request.user,
+                           .request = one.request.kind,
+                           .standing = m_files.standingOf(one.entry),
+                           .outcome = fate.outcome(),
+                           .touch = touch,
+                           .place = place});
+        if (m_steps.size() > KeyTrail::maxSteps) {
+            m_steps.pop_front();
+            m_trail.isCut = true;
+        }
+    }
+
+    void noteDeletion(bool isCertain)
+    {
+        if (isCertain) {
+            m_presence = Presence::Absent;
+            setLeases({});
+        } else if (m_presence == Presence::Present) {
+            m_presence = Presence::Unknown;
+        }
+    }
+
+    void takeRevoke(qsizetype row, const RequestWrites &one)
+    {
+        const bool mayHaveLease = one.request.lease != 0 && m_leases.contains(one.request.lease);
+        if (!mayHaveLease && m_presence != Presence::Unknown)
+            return;
+        const TouchFate fate(m_history, m_outcomes, one, row);
+        const bool hasLease = mayHaveLease && m_presence == Presence::Present && m_leases.size() == 1;
+        const KeyTouch touch = fate.touchOf(nullptr, m_key, hasLease ? Presence::Present : Presence::Unknown);
+        if (!mayHaveLease && touch.fate != KeyTouch::Fate::Done)
+            return;
+        add(row, one, fate, touch, 0);
+        if (touch.isPossible())
+            noteDeletion(touch.fate == KeyTouch::Fate::Done);
+    }
+
+    void takeWrite(qsizetype row, const RequestWrites &one, const RequestWrites::Write &write)
+    {
+        const TouchFate fate(m_history, m_outcomes, one, row);
+        const KeyTouch touch = fate.touchOf(&write, m_key, m_presence);
+        add(row, one, fate, touch, int(&write - one.writes.data()));
+        const bool isDone = touch.fate == KeyTouch::Fate::Done;
+        if (!touch.isPossible())
+            return;
+        if (touch.isDelete)
+            return noteDeletion(isDone || fate.wasRun(&write));
+        if (write.step->keepsLease)
+            return; // a key whose lease is not known can go with any lease
+        if (isDone) {
+            setLeases({touch.lease});
+            m_presence = Presence::Present;
+        } else {
+            m_leases.insert(touch.lease);
+            if (m_presence == Presence::Absent)
+                m_presence = Presence::Unknown;
+        }
+    }
+
+    const MemberFiles &m_files;
+    const RequestOutcomes &m_outcomes;
+    const DatabaseHistory m_history;
+    const QByteArray m_key;
+    KeyTrail m_trail;
+    std::deque<TrailStep> m_steps;
+    qint64 m_index = 0;
+    Presence m_presence = Presence::Unknown;
+    std::set<qint64> m_leases; // that the key may have; 0 = none
+    bool m_hasStoredLeases = false;
+};
+
+} // namespace
+
+std::optional<KeyTrail> trailOf(const MemberFiles &files, const RequestOutcomes &outcomes,
+                                const QByteArray &key, const std::atomic<bool> &isCancelled)
+{
+    TrailWalk walk(files, outcomes, key);
+    RaftLog::Reader reader(*files.log);
+    for (qsizetype row = 0; row < files.log->size() && !isCancelled; ++row)
+        walk.take(row, RequestWrites(*files.log, reader, row));
+    return isCancelled ? std::nullopt : std::optional(walk.finish());
+}
+
+std::optional<QByteArray> valueOf(const MemberFiles &files, const TrailStep &step)
+{
+    RaftLog::Reader reader(*files.log);
+    const RequestWrites one(*files.log, reader, step.row);
+    if (step.touch.isDelete || step.touch.keepsValue || size_t(step.place) >= one.writes.size())
+        return std::nullopt;
+    return one.writes[size_t(step.place)].step->value;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,418 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/requestoutcomes.h"
+
+#include "core/datadir/databasehistory.h"
+#include "core/datadir/memberfiles.h"
+#include "core/snapshot/snapshotcontents.h"
+
+#include <QHashFunctions>
+#include <QtEndian>
+
+#include <algorithm>
+#include <deque>
+#include <unordered_map>
+#include <utility>
+
+namespace etcdscope {
+
+/// An entry makes one revision or none. The matcher keeps the lowest and the highest revision that the store
+/// can have had before each entry, and narrows both in three walks: back from the database's own revision,
+/// forward from the start of the log, and back again. Each step only rules out what cannot have happened.
+class RevisionMatcher final
+{
+public:
+    RevisionMatcher(const MemberFiles &files, RequestOutcomes &outcomes, const std::atomic<bool> &isCancelled)
+        : m_files(files)
+        , m_log(*files.log)
+        , m_reader(m_log)
+        , m_history(*files.contents)
+        , m_outcomes(outcomes)
+        , m_isCancelled(isCancelled)
+    {
+    }
+
+    void run()
+    {
+        const qint64 revision = m_files.replay->reachOf(RecoveryChoice::Apply::None).revision;
+        m_outcomes.m_base = std::clamp<qint64>(revision, 1, RevisionBounds::unbounded / 2);
+        m_outcomes.m_rows.resize(size_t(m_log.size()));
+        m_outcomes.m_beginsEmpty = beginsEmpty();
+        if (m_outcomes.m_base != revision || !walkBack() || !walkForward() || !decideAll()) {
+            for (RequestOutcomes::Row &row : m_outcomes.m_rows)
+                row = {.effect = quint8(row.neverWrites ? Effect::NoChange : Effect::Unknown)};
+            m_outcomes.m_numbered.clear();
+            m_outcomes.m_beginsEmpty = false;
+        }
+        takeOthers();
+    }
+
+private:
+    using Branch = RequestOutcome::Branch;
+    using Effect = RequestOutcome::Effect;
+
+    /// A write that a version in the database confirms.
+    struct Witness
+    {
+        quint32 hash = 0;
+        qint64 revision = 0;
+    };
+    static constexpr size_t maxWitnesses = 4096;
+    static constexpr int neededWitnesses = 16;
+    static constexpr qint64 maxTriedRevisions = 8;
+
+    [[nodiscard]] RequestOutcomes::Row &rowAt(qsizetype row) const { return m_outcomes.m_rows[size_t(row)]; }
+    [[nodiscard]] bool isApplied(const RaftLog::Entry &entry) const
+    {
+        return !entry.isOverwritten && entry.index <= m_files.databaseIndex;
+    }
+    [[nodiscard]] bool isDamaged(QByteArrayView bucketPrefix) const
+    {
+        const std::optional<DatabaseLoss> &loss = m_files.facts().loss;
+        return loss &&
+               (loss->isGarbled || std::ranges::any_of(loss->damagedBuckets, [&](const QByteArray &name) {
+                    return name.startsWith(bucketPrefix);
+                }));
+    }
+
+    /// A restored member's log also begins at 1: with its members, and a snapshot right after them.
+    [[nodiscard]] bool beginsEmpty() const
+    {
+        qint64 index = 1;
+        std::optional<qsizetype> row = m_log.rowOf(index);
+        while (row && m_log.at(*row).isConfChange)
+            row = m_log.rowOf(++index);
+        return row &&
+               std::ranges::none_of(m_log.facts().snapshots, [index](const RaftLog::SnapshotMark &mark) {
+                   return mark.index > 0 && mark.index < index;
+               });
+    }
+
+    [[nodiscard]] RevisionBounds boundsAtEnd() const
+    {
+        const std::optional<DatabaseLoss> &loss = m_files.facts().loss;
+        if (loss && (loss->isGarbled || (loss->isEndLost && loss->looseVersions > 0)))
+            return {};
+        // The revision may be that of a compaction, which is noted in the bucket "meta".
+        const bool mayBeHigher = (loss && loss->isEndLost) || isDamaged("meta");
+        return {m_outcomes.m_base, mayBeHigher ? RevisionBounds::unbounded : m_outcomes.m_base};
+    }
+
+    [[nodiscard]] std::optional<qint64> storedAuthRevision() const
+    {
+        const auto bucket = m_files.contents->records.find("auth");
+        if (isDamaged("auth") || bucket == m_files.contents->records.end())
+            return std::nullopt;
+        const auto item = bucket->second.find("authRevision");
+        if (item == bucket->second.end() || item->second.size() != 8)
+            return std::nullopt;
+        return qFromBigEndian<qint64>(item->second.constData());
+    }
+
+    [[nodiscard]] bool mustWrite(qsizetype row, const RequestWrites &one, const RevisionBounds &before) const
+    {
+        return m_outcomes.isAdmitted(row) && std::ranges::all_of(RequestWrites::branches, [&](Branch branch) {
+                   return (!one.needsSomething(branch) && m_history.wouldWrite(one, branch, before)) ||
+                          !m_history.mayTake(one, branch, before);
+               });
+    }
+
+    [[nodiscard]] RevisionBounds stepBack(qsizetype row, const RequestWrites &one, RevisionBounds after) const
+    {
+        return {after.low - m_history.mayHaveMade(one, after.low),
+                after.high - mustWrite(row, one, RevisionBounds::exactly(after.high))};
+    }
+
+    /// Missing entries may each have made a revision.
+    static void skipBack(RevisionBounds &bounds, qint64 entries)
+    {
+        bounds.low = std::max<qint64>(bounds.low - std::max<qint64>(entries, 0), 1);
+    }
+
+    /// Keeps the narrower of both bounds. False if nothing is left between them.
+    [[nodiscard]] bool narrow(qsizetype row, RevisionBounds &before)
+    {
+        const RevisionBounds known = m_outcomes.boundsBefore(row);
+        before = {std::max(before.low, known.low), std::min(before.high, known.high)};
+        m_outcomes.setBoundsBefore(row, before);
+        return before.low <= before.high && !m_isCancelled;
+    }
+
+    /// It begins past the applied entries, because etcd 3.4 stores alarms and users without its index.
+    [[nodiscard]] bool walkBack()
+    {
+        const Accounts &accounts = m_files.contents->accounts;
+        const std::optional<qint64> authRevision = storedAuthRevision();
+        bool isAuthOff = !accounts.isEnabled && !isDamaged("auth");
+        bool hasNoAlarm = m_files.facts().alarms.empty() && !isDamaged("alarm");
+        RevisionBounds now = boundsAtEnd();
+        qint64 next = m_files.databaseIndex + 1;
+        m_hashes.resize(size_t(m_log.size()));
+        for (qsizetype row = m_log.size() - 1; row >= 0 && !m_isCancelled; --row) {
+            if (m_log.at(row).isOverwritten)
+                continue;
+            const RequestWrites one(m_log, m_reader, row);
+            const qint64 missing = std::exchange(next, one.entry.index) - one.entry.index - 1;
+            const bool isObscure = one.isUnknown() || one.entry.mayBeOverwritten;
+            isAuthOff = isAuthOff && !isObscure && missing <= 0 && one.request.name != "auth-disable";
+            hasNoAlarm = hasNoAlarm && !isObscure && missing <= 0 && one.request.name != "alarm-deactivate";
+            RequestOutcomes::Row &stored = rowAt(row);
+            stored.neverWrites = !isObscure && one.writes.empty() && !one.isRevoke() && !one.isTransaction();
+            if (isObscure || missing > 0 || one.request.name == "auth-enable")
+                m_authMayBeOnFrom = row;
+            if (isObscure || missing > 0 || one.request.name == "alarm-activate")
+                m_alarmMayBeOnFrom = row;
+            if (!isApplied(one.entry))
+                continue;
+            stored.hasNoAlarm = hasNoAlarm;
+            // Releases differ in what they allow other users than root.
+            stored.isPermitted = isAuthOff || (!isObscure && one.request.authRevision == authRevision &&
+                                               accounts.rolesOf(one.request.user).contains(rootName));
+            skipBack(now, std::min(missing, m_files.databaseIndex - one.entry.index));
+            const qint64 after = now.low;
+            if (!stored.neverWrites)
+                now = stepBack(row, one, now);
+            noteWitness(row, one, now.low < after && !isObscure ? after : 0);
+            if (!narrow(row, now))
+                return false;
+        }
+        return !m_isCancelled;
+    }
+
+    void noteWitness(qsizetype row, const RequestWrites &one, qint64 revision)
+    {
+        using Comparison = LoggedRequest::Comparison;
+        size_t hash = 0;
+        for (const RequestWrites::Write &write : one.writes)
+            hash = qHashMulti(hash, write.step->key, write.step->value);
+        m_hashes[size_t(row)] = quint32(hash);
+        // Clients do repeat "create the key unless it exists", in whole series.
+        const auto &comparisons = one.request.step.comparisons;
+        const auto namesVersion = [](const Comparison &test) {
+            return test.test == Comparison::Test::Equal && test.number > 0 &&
+                   (test.target == Comparison::Target::Modified ||
+                    test.target == Comparison::Target::Version);
+        };
+        if (revision == 0 || !(comparisons.empty() || std::ranges::any_of(comparisons, namesVersion)))
+            return;
+        const auto [first, end] = m_history.versionsOf(revision);
+        if (first == end || m_files.contents->log.isDelete(first))
+            return;
+        m_witnesses.push_front({quint32(hash), revision});
+        if (m_witnesses.size() > maxWitnesses)
+            m_witnesses.pop_back();
+    }
+
+    /// Nothing says at which revision a later segment begins: each request in it might repeat an older one in
+    /// vain. This is the one assumption that is made. Among 16 writes that the log has only once, and that
+    /// the database has in the same order, at least one is no such repetition.
+    [[nodiscard]] RevisionBounds boundsAtStart()
+    {
+        if (m_outcomes.m_beginsEmpty)
+            return RevisionBounds::exactly(1);
+        std::unordered_map<quint32, qint64> counts;
+        for (const Witness &witness : m_witnesses)
+            counts[witness.hash] = 0;
+        for (const quint32 hash : std::exchange(m_hashes, {})) {
+            if (const auto count = counts.find(hash); count != counts.end())
+                ++count->second;
+        }
+        int found = 0;
+        for (const Witness &witness : m_witnesses) {
+            if (counts[witness.hash] == 1 && ++found == neededWitnesses)
+                return {1, witness.revision - 1};
+        }
+        return {};
+    }
+
+    [[nodiscard]] bool walkForward()
+    {
+        RevisionBounds now = boundsAtStart();
+        std::optional<qint64> last;
+        const auto skipTo = [&](qint64 index) {
+            const qint64 missing = last ? std::max<qint64>(index - *last - 1, 0) : 0;
+            now.high += std::min(missing, RevisionBounds::unbounded - now.high);
+            last = index;
+        };
+        for (qsizetype row = 0; row < m_log.size(); ++row) {
+            if (!isApplied(m_log.at(row)))
+                continue;
+            skipTo(m_log.at(row).index);
+            if (!narrow(row, now))
+                return false;
+            RequestOutcomes::Row &stored = rowAt(row);
+            if (stored.neverWrites)
+                continue;
+            stored.isPermitted = stored.isPermitted || (m_outcomes.m_beginsEmpty && row < m_authMayBeOnFrom);
+            stored.hasNoAlarm = stored.hasNoAlarm || (m_outcomes.m_beginsEmpty && row < m_alarmMayBeOnFrom);
+            const RequestWrites one(m_log, m_reader, row);
+            now = {now.low + mustWrite(row, one, RevisionBounds::exactly(now.low)),
+                   now.high +
+                       (now.high < RevisionBounds::unbounded && m_history.mayHaveMade(one, now.high + 1))};
+        }
+        skipTo(m_files.databaseIndex + 1);
+        m_end = {std::max(now.low, boundsAtEnd().low), std::min(now.high, boundsAtEnd().high)};
+        return !last || m_end.low <= m_end.high;
+    }
+
+    [[nodiscard]] bool decideAll()
+    {
+        RevisionBounds now = m_end;
+        qint64 next = m_files.databaseIndex + 1;
+        for (qsizetype row = m_log.size() - 1; row >= 0; --row) {
+            const RaftLog::Entry entry = m_log.at(row);
+            if (!isApplied(entry))
+                continue;
+            skipBack(now, std::exchange(next, entry.index) - entry.index - 1);
+            if (rowAt(row).neverWrites) {
+                rowAt(row).effect = quint8(Effect::NoChange);
+                if (!narrow(row, now))
+                    return false;
+                continue;
+            }
+            const RequestWrites one(m_log, m_reader, row);
+            const RevisionBounds after = std::exchange(now, stepBack(row, one, now));
+            if (!narrow(row, now))
+                return false;
+            if (!one.entry.mayBeOverwritten)
+                decide(row, one, now, after);
+        }
+        std::ranges::reverse(m_outcomes.m_numbered);
+        return true;
+    }
+
+    [[nodiscard]] bool mayHaveWritten(const RequestWrites &one, qint64 first, qint64 last) const
+    {
+        if (last - first >= maxTriedRevisions)
+            return !one.isTransaction() || !one.writes.empty();
+        for (qint64 revision = first; revision <= last; ++revision) {
+            if (m_history.mayHaveMade(one, revision))
+                return true;
+        }
+        return false;
+    }
+
+    void decide(qsizetype row, const RequestWrites &one, const RevisionBounds &before,
+                const RevisionBounds &after)
+    {
+        const bool hasWritten = after.low > before.high || mustWrite(row, one, before);
+        const bool isIdle =
+            !hasWritten && !mayHaveWritten(one, before.low + 1, std::min(after.high, before.high + 1));
+        const qint64 revision = hasWritten && before.isExact() ? before.low + 1 : 0;
+        bool isRefused = isIdle && !one.isUnknown();
+        int possible = 0;
+        Branch taken = Branch::Unknown;
+        for (const Branch branch : RequestWrites::branches) {
+            if ((hasWritten && !one.isTransaction()) || !m_history.mayTake(one, branch, before))
+                continue;
+            const bool wouldWrite = m_history.wouldWrite(one, branch, before);
+            isRefused = isRefused && wouldWrite;
+            const bool wasCarriedOut =
+                hasWritten || (m_outcomes.isAdmitted(row) && !one.needsSomething(branch));
+            const bool fits = revision > 0 ? m_history.mayHaveMade(one, branch, revision)
+                              : hasWritten
+                                  ? std::ranges::count(one.writes, branch, &RequestWrites::Write::branch) > 0
+                                  : !(isIdle && wouldWrite && wasCarriedOut);
+            if (fits)
+                taken = ++possible == 1 && wasCarriedOut ? branch : Branch::Unknown;
+        }
+        rowAt(row).effect = quint8(hasWritten  ? Effect::Changed
+                                   : isRefused ? Effect::Refused
+                                   : isIdle    ? Effect::NoChange
+                                               : Effect::Unknown);
+        rowAt(row).branch = quint8(one.isTransaction() && !isRefused ? taken : Branch::Unknown);
+        if (revision > 0 && m_outcomes.boundsBefore(row).isExact())
+            m_outcomes.m_numbered.push_back(quint32(row));
+    }
+
+    /// The rows that the database has not applied.
+    void takeOthers()
+    {
+        RevisionBounds now = boundsAtEnd();
+        for (qsizetype row = 0; row < m_log.size() && !m_isCancelled; ++row) {
+            const RaftLog::Entry entry = m_log.at(row);
+            if (isApplied(entry))
+                continue;
+            const std::optional<RequestOutcome> outcome =
+                entry.isOverwritten ? std::nullopt : m_files.replay->outcomeOf(entry.index);
+            if (!outcome) {
+                const bool isIdle = entry.isOverwritten || rowAt(row).neverWrites;
+                rowAt(row).effect = quint8(isIdle ? Effect::NoChange : Effect::Unknown);
+                if (!entry.isOverwritten && m_files.databaseIndex > 0)
+                    m_outcomes.setBoundsBefore(row, {.low = now.low});
+                continue;
+            }
+            rowAt(row).effect = quint8(outcome->effect);
+            rowAt(row).branch = quint8(outcome->branch);
+            m_outcomes.setBoundsBefore(
+                row, outcome->revision > 0 ? RevisionBounds::exactly(outcome->revision - 1) : now);
+            if (outcome->revision > 0) {
+                now = RevisionBounds::exactly(outcome->revision);
+                m_outcomes.m_numbered.push_back(quint32(row));
+            }
+        }
+    }
+
+    const MemberFiles &m_files;
+    const RaftLog &m_log;
+    RaftLog::Reader m_reader;
+    const DatabaseHistory m_history;
+    RequestOutcomes &m_outcomes;
+    const std::atomic<bool> &m_isCancelled;
+    std::vector<quint32> m_hashes;                                       // of each row's keys and values
+    std::deque<Witness> m_witnesses;                                     // the oldest
+    qsizetype m_authMayBeOnFrom = std::numeric_limits<qsizetype>::max(); // rows
+    qsizetype m_alarmMayBeOnFrom = std::numeric_limits<qsizetype>::max();
+    RevisionBounds m_end; // after the last applied entry
+};
+
+std::shared_ptr<const RequestOutcomes> RequestOutcomes::match(const MemberFiles &files,
+                                                              const std::atomic<bool> &isCancelled)
+{
+    auto outcomes = std::make_shared<RequestOutcomes>();
+    RevisionMatcher(files, *outcomes, isCancelled).run();
+    return isCancelled ? nullptr : outcomes;
+}
+
+RequestOutcome RequestOutcomes::at(qsizetype row) const
+{
+    const auto revisionOf = [this](quint32 numbered) { return boundsBefore(numbered).low + 1; };
+    RequestOutcome outcome{.effect = RequestOutcome::Effect(m_rows[size_t(row)].effect),
+                           .branch = RequestOutcome::Branch(m_rows[size_t(row)].branch)};
+    auto next = std::ranges::lower_bound(m_numbered, quint32(row));
+    if (next != m_numbered.begin())
+        outcome.revisionBefore = revisionOf(*std::prev(next));
+    if (next != m_numbered.end() && *next == quint32(row))
+        outcome.revision = revisionOf(*next++);
+    if (next != m_numbered.end())
+        outcome.revisionAfter = revisionOf(*next);
+    return outcome;
+}
+
+RevisionBounds RequestOutcomes::boundsBefore(qsizetype row) const
+{
+    const Row &one = m_rows[size_t(row)];
+    return {one.low == Row().low ? 1 : m_base + one.low,
+            one.high == Row().high ? RevisionBounds::unbounded : m_base + one.high};
+}
+
+void RequestOutcomes::setBoundsBefore(qsizetype row, const RevisionBounds &bounds)
+{
+    // A bound that does not fit gets wider.
+    m_rows[size_t(row)].low = qint32(std::clamp<qint64>(bounds.low - m_base, Row().low, Row().high));
+    m_rows[size_t(row)].high = qint32(std::clamp<qint64>(bounds.high - m_base, Row().low, Row().high));
+}
+
+std::optional<qsizetype> RequestOutcomes::rowOf(qint64 revision) const
+{
+    const auto revisionOf = [this](quint32 numbered) { return boundsBefore(numbered).low + 1; };
+    const auto found = std::ranges::lower_bound(m_numbered, revision, {}, revisionOf);
+    return found != m_numbered.end() && revisionOf(*found) == revision ? std::optional(qsizetype(*found))
+                                                                       : std::nullopt;
+}
+
+bool RequestOutcomes::isAdmitted(qsizetype row) const
+{
+    return m_rows[size_t(row)].isPermitted && m_rows[size_t(row)].hasNoAlarm;
+}
+
+} // namespace etcdscope

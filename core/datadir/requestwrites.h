@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/datadir/loggedrequest.h"
+#include "core/datadir/raftlog.h"
+#include "core/datadir/requestoutcome.h"
+#include "core/store/keyrange.h"
+
+#include <array>
+#include <vector>
+
+namespace etcdscope {
+
+/// One row of the log, with its puts and deletes in a flat list. A put or a delete by itself counts as the
+/// first branch of a transaction that compares nothing.
+class RequestWrites final
+{
+    Q_DISABLE_COPY_MOVE(RequestWrites)
+
+public:
+    using Branch = RequestOutcome::Branch;
+    static constexpr std::array<Branch, 2> branches{Branch::Success, Branch::Failure};
+
+    struct Write
+    {
+        const LoggedRequest::Step *step = nullptr;
+        Branch branch = Branch::Success;
+        bool isNested = false; ///< in an inner transaction, whose branch is not worked out
+
+        [[nodiscard]] bool isDelete() const { return step->kind == LoggedRequest::Kind::Delete; }
+        [[nodiscard]] bool isRange() const { return isDelete() && !step->rangeEnd.isEmpty(); }
+        [[nodiscard]] KeyRange range() const;
+    };
+
+    /// A row that cannot be read has the kind Unknown. `reader` is that of `log`.
+    RequestWrites(const RaftLog &log, RaftLog::Reader &reader, qsizetype row);
+
+    [[nodiscard]] bool isUnknown() const { return request.kind == LoggedRequest::Kind::Unknown; }
+    [[nodiscard]] bool isRevoke() const { return request.kind == LoggedRequest::Kind::RevokeLease; }
+    [[nodiscard]] bool isTransaction() const { return request.kind == LoggedRequest::Kind::Txn; }
+    /// Whether etcd refuses this branch if a lease, a key or a revision that it names is missing.
+    [[nodiscard]] bool needsSomething(Branch branch) const { return m_needs[branch == Branch::Failure]; }
+
+    const RaftLog::Entry entry;
+    const LoggedRequest request;
+    std::vector<Write> writes;
+
+private:
+    void add(const LoggedRequest::Step &step, Branch branch, bool isNested);
+
+    std::array<bool, 2> m_needs{};
+};
+
+} // namespace etcdscope

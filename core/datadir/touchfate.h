@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/datadir/databasehistory.h"
+#include "core/datadir/keytrail.h"
+
+namespace etcdscope {
+
+/// Says what the writes of one row did to single keys. All that it is given is borrowed.
+class TouchFate final
+{
+public:
+    /// Whether the key existed just before the row, as far as earlier rows show.
+    enum class Presence { Unknown, Absent, Present };
+
+    TouchFate(const DatabaseHistory &history, const RequestOutcomes &outcomes, const RequestWrites &one,
+              qsizetype row);
+
+    [[nodiscard]] const RequestOutcome &outcome() const { return m_outcome; }
+    /// Whether etcd is known to have run this write. A deletion may still have found no key. `write` is null
+    /// for the revocation of a lease.
+    [[nodiscard]] bool wasRun(const RequestWrites::Write *write) const;
+    /// The touch has no value. For a revocation, Present means that the key had this lease.
+    [[nodiscard]] KeyTouch touchOf(const RequestWrites::Write *write, const QByteArray &key,
+                                   Presence presence) const;
+
+private:
+    [[nodiscard]] KeyTouch::Fate fateOf(const RequestWrites::Write *write, const QByteArray &key,
+                                        Presence presence) const;
+    [[nodiscard]] bool isBranchKnown(const RequestWrites::Write *write) const;
+
+    const DatabaseHistory &m_history;
+    const RequestWrites &m_one;
+    const RequestOutcome m_outcome;
+    const RevisionBounds m_before;
+    const bool m_isAdmitted;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,371 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/keytrail.h"
+#include "core/datadir/memberfiles.h"
+#include "core/datadir/requestoutcomes.h"
+#include "core/datadir/requestwrites.h"
+#include "core/datadir/storedfiles.h"
+#include "core/snapshot/snapshotcontents.h"
+#include "tests/support/realmember.h"
+#include "tests/support/shareddata.h"
+#include "tests/unit/datadir/tracingclient.h"
+
+#include <QFile>
+#include <QRandomGenerator>
+#include <QTest>
+
+#include <atomic>
+#include <set>
+
+using namespace etcdscope;
+using namespace etcdscope::testing;
+
+namespace {
+
+/// A data directory with its outcomes, and its rows that can write keys.
+struct MatchedMember
+{
+    explicit MatchedMember(const QString &path, RecoveryChoice choice = {})
+    {
+        SnapshotProgress progress;
+        choice.salvages = true;
+        files = readStoredFiles(path, choice, progress).member;
+        if (!files)
+            return;
+        outcomes = RequestOutcomes::match(*files, progress.isCancelled);
+        RaftLog::Reader reader(*files->log);
+        for (qsizetype row = 0; row < files->log->size(); ++row) {
+            const RequestWrites one(*files->log, reader, row);
+            if (one.isRevoke() || !one.writes.empty())
+                rows.push_back(row);
+        }
+    }
+
+    [[nodiscard]] RowKeys keysOf(size_t request) const
+    {
+        return *keysOfRow(*files, *outcomes, rows.at(request), std::atomic<bool>());
+    }
+    [[nodiscard]] KeyTrail trail(const QByteArray &key) const
+    {
+        return *trailOf(*files, *outcomes, key, std::atomic<bool>());
+    }
+
+    std::shared_ptr<const MemberFiles> files;
+    std::shared_ptr<const RequestOutcomes> outcomes;
+    std::vector<qsizetype> rows;
+};
+
+struct MatchedShare
+{
+    int writes = 0;
+    int revisions = 0; ///< that are known
+    int formerValues = 0;
+    int certainValues = 0;
+};
+
+void checkTouch(const KeyTouch &touch, const TracingClient::Truth &truth)
+{
+    using Branch = RequestOutcome::Branch;
+    const bool isTaken =
+        touch.branch == Branch::Unknown || (touch.branch == Branch::Success) == truth.hasSucceeded;
+    const bool hasHappened =
+        isTaken && truth.changes(touch.key) && touch.isDelete != truth.after.contains(touch.key);
+    QVERIFY2(touch.fate != KeyTouch::Fate::Done || hasHappened, touch.key.constData());
+    QVERIFY2(touch.isPossible() || !hasHappened, touch.key.constData());
+}
+
+void checkRequest(const MatchedMember &member, size_t request, const TracingClient::Truth &truth,
+                  MatchedShare &share)
+{
+    using Effect = RequestOutcome::Effect;
+    using Source = FormerValue::Source;
+    const RequestOutcome outcome = member.outcomes->at(member.rows[request]);
+    const RevisionBounds bounds = member.outcomes->boundsBefore(member.rows[request]);
+    QVERIFY(bounds.low <= truth.revisionBefore && truth.revisionBefore <= bounds.high);
+    if (outcome.revision != 0)
+        QCOMPARE(outcome.revision, truth.revision);
+    if (outcome.effect != Effect::Unknown)
+        QCOMPARE(outcome.effect == Effect::Changed, truth.revision != 0);
+    QVERIFY(outcome.effect != Effect::Refused || truth.isRefused);
+    if (outcome.branch != RequestOutcome::Branch::Unknown && outcome.effect != Effect::Refused) {
+        QVERIFY(!truth.isRefused);
+        QCOMPARE(outcome.branch == RequestOutcome::Branch::Success, truth.hasSucceeded);
+    }
+    share.writes += truth.revision != 0;
+    share.revisions += outcome.revision != 0;
+
+    const RowKeys keys = member.keysOf(request);
+    std::set<QByteArray> listed;
+    for (const auto &[touch, former] : keys.keys) {
+        listed.insert(touch.key);
+        checkTouch(touch, truth);
+        ++share.formerValues;
+        if (former.doubt != FormerValue::Doubt::None || former.source == Source::OlderThanLog)
+            continue;
+        ++share.certainValues;
+        QVERIFY2((former.source != Source::Absent) == truth.before.contains(touch.key),
+                 touch.key.constData());
+        if (former.source != Source::Absent) {
+            QCOMPARE(former.value.value_or("none"), truth.before.at(touch.key).value);
+            QCOMPARE(former.lease, truth.before.at(touch.key).lease);
+        }
+    }
+    for (const auto *state : {&truth.before, &truth.after}) {
+        for (const auto &[key, stored] : *state)
+            QVERIFY2(!truth.changes(key) || listed.contains(key) || keys.mayLackKeys, key.constData());
+    }
+}
+
+/// Holds all that is said against what the client saw.
+MatchedShare checkedShare(const MatchedMember &member, const TracingClient &client)
+{
+    MatchedShare share;
+    [&] {
+        QVERIFY(member.files);
+        QCOMPARE(member.rows.size(), client.truths.size());
+        for (size_t request = 0; request < member.rows.size(); ++request) {
+            checkRequest(member, request, client.truths[request], share);
+            QVERIFY2(
+                !QTest::currentTestFailed(),
+                QByteArray(QByteArray::number(request) + ' ' + client.truths[request].request).constData());
+        }
+        for (const QByteArray &key :
+             {QByteArray("/app/k0"), QByteArray("/app/k1"), QByteArray("/other/k2")}) {
+            std::set<size_t> seen;
+            for (const TrailStep &step : member.trail(key).steps) {
+                const auto request = size_t(std::ranges::find(member.rows, step.row) - member.rows.begin());
+                checkTouch(step.touch, client.truths.at(request));
+                seen.insert(request);
+            }
+            for (size_t request = 0; request < member.rows.size() && member.outcomes->beginsEmpty();
+                 ++request)
+                QVERIFY(!client.truths[request].changes(key) || seen.contains(request));
+        }
+    }();
+    qInfo("revisions known: %d of %d; former values certain: %d of %d", share.revisions, share.writes,
+          share.certainValues, share.formerValues);
+    return share;
+}
+
+/// Few keys and values, so that many requests are alike. Many of them change nothing.
+void sendMixedRequests(TracingClient &client, QRandomGenerator &random, int count)
+{
+    const auto anyKey = [&random] {
+        return QByteArray((random.bounded(4) == 0 ? "/other/k" : "/app/k") +
+                          QByteArray::number(random.bounded(6)));
+    };
+    for (int i = 0; i < count; ++i) {
+        const QByteArray key = anyKey();
+        const QByteArray value =
+            QByteArray::number(random.bounded(2) == 0 ? random.bounded(2) : random.bounded(1 << 30));
+        const qint64 lease = 1 + random.bounded(3);
+        const qint64 modified = client.modRevisionOf(key) + (random.bounded(3) == 0);
+        if (!client.tokens.isEmpty())
+            client.token = client.tokens[random.bounded(int(client.tokens.size()))];
+        for (int times = random.bounded(5) == 0 ? 2 : 1, kind = random.bounded(16); times > 0; --times) {
+            if (kind < 5)
+                client.put(key, value);
+            else if (kind == 5)
+                client.put("/app/once/" + value, value + QByteArray(300, 'x'));
+            else if (kind < 8)
+                client.put(key, value, lease);
+            else if (kind == 8)
+                client.remove(key);
+            else if (kind == 9)
+                client.remove(key, key + "~");
+            else if (kind == 10)
+                client.grant(lease);
+            else if (kind == 11)
+                client.revoke(lease);
+            else if (kind == 12)
+                client.swap(key, modified,
+                            {TracingClient::putStep(key, value), TracingClient::putStep(key + "+", value)},
+                            {TracingClient::deleteStep(anyKey())});
+            else if (kind == 13)
+                client.write("kv/put", {{u"key"_s, TracingClient::bytes(key)}, {u"ignore_value"_s, true}});
+            else
+                client.swap(key, modified, {TracingClient::putStep(key, value)});
+        }
+    }
+}
+
+} // namespace
+
+class TestRequestOutcomes : public QObject
+{
+    Q_OBJECT
+
+private slots:
+    void isNeverWrong_data()
+    {
+        QTest::addColumn<QString>("story");
+        QTest::addColumn<int>("minPercent");
+        QTest::newRow("whole") << u""_s << 90;
+        QTest::newRow("compacted") << u"compact"_s << 50;
+        QTest::newRow("users and an alarm") << u"compact auth alarm"_s << 25;
+        QTest::newRow("restored") << u"restore compact"_s << 50;
+        QTest::newRow("restored, users and an alarm") << u"restore auth alarm"_s << 40;
+        QTest::newRow("database behind") << u"lag compact"_s << 50;
+        QTest::newRow("damaged") << u"damage"_s << 0;
+    }
+
+    void isNeverWrong()
+    {
+        ETCDSCOPE_NEEDS_ETCD();
+        QFETCH(QString, story);
+        QFETCH(int, minPercent);
+        QRandomGenerator random(quint32(story.size() + 100 * qEnvironmentVariableIntValue("ETCDSCOPE_SEED")));
+        EtcdServer server(story.contains(u"lag") ? laggingMember() : quickMember());
+        QVERIFY(server.start());
+        TracingClient client(server);
+        if (story.contains(u"restore")) {
+            QRandomGenerator same = random; // the log begins with what was sent before
+            sendMixedRequests(client, same, 10);
+            QVERIFY(server.saveBackup() && server.restoreBackup());
+            client.truths.clear();
+        }
+        if (story.contains(u"auth")) {
+            QVERIFY(enableAuthentication(server));
+            client.signIn();
+        }
+        sendMixedRequests(client, random, 70);
+        if (story.contains(u"alarm")) {
+            client.setAlarm(true);
+            sendMixedRequests(client, random, 15);
+            client.setAlarm(false);
+        }
+        if (story.contains(u"compact"))
+            client.compact();
+        sendMixedRequests(client, random, 90);
+        story.contains(u"lag") ? server.kill() : server.stop();
+
+        const MatchedShare share = checkedShare(MatchedMember(dataDirectoryOf(server)), client);
+        QVERIFY(share.writes > 40);
+        QVERIFY(100 * share.revisions >= minPercent * share.writes);
+        if (story.contains(u"lag")) {
+            const MatchedMember applied(dataDirectoryOf(server), {.apply = RecoveryChoice::Apply::All});
+            QVERIFY(applied.files->facts().appliedRequests > 0);
+            QCOMPARE(checkedShare(applied, client).revisions, share.revisions);
+        }
+        if (!story.contains(u"damage"))
+            return;
+        QFile database(server.databasePath());
+        QVERIFY(database.open(QIODevice::ReadWrite | QIODevice::Unbuffered));
+        const QByteArray whole = database.readAll();
+        const qint64 revision = client.truths[client.truths.size() / 2].revisionBefore;
+        const QByteArray mark =
+            QByteArray::fromHex(QByteArray::number(revision, 16).rightJustified(16, '0')) + '_';
+        for (qsizetype at = whole.indexOf(mark); at >= 0; at = whole.indexOf(mark, at + 1)) {
+            if (const qsizetype page = at / 4096 * 4096; whole[page + 8] == 2) // a leaf
+                QVERIFY(database.seek(page) && database.write(QByteArray(4096, '\0')) == 4096);
+        }
+        for (const auto keys : {RecoveryChoice::Keys::Certain, RecoveryChoice::Keys::Uncertain}) {
+            const MatchedMember damaged(dataDirectoryOf(server), {.keys = keys});
+            QVERIFY(damaged.files && damaged.files->facts().loss);
+            QVERIFY(checkedShare(damaged, client).revisions > 0);
+        }
+    }
+
+    void leavesOpenWhichOfTwoAlikeRequestsWrote()
+    {
+        ETCDSCOPE_NEEDS_ETCD();
+        EtcdServer server(quickMember());
+        QVERIFY(server.start());
+        TracingClient client(server);
+        client.put("/app/k0", "first");
+        client.put("/app/k0", "v", 7); // refused: there is no such lease
+        client.grant(7);
+        client.put("/app/k0", "v", 7);
+        client.put("/app/k1", "w", 7);
+        client.revoke(7);
+        server.stop();
+
+        const MatchedMember member(dataDirectoryOf(server));
+        checkedShare(member, client);
+        QList<qint64> revisions;
+        for (const qsizetype row : member.rows)
+            revisions += member.outcomes->at(row).revision;
+        QCOMPARE(revisions, (QList<qint64>{2, 0, 0, 4, 5}));
+        const RequestOutcome open = member.outcomes->at(member.rows[2]);
+        QCOMPARE(open.effect, RequestOutcome::Effect::Unknown);
+        QCOMPARE(open.revisionBefore, 2);
+        QCOMPARE(open.revisionAfter, 4);
+
+        const RowKeys revoked = member.keysOf(4);
+        QCOMPARE(revoked.keys.size(), 2U);
+        QVERIFY(!revoked.mayLackKeys);
+        QCOMPARE(revoked.keys[0].former.source, FormerValue::Source::Database);
+        QVERIFY(!revoked.keys[0].former.row);
+        QCOMPARE(revoked.keys[1].former.row.value_or(0), member.rows[3]);
+        const KeyTrail trail = member.trail("/app/k0");
+        QCOMPARE(trail.steps.size(), 4U);
+        QCOMPARE(trail.steps[1].touch.fate, KeyTouch::Fate::MayBeRefused);
+        QCOMPARE(trail.steps[3].request, LoggedRequest::Kind::RevokeLease);
+        QCOMPARE(trail.steps[3].touch.fate, KeyTouch::Fate::Done);
+
+        const std::atomic<bool> cancelled = true;
+        QVERIFY(!RequestOutcomes::match(*member.files, cancelled));
+        QVERIFY(!trailOf(*member.files, *member.outcomes, "/app/k0", cancelled));
+        QVERIFY(!keysOfRow(*member.files, *member.outcomes, member.rows[4], cancelled));
+    }
+
+    /// As Kubernetes writes: nothing but transactions, in a log whose start is not known.
+    void numbersTransactionsInALaterLog()
+    {
+        ETCDSCOPE_NEEDS_ETCD();
+        EtcdServer server(quickMember());
+        QVERIFY(server.start());
+        TracingClient client(server);
+        client.put("/app/k0", "old");
+        client.put("/app/k1", "old");
+        QVERIFY(server.saveBackup() && server.restoreBackup());
+        client.truths.clear();
+        client.swap("/app/k1", client.modRevisionOf("/app/k1"), {TracingClient::deleteStep("/app/k1")});
+        client.compact();
+        for (int i = 0; i < 100; ++i)
+            client.swap("/app/k0", client.modRevisionOf("/app/k0") - (i % 10 == 9),
+                        {TracingClient::putStep("/app/k0", QByteArray::number(i))});
+        server.stop();
+
+        const MatchedMember member(dataDirectoryOf(server));
+        QVERIFY(checkedShare(member, client).revisions >= 90 - 15);
+        QCOMPARE(member.outcomes->at(member.rows.back()).branch, RequestOutcome::Branch::Failure);
+        QCOMPARE(member.keysOf(0).keys.at(0).former.source, FormerValue::Source::OlderThanLog);
+    }
+
+    void findsTheValueThatAliceDeleted_data()
+    {
+        QTest::addColumn<QString>("version");
+        for (const char *version : {"3.6.6", "3.7.1"})
+            QTest::newRow(version) << QString::fromLatin1(version);
+    }
+
+    void findsTheValueThatAliceDeleted()
+    {
+        QFETCH(QString, version);
+        const QString archive = sharedPath(QStringLiteral("servers/etcd-%1.tar.xz").arg(version));
+        if (archive.isEmpty())
+            QSKIP("the shared data sets are not here");
+        const MatchedMember member(archive);
+        QVERIFY(member.files);
+        QCOMPARE(member.rows.size(), 30U);
+        for (size_t request = 0; request < member.rows.size(); ++request)
+            QCOMPARE(member.outcomes->at(member.rows[request]).revision, qint64(request) + 2);
+
+        const KeyTrail trail = member.trail("/app/db/url");
+        QCOMPARE(trail.steps.size(), 2U);
+        QCOMPARE(valueOf(*member.files, trail.steps[0]).value_or(""), "postgres://db.example/shop");
+        QCOMPARE(trail.steps[1].user, "alice");
+        QVERIFY(trail.steps[1].touch.isDelete);
+        QCOMPARE(trail.steps[1].touch.fate, KeyTouch::Fate::Done);
+        const FormerValue former = member.keysOf(3).keys.at(0).former;
+        QCOMPARE(former.source, FormerValue::Source::Log);
+        QCOMPARE(former.doubt, FormerValue::Doubt::None);
+        QCOMPARE(former.value.value_or(""), "postgres://db.example/shop");
+        QCOMPARE(former.user, "root");
+        QCOMPARE(former.revision, 3);
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestRequestOutcomes, QCoreApplication)
+
+#include "tst_requestoutcomes.moc"
