@@ -19,6 +19,7 @@ struct ClusterActions
     QAction *showBoard = nullptr;
     QAction *compareHashes = nullptr;
     QAction *findDifferingKeys = nullptr;
+    QAction *recoverQuorum = nullptr;
     QAction *readLocally = nullptr;
     QAction *pause = nullptr;
     QAction *metrics = nullptr;

@@ -14,6 +14,7 @@
 #include "ui/clustertext/alerttext.h"
 #include "ui/clustertext/hashtext.h"
 #include "ui/clustertext/membertext.h"
+#include "ui/datadir/quorumguide.h"
 #include "ui/objects/objectchecktool.h"
 #include "ui/timeline/timelinepage.h"
 #include "ui/values/valuefiles.h"
@@ -132,6 +133,8 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
         .compareHashes = add("compareHashes", tr("Compare &Hashes"), Reads, compareHashes),
         .findDifferingKeys =
             add("findDifferingKeys", tr("&Find Differing Keys…"), Reads, [this] { showDifferingKeys(); }),
+        .recoverQuorum = add("recoverQuorum", tr("Recover from Lost &Quorum…"), Reads,
+                             [this] { showQuorumGuide(m_session, this); }),
         .readLocally =
             add("readLocally", tr("Read Keys from the C&onnected Member Alone"), Reads, readLocally),
         .pause = add("pause", tr("Pa&use Charts"), Local, [this] { refresh(); }),
@@ -168,6 +171,7 @@ void ClusterWorkspace::showItem(const Destination &destination)
     QAction *const action = destination.item == "compact"      ? m_actions.compact
                             : destination.item == "defragment" ? m_actions.defragment
                             : destination.item == "recover"    ? m_actions.recover
+                            : destination.item == "quorum"     ? m_actions.recoverQuorum
                                                                : nullptr;
     if (!action)
         return;
@@ -321,6 +325,7 @@ void ClusterWorkspace::updateActions()
     offerChange(m_actions.remove, {nobody});
     offer(m_actions.showBoard, {{!m_front, tr("All members are shown.")}});
     offer(m_actions.showMember, {nobody});
+    offer(m_actions.recoverQuorum, {v2});
     offer(m_actions.compareHashes, {v2,
                                     unopened,
                                     unlisted,
@@ -364,6 +369,8 @@ void ClusterWorkspace::takeStep(const FindingText &finding)
         return;
     case FindingText::Step::FindDifferingKeys:
         return trigger(m_actions.findDifferingKeys);
+    case FindingText::Step::RecoverQuorum:
+        return trigger(m_actions.recoverQuorum);
     case FindingText::Step::ShowDowngrade:
         return trigger(m_actions.downgrade);
     case FindingText::Step::Defragment:

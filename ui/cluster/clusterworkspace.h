@@ -49,7 +49,7 @@ public:
     void focusFirst() override;
     void showFindings() override;
     /// Opens the sheet "compact", "defragment" or "recover"; the first with the revision, if there is one.
-    /// The item "timeline" turns to that page.
+    /// The item "timeline" turns to that page, and "quorum" opens the guide for a lost quorum.
     void showItem(const Destination &destination) override;
     void bringToFront(const QWidget &part) override;
     void showJob(const Job &job) override;

@@ -90,6 +90,8 @@ QString FindingText::button() const
         break;
     case Step::Recover:
         return tr("End NOSPACE…");
+    case Step::RecoverQuorum:
+        return tr("Recover from Lost Quorum…");
     case Step::ShowUsage:
         return tr("Show Usage");
     case Step::Compact:
@@ -140,16 +142,19 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
             tr("A member answers, but etcd needs a quorum to check a password. Start the missing members. "
                "Until then, a tab that is still signed in can read keys and save a snapshot. If the members "
                "are lost, copy the file member/snap/db of a survivor: it opens here as a snapshot, and a new "
-               "cluster can be restored from it with --skip-hash-check.")};
+               "cluster can be restored from it with --skip-hash-check."),
+            Step::RecoverQuorum};
     case NoQuorum:
         return {tr("The cluster has no quorum."),
                 tr("%1 Nothing can be written, and keys that are read may be stale. Start the missing "
                    "members. If their data is lost, restore a snapshot.")
-                    .arg(running)};
+                    .arg(running),
+                Step::RecoverQuorum};
     case NoLeader:
         return {tr("The cluster has no leader."),
                 tr("Nothing can be written. An election takes a few seconds. If it takes longer, check the "
-                   "network between the members.")};
+                   "network between the members."),
+                state.isListed ? Step::None : Step::RecoverQuorum}; // without a list, the quorum may be lost
     case QuorumAtRisk:
         return {quorum.spare() < 0 ? tr("The quorum is in doubt.") : tr("One more failure loses the quorum."),
                 tr("%1 Start the missing members before any other work.").arg(running)};

@@ -21,6 +21,7 @@ public:
     enum class Step {
         None,
         Recover,
+        RecoverQuorum,
         ShowUsage,
         Compact,
         Watch,

@@ -15,6 +15,8 @@ QHash<QByteArray, QStringList> paletteTerms()
         {"cluster.showMember", list(CommandPalette::tr("statistics, member details, raft status"))},
         {"cluster.readLocally",
          list(CommandPalette::tr("quorum reads, linearizable reads, serializable reads, consistency"))},
+        {"cluster.recoverQuorum",
+         list(CommandPalette::tr("disaster recovery, survivors, force-new-cluster, cluster-reset"))},
         {"cluster.add", list(CommandPalette::tr("learner"))},
         {"view.cluster", list(CommandPalette::tr("health, charts, metrics, statistics, versions"))},
         {"timeline.show", list(CommandPalette::tr("what happened, events, restarts, slow requests"))},

@@ -158,7 +158,14 @@ void SessionView::followAlerts(AlertingWorkspace &workspace, int index)
         if (!alert.blocksSession)
             m_messages->dismiss(topic::blocked);
         else if (!before.blocksSession)
-            m_messages->show(topic::blocked, {.severity = MessageBar::Severity::Error, .text = alert.detail});
+            m_messages->show(topic::blocked,
+                             {.severity = MessageBar::Severity::Error,
+                              .text = alert.detail,
+                              .buttons = {{.text = tr("Recover from Lost Quorum…"),
+                                           .objectName = QStringLiteral("session.recoverQuorum"),
+                                           .clicked = [this] {
+                                               m_alerting->showItem({.workspace = {}, .item = "quorum"});
+                                           }}}});
         const Alert &elsewhere = m_alerting->alertElsewhere();
         for (size_t i = 0; i < m_entries.size(); ++i) {
             const Alert shown = int(i) == index                               ? m_alerting->alertHere()

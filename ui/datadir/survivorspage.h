@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/datadir/survivorcomparison.h"
+#include "ui/widgets/listcell.h"
+
+#include <QTimer>
+#include <QWidget>
+
+#include <optional>
+#include <utility>
+#include <vector>
+
+class QLabel;
+class QMenu;
+class QProgressBar;
+class QPushButton;
+
+namespace etcdscope {
+
+class GroupedList;
+class LiveSurvivors;
+class MessageBar;
+class NoteLine;
+class Session;
+class SurvivorList;
+
+/// The survivors of a lost quorum in a table, and what is lost if the cluster goes on from the selected one.
+class SurvivorsPage final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(SurvivorsPage)
+
+public:
+    /// `session` is borrowed. Its members or its data directory are the first survivors.
+    SurvivorsPage(Session &session, QWidget *parent);
+    ~SurvivorsPage() override;
+
+    [[nodiscard]] const SurvivorComparison &comparison() const;
+    /// The selected survivor. Empty while the comparison is not complete.
+    [[nodiscard]] std::optional<size_t> chosen() const;
+    /// The session's cluster has a leader now.
+    [[nodiscard]] bool hasLeader() const;
+
+signals:
+    /// chosen() or hasLeader() may have changed.
+    void changed();
+
+private:
+    void layOut();
+    void askForFiles(bool isFolder);
+    void listOpenTabs();
+    void showSurvivors();
+    void showLoss();
+    void showProgress();
+    [[nodiscard]] std::optional<size_t> rowOf(const QByteArray &id) const;
+    [[nodiscard]] ListCell survivorCell(const QByteArray &id, int column) const;
+    [[nodiscard]] ListCell keyCell(const QByteArray &id, int column) const;
+
+    SurvivorList *m_list;
+    LiveSurvivors *m_live = nullptr;                     // null for a data directory
+    std::vector<std::pair<LostKey, QString>> m_lostKeys; // with the name of the survivor that has the change
+    QByteArray m_usersChoice;                            // empty = the selection follows the recommendation
+    bool m_isSelecting = false;
+    MessageBar *m_message;
+    QLabel *m_headline;
+    GroupedList *m_table;
+    QMenu *m_tabs;
+    QPushButton *m_remove;
+    QProgressBar *m_progress;
+    QPushButton *m_stop;
+    NoteLine *m_doubts;
+    QLabel *m_lossTitle;
+    QLabel *m_loss;
+    NoteLine *m_keysOffer;
+    GroupedList *m_keys;
+    QTimer m_clock;
+};
+
+} // namespace etcdscope

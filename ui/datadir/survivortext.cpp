@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/datadir/survivortext.h"
+
+#include "ui/widgets/format.h"
+#include "ui/workspace/keytext.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+QString SurvivorText::name(const Survivor &survivor)
+{
+    return shortName((!survivor.name.isEmpty() ? survivor.name
+                      : survivor.memberId != 0 ? QString::number(survivor.memberId, 16)
+                                               : QFileInfo(survivor.path).fileName())
+                         .toUtf8());
+}
+
+QString SurvivorText::headline(const SurvivorComparison &comparison)
+{
+    if (comparison.survivors.empty())
+        return tr("Add the data directory of each member that is left.");
+    if (comparison.isSplit)
+        return tr(
+            "These members went on separately, and have applied different requests. Choose by their keys.");
+    if (!comparison.recommended)
+        return tr("None of these can go on alone. Open the newest in a tab, and use “Save as Snapshot…”.");
+    const QString best = name(comparison.survivors[*comparison.recommended]);
+    return comparison.survivors.size() == 1 ? tr("%1 is the only survivor so far.").arg(best)
+           : comparison.recommended == comparison.newest
+               ? tr("%1 has the newest data of these survivors.").arg(best)
+               : tr("%1 keeps the most data of the survivors that can go on alone.").arg(best);
+}
+
+QStringList SurvivorText::doubts(const SurvivorComparison &comparison)
+{
+    const std::vector<Survivor> &all = comparison.survivors;
+    QStringList doubts;
+    if (comparison.isMajority) {
+        doubts +=
+            tr("These members are a majority. If they run and reach each other, the cluster recovers by "
+               "itself and loses nothing.");
+    }
+    if (comparison.newest && comparison.recommended && comparison.newest != comparison.recommended) {
+        const Survivor &newest = all[*comparison.newest];
+        doubts += (newest.flaw == Survivor::Flaw::None
+                       ? tr("%1 has the newest log, but would drop its end when it goes on alone.")
+                       : tr("%1 has the newest log, but cannot go on alone."))
+                      .arg(name(newest));
+    }
+    QStringList missing;
+    for (const Member &member : comparison.missing)
+        missing += shortName(member.name.toUtf8());
+    if (!missing.isEmpty())
+        doubts += tr("Not compared, and possibly newer: %1.").arg(missing.mid(0, 9).join(tr(", ")));
+    else if (comparison.members.empty() && !all.empty())
+        doubts += tr("The other members are not known. One of them may be newer.");
+    if (std::ranges::any_of(all, [](const Survivor &one) { return one.path.isEmpty(); })) {
+        doubts += tr("A running member tells only what it knows to be agreed, and its term says nothing "
+                     "about its data. Its data directory shows the rest of its log.");
+    }
+    for (const Survivor &one : all) {
+        if (one.isInUse)
+            doubts +=
+                tr("%1 was running while its files were read, so they may have changed.").arg(name(one));
+    }
+    return doubts;
+}
+
+ListCell SurvivorText::verdict(const SurvivorComparison &comparison, size_t survivor)
+{
+    const auto flawed = [](const QString &text) {
+        return ListCell{.text = text, .tone = Tone::Error, .glyph = Glyph::Error};
+    };
+    switch (comparison.survivors[survivor].flaw) {
+    case Survivor::Flaw::Damaged:
+        return flawed(tr("Damaged"));
+    case Survivor::Flaw::Removed:
+        return flawed(tr("Removed from the cluster"));
+    case Survivor::Flaw::Learner:
+        return flawed(tr("Learner"));
+    case Survivor::Flaw::OtherCluster:
+        return flawed(tr("Of another cluster"));
+    case Survivor::Flaw::None:
+        break;
+    }
+    if (comparison.recommended == survivor)
+        return {.text = tr("Recommended"), .tone = Tone::Good, .glyph = Glyph::Check};
+    const std::vector<SurvivorLoss> &losses = comparison.losses[survivor];
+    const auto agreed = std::ranges::find_if(losses, &SurvivorLoss::isAgreed);
+    if (agreed == losses.end() && !comparison.isSplit)
+        return {.text = tr("Lacks no agreed write")};
+    return {.text = comparison.isSplit      ? tr("Went on separately")
+                    : agreed->revisions > 0 ? tr("Revisions behind: %1").arg(formatNumber(*agreed->revisions))
+                                            : tr("Behind"),
+            .tone = Tone::Warning,
+            .glyph = Glyph::Warning};
+}
+
+QString SurvivorText::warning(const SurvivorComparison &comparison, size_t survivor)
+{
+    const Survivor &chosen = comparison.survivors[survivor];
+    switch (chosen.flaw) {
+    case Survivor::Flaw::Damaged:
+        return tr("%1 is damaged, and may not start or may have wrong data. Open its data directory in a "
+                  "tab, "
+                  "and use “Save as Snapshot…” instead.")
+            .arg(name(chosen));
+    case Survivor::Flaw::Removed:
+    case Survivor::Flaw::Learner:
+        return tr("%1 is not a voter, so it cannot go on alone. Open its data directory in a tab, and use "
+                  "“Save as Snapshot…” instead.")
+            .arg(name(chosen));
+    case Survivor::Flaw::OtherCluster:
+        return tr("%1 belongs to the cluster %2, and is not compared with the others.")
+            .arg(name(chosen), QString::number(chosen.clusterId, 16));
+    case Survivor::Flaw::None:
+        break;
+    }
+    return std::ranges::any_of(comparison.losses[survivor], &SurvivorLoss::isAgreed)
+               ? tr("Going on from %1 loses agreed requests that another survivor has.").arg(name(chosen))
+               : QString();
+}
+
+QString SurvivorText::loss(const SurvivorLoss &loss, const Survivor &source)
+{
+    const QString requests =
+        loss.requests ? formatNumber(*loss.requests) : tr("at most %1").arg(formatNumber(loss.entries));
+    QStringList sentences;
+    if (loss.isAgreed) {
+        sentences +=
+            tr("Agreed writes that %1 has: %2. Revisions: %3.")
+                .arg(name(source), requests, loss.revisions ? formatNumber(*loss.revisions) : tr("unknown"));
+    } else {
+        sentences +=
+            tr("Writes at the end of the log of %1, not known to be agreed: %2.").arg(name(source), requests);
+    }
+    if (loss.isSplit)
+        sentences += tr("The chosen member has other requests in their place.");
+    if (!loss.isAgreed)
+        sentences +=
+            tr("Clients may have been told of success. “Save as Snapshot…” in its tab can keep them.");
+    if (loss.mayLackKeys)
+        sentences += loss.keys.empty() ? tr("Their keys are not known.")
+                                       : tr("They may change more keys than are listed.");
+    return sentences.join(u' ');
+}
+
+QString SurvivorText::change(const LostKey &key)
+{
+    if (key.isOnlyRequested) {
+        return !key.isDelete            ? tr("Write requested")
+               : key.rangeEnd.isEmpty() ? tr("Deletion requested")
+                                        : tr("Deletion of a range requested");
+    }
+    if (key.revision == 0)
+        return tr("Deleted");
+    return (key.isDelete ? tr("Deleted at revision %1") : tr("Written at revision %1"))
+        .arg(formatNumber(key.revision));
+}
+
+QString SurvivorText::refusal(const QString &path, SurvivorList::Refusal why, const QString &detail)
+{
+    switch (why) {
+    case SurvivorList::Refusal::NoMember:
+        return tr("%1 is neither a data directory nor an archive of one.").arg(path);
+    case SurvivorList::Refusal::SeveralMembers:
+        return tr("%1 has the files of several members. Add each by itself.").arg(path);
+    case SurvivorList::Refusal::Unreadable:
+        break;
+    }
+    return (tr("%1 cannot be read. Opening it in a tab tells why.").arg(path) + u' ' + detail).trimmed();
+}
+
+} // namespace etcdscope
