@@ -11,13 +11,14 @@ namespace etcdscope {
 class Journal;
 class SeenChanges;
 
-/// One step in the life of a key, from the store or from the journal.
+/// One step in the life of a key, from the store, the journal or a member's write-ahead log.
 struct KeyVersion
 {
     enum class Source {
         Store,
         Journal, ///< the store no longer has it, but this computer has
         Gone,    ///< only the number of these versions is known
+        Log,     ///< a request in the write-ahead log of a data directory
     };
 
     Source source = Source::Store;
@@ -28,6 +29,10 @@ struct KeyVersion
     std::optional<QByteArray> value = {}; ///< empty = a deletion, gone, or still to be read
     qint64 time = 0;    ///< at which this program wrote or saw it, in milliseconds since 1970; 0 = it did not
     bool isOwn = false; ///< this program wrote it
+
+    qsizetype logStep = -1; ///< the place of its request in the key's trail through the log; -1 = none
+    bool isVoid = false;    ///< the request is known not to have changed the key
+    bool isInDoubt = false; ///< the request may not have changed the key
 };
 
 /// The revisions at which this program knows that the key changed, for KeyHistory::start().

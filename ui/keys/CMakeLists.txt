@@ -12,6 +12,8 @@ etcdscope_room(
   bulk/samplerows.h
   history/keyhistorypage.cpp
   history/keyhistorypage.h
+  history/loghistory.cpp
+  history/loghistory.h
   history/pasttree.cpp
   history/pasttree.h
   history/restoremodel.cpp
@@ -189,6 +191,7 @@ etcdscope_room(
   ui_query
   edit
   history
+  datadir
   preferences
   tables
   coordination

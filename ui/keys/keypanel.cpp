@@ -36,6 +36,7 @@ KeyPanel::KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &t
                    ActionRegistry &registry, QWidget *parent)
     : QWidget(parent)
     , m_keys(link.keys())
+    , m_snapshot(link.snapshot())
     , m_key(key)
     , m_target(target)
     , m_actions(actions)
@@ -116,7 +117,7 @@ void KeyPanel::showKey()
 void KeyPanel::showHistory()
 {
     if (!m_history) {
-        m_history = new KeyHistoryPage(m_key, m_target, this);
+        m_history = new KeyHistoryPage(m_key, m_target, m_snapshot, this);
         m_stack->addWidget(m_history);
         connect(m_history, &KeyHistoryPage::noted, this, &KeyPanel::noted);
         connect(m_history, &KeyHistoryPage::left, this, [this] {

@@ -33,6 +33,7 @@ class Link;
 class MessageBar;
 class OpenKey;
 class RenameSheet;
+class SnapshotInfo;
 class WriteTarget;
 
 /// The right side: the open key, the form for a new one, what is to be done to many, or why there is nothing
@@ -119,6 +120,7 @@ private:
     void updateNote();
 
     KeySpace &m_keys;
+    const SnapshotInfo *const m_snapshot; // null for a cluster
     OpenKey &m_key;
     WriteTarget &m_target;
     KeyActions &m_actions;

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/history/keyhistorypage.h"
 
+#include "core/base/printable.h"
+#include "core/datadir/memberfiles.h"
+#include "core/datadir/outcomematching.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
 #include "core/preferences/preferences.h"
+#include "ui/keys/history/loghistory.h"
 #include "ui/keys/history/versionslider.h"
 #include "ui/values/valuechangeview.h"
 #include "ui/widgets/cutlabel.h"
@@ -16,6 +20,7 @@
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/errortext.h"
+#include "ui/workspace/recoveredkeys.h"
 #include "ui/workspace/storetext.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
@@ -43,16 +48,25 @@ namespace etcdscope {
 
 namespace {
 
-// The data of the choices in "compared with". The others are revisions.
+// The data of the choices in "compared with". The others are those of choiceOf().
 constexpr qint64 withNow = -1;
 constexpr qint64 withPrevious = -2;
 
+/// The revision, or a number below these two for a request that has none.
+qint64 choiceOf(const KeyVersion &version)
+{
+    return version.revision == 0 && version.logStep >= 0 ? withPrevious - 1 - version.logStep
+                                                         : version.revision;
+}
+
 } // namespace
 
-KeyHistoryPage::KeyHistoryPage(OpenKey &key, WriteTarget &target, QWidget *parent)
+KeyHistoryPage::KeyHistoryPage(OpenKey &key, WriteTarget &target, const SnapshotInfo *snapshot,
+                               QWidget *parent)
     : QWidget(parent)
     , m_key(key)
     , m_target(target)
+    , m_snapshot(snapshot)
     , m_title(new KeyLabel(this))
     , m_facts(new FactsLabel(this))
     , m_slider(new VersionSlider(m_versions, this))
@@ -65,7 +79,10 @@ KeyHistoryPage::KeyHistoryPage(OpenKey &key, WriteTarget &target, QWidget *paren
           tr("Copy Value"), "historyCopy",
           [this] {
               QGuiApplication::clipboard()->setText(QString::fromUtf8(*chosen()->value));
-              emit noted(tr("Value of %1 copied").arg(positionText(m_key.features(), chosen()->revision)));
+              emit noted(tr("Value of %1 copied")
+                             .arg(chosen()->source == KeyVersion::Source::Log
+                                      ? tr("entry %1").arg(formatNumber(m_log->stepOf(*chosen())->index))
+                                      : positionText(m_key.features(), chosen()->revision)));
           }))
     , m_travel(newButton(tr("Keys at This Revision"), "historyTravel",
                          [this] {
@@ -92,6 +109,8 @@ KeyHistoryPage::KeyHistoryPage(OpenKey &key, WriteTarget &target, QWidget *paren
     connect(m_other, &QComboBox::currentIndexChanged, this, &KeyHistoryPage::showChosen);
     connect(&target, &WriteTarget::changed, this, &KeyHistoryPage::updateButtons);
 }
+
+KeyHistoryPage::~KeyHistoryPage() = default;
 
 QPushButton *KeyHistoryPage::newButton(const QString &text, const char *name,
                                        const std::function<void()> &act)
@@ -126,14 +145,30 @@ void KeyHistoryPage::buildLayout()
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(row(FrameRow::Kind::Head,
-                          {m_title, newButton(tr("Back to Value"), "historyBack", [this] { emit left(); })}));
+    const std::shared_ptr<const MemberFiles> files = memberFilesOf(m_snapshot);
+    QList<QWidget *> head{m_title, newButton(tr("Back to Value"), "historyBack", [this] { emit left(); })};
+    if (files)
+        head.insert(1, m_copy);
+    layout->addWidget(row(FrameRow::Kind::Head, head));
     layout->addWidget(row(FrameRow::Kind::Second, {m_facts, m_travel}));
     layout->addWidget(m_slider);
     layout->addWidget(m_note);
     layout->addWidget(m_view, 1);
     layout->addWidget(m_leaseEffect);
-    layout->addWidget(row(FrameRow::Kind::Actions, {m_effect, m_copy, m_stage, m_restore}));
+    if (files) { // nothing is restored into files, but into a cluster
+        for (QWidget *const unused : QList<QWidget *>{m_effect, m_stage, m_restore})
+            unused->hide();
+        m_request = new NoteLine(Glyph::History, QStringLiteral("historyRequest"), this);
+        m_request->setContentsMargins(m_note->contentsMargins());
+        layout->insertWidget(layout->indexOf(m_note), m_request);
+        connect(m_request, &NoteLine::linkClicked, this, [this] {
+            Workspace::lead(this, {"cluster", "entry/" + QByteArray::number(m_log->stepOf(*chosen())->row)});
+        });
+        m_recovered = new RecoveredKeysBar(QStringLiteral("historyRecovered"), files->clusterId, this);
+        layout->addWidget(m_recovered);
+    } else {
+        layout->addWidget(row(FrameRow::Kind::Actions, {m_effect, m_copy, m_stage, m_restore}));
+    }
     orderTabsByLayout(*this);
     setFirstFocus(*this, m_slider);
 }
@@ -141,6 +176,7 @@ void KeyHistoryPage::buildLayout()
 void KeyHistoryPage::present()
 {
     m_reading.cancel();
+    m_readingLog.cancel();
     m_versions.clear();
     m_other->clear();
     m_title->setKey(m_key.key());
@@ -156,7 +192,33 @@ void KeyHistoryPage::present()
         m_facts->setSentence({});
         m_note->setText(tr("The history could not be read. %1").arg(errorText(*error)), tr("Try Again"));
     });
+    if (OutcomeMatching *const matching = OutcomeMatching::of(m_snapshot)) {
+        m_log = std::make_unique<LogHistory>(memberFilesOf(m_snapshot), *matching, m_key.key());
+        connect(m_log.get(), &LogHistory::finished, this, &KeyHistoryPage::addLog);
+    }
     read();
+}
+
+void KeyHistoryPage::addLog()
+{
+    if (m_history->isActive() || m_history->span().newest == 0)
+        return; // the versions of the store are still to come
+    if (m_slider->value() == placeOfFormerValue())
+        m_versions.clear(); // the user has not chosen one, and the log may have a better one
+    showVersions(m_history->versions(), m_history->span().oldest);
+}
+
+/// People come for the value before the present one.
+int KeyHistoryPage::placeOfFormerValue() const
+{
+    const auto present = std::find_if(m_versions.rbegin(), m_versions.rend(),
+                                      [](const KeyVersion &one) { return !one.isVoid; });
+    if (present == m_versions.rend())
+        return int(m_versions.size()) - 1;
+    const auto former = std::find_if(present + 1, m_versions.rend(), [](const KeyVersion &one) {
+        return !one.isDeletion && !one.isVoid && one.source != KeyVersion::Source::Gone;
+    });
+    return int(m_versions.rend() - (former == m_versions.rend() ? present : former)) - 1;
 }
 
 void KeyHistoryPage::read()
@@ -175,21 +237,18 @@ void KeyHistoryPage::read()
 
 void KeyHistoryPage::showVersions(const std::vector<Entry> &stored, qint64 oldest)
 {
-    const qint64 revision = chosen() ? chosen()->revision : -1;
+    const qint64 revision = chosen() ? choiceOf(*chosen()) : -1;
     const qint64 other = m_other->currentData().toLongLong();
     m_reading.cancel();
     m_versions = timelineOf(m_key.key(), stored, oldest, m_key.keys().journal(), m_key.keys().feed().seen());
     if (!m_key.features().history && !stored.empty())
         m_versions.back().value = stored.back().value;
+    if (m_log)
+        m_versions = m_log->joinedWith(std::move(m_versions));
     const int count = int(m_versions.size());
-    int place = int(std::ranges::find(m_versions, revision, &KeyVersion::revision) - m_versions.begin());
-    if (place == count) { // people come for the value before the present one
-        const auto isValue = [](const KeyVersion &one) {
-            return !one.isDeletion && one.source != KeyVersion::Source::Gone;
-        };
-        const auto former = std::find_if(m_versions.rbegin() + (count > 0), m_versions.rend(), isValue);
-        place = (former == m_versions.rend() ? count : int(m_versions.rend() - former)) - 1;
-    }
+    int place = int(std::ranges::find(m_versions, revision, choiceOf) - m_versions.begin());
+    if (place == count)
+        place = placeOfFormerValue();
 
     const QSignalBlocker still(m_slider);
     const QSignalBlocker quiet(m_other);
@@ -201,7 +260,10 @@ void KeyHistoryPage::showVersions(const std::vector<Entry> &stored, qint64 oldes
         m_other->addItem(tr("Compare with now"), withNow);
         m_other->addItem(tr("Compare with previous"), withPrevious);
         for (auto one = m_versions.rbegin(); one != m_versions.rend(); ++one) {
-            if (one->revision > 0)
+            if (one->source == KeyVersion::Source::Log)
+                m_other->addItem(tr("Compare with entry %1").arg(formatNumber(m_log->stepOf(*one)->index)),
+                                 choiceOf(*one));
+            else if (one->revision > 0)
                 m_other->addItem(tr("Compare with %1")
                                      .arg(one->version > 0 && one->source == KeyVersion::Source::Store
                                               ? VersionSlider::nameOf(*one)
@@ -216,15 +278,19 @@ void KeyHistoryPage::showVersions(const std::vector<Entry> &stored, qint64 oldes
 
 void KeyHistoryPage::showSummary()
 {
-    std::array<qint64, 3> counts{}; // by source
+    std::array<qint64, 4> counts{}; // by source
     for (const KeyVersion &one : m_versions)
-        counts[size_t(one.source)] += one.source == KeyVersion::Source::Gone ? one.version : !one.isDeletion;
-    QList<Fact> facts{
-        {QStringLiteral("%1"), tr("History")},
-        {m_key.features().changes ? tr("versions: %1 in the cluster") : tr("versions: %1 in the snapshot"),
-         formatNumber(counts[0])}};
+        counts[size_t(one.source)] +=
+            one.source == KeyVersion::Source::Gone ? one.version : !one.isDeletion && !one.isVoid;
+    QList<Fact> facts{{QStringLiteral("%1"), tr("History")},
+                      {m_key.features().changes ? tr("versions: %1 in the cluster")
+                       : m_log                  ? tr("versions: %1 in the database")
+                                                : tr("versions: %1 in the snapshot"),
+                       formatNumber(counts[0])}};
     if (counts[1] > 0)
         facts += Fact{tr("%1 kept on this computer"), formatNumber(counts[1])};
+    if (counts[3] > 0)
+        facts += Fact{tr("%1 in the log"), formatNumber(counts[3])};
     if (counts[2] > 0)
         facts += Fact{tr("%1 gone"), formatNumber(counts[2])};
     if (m_history->span().oldest > 1)
@@ -240,6 +306,8 @@ void KeyHistoryPage::showSummary()
         notes += tr("Never changed since r %1.").arg(formatNumber(m_versions.front().revision));
     if (m_history->mayMissLives())
         notes += tr("If the key was created and deleted earlier, those versions may be missing.");
+    if (m_log)
+        notes += m_log->notes();
     m_note->setText(notes.join(u' '));
 }
 
@@ -251,6 +319,8 @@ const KeyVersion *KeyHistoryPage::chosen() const
 bool KeyHistoryPage::hasValue(size_t place)
 {
     const KeyVersion &one = m_versions[place];
+    if (one.source == KeyVersion::Source::Log)
+        return hasLoggedValue(place);
     if (one.value || one.isDeletion || one.source != KeyVersion::Source::Store)
         return true;
     m_reading =
@@ -268,9 +338,30 @@ bool KeyHistoryPage::hasValue(size_t place)
     return false;
 }
 
+bool KeyHistoryPage::hasLoggedValue(size_t place)
+{
+    const KeyVersion &one = m_versions[place];
+    if (one.value || one.isDeletion || m_log->stepOf(one)->touch.keepsValue)
+        return true;
+    m_readingLog = m_log->readValue(one);
+    m_readingLog.then(this, [this, place](const Result<std::optional<QByteArray>> &value) {
+        if (!value || !*value)
+            return m_view->showNothing(tr("This version could not be read"),
+                                       tr("The log has changed since it was opened."));
+        m_versions[place].value = *value;
+        showChosen();
+    });
+    return false;
+}
+
 QString KeyHistoryPage::titleOf(const KeyVersion &version) const
 {
     QStringList parts{VersionSlider::nameOf(version)};
+    if (const TrailStep *const step = m_log ? m_log->stepOf(version) : nullptr) {
+        parts += tr("entry %1").arg(formatNumber(step->index));
+        if (!step->user.isEmpty())
+            parts += printable(step->user);
+    }
     if (version.value)
         parts += formatSize(version.value->size());
     if (version.lease.idIfKnown() != 0)
@@ -293,8 +384,11 @@ QString KeyHistoryPage::titleOf(const KeyVersion &version) const
 void KeyHistoryPage::showChosen()
 {
     m_reading.cancel();
+    m_readingLog.cancel();
     updateButtons();
     const KeyVersion *const one = chosen();
+    if (!one && m_log && !m_log->isFinished())
+        return m_view->showNothing({});
     if (!one)
         return m_view->showNothing(tr("No version of this key was found"));
     m_slider->setAccessibleDescription(titleOf(*one));
@@ -304,14 +398,21 @@ void KeyHistoryPage::showChosen()
                                        ? tr("The cluster only knows how many versions there were.")
                                        : tr("The snapshot only has the number of these versions."));
 
+    if (one->source == KeyVersion::Source::Log && m_log->stepOf(*one)->touch.keepsValue)
+        return m_view->showNothing(tr("This request keeps the value"), tr("It only sets the key's lease."));
+
     const auto place = size_t(m_slider->value());
+    size_t previous = place - 1;
+    while (previous < m_versions.size() && m_versions[previous].source == KeyVersion::Source::Log &&
+           (m_versions[previous].isVoid || m_log->stepOf(m_versions[previous])->touch.keepsValue ||
+            (one->isDeletion && m_versions[previous].isDeletion)))
+        --previous;
     const qint64 choice = one->isDeletion ? withPrevious : m_other->currentData().toLongLong();
-    const size_t other =
-        choice == withPrevious
-            ? place - 1
-            : size_t(std::ranges::find(m_versions, choice, &KeyVersion::revision) - m_versions.begin());
+    const size_t other = choice == withPrevious
+                             ? previous
+                             : size_t(std::ranges::find(m_versions, choice, choiceOf) - m_versions.begin());
     for (size_t i = 0; i < m_versions.size() && m_key.features().history; ++i) {
-        if (i != place && i != other && m_versions[i].source == KeyVersion::Source::Store)
+        if (i != place && i != other && m_versions[i].source != KeyVersion::Source::Journal)
             m_versions[i].value.reset(); // thousands of large values would not fit
     }
     const bool hasOther = other < m_versions.size();
@@ -330,15 +431,15 @@ void KeyHistoryPage::updateButtons()
 {
     const KeyVersion *const one = chosen();
     const std::optional<Entry> &now = m_key.current();
-    const bool isRead = one && one->value && (now || m_key.state() == OpenKey::State::Absent);
-    const QString objection = !isRead                     ? QString()
+    const bool isRead = one && one->value && (now || m_key.state() == OpenKey::State::Absent || m_log);
+    const QString objection = !isRead || m_log            ? QString()
                               : !m_key.features().changes ? unchangeableText()
                               : !m_key.mayWrite()         ? tr("This user may not write this key.")
                               : m_key.draft()             ? tr("Save or discard your edit first.")
                               : now && now->value == one->value && !hasOtherLease()
                                   ? tr("The key has this value now.")
                                   : QString();
-    m_stage->setEnabled(isRead && objection.isEmpty());
+    m_stage->setEnabled(isRead && !m_log && objection.isEmpty());
     m_restore->setEnabled(m_stage->isEnabled() && m_target.refusal().isEmpty());
     m_restore->setToolTip(plainToolTip(m_target.refusal()));
     m_effectText = (!m_stage->isEnabled() ? objection
@@ -359,6 +460,19 @@ void KeyHistoryPage::updateButtons()
         isRead && !isText ? tr("This value is not text. Copy it from the Hex view.") : QString()));
     m_other->setVisible(one && !one->isDeletion); // a deletion shows what it deleted
     m_travel->setEnabled(one && one->source == KeyVersion::Source::Store);
+    if (m_request)
+        showRequest();
+}
+
+void KeyHistoryPage::showRequest()
+{
+    const KeyVersion *const one = chosen();
+    m_request->setText(one ? m_log->sentencesOf(*one) : QString(),
+                       one && m_log->stepOf(*one) ? tr("Show in the Log") : QString());
+    QList<RecoveredKey> keys;
+    if (one && one->value)
+        keys += RecoveredKey{m_key.key(), *one->value, !m_log->isCertain(*one), one->lease.idIfKnown() != 0};
+    m_recovered->setKeys(keys);
 }
 
 /// The sentence stands beside the buttons if it fits there, and else above them.

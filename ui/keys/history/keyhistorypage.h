@@ -21,22 +21,27 @@ namespace etcdscope {
 
 class FactsLabel;
 class KeyLabel;
+class LogHistory;
 class NoteLine;
 class OpenKey;
+class RecoveredKeysBar;
+class SnapshotInfo;
 class ValueChangeView;
 class VersionSlider;
 class WriteTarget;
 
 /// The versions of the open key, with the difference between any two. It reads only while it is visible. In a
-/// store without history, it has the values of the journal.
+/// store without history, it has the values of the journal. In a data directory, it goes on into the
+/// write-ahead log.
 class KeyHistoryPage final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(KeyHistoryPage)
 
 public:
-    /// Both are borrowed.
-    KeyHistoryPage(OpenKey &key, WriteTarget &target, QWidget *parent);
+    /// All are borrowed. `snapshot` is null for a cluster.
+    KeyHistoryPage(OpenKey &key, WriteTarget &target, const SnapshotInfo *snapshot, QWidget *parent);
+    ~KeyHistoryPage() override;
 
     /// Begins anew, with the key that is open now.
     void present();
@@ -58,13 +63,17 @@ private:
     QPushButton *newButton(const QString &text, const char *name, const std::function<void()> &act);
     void read();
     void showVersions(const std::vector<Entry> &stored, qint64 oldest);
+    void addLog();
+    [[nodiscard]] int placeOfFormerValue() const;
     void showSummary();
     void showChosen();
     /// Returns false if the value has to be read first. Then showChosen() follows.
     [[nodiscard]] bool hasValue(size_t place);
+    [[nodiscard]] bool hasLoggedValue(size_t place);
     [[nodiscard]] QString titleOf(const KeyVersion &version) const;
     [[nodiscard]] const KeyVersion *chosen() const;
     void updateButtons();
+    void showRequest();
     void placeEffect();
     /// Whether the chosen version is known to have another lease than the key has now.
     [[nodiscard]] bool hasOtherLease() const;
@@ -72,7 +81,9 @@ private:
 
     OpenKey &m_key;
     WriteTarget &m_target;
+    const SnapshotInfo *const m_snapshot;
     std::unique_ptr<KeyHistory> m_history;
+    std::unique_ptr<LogHistory> m_log; // only in a data directory
     std::vector<KeyVersion> m_versions;
     KeyLabel *m_title;
     FactsLabel *m_facts;
@@ -86,7 +97,10 @@ private:
     QPushButton *m_travel;
     QPushButton *m_stage;
     QPushButton *m_restore;
+    NoteLine *m_request = nullptr; // these two only in a data directory
+    RecoveredKeysBar *m_recovered = nullptr;
     Call<ReadResult> m_reading;
+    Call<std::optional<QByteArray>> m_readingLog;
     QTimer m_again;
     QString m_effectText; // of restoring, or why it is not possible
     QString m_leaseText;

@@ -33,6 +33,12 @@ QString VersionSlider::nameOf(const KeyVersion &version)
 {
     if (version.source == KeyVersion::Source::Gone)
         return tr("%1 gone").arg(formatNumber(version.version));
+    if (version.isVoid)
+        return tr("no effect");
+    if (version.isInDoubt)
+        return version.isDeletion ? tr("deleted?") : tr("written?");
+    if (version.source == KeyVersion::Source::Log && !version.isDeletion)
+        return tr("in the log");
     return version.isDeletion                              ? tr("deleted")
            : version.source == KeyVersion::Source::Journal ? tr("kept here")
            : version.version == 0                          ? tr("value")
@@ -62,13 +68,19 @@ void VersionSlider::paintEvent(QPaintEvent *)
                          count - shown());
     const auto xOf = [this](int place) { return (place - m_first) * step() + step() / 2; };
     const int stored = int(std::ranges::find(m_versions, Store, &KeyVersion::source) - m_versions.begin());
-    paintGround(painter, m_oldest > 1 && stored >= m_first ? std::max(xOf(stored) - step() / 2, 8) : 0,
-                m_oldest);
+    // Requests that the database lacks come after its compaction.
+    const int kept =
+        std::min(stored, int(std::ranges::find_if(m_versions,
+                                                  [this](const KeyVersion &one) {
+                                                      return one.source == Log && one.revision > m_oldest;
+                                                  }) -
+                             m_versions.begin()));
+    paintGround(painter, m_oldest > 1 && kept >= m_first ? std::max(xOf(kept) - step() / 2, 8) : 0, m_oldest);
     painter.setPen(toneText(palette(), Tone::Muted));
     if (const int later = count - m_first - shown(); later > 0)
         painter.drawText(rect().adjusted(8, 2, -8, 0), Qt::AlignTop | Qt::AlignRight,
                          tr("%1 later").arg(formatNumber(later)));
-    if (m_first > stored)
+    if (m_first > kept)
         painter.drawText(rect().adjusted(8, 2, -8, 0), Qt::AlignTop | Qt::AlignLeft,
                          tr("%1 earlier").arg(formatNumber(m_first)));
     paintLine(painter, std::max(xOf(0), 0), xOf(value()), std::min(xOf(count - 1), width()));
@@ -79,7 +91,7 @@ void VersionSlider::paintEvent(QPaintEvent *)
         const QRectF mark(xOf(place) - 5, lineY() - 5, 10, 10);
         painter.setPen(
             QPen(isNow ? accent() : toneText(palette(), one.isDeletion ? Tone::Removed : Tone::Muted), 1.6,
-                 one.source == Journal ? Qt::DotLine : Qt::SolidLine));
+                 one.source == Journal || one.source == Log ? Qt::DotLine : Qt::SolidLine));
         painter.setBrush(isNow ? accent() : palette().base());
         if (one.source == Gone)
             painter.drawLines(

@@ -12,8 +12,9 @@ class QPaintEvent;
 
 namespace etcdscope {
 
-/// The versions of a key at even steps. A circle is in the cluster, a dashed one is kept on this computer, a
-/// cross is gone. If not all fit, it shows those around the handle. The value is the place in the list.
+/// The versions of a key at even steps. A circle is in the cluster, a dashed one is kept on this computer or
+/// in the write-ahead log, a cross is gone. If not all fit, it shows those around the handle. The value is
+/// the place in the list.
 class VersionSlider final : public TimeSlider
 {
     Q_OBJECT

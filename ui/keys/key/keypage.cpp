@@ -34,6 +34,7 @@
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/storetext.h"
+#include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>
@@ -69,6 +70,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     , m_footer(new KeyFooter(key, *m_editor, actions, this))
 {
     setObjectName(QStringLiteral("keyPage"));
+    m_hasLog = link.snapshot() && link.snapshot()->facts().isDataDirectory;
     m_message->setObjectName(QStringLiteral("keyMessage"));
     m_fileMessage->setObjectName(QStringLiteral("fileMessage"));
     m_refusal->setObjectName(QStringLiteral("keyRefusal"));
@@ -155,7 +157,9 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     connect(m_messages, &KeyMessages::unlockRequested, &target, &WriteTarget::requestUnlock);
     connect(&target, &WriteTarget::changed, this, &KeyPage::showNotice);
     connect(m_notice, &EmptyView::activated, this, [this] {
-        if (m_key.state() == OpenKey::State::Absent || mayWriteUnread())
+        if (m_key.state() == OpenKey::State::Absent && m_hasLog)
+            Workspace::lead(this, {.workspace = "keys", .item = m_key.key(), .wantsHistory = true});
+        else if (m_key.state() == OpenKey::State::Absent || mayWriteUnread())
             emit createRequested(m_key.key());
         else
             m_key.reload();
@@ -252,6 +256,7 @@ void KeyPage::showNotice()
         break;
     case OpenKey::State::Absent: {
         const bool writable = m_target.refusal().isEmpty(); // nothing is offered that would be refused
+        const QString search = m_hasLog ? tr("Search the Log") : QString();
         if (m_key.hasExpired())
             m_notice->setContent(
                 tr("This key expired"),
@@ -263,13 +268,13 @@ void KeyPage::showNotice()
                 tr("Deleted at %1.").arg(positionText(m_key.features(), m_key.readAt().value)),
                 writable ? tr("Create Again…") : QString());
         else if (const QString absence = absenceText(m_key.features().completeness); !absence.isEmpty())
-            m_notice->setContent(tr("This key was not found"), absence);
+            m_notice->setContent(tr("This key was not found"), absence, search);
         else
             m_notice->setContent(
                 tr("This key does not exist"),
                 tr("Not found in %1 at %2.")
                     .arg(m_target.text(), positionText(m_key.features(), m_key.readAt().value)),
-                writable ? tr("Create Key…") : QString());
+                writable ? tr("Create Key…") : search);
         break;
     }
     case OpenKey::State::Failed:

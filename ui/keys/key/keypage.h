@@ -92,6 +92,7 @@ private:
     KeyActions &m_actions;
     QHash<QByteArray, QByteArray> m_viewers; // the id of the viewer that the person chose, by key
     bool m_focusWhenRead = false;
+    bool m_hasLog = false; // of a data directory, where a key that is gone may still be found
 
     KeyHeader *m_header;
     TimeToLivePanel *m_timeToLive = nullptr; // where keys have one

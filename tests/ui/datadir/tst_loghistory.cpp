@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/keyspace.h"
+#include "core/session/session.h"
+#include "tests/support/otherclient.h"
+#include "tests/support/realmember.h"
+#include "tests/support/shareddata.h"
+#include "tests/ui/window/programrun.h"
+#include "tests/ui/window/windowsupport.h"
+#include "ui/window/sessionview.h"
+#include "ui/workspace/workspace.h"
+
+#include <QAbstractSlider>
+#include <QClipboard>
+#include <QComboBox>
+#include <QFileDialog>
+#include <QLabel>
+#include <QPushButton>
+
+using namespace etcdscope;
+using namespace etcdscope::testing;
+using namespace Qt::StringLiterals;
+
+/// The history of a key in the tab of a data directory.
+class TestLogHistory : public QObject
+{
+    Q_OBJECT
+
+    template<class T = QWidget> [[nodiscard]] T *part(const char *name) const
+    {
+        const QList<T *> all = m_run->window->findChildren<T *>(QLatin1String(name));
+        const auto found = std::ranges::find_if(all, &QWidget::isVisible);
+        return found == all.end() ? nullptr : *found;
+    }
+    [[nodiscard]] QString textOf(const char *label) const
+    {
+        return part<QLabel>(label) ? part<QLabel>(label)->text() : QString();
+    }
+    [[nodiscard]] SessionView *view() const { return m_run->window->currentSession(); }
+
+    void open(const QString &path)
+    {
+        m_run = std::make_unique<ProgramRun>(
+            m_state, parseCommandLine({u"etcdscope"_s, u"--snapshot"_s, path}, {}).commandLine);
+        m_run->window->resize(1'280, 800);
+        ETCDSCOPE_SOON(view() && view()->workspace("keys") &&
+                       view()->session().firstLink()->keys().feed().isComplete());
+    }
+
+    void showHistory(const QByteArray &key)
+    {
+        Workspace::lead(view()->workspace("keys"), {.workspace = "keys", .item = key, .wantsHistory = true});
+        ETCDSCOPE_SOON(textOf("historyNote").contains(u"The log has no times"));
+    }
+
+    /// What is said of each version, without the number of its entry.
+    [[nodiscard]] QStringList story() const
+    {
+        auto *const slider = part<QAbstractSlider>("versionSlider");
+        QStringList lines;
+        for (int place = 0; slider && place <= slider->maximum(); ++place) {
+            slider->setValue(place);
+            lines += textOf("historyRequest").section(u": "_s, 1);
+        }
+        return lines;
+    }
+
+    [[nodiscard]] QString copiedValue() const
+    {
+        if (!QTest::qWaitFor([this] { return part("historyCopy")->isEnabled(); }, 10'000))
+            return {};
+        part<QPushButton>("historyCopy")->click();
+        return QGuiApplication::clipboard()->text();
+    }
+
+    QTemporaryDir m_state;
+    std::unique_ptr<ProgramRun> m_run;
+
+private slots:
+    void cleanup() { m_run.reset(); }
+
+    void aDeletedKeyIsFoundByItsName()
+    {
+        const QString archive = sharedPath(u"servers/etcd-3.7.1.tar.xz"_s);
+        if (archive.isEmpty())
+            QSKIP("the shared data sets are not here");
+        open(archive);
+        QVERIFY(!QTest::currentTestFailed() && view()->showWorkspace("keys"));
+        QTest::keyClicks(part("keyFilter"), u"/app/db/url"_s);
+        QTest::keyClick(part("keyFilter"), Qt::Key_Return);
+        const auto offer = [this]() -> QPushButton * {
+            for (QPushButton *const button : m_run->window->findChildren<QPushButton *>()) {
+                if (button->isVisible() && button->text() == u"Search the Log")
+                    return button;
+            }
+            return nullptr;
+        };
+        ETCDSCOPE_SOON(offer());
+        offer()->click();
+        ETCDSCOPE_SOON(textOf("historyRequest").contains(u"root wrote it. It is only in the log"));
+        QCOMPARE(copiedValue(), u"postgres://db.example/shop"_s);
+        QCOMPARE(namelessWidgets(*part("keyHistoryPage")), QString());
+        QVERIFY(!part("historyRestore") && part("historyRecoveredStage"));
+
+        part<QPushButton>("historyRecoveredSave")->click();
+        ETCDSCOPE_SOON(m_run->window->findChild<QFileDialog *>());
+        auto *const dialog = m_run->window->findChild<QFileDialog *>();
+        QFile saved(m_state.filePath(u"url"_s));
+        dialog->close();
+        emit dialog->fileSelected(saved.fileName());
+        ETCDSCOPE_SOON(saved.size() > 0 && saved.open(QIODevice::ReadOnly));
+        QCOMPARE(saved.readAll(), "postgres://db.example/shop");
+
+        QVERIFY(story().last().startsWith(u"alice deleted it."));
+        part<QPushButton>("historyRequestLink")->click();
+        QCOMPARE(view()->currentWorkspace(), "cluster");
+    }
+
+    void saysWhatIsNotKnown()
+    {
+        ETCDSCOPE_NEEDS_ETCD();
+        EtcdServer server(laggingMember());
+        QVERIFY(server.start());
+        const auto swap = [&server](const QByteArray &from, const QByteArray &to) {
+            server.etcdctl({"txn"}, "value(\"/k\") = \"" + from + "\"\n\nput /k " + to + "\n\n\n");
+        };
+        server.etcdctl({"put", "/k", "one"});
+        swap("one", "two");
+        swap("one", "never");
+        server.etcdctl({"put", "/k", "three"});
+        server.etcdctl({"compact", "4", "--physical"});
+        server.etcdctl({"put", "/k", "refused", "--lease=7"});
+        server.etcdctl({"put", "/k", "four"});
+        server.kill();
+
+        open(dataDirectoryOf(server));
+        showHistory("/k");
+        QVERIFY(!QTest::currentTestFailed());
+        QVERIFY(textOf("historyNote").contains(u"names only while authentication is on"));
+        const QString unknown =
+            u"a request to write it. It stands in a transaction whose branch is not known."_s;
+        const QString lacked = u" The entry was agreed, but the database on disk lacks it."_s;
+        QCOMPARE(story(),
+                 (QStringList{QString(), // one version is gone: which transaction made it?
+                              u"it was written. It is only in the log: the database was compacted since."_s,
+                              unknown, unknown, u"it was written."_s,
+                              u"a request to write it. It was refused."_s + lacked,
+                              u"it was written."_s + lacked}));
+        QCOMPARE(copiedValue(), u"four"_s);
+        part<QAbstractSlider>("versionSlider")->setValue(2);
+        QCOMPARE(copiedValue(), u"two"_s);
+        QCOMPARE(part<QComboBox>("historyOther")->count(), 2 + 6);
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestLogHistory, QApplication)
+
+#include "tst_loghistory.moc"

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/datadir/keytrail.h"
+#include "core/history/keytimeline.h"
+
+#include <QObject>
+#include <QStringList>
+
+#include <atomic>
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+class OutcomeMatching;
+
+/// What the write-ahead log of a data directory adds to the history of one key, and the words for it. It
+/// reads on a worker, and stops when it is destroyed.
+class LogHistory final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(LogHistory)
+
+public:
+    /// `matching` is borrowed. finished() follows once.
+    LogHistory(std::shared_ptr<const MemberFiles> files, OutcomeMatching &matching, QByteArray key);
+    ~LogHistory() override;
+
+    [[nodiscard]] bool isFinished() const { return m_isFinished; }
+    /// Links the versions of the store to their requests, and puts the other requests between them.
+    [[nodiscard]] std::vector<KeyVersion> joinedWith(std::vector<KeyVersion> stored) const;
+    /// Null if no request is known for the version.
+    [[nodiscard]] const TrailStep *stepOf(const KeyVersion &version) const;
+    /// Reads the value of a version that has a step. Empty if the file has changed.
+    [[nodiscard]] Call<std::optional<QByteArray>> readValue(const KeyVersion &version);
+    /// Whether the key is known to have had this version.
+    [[nodiscard]] bool isCertain(const KeyVersion &version) const;
+
+    /// Who made the version, and what is not known about it.
+    [[nodiscard]] QString sentencesOf(const KeyVersion &version) const;
+    /// About the log as a whole.
+    [[nodiscard]] QStringList notes() const;
+
+signals:
+    void finished();
+
+private:
+    void read();
+    [[nodiscard]] KeyVersion versionOf(size_t step) const;
+
+    const std::shared_ptr<const MemberFiles> m_files;
+    OutcomeMatching &m_matching;
+    const QByteArray m_key;
+    const std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
+    KeyTrail m_trail;
+    bool m_isFinished = false;
+    Call<void> m_reading;
+};
+
+} // namespace etcdscope
