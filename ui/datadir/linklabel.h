@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QLabel>
+
+namespace etcdscope {
+
+/// Sentences that wrap, of which some words may be a link. The keyboard reaches the link.
+class LinkLabel final : public QLabel
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(LinkLabel)
+
+public:
+    LinkLabel(const QString &name, QWidget *parent);
+
+    /// All are plain text. `title` stands first, in bold. `link` is a part of `sentences`, or empty.
+    void setSentences(const QString &title, const QString &sentences, const QString &link = {});
+
+signals:
+    void linkClicked();
+
+protected:
+    void changeEvent(QEvent *event) override;
+};
+
+} // namespace etcdscope

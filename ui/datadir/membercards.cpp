@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/datadir/membercards.h"
+
+#include "core/datadir/memberfiles.h"
+#include "core/store/snapshotinfo.h"
+#include "ui/datadir/statuspanel.h"
+#include "ui/datadirtext/membertext.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/menubutton.h"
+#include "ui/workspace/itempage.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/opentabs.h"
+
+#include <QBoxLayout>
+#include <QMenu>
+#include <QPushButton>
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+StatusPanel::Content contentOfCard(const MemberFilesText::Card &card, const MemberFiles &files)
+{
+    StatusPanel::Content content{
+        .glyph = Glyph::Download, .title = card.title, .sentence = card.line, .note = card.note};
+    if (canShowRevision(files, card.revision)) {
+        const QString number = formatNumber(card.revision);
+        const QString revision = MemberCards::tr("r %1").arg(number);
+        content.link = card.line.contains(revision) ? revision : number;
+    }
+    switch (card.mark) {
+    case MemberFilesText::Card::Mark::Good:
+        content.glyph = Glyph::Check;
+        content.tone = Tone::Good;
+        break;
+    case MemberFilesText::Card::Mark::Warning:
+        content.glyph = Glyph::Warning;
+        content.tone = Tone::Warning;
+        break;
+    case MemberFilesText::Card::Mark::Critical:
+        content.glyph = Glyph::Error;
+        content.tone = Tone::Error;
+        break;
+    case MemberFilesText::Card::Mark::Plain:
+        break;
+    }
+    return content;
+}
+
+} // namespace
+
+bool canShowRevision(const MemberFiles &files, qint64 revision)
+{
+    const SnapshotFacts &facts = files.facts();
+    return revision > 0 && revision <= facts.position.value &&
+           (!facts.compacted.isValid() || revision >= facts.compacted.value);
+}
+
+MemberCards::MemberCards(std::shared_ptr<const MemberFiles> files, QAction *saveSnapshot, QWidget *parent)
+    : QWidget(parent)
+    , m_files(std::move(files))
+    , m_row(new QBoxLayout(QBoxLayout::LeftToRight, this))
+    , m_buttons(new QBoxLayout(QBoxLayout::TopToBottom))
+{
+    m_row->setContentsMargins(0, 0, 0, 0);
+    m_row->setSpacing(0);
+    const std::array cards{std::pair("databaseCard", MemberFilesText::databaseCard(*m_files)),
+                           std::pair("logCard", MemberFilesText::logCard(*m_files)),
+                           std::pair("savedCard", MemberFilesText::savedCard(*m_files))};
+    for (size_t i = 0; i < cards.size(); ++i) {
+        if (i > 0) {
+            auto *const line = new QWidget(this);
+            line->setFixedWidth(1);
+            line->setAutoFillBackground(true);
+            line->setBackgroundRole(QPalette::Midlight);
+            m_row->addWidget(line);
+            m_lines += line;
+        }
+        m_cards[i] = new StatusPanel(QLatin1String(cards[i].first), StatusPanel::Form::Card, this);
+        m_cards[i]->setContent(contentOfCard(cards[i].second, *m_files));
+        m_row->addWidget(m_cards[i]);
+        connect(m_cards[i], &StatusPanel::linkClicked, this,
+                [this, revision = cards[i].second.revision] { emit revisionRequested(revision); });
+    }
+
+    StatusPanel *const saved = m_cards.back();
+    auto *const apply = new MenuButton(
+        QStringLiteral("applyRequests"), [this](QMenu &menu) { fillChoices(menu); }, saved);
+    const SnapshotFacts &facts = m_files->facts();
+    apply->setWords(facts.appliedRequests > 0
+                        ? tr("%Ln request(s) applied", nullptr, int(facts.appliedRequests))
+                        : tr("Apply in Memory"));
+    apply->setToolTip(tr("Chooses which requests of the log this tab shows on top of the database. The files "
+                         "do not change."));
+    apply->setVisible(m_files->replay->reachOf(RecoveryChoice::Apply::All).requests > 0);
+    m_buttons->setSpacing(2);
+    m_buttons->addWidget(newActionButton(saveSnapshot, saved));
+    m_buttons->addWidget(apply, 0, Qt::AlignHCenter);
+    saved->parts().addSpacing(8);
+    saved->parts().addLayout(m_buttons);
+    setNarrow(false);
+}
+
+void MemberCards::setNarrow(bool isNarrow)
+{
+    m_row->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
+    m_buttons->setDirection(isNarrow ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    for (StatusPanel *card : m_cards) {
+        card->setForm(isNarrow ? StatusPanel::Form::Line : StatusPanel::Form::Card);
+        m_row->setStretchFactor(card, isNarrow ? 0 : card == m_cards.back() ? 4 : 3);
+    }
+    for (QWidget *line : std::as_const(m_lines))
+        line->setVisible(!isNarrow);
+}
+
+void MemberCards::fillChoices(QMenu &menu)
+{
+    using Apply = RecoveryChoice::Apply;
+    const RecoveryChoice chosen = m_files->facts().choice;
+    const auto add = [&](Apply apply, const QString &words) {
+        const LogReplay::Reach reach = m_files->replay->reachOf(apply);
+        const QString text =
+            tr("%1: %2 at r %3").arg(words, keysText(reach.keys), formatNumber(reach.revision));
+        addChoice(menu, text, apply == chosen.apply, [this, chosen, apply] {
+            RecoveryChoice choice = chosen;
+            choice.apply = apply;
+            if (choice != chosen)
+                reopenFiles(*this, choice);
+        });
+    };
+    const qint64 agreed = m_files->replay->reachOf(Apply::Agreed).requests;
+    const qint64 all = m_files->replay->reachOf(Apply::All).requests;
+    add(Apply::None, tr("The database alone"));
+    if (agreed > 0 || chosen.apply == Apply::Agreed)
+        add(Apply::Agreed, tr("With %Ln agreed request(s)", nullptr, int(agreed)));
+    if (all > agreed || chosen.apply == Apply::All)
+        add(Apply::All, tr("Also with %Ln request(s) not known to be agreed", nullptr, int(all - agreed)));
+    if (const LogReplay::Reach reach = m_files->replay->reachOf(Apply::All); reach.isCutShort)
+        menu.addAction(tr("The entries after %1 cannot be applied").arg(formatNumber(reach.lastIndex)))
+            ->setEnabled(false);
+}
+
+} // namespace etcdscope

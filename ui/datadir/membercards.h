@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QWidget>
+
+#include <array>
+#include <memory>
+
+class QAction;
+class QBoxLayout;
+class QMenu;
+
+namespace etcdscope {
+
+class StatusPanel;
+struct MemberFiles;
+
+/// Whether the tab of these files can show the keys at this revision.
+[[nodiscard]] bool canShowRevision(const MemberFiles &files, qint64 revision);
+
+/// The three cards of a data directory: its database, its log, and what can be saved. The last has the choice
+/// which requests of the log are applied in memory.
+class MemberCards final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(MemberCards)
+
+public:
+    /// `saveSnapshot` is borrowed.
+    MemberCards(std::shared_ptr<const MemberFiles> files, QAction *saveSnapshot, QWidget *parent);
+
+    /// Narrow cards stand below each other, one line each.
+    void setNarrow(bool isNarrow);
+
+signals:
+    void revisionRequested(qint64 revision);
+
+private:
+    void fillChoices(QMenu &menu);
+
+    const std::shared_ptr<const MemberFiles> m_files;
+    QBoxLayout *m_row;
+    QBoxLayout *m_buttons;
+    std::array<StatusPanel *, 3> m_cards = {};
+    QList<QWidget *> m_lines; // between the cards
+};
+
+} // namespace etcdscope

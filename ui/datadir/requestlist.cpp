@@ -1,0 +1,372 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/datadir/requestlist.h"
+
+#include "core/base/onworker.h"
+#include "core/datadir/memberfiles.h"
+#include "core/preferences/preferences.h"
+#include "ui/datadir/longwork.h"
+#include "ui/datadir/requestmodel.h"
+#include "ui/datadir/requesttable.h"
+#include "ui/query/queryfield.h"
+#include "ui/query/queryline.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/actionregistry.h"
+
+#include <QAction>
+#include <QClipboard>
+#include <QComboBox>
+#include <QGuiApplication>
+#include <QKeyEvent>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+RequestList::RequestList(std::shared_ptr<const MemberFiles> files, Preferences &preferences,
+                         ActionRegistry &registry, QWidget *parent)
+    : QWidget(parent)
+    , m_files(std::move(files))
+    , m_preferences(preferences)
+    , m_model(new RequestModel(m_files, this))
+    , m_remark(new CutLabel(this))
+    , m_field(new QueryField(this))
+    , m_group(new QComboBox(this))
+    , m_line(new QueryLine(this))
+    , m_bar(new QProgressBar(this))
+    , m_stop(new QPushButton(tr("Stop"), this))
+    , m_table(new RequestTable(*m_model, this))
+    , m_nothing(new EmptyView(this))
+    , m_showKeys(registry.add(m_table, {.id = "requests.keysAtRevision",
+                                        .text = tr("Keys at This &Revision"),
+                                        .group = tr("Requests"),
+                                        .effect = ActionRegistry::Effect::Reads}))
+{
+    QAction *const copy = registry.add(m_table, {.id = "requests.copy",
+                                                 .text = tr("&Copy"),
+                                                 .group = tr("Requests"),
+                                                 .shortcuts = {QKeySequence::Copy}});
+    connect(copy, &QAction::triggered, this, &RequestList::copy);
+    connect(m_showKeys, &QAction::triggered, this, [this] {
+        emit m_table->revisionRequested(m_model->linkedRevision(m_table->currentIndex().row()));
+    });
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
+            [this](const QModelIndex &current) { choose(current.row()); });
+    buildLayout();
+    connectFilter();
+    choose(-1);
+    search({});
+    lookForUsers();
+}
+
+RequestList::~RequestList()
+{
+    m_progress->isCancelled = true;
+    *m_isClosed = true;
+}
+
+void RequestList::buildLayout()
+{
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    QLabel *const title = plainLabel(tr("Requests in the log"), head);
+    makeBold(title);
+    m_remark->setObjectName(QStringLiteral("requestRemark"));
+    m_remark->setForegroundRole(QPalette::PlaceholderText);
+    m_remark->setText(tr("in order; etcd keeps no times"));
+    m_field->setObjectName(QStringLiteral("requestFilter"));
+    m_field->setPlaceholderText(tr("Find a key or user"));
+    m_field->setAccessibleName(m_field->placeholderText());
+    m_field->showFindShortcut();
+    m_group->setObjectName(QStringLiteral("requestGroup"));
+    m_group->setAccessibleName(tr("Kind of request"));
+    for (const RequestGroup group : {RequestGroup::All, RequestGroup::Deletes, RequestGroup::Writes,
+                                     RequestGroup::Leases, RequestGroup::Members, RequestGroup::Access})
+        m_group->addItem(requestGroupText(group), int(group));
+    head->parts().setSpacing(8);
+    head->parts().addWidget(title);
+    head->parts().addWidget(m_remark, 1);
+    head->parts().addWidget(m_field, 1);
+    head->parts().addWidget(m_group);
+
+    m_line->setObjectName(QStringLiteral("requestQueryLine"));
+    m_line->setContentsMargins(16, 4, 12, 4);
+    m_bar->setObjectName(QStringLiteral("requestSearchProgress"));
+    m_bar->setAccessibleName(tr("Progress of the search"));
+    m_bar->setTextVisible(false);
+    m_bar->setFixedSize(120, 6);
+    m_bar->hide();
+    m_stop->setObjectName(QStringLiteral("requestSearchStop"));
+    setButtonRole(*m_stop, ButtonRole::Link);
+    m_stop->hide();
+    auto *const lineRow = new QHBoxLayout;
+    lineRow->setContentsMargins(0, 0, 12, 0);
+    lineRow->setSpacing(8);
+    lineRow->addWidget(m_line, 1);
+    lineRow->addWidget(m_bar);
+    lineRow->addWidget(m_stop);
+
+    const bool isEmpty = m_files->log->size() == 0 && m_files->log->facts().faults.empty();
+    m_nothing->setObjectName(QStringLiteral("requestsNothing"));
+    m_nothing->setContent(tr("No requests"), tr("These files have no entries of a write-ahead log."));
+    m_nothing->setVisible(isEmpty);
+    m_table->setVisible(!isEmpty);
+
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(head);
+    layout->addLayout(lineRow);
+    layout->addWidget(m_table, 1);
+    layout->addWidget(m_nothing, 1);
+    orderTabsByLayout(*this);
+}
+
+void RequestList::connectFilter()
+{
+    const auto searchNow = [this] { search(typedFilter()); };
+    m_typing.setSingleShot(true);
+    m_typing.setInterval(120);
+    m_clock.setInterval(200);
+    connect(&m_typing, &QTimer::timeout, this, searchNow);
+    connect(&m_clock, &QTimer::timeout, this, &RequestList::showProgress);
+    connect(m_field, &QueryField::queryChanged, &m_typing, qOverload<>(&QTimer::start));
+    connect(m_field, &QLineEdit::returnPressed, this, [this, searchNow] {
+        if (m_isStopped || m_typing.isActive())
+            searchNow();
+    });
+    connect(m_group, &QComboBox::currentIndexChanged, this, searchNow);
+    connect(m_stop, &QPushButton::clicked, this, &RequestList::stop);
+    connect(m_line, &QueryLine::queryProposed, this, [this](const QueryText &text) {
+        m_field->setFocus(Qt::OtherFocusReason);
+        m_field->setQuery(text);
+    });
+    for (const auto signal : {&FilterField::listRequested, &FilterField::left})
+        connect(m_field, signal, this, &RequestList::focusTable);
+    connect(&m_preferences, &Preferences::changed, this,
+            [this, searchNow, used = m_preferences.rules().encryptionKeys()]() mutable {
+                const auto &chosen = m_preferences.rules().encryptionKeys();
+                if (std::exchange(used, chosen) != chosen && m_field->query().needsValues())
+                    searchNow();
+            });
+}
+
+/// Authentication may have been on for a part of the log only, so the database cannot tell.
+void RequestList::lookForUsers()
+{
+    m_lookingForUsers = onWorker(
+        this,
+        [log = m_files->log, isClosed = m_isClosed] {
+            const LongWork reading;
+            RaftLog::Reader reader(*log);
+            constexpr qsizetype step = 4'096; // from the end, which is on screen
+            for (qsizetype end = log->size(); end > 0 && !*isClosed; end -= step) {
+                for (qsizetype row = std::max<qsizetype>(end - step, 0); row < end; ++row) {
+                    const std::optional<QByteArrayView> data = reader.dataOf(row);
+                    if (data && !decodeRequest(*data, log->at(row).isConfChange).user.isEmpty())
+                        return true;
+                }
+            }
+            return false;
+        },
+        [this](bool hasUsers) {
+            m_table->setShowsUsers(hasUsers);
+            if (hasUsers || m_files->log->size() == 0)
+                return;
+            m_remark->setText(tr("no times, and no users without authentication"));
+            m_remark->setToolTip(tr("etcd keeps no times in its log. It keeps the names of users only while "
+                                    "authentication is on, and no request here has one."));
+            m_field->setPlaceholderText(tr("Find a key"));
+            m_field->setAccessibleName(m_field->placeholderText());
+            static_cast<QBoxLayout *>(m_remark->parentWidget()->layout())->setStretchFactor(m_remark, 2);
+        });
+}
+
+RequestFilter RequestList::typedFilter() const
+{
+    return {.query = m_field->query(),
+            .group = RequestGroup(m_group->currentData().toInt()),
+            .rules = m_preferences.rules()};
+}
+
+void RequestList::search(const RequestFilter &filter)
+{
+    struct Searched
+    {
+        std::shared_ptr<const RequestRows> rows = {};
+        FilteredRequests found = {}; // without its rows
+        qint64 matches = 0;
+    };
+    m_typing.stop();
+    m_isStopped = false;
+    m_progress->isCancelled = true;
+    m_progress = std::make_shared<RequestFilterProgress>();
+    // A mistake finds nothing, and an empty list would look like an answer.
+    const bool isMistaken = filter.query.kind() == Query::Kind::Mistaken;
+    const bool takesAll = filter.takesAll() || isMistaken;
+    m_line->setFacts({.query = filter.query,
+                      .isComplete = takesAll,
+                      .scope = isMistaken ? tr("The list shows all requests.") : QString(),
+                      .asText = isMistaken && filter.query.couldBeText() ? tr("Search as text") : QString()});
+    takesAll ? m_clock.stop() : m_clock.start();
+    m_searching = onWorker(
+        this,
+        [files = m_files, filter, takesAll, progress = m_progress]() -> Searched {
+            if (takesAll)
+                return {.rows = std::make_shared<RequestRows>(*files, std::nullopt)};
+            const LongWork reading;
+            std::optional<FilteredRequests> found = filterRequests(*files->log, filter, progress);
+            if (!found)
+                return {};
+            const auto matches = qint64(found->rows.size());
+            auto rows = std::make_shared<RequestRows>(*files, std::exchange(found->rows, {}));
+            return {std::move(rows), std::move(*found), matches};
+        },
+        [this, query = filter.query, takesAll](const Searched &searched) {
+            m_clock.stop();
+            m_bar->hide();
+            m_stop->hide();
+            if (searched.rows)
+                showRows(searched.rows);
+            if (searched.rows && !takesAll)
+                showFound(query, searched.found, searched.matches);
+        });
+}
+
+void RequestList::showProgress()
+{
+    m_bar->setMaximum(int(m_files->log->size()));
+    m_bar->setValue(int(m_progress->rows));
+    m_bar->show();
+    m_stop->show();
+    m_line->setFacts({.query = m_field->query(),
+                      .isComplete = false,
+                      .scope = tr("Searching: %1 found in %2 of %3 requests so far.")
+                                   .arg(formatNumber(m_progress->matches), formatNumber(m_progress->rows),
+                                        formatNumber(m_files->log->size()))});
+}
+
+void RequestList::stop()
+{
+    if (m_stop->hasFocus())
+        focusFilter();
+    search({});
+    m_isStopped = true;
+    m_line->setFacts(
+        {.query = m_field->query(),
+         .isComplete = false,
+         .warning = tr("The search was stopped, so the list shows all requests. Press Enter in the "
+                       "field to search again.")});
+}
+
+void RequestList::showFound(const Query &query, const FilteredRequests &found, qint64 matches)
+{
+    QStringList warnings{
+        skippedRequestsText({.unreadable = found.unreadable})}; // the line tells of the tally
+    if (!m_files->log->facts().faults.empty())
+        warnings += tr("What is damaged or missing could not be searched.");
+    m_line->setFacts({.query = query,
+                      .tally = found.tally,
+                      .count = tr("%Ln request(s)", nullptr, int(matches)),
+                      .scope = tr("Searched the entries %1 to %2.")
+                                   .arg(formatNumber(m_files->log->facts().firstIndex),
+                                        formatNumber(m_files->log->facts().lastIndex)),
+                      .asText = query.couldBeText() ? tr("Search as text") : QString(),
+                      .warning = warnings.join(u' ').trimmed()});
+    if (found.tally.seen.sampled() > 0)
+        m_field->setCatalog(found.tally.seen);
+}
+
+void RequestList::showRows(const std::shared_ptr<const RequestRows> &rows)
+{
+    const std::optional<int> position = m_chosenRow ? rows->positionOf(*m_chosenRow) : std::nullopt;
+    m_model->setRows(rows);
+    if (rows->size() > 0)
+        m_table->showPosition(position.value_or(rows->size() - 1));
+    else
+        choose(-1);
+}
+
+void RequestList::choose(int position)
+{
+    m_chosenRow = rows().rowAt(position);
+    ActionRegistry::setUnavailableIf(m_showKeys, {{m_model->linkedRevision(position) == 0,
+                                                   tr("This tab has no revision of this request.")}});
+    emit chosen(position);
+}
+
+void RequestList::setOutcomes(std::shared_ptr<const RequestOutcomes> outcomes)
+{
+    m_model->setOutcomes(std::move(outcomes));
+    if (m_model->linkedRevision(m_table->currentIndex().row()) > 0)
+        ActionRegistry::setUnavailable(m_showKeys, {});
+}
+
+void RequestList::showRow(qsizetype row)
+{
+    if (const std::optional<int> position = rows().positionOf(row); position && !m_searching.isActive())
+        return m_table->showPosition(*position);
+    m_field->clear();
+    m_group->setCurrentIndex(0);
+    m_chosenRow = row;
+    search({});
+}
+
+void RequestList::copy()
+{
+    QItemSelection ranges = m_table->selectionModel()->selection();
+    std::ranges::sort(ranges, {}, &QItemSelectionRange::top);
+    std::vector<int> positions;
+    bool isCut = false;
+    for (const QItemSelectionRange &range : std::as_const(ranges)) {
+        for (int position = std::max(range.top(), positions.empty() ? 0 : positions.back() + 1);
+             position <= range.bottom() && !isCut; ++position) {
+            isCut = positions.size() == RequestModel::maxCopied;
+            if (!isCut)
+                positions.push_back(position);
+        }
+    }
+    if (positions.empty())
+        return;
+    m_copying = m_model->textOf(std::move(positions)).then(this, [this, isCut](const Result<QString> &text) {
+        QGuiApplication::clipboard()->setText(*text);
+        if (isCut)
+            emit messageRequested(tr("Only the first %1 rows were copied. “etcdscope wal” prints all.")
+                                      .arg(formatNumber(RequestModel::maxCopied)));
+    });
+}
+
+const RequestRows &RequestList::rows() const
+{
+    return m_model->rows();
+}
+
+void RequestList::focusFilter()
+{
+    m_field->setFocus(Qt::ShortcutFocusReason);
+    m_field->selectAll();
+}
+
+void RequestList::focusTable()
+{
+    m_table->isHidden() ? m_field->setFocus(Qt::OtherFocusReason) : m_table->setFocus(Qt::OtherFocusReason);
+}
+
+void RequestList::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape && m_clock.isActive())
+        stop();
+    else
+        QWidget::keyPressEvent(event);
+}
+
+} // namespace etcdscope

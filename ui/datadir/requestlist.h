@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/datadir/requestfilter.h"
+
+#include <QTimer>
+#include <QWidget>
+
+#include <atomic>
+#include <memory>
+#include <optional>
+
+class QAction;
+class QComboBox;
+class QProgressBar;
+class QPushButton;
+
+namespace etcdscope {
+
+class ActionRegistry;
+class CutLabel;
+class EmptyView;
+class Preferences;
+class QueryField;
+class QueryLine;
+class RequestModel;
+class RequestOutcomes;
+class RequestRows;
+class RequestTable;
+struct MemberFiles;
+
+/// The requests of a member's log below their filter. Workers search, and end with the list.
+class RequestList final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(RequestList)
+
+public:
+    /// `preferences` are borrowed.
+    RequestList(std::shared_ptr<const MemberFiles> files, Preferences &preferences, ActionRegistry &registry,
+                QWidget *parent);
+    ~RequestList() override;
+
+    void setOutcomes(std::shared_ptr<const RequestOutcomes> outcomes);
+    /// Selects a row of the log. A filter that hides it is cleared.
+    void showRow(qsizetype row);
+    void focusFilter();
+    void focusTable();
+    [[nodiscard]] RequestTable &table() const { return *m_table; }
+    [[nodiscard]] const RequestRows &rows() const;
+
+signals:
+    /// Another position of rows() is the current one; -1 = none.
+    void chosen(int position);
+    void messageRequested(const QString &text);
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    void buildLayout();
+    void connectFilter();
+    void lookForUsers();
+    [[nodiscard]] RequestFilter typedFilter() const;
+    void search(const RequestFilter &filter);
+    void stop();
+    void showProgress();
+    void showRows(const std::shared_ptr<const RequestRows> &rows);
+    void showFound(const Query &query, const FilteredRequests &found, qint64 matches);
+    void choose(int position);
+    void copy();
+
+    const std::shared_ptr<const MemberFiles> m_files;
+    Preferences &m_preferences;
+    RequestModel *m_model;
+    CutLabel *m_remark;
+    QueryField *m_field;
+    QComboBox *m_group;
+    QueryLine *m_line;
+    QProgressBar *m_bar;
+    QPushButton *m_stop;
+    RequestTable *m_table;
+    EmptyView *m_nothing;
+    QAction *m_showKeys;
+    std::optional<qsizetype> m_chosenRow; // selected again after each search; empty = the end of the list
+    bool m_isStopped = false;
+    QTimer m_typing;
+    QTimer m_clock; // of the progress
+    std::shared_ptr<RequestFilterProgress> m_progress = std::make_shared<RequestFilterProgress>();
+    std::shared_ptr<std::atomic<bool>> m_isClosed = std::make_shared<std::atomic<bool>>(false);
+    Call<void> m_searching;
+    Call<void> m_lookingForUsers;
+    Call<QString> m_copying;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,340 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/datadir/requestpanetext.h"
+
+#include "core/datadir/memberfiles.h"
+#include "ui/datadir/membercards.h"
+#include "ui/datadirtext/membertext.h"
+#include "ui/datadirtext/requesttext.h"
+#include "ui/widgets/format.h"
+#include "ui/workspace/keytext.h"
+
+#include <QStringList>
+
+#include <algorithm>
+#include <array>
+
+namespace etcdscope {
+
+namespace {
+
+bool isAgreedStatus(RequestStanding status)
+{
+    return status == RequestStanding::Applied || status == RequestStanding::Agreed;
+}
+
+bool isAgreedRow(const MemberFiles &files, qsizetype row)
+{
+    return isAgreedStatus(files.standingOf(files.log->at(row)));
+}
+
+} // namespace
+
+FoundValue FoundValue::of(const MemberFiles &files, qsizetype row, const RowKeys::Key &key, bool wantsFormer)
+{
+    const KeyTouch &touch = key.touch;
+    const FormerValue &former = key.former;
+    const bool isFormer = wantsFormer || touch.isDelete;
+    const bool isWritten = touch.fate == KeyTouch::Fate::Done && isAgreedRow(files, row);
+    if (!isFormer && !touch.keepsValue)
+        return {.value = touch.value, .isCertain = isWritten, .hasLease = touch.lease != 0};
+    const bool exists =
+        former.source == FormerValue::Source::Database || former.source == FormerValue::Source::Log;
+    return {.value = former.value,
+            .isFormer = isFormer,
+            .isCertain = former.doubt == FormerValue::Doubt::None &&
+                         (!former.row || isAgreedRow(files, *former.row)) && (isFormer || isWritten),
+            .isUnread = exists && !former.value,
+            .hasLease = (isFormer ? former.lease : touch.lease) != 0};
+}
+
+bool RequestPaneText::mayChangeKeys(LoggedRequest::Kind kind)
+{
+    using Kind = LoggedRequest::Kind;
+    return kind == Kind::Put || kind == Kind::Delete || kind == Kind::Txn || kind == Kind::RevokeLease ||
+           kind == Kind::Unknown;
+}
+
+ListCell RequestPaneText::markCell(const MemberFiles &files, const RequestRows::Mark &mark)
+{
+    if (mark.head == RequestStanding::Applied)
+        return {.text = tr("In the database"),
+                .second = tr("agreed by the cluster, and applied"),
+                .isBold = true};
+    if (mark.head == RequestStanding::Agreed)
+        return {.text = tr("Only in the log"),
+                .second = tr("agreed by the cluster, not yet in the database"),
+                .isBold = true};
+    if (mark.head)
+        return {.text = tr("Not known to be agreed"),
+                .second = tr("these requests may or may not have happened"),
+                .isBold = true};
+
+    const RaftLogFault &fault = files.log->facts().faults[mark.fault];
+    ListCell cell{.text = tr("Damaged."), .tone = Tone::Error, .glyph = Glyph::Error, .isBold = true};
+    switch (fault.kind) {
+    case RaftLogFault::Kind::TornTail:
+        cell.text = tr("Torn.");
+        cell.second = tr("The last record was not written to its end.");
+        cell.tone = Tone::Warning;
+        cell.glyph = Glyph::Warning;
+        break;
+    case RaftLogFault::Kind::WrongChecksum:
+        cell.second = tr("The checksum of a record is wrong here.");
+        break;
+    case RaftLogFault::Kind::Malformed:
+        cell.second = tr("These bytes are no record that etcd wrote.");
+        break;
+    case RaftLogFault::Kind::CutShort:
+        cell.second = tr("A file of the log ends too early here.");
+        break;
+    case RaftLogFault::Kind::MissingSegment:
+        cell.text = tr("Missing.");
+        cell.second = tr("A file of the log is missing here.");
+        break;
+    case RaftLogFault::Kind::MissingEntries:
+        cell.text = tr("Missing.");
+        cell.second = tr("Entries are missing here.");
+        break;
+    case RaftLogFault::Kind::OtherMember:
+        cell.second = tr("A file of another member follows.");
+        break;
+    case RaftLogFault::Kind::Unreadable:
+        cell.text = tr("Missing.");
+        cell.second = tr("A file of the log cannot be read.");
+        break;
+    }
+    return cell;
+}
+
+QString RequestPaneText::markDetails(const MemberFiles &files, const RequestRows::Mark &mark)
+{
+    if (mark.head == RequestStanding::Applied)
+        return tr("The database has applied the requests below this line.");
+    if (mark.head == RequestStanding::Agreed)
+        return tr(
+            "The cluster agreed on the requests below this line, but the member did not get to store them "
+            "in its database. They can be applied in memory, and saved in a snapshot.");
+    if (mark.head)
+        return tr(
+            "These files do not say whether the cluster agreed on the requests below this line. Their "
+            "clients may have been told that they succeeded. You choose whether to apply them in memory.");
+
+    const RaftLogFault &fault = files.log->facts().faults[mark.fault];
+    QStringList lines{MemberFaultText::of({.log = fault}, files).detail};
+    if (!fault.head.isEmpty())
+        lines += tr("The record begins with the bytes %1.").arg(QLatin1String(fault.head.toHex(' ')));
+    for (size_t i = 0; i < std::min<size_t>(fault.zeros.size(), 5); ++i)
+        lines += tr("There are %1 of zeros at offset %2.")
+                     .arg(formatSize(fault.zeros[i].bytes), formatNumber(fault.zeros[i].offset));
+    if (fault.damagedBytes > 0)
+        lines += tr("The damaged bytes are not shown, because they could be those of a password.");
+    return lines.join(QLatin1String("\n\n"));
+}
+
+QString RequestPaneText::title(const LoggedRequest &request, RequestStanding status,
+                               const RequestOutcome &outcome)
+{
+    if (request.user.isEmpty())
+        return requestKindText(request);
+    const QString user = shortName(request.user);
+    const bool isDone = isAgreedStatus(status) && outcome.effect == RequestOutcome::Effect::Changed;
+    if (request.kind == LoggedRequest::Kind::Put)
+        return (isDone ? tr("%1 wrote") : tr("%1 asked to write")).arg(user);
+    if (request.kind == LoggedRequest::Kind::Delete)
+        return (isDone ? tr("%1 deleted") : tr("%1 asked to delete")).arg(user);
+    return tr("%1: %2").arg(user, requestKindText(request));
+}
+
+QList<Fact> RequestPaneText::facts(const MemberFiles &files, qsizetype row, const RequestOutcome &outcome)
+{
+    const RaftLog::Entry entry = files.log->at(row);
+    QList<Fact> facts{{tr("entry %1"), formatNumber(entry.index)}, {tr("term %1"), formatNumber(entry.term)}};
+    const auto add = [&](const QString &words, qint64 revision) {
+        facts += Fact{words, tr("r %1").arg(formatNumber(revision)),
+                      canShowRevision(files, revision) ? revision : 0};
+    };
+    if (outcome.revision > 0)
+        add(tr("at %1"), outcome.revision);
+    else if (outcome.revisionBefore > 0 && outcome.revisionAfter > 0)
+        facts += Fact{tr("between %1"),
+                      tr("r %1 and r %2")
+                          .arg(formatNumber(outcome.revisionBefore), formatNumber(outcome.revisionAfter))};
+    else if (outcome.revisionBefore > 0)
+        add(tr("after %1"), outcome.revisionBefore);
+    else if (outcome.revisionAfter > 0)
+        add(tr("before %1"), outcome.revisionAfter);
+    return facts;
+}
+
+QString RequestPaneText::doubt(const LoggedRequest &request, RequestStanding status,
+                               const RequestOutcome &outcome)
+{
+    if (status == RequestStanding::Overwritten)
+        return tr("A later leader overwrote this request, so it never happened.");
+    QStringList sentences;
+    if (status == RequestStanding::NotKnown)
+        sentences += tr("It is not known whether the cluster agreed on this request.");
+    if (outcome.effect == RequestOutcome::Effect::Refused)
+        sentences += tr("etcd refuses this request, so it changes nothing.");
+    else if (mayChangeKeys(request.kind) && outcome.effect == RequestOutcome::Effect::Unknown)
+        sentences += tr("The log has only the request, and etcd may have refused it.");
+    else if (mayChangeKeys(request.kind) && outcome.effect == RequestOutcome::Effect::NoChange)
+        sentences += tr("This request changes no key.");
+    return sentences.join(u' ');
+}
+
+QString RequestPaneText::comparison(const LoggedRequest::Comparison &one)
+{
+    using Target = LoggedRequest::Comparison::Target;
+    static constexpr std::array<char16_t, 4> signs{u'=', u'>', u'<', u'≠'};
+    const QChar sign(signs[size_t(one.test) % signs.size()]);
+    const QString key = one.rangeEnd.isEmpty()
+                            ? shortName(one.key)
+                            : tr("%1 up to %2").arg(shortName(one.key), shortName(one.rangeEnd));
+    const QString number = formatNumber(one.number);
+    switch (one.target) {
+    case Target::Version:
+        return tr("version of %1 %2 %3").arg(key, sign, number);
+    case Target::Created:
+        return tr("create revision of %1 %2 %3").arg(key, sign, number);
+    case Target::Modified:
+        return tr("mod revision of %1 %2 %3").arg(key, sign, number);
+    case Target::Lease:
+        return tr("lease of %1 %2 %3").arg(key, sign, QString::number(quint64(one.number), 16));
+    case Target::Value:
+        break;
+    }
+    // The value may be that of a Secret.
+    return tr("value of %1 %2 a value of %3").arg(key, sign, formatSize(one.value.size()));
+}
+
+QString RequestPaneText::conditions(const LoggedRequest &request, const RequestOutcome &outcome)
+{
+    constexpr size_t maxShown = 4;
+    if (request.kind != LoggedRequest::Kind::Txn)
+        return {};
+    const LoggedRequest::Step &step = request.step;
+    QStringList lines;
+    for (size_t i = 0; i < std::min(step.comparisons.size(), maxShown); ++i)
+        lines += (i == 0 ? tr("If %1") : tr("and %1")).arg(comparison(step.comparisons[i]));
+    if (step.comparisons.size() > maxShown)
+        lines += tr("and %Ln more condition(s)", nullptr, int(step.comparisons.size() - maxShown));
+    if (step.comparisons.empty())
+        lines += tr("It has no conditions.");
+    else if (outcome.branch == RequestOutcome::Branch::Success)
+        lines += tr("The conditions held, so the branch “then” ran.");
+    else if (outcome.branch == RequestOutcome::Branch::Failure)
+        lines += tr("A condition did not hold, so the branch “else” ran.");
+    else
+        lines += tr("It is not known which branch ran.");
+    const auto isTxn = [](const LoggedRequest::Step &inner) {
+        return inner.kind == LoggedRequest::Kind::Txn;
+    };
+    if (std::ranges::any_of(step.success, isTxn) || std::ranges::any_of(step.failure, isTxn))
+        lines += tr("It contains transactions with conditions of their own.");
+    return lines.join(u'\n');
+}
+
+QString RequestPaneText::change(const KeyTouch &touch)
+{
+    QString verb = touch.isDelete ? tr("delete") : tr("put");
+    if (touch.branch == RequestOutcome::Branch::Unknown)
+        return verb;
+    return (touch.branch == RequestOutcome::Branch::Success ? tr("then: %1") : tr("else: %1")).arg(verb);
+}
+
+QString RequestPaneText::fate(KeyTouch::Fate fate)
+{
+    switch (fate) {
+    case KeyTouch::Fate::Done: // so it is uncertain for another reason
+        return tr("The request, or the value that it keeps, is not certain.");
+    case KeyTouch::Fate::MayBeRefused:
+        return tr("etcd may have refused the request.");
+    case KeyTouch::Fate::BranchUnknown:
+        return tr("The transaction may have taken the other branch.");
+    case KeyTouch::Fate::OtherBranch:
+        return tr("The transaction took the other branch.");
+    case KeyTouch::Fate::Refused:
+        return tr("etcd refused the request.");
+    case KeyTouch::Fate::NoChange:
+        return tr("The request changed nothing.");
+    case KeyTouch::Fate::Overwritten:
+        break;
+    }
+    return tr("A later leader overwrote the request.");
+}
+
+ListCell RequestPaneText::keyStatus(const RowKeys::Key &key, const FoundValue &found)
+{
+    if (!key.touch.isPossible())
+        return {.text = tr("did not happen"), .toolTip = fate(key.touch.fate), .tone = Tone::Muted};
+    if (found.isUnread)
+        return {.text = tr("select it to read it"), .tone = Tone::Muted};
+    if (!found.value)
+        return {.text = key.former.source == FormerValue::Source::Absent ? tr("no former value")
+                                                                         : tr("older than this log"),
+                .tone = Tone::Muted};
+    return found.isCertain ? ListCell{.text = tr("value found"), .tone = Tone::Good}
+                           : ListCell{.text = tr("value uncertain"), .tone = Tone::Warning};
+}
+
+QString RequestPaneText::formerNote(const FormerValue &former, bool isCertain)
+{
+    switch (former.doubt) {
+    case FormerValue::Doubt::MayBeRefused:
+        return tr("etcd may have refused that request, or a later one for this key.");
+    case FormerValue::Doubt::BranchUnknown:
+        return tr("A transaction names this key, and it is not known which branch ran.");
+    case FormerValue::Doubt::Damage:
+        return tr("The database is damaged, so a later change may be lost.");
+    case FormerValue::Doubt::GapInLog:
+        return tr("Entries are missing from the log, so a later change may be lost.");
+    case FormerValue::Doubt::None:
+        break;
+    }
+    if (!isCertain)
+        return tr("It is not known whether the cluster agreed on that request.");
+    if (former.source == FormerValue::Source::Log)
+        return tr("It is only in the log: the database does not have it.");
+    return {};
+}
+
+StatusPanel::Content RequestPaneText::banner(const RowKeys::Key &key, const FoundValue &found)
+{
+    const FormerValue &former = key.former;
+    StatusPanel::Content content{.glyph = found.isCertain ? Glyph::Check : Glyph::Warning,
+                                 .tone = found.isCertain ? Tone::Good : Tone::Warning};
+    if (!found.isFormer) {
+        content.title = found.isCertain          ? tr("This value was written.")
+                        : key.touch.isPossible() ? tr("It is uncertain whether this value was written.")
+                                                 : tr("This value was not written.");
+        content.sentence = key.touch.keepsValue ? tr("The request keeps the former value.") : QString();
+        content.note = found.isCertain ? QString() : fate(key.touch.fate);
+        return content;
+    }
+    if (former.source == FormerValue::Source::OlderThanLog)
+        return {.title = tr("Its former value is older than this log."),
+                .note = tr("The database does not have it either. The key may also not have existed.")};
+
+    const bool isAbsent = former.source == FormerValue::Source::Absent;
+    content.note = formerNote(former, found.isCertain);
+    if (isAbsent && found.isCertain)
+        content = {.title = tr("The key did not exist before.")};
+    else if (isAbsent)
+        content.title = tr("The key may not have existed before.");
+    else
+        content.title =
+            found.isCertain ? tr("Its former value was found.") : tr("Its former value is uncertain.");
+    if (former.row) {
+        content.link = tr("entry %1").arg(formatNumber(former.index));
+        content.sentence = former.user.isEmpty()
+                               ? (isAbsent ? tr("Deleted in %1.") : tr("Written in %1.")).arg(content.link)
+                               : (isAbsent ? tr("Deleted by %1 in %2.") : tr("Written by %1 in %2."))
+                                     .arg(shortName(former.user), content.link);
+    } else if (!isAbsent && former.revision > 0) {
+        content.sentence = tr("Written at r %1.").arg(formatNumber(former.revision));
+    }
+    return content;
+}
+
+} // namespace etcdscope

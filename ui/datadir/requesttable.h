@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/widgets/rowtable.h"
+
+namespace etcdscope {
+
+class RequestModel;
+
+/// Shows a RequestModel. Heads and faults span all columns. While it is scrolled to its end, it stays there.
+class RequestTable final : public RowTable
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(RequestTable)
+
+public:
+    /// `model` is borrowed.
+    RequestTable(RequestModel &model, QWidget *parent);
+
+    /// The column of users is hidden at first.
+    void setShowsUsers(bool showsUsers);
+    /// Selects a position, and scrolls to it.
+    void showPosition(int position);
+
+    /// Qt would ask every row for its text, which means reading the whole log.
+    void keyboardSearch(const QString &) override {}
+
+signals:
+    void revisionRequested(qint64 revision);
+    /// The user has pressed Enter or double-clicked.
+    void opened();
+
+protected:
+    void mousePressEvent(QMouseEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+
+private:
+    void spanMarks();
+    void arrangeColumns();
+
+    RequestModel &m_model;
+    bool m_showsUsers = false;
+    bool m_isAtEnd = true;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/palette.h"
+
+#include <QWidget>
+
+class QHBoxLayout;
+class QLabel;
+
+namespace etcdscope {
+
+class LinkLabel;
+
+/// A glyph, a title, a sentence that may have a link, and a muted note. A line stands below it.
+class StatusPanel final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(StatusPanel)
+
+public:
+    /// All texts are plain.
+    struct Content
+    {
+        Glyph glyph = Glyph::Information;
+        Tone tone = Tone::Muted;
+        QString title = {};
+        QString sentence = {};
+        QString link = {}; ///< a part of `sentence`
+        QString note = {};
+    };
+    enum class Form {
+        Card,   ///< title, sentence and note below each other
+        Line,   ///< the sentence follows the title, and the note is in the tooltip
+        Banner, ///< the sentence follows the title, on a ground of the tone
+    };
+
+    /// The object names of its parts are `name` + "Title", "Text" and "Note".
+    StatusPanel(const QString &name, Form form, QWidget *parent);
+
+    void setContent(const Content &content);
+    [[nodiscard]] const Content &content() const { return m_content; }
+    void setForm(Form form);
+    /// Add buttons to it.
+    [[nodiscard]] QHBoxLayout &parts() const { return *m_parts; }
+
+signals:
+    void linkClicked();
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
+
+private:
+    void arrange();
+
+    Content m_content;
+    Form m_form;
+    QHBoxLayout *m_parts;
+    QLabel *m_title;
+    LinkLabel *m_text;
+    QLabel *m_note;
+};
+
+} // namespace etcdscope
