@@ -2,8 +2,17 @@
 #include "ui/cluster/snapshotworkspace.h"
 
 #include "core/base/printable.h"
+#include "core/datadir/memberfiles.h"
+#include "core/objects/apiserverprefixes.h"
 #include "core/session/link.h"
 #include "core/session/session.h"
+#include "ui/datadir/memberfilespage.h"
+#include "ui/datadir/quorumguide.h"
+#include "ui/datadir/restorecommandsview.h"
+#include "ui/datadir/savesnapshot.h"
+#include "ui/datadir/statuspanel.h"
+#include "ui/datadir/whattodopage.h"
+#include "ui/datadirtext/losstext.h"
 #include "ui/objects/objectchecktool.h"
 #include "ui/report/savereport.h"
 #include "ui/widgets/cutlabel.h"
@@ -24,6 +33,7 @@
 #include <QDir>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QPushButton>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -34,6 +44,7 @@ namespace etcdscope {
 SnapshotWorkspace::SnapshotWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
     : Workspace(parent)
     , m_link(*session.firstLink())
+    , m_files(memberFilesOf(session.snapshot()))
     , m_showUsage(registry.add(this, {.id = "maintenance.space",
                                       .text = tr("Sho&w Usage"),
                                       .group = tr("Snapshot"),
@@ -42,20 +53,35 @@ SnapshotWorkspace::SnapshotWorkspace(Session &session, ActionRegistry &registry,
                                        .text = tr("Save &Report…"),
                                        .group = tr("Snapshot"),
                                        .effect = ActionRegistry::Effect::Reads}))
+    , m_saveSnapshot(registry.add(this, {.id = "snapshot.saveAs",
+                                         .text = tr("&Save as Snapshot…"),
+                                         .group = tr("Snapshot"),
+                                         .effect = ActionRegistry::Effect::Reads}))
+    , m_showCommands(registry.add(
+          this, {.id = "snapshot.restoreCommands",
+                 .text = m_files ? tr("&Commands to Replace This Member") : tr("Restore &Commands"),
+                 .group = tr("Snapshot")}))
+    , m_back(
+          new QAction(icon(), m_files ? tr("Back to the Data Directory") : tr("Back to the Snapshot"), this))
     , m_pages(new PageStack(this))
 {
     setObjectName(QStringLiteral("snapshotWorkspace"));
     m_showUsage->setIcon(glyphIcon(Glyph::Usage));
     m_saveReport->setIcon(glyphIcon(Glyph::Download));
+    m_showCommands->setIcon(glyphIcon(Glyph::Undo));
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_pages);
-    auto *const back = new QAction(icon(), tr("Back to the Snapshot"), this);
-    back->setObjectName(QStringLiteral("snapshotBack"));
-    m_objectCheck = new ObjectCheckTool(session, registry, back, *this);
-    m_pages->addWidget(buildOverview());
+    m_back->setObjectName(QStringLiteral("snapshotBack"));
+    m_objectCheck = new ObjectCheckTool(session, registry, m_back, *this);
+    if (m_files)
+        addMemberPages(session, registry, buildOverview());
+    else
+        m_pages->addWidget(buildOverview());
 
-    connect(back, &QAction::triggered, this, [this] { showPage(m_pages->widget(0)); });
+    connect(m_saveSnapshot, &QAction::triggered, this, [this, &session] { saveAsSnapshot(session, this); });
+    connect(m_showCommands, &QAction::triggered, this, &SnapshotWorkspace::showCommands);
+    connect(m_back, &QAction::triggered, this, [this] { showPage(m_pages->widget(0)); });
     connect(m_objectCheck, &ObjectCheckTool::pageRequested, this, &SnapshotWorkspace::showPage);
     connect(m_showUsage, &QAction::triggered, this,
             [this] { emit itemRequested({.workspace = "usage", .item = {}}); });
@@ -79,6 +105,124 @@ QIcon SnapshotWorkspace::icon() const
     return glyphIcon(Glyph::Cluster);
 }
 
+void SnapshotWorkspace::addMemberPages(Session &session, ActionRegistry &registry, QWidget *overview)
+{
+    const auto add = [&](const char *id, const QString &text) {
+        return registry.add(this, {.id = id, .text = text, .group = tr("Snapshot")});
+    };
+    const auto registered = [&registry](const char *id, const QObject *owner) {
+        QList<QAction *> actions = registry.actions();
+        actions.removeIf(
+            [&](const QAction *one) { return ActionRegistry::idOf(one) != id || one->parent() != owner; });
+        return actions;
+    };
+    QAction *const whatToDo = add("datadir.whatToDo", tr("What to &Do"));
+    QAction *const details = add("datadir.details", tr("&Facts and Members"));
+    QAction *const guide = add("datadir.recoverQuorum", tr("Recover from Lost &Quorum…"));
+    whatToDo->setIcon(glyphIcon(Glyph::Information, Tone::Muted));
+    ActionRegistry::setUnavailableIf(
+        m_showCommands, {{m_files->members.size() < 2, tr("These files name no other member.")}});
+
+    QList<QAction *> more{details, m_showUsage};
+    more += registered("objects.check", this);
+    more += {m_saveSnapshot, m_showCommands, guide};
+    m_memberPage = new MemberFilesPage(
+        session, registry,
+        {.whatToDo = whatToDo, .saveReport = m_saveReport, .saveSnapshot = m_saveSnapshot, .more = more},
+        this);
+    QList<QAction *> ways{m_showCommands, guide, m_saveSnapshot};
+    if (m_files->faults.empty()) // the server's own log may know why it does not start
+        ways = registered("file.openFile", window()) + ways;
+    QWidget *const steps = withHead(tr("What to Do"), newWhatToDo(*m_files, ways, this));
+    for (QWidget *page : std::initializer_list<QWidget *>{m_memberPage, overview, steps})
+        m_pages->addWidget(page);
+
+    connect(whatToDo, &QAction::triggered, this, [this, steps] { showPage(steps); });
+    connect(details, &QAction::triggered, this, [this, overview] { showPage(overview); });
+    connect(guide, &QAction::triggered, this, [this, &session] { showQuorumGuide(session, this); });
+    connect(m_memberPage, &MemberFilesPage::messageRequested, this, &Workspace::messageRequested);
+}
+
+void SnapshotWorkspace::showCommands()
+{
+    if (!m_commands) {
+        m_commands = new RestoreCommandsView(this);
+        m_pages->addWidget(withHead(ActionRegistry::plainTextOf(m_showCommands), m_commands));
+    }
+    const SnapshotFacts &facts = m_link.snapshot()->facts();
+    RestoreTask task{.members = m_files ? m_files->members : m_members,
+                     .version = m_files ? m_files->version : facts.clusterVersion,
+                     .isKubernetes = !ApiServerPrefixes::of(m_link.keys()).prefixes().isEmpty()};
+    if (m_files) {
+        task.goal = RestoreTask::Goal::ReplaceMember;
+        task.memberId = m_files->memberId;
+    } else {
+        task.snapshotPath = facts.path;
+        task.hasChecksum = m_link.snapshot()->checksum() != SnapshotInfo::Checksum::Absent;
+        task.packing = facts.packing;
+        task.nameInArchive = facts.nameInArchive;
+    }
+    m_commands->setTask(task);
+    showPage(m_commands->parentWidget());
+}
+
+QWidget *SnapshotWorkspace::withHead(const QString &title, QWidget *body)
+{
+    auto *const page = new QWidget(this);
+    auto *const head = new FrameRow(FrameRow::Kind::Head, page);
+    auto *const label = new CutLabel(head);
+    label->setText(title);
+    makeBold(label);
+    QToolButton *const back = newHeadButton(m_back, head);
+    head->parts().addWidget(label, 1);
+    head->parts().addWidget(back);
+    auto *const layout = new QVBoxLayout(page);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(head);
+    layout->addWidget(body, 1);
+    orderTabsByLayout(*page);
+    setFirstFocus(*page, back);
+    return page;
+}
+
+/// Says why etcd would not restore the file as it is. Hidden for a whole snapshot.
+QWidget *SnapshotWorkspace::buildLoss(QWidget *parent)
+{
+    auto *const panel = new StatusPanel(QStringLiteral("snapshotLoss"), StatusPanel::Form::Banner, parent);
+    panel->parts().addSpacing(8);
+    panel->parts().addWidget(newActionButton(m_saveSnapshot, panel));
+    const auto update = [this, panel] {
+        const std::optional<DatabaseLoss> &loss = m_link.snapshot()->facts().loss;
+        const SnapshotInfo::Checksum checksum = m_link.snapshot()->checksum();
+        const bool isDamaged = loss || checksum == SnapshotInfo::Checksum::Differs;
+        if (loss)
+            panel->setContent(
+                {.glyph = Glyph::Warning,
+                 .tone = Tone::Warning,
+                 .title = LossText::headline(*loss),
+                 .sentence = LossText::shownKeys(*loss),
+                 .note = LossText::meaning(*loss) + u'\n' + LossText::details(*loss).join(u' ')});
+        else if (isDamaged)
+            panel->setContent(
+                {.glyph = Glyph::Warning,
+                 .tone = Tone::Warning,
+                 .title = tr("etcd will not restore this file."),
+                 .sentence =
+                     tr("A new snapshot would have its keys as they are here, and some may be wrong.")});
+        else
+            panel->setContent({.title = tr("This is a database, not a snapshot."),
+                               .sentence = tr("Save it as a snapshot to get a file with a checksum.")});
+        panel->setVisible(isDamaged || (!m_files && checksum == SnapshotInfo::Checksum::Absent));
+        if (!m_files)
+            ActionRegistry::setUnavailableIf(
+                m_showCommands, {{isDamaged, tr("This file is damaged. Save it as a new snapshot first.")}});
+    };
+    connect(m_link.snapshot(), &SnapshotInfo::checked, panel, update);
+    update();
+    return panel;
+}
+
 QWidget *SnapshotWorkspace::buildOverview()
 {
     auto *const page = new QWidget(this);
@@ -90,6 +234,7 @@ QWidget *SnapshotWorkspace::buildOverview()
     head->parts().addWidget(title, 1);
     head->parts().addWidget(newHeadButton(m_showUsage, head));
     head->parts().addWidget(newHeadButton(m_saveReport, head));
+    head->parts().addWidget(newHeadButton(m_files ? m_back : m_showCommands, head));
 
     auto *const section = new FrameRow(FrameRow::Kind::Section, page);
     auto *const caption = new CutLabel(section);
@@ -109,6 +254,7 @@ QWidget *SnapshotWorkspace::buildOverview()
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(head);
+    layout->addWidget(buildLoss(page));
     layout->addWidget(buildFacts(page));
     layout->addWidget(m_objectCheck->newOffer(page));
     layout->addWidget(newLine(page));
@@ -207,6 +353,25 @@ void SnapshotWorkspace::showJob(const Job &)
     showPage(m_objectCheck->page() ? m_objectCheck->page() : m_pages->widget(0));
 }
 
+void SnapshotWorkspace::showItem(const Destination &destination)
+{
+    if (!m_memberPage || !destination.item.startsWith("entry/"))
+        return;
+    showPage(m_memberPage);
+    m_memberPage->showRow(destination.item.sliced(6).toLongLong());
+}
+
+bool SnapshotWorkspace::isInFront(const QWidget &part) const
+{
+    return !m_memberPage || !m_memberPage->isAncestorOf(&part) || m_pages->currentWidget() == m_memberPage;
+}
+
+void SnapshotWorkspace::bringToFront(const QWidget &part)
+{
+    if (!isInFront(part))
+        showPage(m_memberPage);
+}
+
 void SnapshotWorkspace::showPage(QWidget *page)
 {
     if (m_pages->indexOf(page) < 0) {
@@ -214,6 +379,7 @@ void SnapshotWorkspace::showPage(QWidget *page)
         orderTabsByLayout(*this);
     }
     m_pages->setCurrentWidget(page);
+    emit frontChanged();
     focusFirst();
 }
 

@@ -6,6 +6,7 @@
 #include "ui/widgets/listcell.h"
 #include "ui/workspace/workspace.h"
 
+#include <memory>
 #include <vector>
 
 class QAction;
@@ -16,13 +17,16 @@ namespace etcdscope {
 class ActionRegistry;
 class GroupedList;
 class Link;
+class MemberFilesPage;
 class NoteLine;
 class ObjectCheckTool;
 class PageStack;
+class RestoreCommandsView;
 class Session;
+struct MemberFiles;
 
 /// Takes the place of the Cluster workspace in a snapshot: the facts of the file, and the members that it
-/// lists. It asks no member anything.
+/// lists. In a data directory, a MemberFilesPage stands before these. It asks no member anything.
 class SnapshotWorkspace final : public Workspace
 {
     Q_OBJECT
@@ -36,21 +40,35 @@ public:
     [[nodiscard]] QIcon icon() const override;
     void focusFirst() override;
     void showJob(const Job &job) override;
+    /// The item "entry/17" is row 17 of a data directory's log.
+    void showItem(const Destination &destination) override;
+    [[nodiscard]] bool isInFront(const QWidget &part) const override;
+    void bringToFront(const QWidget &part) override;
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
     void showPage(QWidget *page);
+    void addMemberPages(Session &session, ActionRegistry &registry, QWidget *overview);
+    void showCommands();
+    [[nodiscard]] QWidget *withHead(const QString &title, QWidget *body);
     [[nodiscard]] QWidget *buildOverview();
+    [[nodiscard]] QWidget *buildLoss(QWidget *parent);
     [[nodiscard]] QWidget *buildFacts(QWidget *parent);
     [[nodiscard]] QString checksumText() const;
     [[nodiscard]] ListCell cell(const QByteArray &row, int column) const;
 
     Link &m_link;
+    const std::shared_ptr<const MemberFiles> m_files; // null unless it is a data directory
     QAction *m_showUsage;
     QAction *m_saveReport;
-    PageStack *m_pages; // the overview is the first
+    QAction *m_saveSnapshot;
+    QAction *m_showCommands;
+    QAction *m_back;
+    PageStack *m_pages; // the others lead back to the first
+    MemberFilesPage *m_memberPage = nullptr;
+    RestoreCommandsView *m_commands = nullptr; // made when it is needed
     ObjectCheckTool *m_objectCheck = nullptr;
     NoteLine *m_learnerNote = nullptr;
     GroupedList *m_list = nullptr;

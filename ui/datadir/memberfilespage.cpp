@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/datadir/memberfilespage.h"
+
+#include "core/datadir/outcomematching.h"
+#include "core/edit/keyspace.h"
+#include "core/session/link.h"
+#include "core/session/session.h"
+#include "ui/datadir/membercards.h"
+#include "ui/datadir/requestlist.h"
+#include "ui/datadir/requestpane.h"
+#include "ui/datadir/requesttable.h"
+#include "ui/datadir/whattodopage.h"
+#include "ui/datadirtext/membertext.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/listandpage.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/itempage.h"
+#include "ui/workspace/workspace.h"
+
+#include <QAction>
+#include <QKeyEvent>
+#include <QPainter>
+#include <QSplitter>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+namespace etcdscope {
+
+namespace {
+
+// Together they are what the rail leaves of a window of 1,100 pixels.
+constexpr int minRequestListWidth = 600;
+constexpr int minRequestPaneWidth = 435;
+
+class VerdictGlyph final : public QWidget
+{
+public:
+    VerdictGlyph(const MemberFaultText &verdict, QWidget *parent)
+        : QWidget(parent)
+        , m_mark(markOf(verdict))
+    {
+        setFixedSize(16, 16);
+    }
+
+protected:
+    void paintEvent(QPaintEvent *) override
+    {
+        QPainter painter(this);
+        paintGlyph(painter, rect(), m_mark.first, toneText(palette(), m_mark.second, QPalette::Window));
+    }
+
+private:
+    const std::pair<Glyph, Tone> m_mark;
+};
+
+} // namespace
+
+MemberFilesPage::MemberFilesPage(Session &session, ActionRegistry &registry, const Actions &actions,
+                                 QWidget *parent)
+    : QWidget(parent)
+    , m_files(memberFilesOf(session.snapshot()))
+{
+    setObjectName(QStringLiteral("memberFilesPage"));
+    Preferences &preferences = session.firstLink()->keys().preferences();
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(buildHead(actions));
+    layout->addWidget(buildIdentity());
+    m_cards = new MemberCards(m_files, actions.saveSnapshot, this);
+    m_list = new RequestList(m_files, preferences, registry, this);
+    m_pane = new RequestPane(m_files, preferences, registry, this);
+    m_parts = new ListAndPage(QStringLiteral("requestSplitter"), m_list, m_pane, this);
+    m_parts->setLeastWidths(minRequestListWidth, minRequestPaneWidth);
+    m_parts->splitter().setStretchFactor(0, 3);
+    m_parts->splitter().setStretchFactor(1, 2);
+    m_parts->splitter().setSizes({731, 488});
+    layout->addWidget(m_cards);
+    layout->addWidget(m_parts, 1);
+
+    QAction *const find = registry.add(this, {.id = "requests.find",
+                                              .text = tr("&Find"),
+                                              .group = tr("Requests"),
+                                              .shortcuts = {QKeySequence::Find}});
+    connect(find, &QAction::triggered, this, [this] {
+        m_parts->turnToList();
+        m_list->focusFilter();
+    });
+    connect(m_cards, &MemberCards::revisionRequested, this, &MemberFilesPage::showRevision);
+    connect(m_list, &RequestList::chosen, m_pane,
+            [this](int position) { m_pane->showPosition(m_list->rows(), position); });
+    connect(m_list, &RequestList::messageRequested, this, &MemberFilesPage::messageRequested);
+    connect(&m_list->table(), &RequestTable::revisionRequested, this, &MemberFilesPage::showRevision);
+    connect(&m_list->table(), &RequestTable::opened, this, [this] {
+        m_parts->turnToPage();
+        m_pane->focusFirst();
+    });
+    connect(m_pane, &RequestPane::revisionRequested, this, &MemberFilesPage::showRevision);
+    connect(m_pane, &RequestPane::rowRequested, this, &MemberFilesPage::showRow);
+    connect(m_pane, &RequestPane::backRequested, this, &MemberFilesPage::showList);
+    connect(m_pane, &RequestPane::whatToDoRequested, actions.whatToDo, &QAction::trigger);
+
+    OutcomeMatching *const matching = OutcomeMatching::of(session.snapshot());
+    const auto takeOutcomes = [this, matching] {
+        m_list->setOutcomes(matching->outcomes());
+        m_pane->setOutcomes(matching->outcomes());
+    };
+    connect(matching, &OutcomeMatching::finished, this, takeOutcomes);
+    takeOutcomes();
+}
+
+QWidget *MemberFilesPage::buildHead(const Actions &actions)
+{
+    const MemberFaultText verdict = MemberFilesText::verdict(*m_files);
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    auto *const headline = new CutLabel(head);
+    headline->setObjectName(QStringLiteral("memberHeadline"));
+    headline->setText(verdict.headline);
+    headline->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
+    headline->setMinimumWidth(40);
+    headline->setContentsMargins(4, 0, 0, 0);
+    makeBold(headline);
+    headline->setMaximumWidth(headline->sizeHint().width() + 8);
+    auto *const words = new CutLabel(head);
+    words->setObjectName(QStringLiteral("memberEtcdWords"));
+    words->setForegroundRole(QPalette::PlaceholderText);
+    words->setText(verdict.etcdWords);
+    head->parts().addWidget(new VerdictGlyph(verdict, head));
+    head->parts().addWidget(headline, 1'000); // it gets its room first
+    head->parts().addWidget(words, 1);
+    head->parts().addWidget(newHeadButton(actions.whatToDo, head));
+    head->parts().addWidget(newHeadButton(actions.saveReport, head));
+    head->parts().addWidget(newMoreButton(QStringLiteral("memberMore"), tr("More about this data directory"),
+                                          actions.more, head));
+    return head;
+}
+
+QWidget *MemberFilesPage::buildIdentity()
+{
+    auto *const row = new FrameRow(FrameRow::Kind::Second, this);
+    auto *const label = new FactsLabel(row);
+    label->setObjectName(QStringLiteral("memberIdentity"));
+    QList<Fact> facts;
+    for (const MemberFilesText::Fact &fact : MemberFilesText::identity(*m_files))
+        facts += Fact{fact.label + QLatin1String(" %1"), fact.value};
+    label->setFacts(facts);
+    row->parts().addWidget(label, 1);
+    return row;
+}
+
+void MemberFilesPage::showRow(qsizetype row)
+{
+    showList();
+    m_list->showRow(row);
+}
+
+void MemberFilesPage::showList()
+{
+    m_parts->turnToList();
+    m_list->focusTable();
+}
+
+void MemberFilesPage::showRevision(qint64 revision)
+{
+    Workspace::lead(this, {.workspace = "keys", .item = {}, .revision = revision});
+}
+
+void MemberFilesPage::focusInEvent(QFocusEvent *)
+{
+    m_list->isHidden() ? m_pane->focusFirst() : m_list->focusTable();
+}
+
+void MemberFilesPage::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape && !m_list->table().hasFocus())
+        showList();
+    else
+        QWidget::keyPressEvent(event);
+}
+
+void MemberFilesPage::resizeEvent(QResizeEvent *event)
+{
+    const bool isNarrow =
+        width() < minRequestListWidth + m_parts->splitter().handleWidth() + minRequestPaneWidth;
+    m_cards->setNarrow(isNarrow);
+    m_pane->setAlone(isNarrow);
+    QWidget::resizeEvent(event);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QList>
+#include <QWidget>
+
+#include <memory>
+
+class QAction;
+
+namespace etcdscope {
+
+class ActionRegistry;
+class ListAndPage;
+class MemberCards;
+class RequestList;
+class RequestPane;
+class Session;
+struct MemberFiles;
+
+/// The first page of Cluster in the tab of a data directory: what is wrong with the files, what can be saved,
+/// and the requests of the write-ahead log.
+class MemberFilesPage final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(MemberFilesPage)
+
+public:
+    /// The workspace's own, which the page borrows.
+    struct Actions
+    {
+        QAction *whatToDo = nullptr;
+        QAction *saveReport = nullptr;
+        QAction *saveSnapshot = nullptr;
+        QList<QAction *> more = {}; ///< for the menu in the head
+    };
+
+    /// `session` is that of a data directory. It and `registry` must outlive the page.
+    MemberFilesPage(Session &session, ActionRegistry &registry, const Actions &actions, QWidget *parent);
+
+    /// Selects a row of the RaftLog.
+    void showRow(qsizetype row);
+
+signals:
+    void messageRequested(const QString &text);
+
+protected:
+    void focusInEvent(QFocusEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+
+private:
+    [[nodiscard]] QWidget *buildHead(const Actions &actions);
+    [[nodiscard]] QWidget *buildIdentity();
+    void showList();
+    void showRevision(qint64 revision);
+
+    const std::shared_ptr<const MemberFiles> m_files;
+    MemberCards *m_cards = nullptr;
+    RequestList *m_list = nullptr;
+    RequestPane *m_pane = nullptr;
+    ListAndPage *m_parts = nullptr;
+};
+
+} // namespace etcdscope

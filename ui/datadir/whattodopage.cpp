@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/datadir/whattodopage.h"
+
+#include "ui/datadir/memberfilespage.h"
+#include "ui/datadir/statuspanel.h"
+#include "ui/datadirtext/membertext.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/itempage.h"
+
+#include <QLabel>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QVBoxLayout>
+
+namespace etcdscope {
+
+namespace {
+
+void addFaultWithSteps(QVBoxLayout &column, const MemberFaultText &fault)
+{
+    QWidget *const parent = column.parentWidget();
+    auto *const panel = new StatusPanel(QStringLiteral("memberFault"), StatusPanel::Form::Banner, parent);
+    const auto [glyph, tone] = markOf(fault);
+    panel->setContent({.glyph = glyph,
+                       .tone = tone,
+                       .title = fault.headline,
+                       .sentence = fault.etcdWords,
+                       .note = fault.detail});
+    column.addWidget(panel);
+    for (const QString &step : fault.steps) {
+        QLabel *const label = makeSentences(QStringLiteral("memberFaultStep"), parent);
+        label->setText(step);
+        label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+        label->setContentsMargins(40, 8, 16, 0);
+        column.addWidget(label);
+    }
+    column.addSpacing(16);
+}
+
+} // namespace
+
+QWidget *newWhatToDo(const MemberFiles &files, const QList<QAction *> &actions, QWidget *parent)
+{
+    auto *const page = new QWidget(parent);
+    page->setObjectName(QStringLiteral("whatToDo"));
+    auto *const content = new QWidget(page);
+    content->setBackgroundRole(QPalette::Base);
+    auto *const column = new QVBoxLayout(content);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    const std::vector<MemberFaultText> faults = MemberFilesText::faults(files);
+    if (faults.empty())
+        addFaultWithSteps(*column, MemberFilesText::verdict(files));
+    for (const MemberFaultText &fault : faults)
+        addFaultWithSteps(*column, fault);
+    column->addStretch(1);
+
+    QScrollArea *const area = inScrollArea(content, page);
+    area->setObjectName(QStringLiteral("memberFaults"));
+    area->setAccessibleName(MemberFilesPage::tr("What to Do"));
+    area->setFocusPolicy(Qt::StrongFocus); // to scroll by keyboard
+    setFirstFocus(*page, area);
+    auto *const buttons = new FrameRow(FrameRow::Kind::Actions, page);
+    buttons->parts().addStretch(1);
+    for (QAction *action : actions)
+        buttons->parts().addWidget(newActionButton(action, page));
+
+    auto *const layout = new QVBoxLayout(page);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(area, 1);
+    layout->addWidget(buttons);
+    return page;
+}
+
+std::pair<Glyph, Tone> markOf(const MemberFaultText &fault)
+{
+    if (fault.severity == ClusterFinding::Severity::Critical)
+        return {Glyph::Error, Tone::Error};
+    if (fault.severity == ClusterFinding::Severity::Warning)
+        return {Glyph::Warning, Tone::Warning};
+    return fault.id.isEmpty() ? std::pair(Glyph::Check, Tone::Good)
+                              : std::pair(Glyph::Information, Tone::Information);
+}
+
+} // namespace etcdscope

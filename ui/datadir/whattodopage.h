@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/widgets/glyphs.h"
+#include "ui/widgets/palette.h"
+
+#include <QList>
+
+#include <utility>
+
+class QAction;
+class QWidget;
+
+namespace etcdscope {
+
+struct MemberFaultText;
+struct MemberFiles;
+
+/// How a fault is marked, by its severity.
+[[nodiscard]] std::pair<Glyph, Tone> markOf(const MemberFaultText &fault);
+
+/// Makes the body of What to Do: each fault of the files with its steps, and a button for each of `actions`,
+/// which are borrowed.
+[[nodiscard]] QWidget *newWhatToDo(const MemberFiles &files, const QList<QAction *> &actions,
+                                   QWidget *parent);
+
+} // namespace etcdscope
