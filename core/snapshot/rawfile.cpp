@@ -86,6 +86,10 @@ std::optional<SnapshotFault> RawFile::open(const QString &path, IfLocked ifLocke
         const bool isMissing = code == ERROR_FILE_NOT_FOUND || code == ERROR_PATH_NOT_FOUND;
         return SnapshotFault{isMissing ? Missing : Unreadable, qt_error_string(int(code))};
     }
+    m_size = sizeOf(status);
+    m_modified = modifiedOf(status);
+    if (ifLocked == IfLocked::Ignore)
+        return std::nullopt;
     OVERLAPPED lastByte = {}; // bbolt locks the last byte that a file can have
     lastByte.Offset = lastByte.OffsetHigh = MAXDWORD;
     if (::LockFileEx(file, LOCKFILE_FAIL_IMMEDIATELY, 0, 1, 0, &lastByte))
@@ -94,8 +98,6 @@ std::optional<SnapshotFault> RawFile::open(const QString &path, IfLocked ifLocke
         m_wasLocked = ::GetLastError() == ERROR_LOCK_VIOLATION;
     if (m_wasLocked && ifLocked == IfLocked::Refuse)
         return SnapshotFault{Locked};
-    m_size = sizeOf(status);
-    m_modified = modifiedOf(status);
     return std::nullopt;
 }
 
@@ -142,12 +144,14 @@ std::optional<SnapshotFault> RawFile::open(const QString &path, IfLocked ifLocke
     }
     if (!S_ISREG(status.st_mode))
         return SnapshotFault{NotAFile};
+    m_size = status.st_size;
+    m_modified = modifiedOf(status);
+    if (ifLocked == IfLocked::Ignore)
+        return std::nullopt;
     m_wasLocked = ::flock(m_descriptor, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
     if (m_wasLocked && ifLocked == IfLocked::Refuse)
         return SnapshotFault{Locked};
     ::flock(m_descriptor, LOCK_UN);
-    m_size = status.st_size;
-    m_modified = modifiedOf(status);
     return std::nullopt;
 }
 

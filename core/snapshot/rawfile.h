@@ -21,7 +21,8 @@ class RawFile final
 
 public:
     /// What open() does with a file that a running etcd has locked.
-    enum class IfLocked { Refuse, Open };
+    /// To find that out, open() holds a shared lock for a moment. With Ignore it takes none.
+    enum class IfLocked { Refuse, Open, Ignore };
 
     RawFile() = default;
     ~RawFile();
