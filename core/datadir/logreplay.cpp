@@ -30,7 +30,7 @@ bool isStartKnown(const RaftLog &log, const SnapshotContents &database)
     return !wasRestored && database.facts.position.value <= 1;
 }
 
-/// Why the log has nothing, or nothing of this member, after this index. None at its true end.
+/// Why the log has nothing after this index. None at its true end.
 LogReplay::Stop reasonForEnd(const RaftLog &log, qint64 lastIndex)
 {
     using enum RaftLogFault::Kind;
@@ -45,14 +45,6 @@ LogReplay::Stop reasonForEnd(const RaftLog &log, qint64 lastIndex)
                        : LogReplay::Stop::DamagedLog;
     }
     return stop;
-}
-
-/// The rows from this one on may be those of another member.
-qsizetype firstForeignRow(const RaftLog &log)
-{
-    const std::vector<RaftLogFault> &faults = log.facts().faults;
-    const auto found = std::ranges::find(faults, RaftLogFault::Kind::OtherMember, &RaftLogFault::kind);
-    return found == faults.end() ? log.size() : found->row;
 }
 
 void takeReplayedRecords(SnapshotContents &contents, BucketRecords records, qint64 index, qint64 term)
@@ -89,7 +81,6 @@ std::shared_ptr<const LogReplay> LogReplay::run(const RaftLog &log, SnapshotCont
     std::optional<RequestApplier::State> chosen;
     VersionNumber chosenChanges = 0;
     qint64 chosenTerm = 0;
-    const qsizetype foreignRow = firstForeignRow(log);
     const bool knowsStart = isStartKnown(log, contents);
     while (reach.stop == Stop::None && reach.lastIndex < log.facts().lastIndex) {
         if (progress.isCancelled)
@@ -105,7 +96,7 @@ std::shared_ptr<const LogReplay> LogReplay::run(const RaftLog &log, SnapshotCont
         RequestApplier::Result result;
         if (!knowsStart)
             result.stop = Stop::UnknownStart;
-        else if (*row >= foreignRow || (entry.mayBeOverwritten && !soleVoter.wasAt(entry.index)))
+        else if (entry.mayBeOverwritten && !soleVoter.wasAt(entry.index))
             result.stop = Stop::DamagedLog;
         else
             result = applier.apply(*row);

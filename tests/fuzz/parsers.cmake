@@ -19,7 +19,9 @@ endfunction()
 etcdscope_sanitized_sources(base crc32c error printable steadytime threadclock utf8 wholefile)
 etcdscope_sanitized_sources(cluster metrics)
 etcdscope_sanitized_sources(commands quoting txnsource)
-etcdscope_sanitized_sources(datadir loggedrequest logrecord raftlog raftlogbuilder segmentscan)
+etcdscope_sanitized_sources(
+  datadir loggedrequest logrecord raftlog raftlogbuilder segmentscan logreplay replay/replayedaccounts
+  replay/replayedcluster replay/replayedkeys replay/requestapplier replay/solevoter)
 etcdscope_sanitized_sources(edit journal savedwork secretfilter stage/stagedchange write writeaheadfile)
 etcdscope_sanitized_sources(keys decodedkey fuzzypattern indexfile indexwalk keyblock keychanges keycursor keyindex
                             keymatcher keytree)
@@ -72,6 +74,7 @@ foreach(
   fuzz/tst_mutatedobjects
   fuzz/tst_mutatedpackings
   fuzz/tst_mutatedqueries
+  fuzz/tst_mutatedreplay
   fuzz/tst_mutatedtext
   fuzz/tst_mutatedtextfiles
   fuzz/tst_mutatedwal

@@ -18,7 +18,11 @@ SoleVoter::SoleVoter(const RaftLog &log, const SnapshotContents &database)
     const qint64 applied = database.facts.appliedIndex;
     std::vector<qsizetype> changes;
     bool isWhole = true; // from the first entry of the cluster
-    for (qsizetype row = 0; row < log.size(); ++row) {
+    // etcd drops what follows a torn tail, and has never acknowledged it.
+    const std::vector<RaftLogFault> &faults = log.facts().faults;
+    const auto torn = std::ranges::find(faults, RaftLogFault::Kind::TornTail, &RaftLogFault::kind);
+    const qsizetype rows = torn == faults.end() ? log.size() : torn->row;
+    for (qsizetype row = 0; row < rows; ++row) {
         const RaftLog::Entry entry = log.at(row);
         if (entry.isOverwritten)
             continue;
