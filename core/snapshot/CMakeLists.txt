@@ -30,8 +30,6 @@ etcdscope_room(
   snapshotcontents.cpp
   snapshotcontents.h
   snapshotfault.h
-  snapshotopening.cpp
-  snapshotopening.h
   snapshotreader.cpp
   snapshotreader.h
   snapshotrecords.cpp

@@ -46,8 +46,10 @@ private:
     qint64 m_done = 0;
 };
 
-CheckedSnapshot::CheckedSnapshot(std::shared_ptr<const SnapshotContents> contents)
+CheckedSnapshot::CheckedSnapshot(std::shared_ptr<const SnapshotContents> contents,
+                                 std::shared_ptr<const MemberFiles> member)
     : m_contents(std::move(contents))
+    , m_member(std::move(member))
 {
     if (!m_contents->hasChecksum())
         return;

@@ -32,7 +32,10 @@ public:
     }
 
     [[nodiscard]] Api api() const override { return Api::V3; }
-    [[nodiscard]] StoreFeatures features() const override { return {.changes = false}; }
+    [[nodiscard]] StoreFeatures features() const override
+    {
+        return {.changes = false, .completeness = m_contents->facts.completeness()};
+    }
     [[nodiscard]] int pageLimit() const override { return 100'000; }
 
     [[nodiscard]] Call<ReadResult> get(const QByteArray &key, const ReadOptions &options) override
@@ -164,14 +167,15 @@ public:
 
 } // namespace
 
-Services snapshotServices(const std::shared_ptr<const SnapshotContents> &contents)
+Services snapshotServices(const std::shared_ptr<const SnapshotContents> &contents,
+                          const std::shared_ptr<const MemberFiles> &member)
 {
     const OverContents shared{contents};
     return {.keys = std::make_unique<SnapshotKeyStore>(shared),
             .members = std::make_unique<SnapshotMembers>(shared),
             .access = std::make_unique<SnapshotAccess>(shared),
             .leases = std::make_unique<SnapshotLeases>(shared),
-            .snapshot = std::make_unique<CheckedSnapshot>(contents)};
+            .snapshot = std::make_unique<CheckedSnapshot>(contents, member)};
 }
 
 } // namespace etcdscope

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/foreachcall.h"
+#include "core/datadir/snapshotopening.h"
 #include "core/objects/apiserverprefixes.h"
 #include "core/objects/namespaceplan.h"
 #include "core/objects/objectcheck.h"
-#include "core/snapshot/snapshotopening.h"
 #include "core/values/valuedecoder.h"
 #include "tests/bench/workspacebench.h"
 

@@ -24,6 +24,7 @@ etcdscope_tests(
   v2
   store
   snapshot
+  datadir
   keys
   query
   edit

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/snapshotopening.h"
 #include "core/snapshot/snapshotcontents.h"
 #include "core/snapshot/snapshotfault.h"
-#include "core/snapshot/snapshotopening.h"
 #include "core/store/services.h"
 #include "core/store/snapshotstream.h"
 #include "core/usage/exactusage.h"

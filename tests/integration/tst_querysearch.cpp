@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/snapshotopening.h"
 #include "core/history/paststore.h"
 #include "core/keys/keyindex.h"
 #include "core/keys/livefeed.h"
 #include "core/query/batchmatcher.h"
 #include "core/query/querysearch.h"
-#include "core/snapshot/snapshotopening.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/integration/storefixture.h"
 #include "tests/integration/v2fixture.h"

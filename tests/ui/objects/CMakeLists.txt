@@ -18,6 +18,7 @@ etcdscope_tests(
   ui_keys
   ui_watch
   snapshot
+  datadir
   query
   watch
   ui_changes

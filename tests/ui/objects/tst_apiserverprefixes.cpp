@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/error.h"
+#include "core/datadir/snapshotopening.h"
 #include "core/edit/guard/writecheck.h"
 #include "core/edit/guard/writeguard.h"
 #include "core/edit/keyspace.h"
 #include "core/objects/apiserverprefixes.h"
 #include "core/session/session.h"
-#include "core/snapshot/snapshotopening.h"
 #include "core/store/keystore.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/kubernetesobjects.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/tour/samplecluster.h"
 #include "core/base/heartbeat.h"
+#include "core/datadir/snapshotopening.h"
 #include "core/objects/objectcheck.h"
 #include "core/preferences/preferences.h"
-#include "core/snapshot/snapshotopening.h"
 #include "core/values/encryption.h"
 #include "core/values/secret.h"
 #include "tests/support/kubernetesobjects.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/snapshotopening.h"
 #include "core/preferences/preferences.h"
-#include "core/snapshot/snapshotopening.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/kubernetesencryption.h"
 #include "tests/support/otherclient.h"

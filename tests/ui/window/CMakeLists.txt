@@ -32,6 +32,7 @@ etcdscope_tests(
   ui_access
   ui_transfer
   snapshot
+  datadir
   transfer
   ui_connections
   ui_settings

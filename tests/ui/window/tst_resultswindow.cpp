@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/snapshotopening.h"
 #include "core/models/searchresults.h"
-#include "core/snapshot/snapshotopening.h"
 #include "tests/ui/window/transferfixture.h"
 #include "ui/keys/results/resulttable.h"
 #include "ui/query/catalogsample.h"

@@ -1,4 +1,4 @@
-etcdscope_tests(objects USES base text kubernetes values preferences store keys query edit transfer objects net profiles snapshot session testsupport)
+etcdscope_tests(objects USES base text kubernetes values preferences store keys query edit transfer objects net profiles snapshot datadir session testsupport)
 etcdscope_test_classes(objects CLASSES encryptedvalues encryptionkeys LABELS unit)
 etcdscope_test_classes(objects CLASSES objectcheck LABELS integration)
 etcdscope_test_classes(objects CLASSES kubectlcolumns secretwork LABELS unit)

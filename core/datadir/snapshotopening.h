@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/datadir/storedfiles.h"
 #include "core/snapshot/snapshotfault.h"
+#include "core/store/recovery.h"
 #include "core/store/services.h"
 
 #include <QObject>
@@ -11,10 +13,9 @@
 
 namespace etcdscope {
 
-struct SnapshotContents;
 struct SnapshotProgress;
 
-/// Opens a snapshot of etcdctl, or the file member/snap/db of a stopped member, packed or not. A worker
+/// Opens what readStoredFiles() reads: a snapshot, a database or a data directory, packed or not. A worker
 /// starts to read it at once. The caller owns the object, and destroying it cancels the work.
 ///
 ///     connect(opening, &SnapshotOpening::finished, this, [opening] {
@@ -27,7 +28,8 @@ class SnapshotOpening final : public QObject
     Q_DISABLE_COPY_MOVE(SnapshotOpening)
 
 public:
-    explicit SnapshotOpening(const QString &path, QObject *parent = nullptr);
+    explicit SnapshotOpening(const QString &path, const RecoveryChoice &choice = {},
+                             QObject *parent = nullptr);
     ~SnapshotOpening() override;
 
     /// How much of the file is read, from 0 to 1.
@@ -35,7 +37,9 @@ public:
     /// Whether progress() is that of unpacking, after which it starts again.
     [[nodiscard]] bool isUnpacking() const;
     /// After finished(): why the file could not be opened.
-    [[nodiscard]] const std::optional<SnapshotFault> &fault() const { return m_fault; }
+    [[nodiscard]] const std::optional<SnapshotFault> &fault() const { return m_files.fault; }
+    /// After finished() without a fault. Null for a snapshot. memberFilesOf() gives the same of the services.
+    [[nodiscard]] const std::shared_ptr<const MemberFiles> &member() const { return m_files.member; }
     /// After finished() without a fault. See snapshotServices(). They may outlive this object.
     [[nodiscard]] Services services() const;
 
@@ -45,8 +49,7 @@ signals:
 
 private:
     const std::shared_ptr<SnapshotProgress> m_progress;
-    const std::shared_ptr<SnapshotContents> m_contents; // the worker's until finished()
-    std::optional<SnapshotFault> m_fault;
+    StoredFiles m_files;
 };
 
 } // namespace etcdscope

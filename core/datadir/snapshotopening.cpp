@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/snapshot/snapshotopening.h"
+#include "core/datadir/snapshotopening.h"
 
 #include "core/base/background.h"
 #include "core/snapshot/snapshotcontents.h"
@@ -7,16 +7,14 @@
 
 namespace etcdscope {
 
-SnapshotOpening::SnapshotOpening(const QString &path, QObject *parent)
+SnapshotOpening::SnapshotOpening(const QString &path, const RecoveryChoice &choice, QObject *parent)
     : QObject(parent)
     , m_progress(std::make_shared<SnapshotProgress>())
-    , m_contents(SnapshotContents::create())
 {
     inBackground(
-        this,
-        [path, contents = m_contents, progress = m_progress] { return contents->read(path, *progress); },
-        [this](const std::optional<SnapshotFault> &fault) {
-            m_fault = fault;
+        this, [path, choice, progress = m_progress] { return readStoredFiles(path, choice, *progress); },
+        [this](const StoredFiles &files) {
+            m_files = files;
             emit finished();
         });
 }
@@ -39,8 +37,8 @@ bool SnapshotOpening::isUnpacking() const
 
 Services SnapshotOpening::services() const
 {
-    Q_ASSERT(!m_fault);
-    return snapshotServices(m_contents);
+    Q_ASSERT(m_files.contents);
+    return snapshotServices(m_files.contents, m_files.member);
 }
 
 } // namespace etcdscope
