@@ -139,8 +139,10 @@ private:
         if (m_files->log->size() == 0) {
             m_console.say(tr("The log has no entry that can be read."));
         } else if (m_found.rows.empty()) {
-            m_console.say(tr("Nothing found in the entries %1 to %2. Older entries are no longer in the log.")
+            m_console.say(tr("Nothing found in the entries %1 to %2.")
                               .arg(formatNumber(facts.firstIndex), formatNumber(facts.lastIndex)));
+            if (facts.firstIndex > 1)
+                m_console.say(tr("Older entries are not in the log."));
             if (query.kind() != Query::Kind::Empty)
                 m_console.say(tr("The query means: %1.").arg(queryMeaning(query)));
             for (const QString &advice : adviceSentences(query))

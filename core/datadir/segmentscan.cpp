@@ -60,8 +60,12 @@ public:
     void run()
     {
         while (m_offset < m_reported + logChunkBytes || reportProgress(m_offset)) {
-            const LogRecord record = LogRecord::read(m_window, m_size, m_offset);
-            const Problem problem = take(record);
+            LogRecord record = LogRecord::read(m_window, m_size, m_offset);
+            Problem problem = take(record);
+            if (problem == Problem::Unreadable) { // the window may only have read ahead into a bad sector
+                record = LogRecord::read(m_window, m_size, m_offset);
+                problem = take(record);
+            }
             if (problem == Problem::None) {
                 m_offset = record.end;
             } else if (problem == Problem::Zero && m_offset > 0 && writtenEnd() <= m_offset) {
