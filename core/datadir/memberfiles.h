@@ -15,21 +15,26 @@
 namespace etcdscope {
 
 class SnapshotInfo;
+struct SnapshotFacts;
 struct SnapshotContents;
 
 /// Something that the files of a member prove.
 struct MemberFault
 {
     enum class Kind {
-        Log, ///< see `log`
-        NoLog,
+        Log,        ///< see `log`
+        NoLog,      ///< it may be elsewhere (--wal-dir); with StopsStart, its segments are empty
+        LogNotRead, ///< `words` are those of the operating system
         NoDatabase,
+        DatabaseNotRead, ///< `words` are those of the operating system; empty = a running member changes it
+                         ///< too fast
         DatabaseDamaged,
-        DatabaseBehind, ///< it has applied up to `index`, and the log no longer has what follows
-        DatabaseAhead,  ///< it has applied up to `index`, and the log ends before
-        MissingSnapshotFile,
-        Alarm, ///< `words` names it
+        DatabaseBehind,      ///< it has applied up to `index`, and etcd starts from a later snapshot
+        DatabaseAhead,       ///< it has applied up to `index`, and the log ends before
+        MissingSnapshotFile, ///< or a damaged one; `words` names it
+        Alarm,               ///< `words` names it
         Removed,
+        ArchiveDamaged, ///< so the files in it prove no other fault
     };
     /// What etcd of this version does with it, as far as that is known.
     enum class Effect { StopsStart, MayStopStart, Starts };
@@ -39,6 +44,7 @@ struct MemberFault
     std::optional<RaftLogFault> log = {};
     qint64 index = 0;
     QString words = {};
+    QString etcdWords = {}; ///< a part of what etcd stops with; empty = it starts, or that is not known
 };
 
 /// All that is known of one data directory. It never changes, so threads may share it.
@@ -61,6 +67,17 @@ struct MemberFiles
     std::shared_ptr<const SnapshotContents> contents = {};
     std::shared_ptr<const LogReplay> replay = {}; ///< never null
 
+    qint64 databaseIndex = 0; ///< up to which the database on disk has applied the log; 0 = it does not say
+    qint64 databaseBytes = 0;
+    /// In the folder "snap": "db", or the newer one from the leader that etcd would put in its place. Empty =
+    /// none was read.
+    QString databaseName = {};
+
+    /// Those of `contents`, for callers that may not know that type.
+    [[nodiscard]] const SnapshotFacts &facts() const;
+    [[nodiscard]] bool has(MemberFault::Kind kind) const;
+    /// Whether this member alone decides, so that no other has its data.
+    [[nodiscard]] bool isOnlyVoter() const;
     [[nodiscard]] RequestStanding standingOf(const RaftLog::Entry &entry) const;
 };
 

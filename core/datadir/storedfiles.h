@@ -24,8 +24,17 @@ struct StoredFiles
 };
 
 /// Reads a snapshot or a database, a data directory or its folder "member", or an archive of one of them.
-/// Writes nothing there, and keeps no lock. Blocks.
+/// Writes nothing there, and takes no lock in a data directory. Blocks.
+///
+/// A folder without a member's files gives NotAFile, and one with those of several members SeveralInside. A
+/// damaged database gives its fault unless `choice` salvages. With a log beside it, a database that is
+/// missing or of no use is a MemberFault, and the contents begin empty.
 [[nodiscard]] StoredFiles readStoredFiles(const QString &path, const RecoveryChoice &choice,
                                           SnapshotProgress &progress);
+
+/// Whether readStoredFiles() takes this folder for a data directory. It lists a few folders and opens no
+/// file. Also true for a folder that may not be read, so that the opening names the cause. For an archive,
+/// ask holdsPackedSnapshot().
+[[nodiscard]] bool isDataDirectory(const QString &path);
 
 } // namespace etcdscope

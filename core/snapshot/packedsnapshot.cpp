@@ -19,14 +19,6 @@ constexpr qint64 quickLookBytes = qint64(16) * 1024 * 1024;
 constexpr qint64 quickLookEntries = 200;
 constexpr qsizetype maxNamedFiles = 5;
 
-/// bbolt's magic number is in each of the first two pages. One of them may be damaged.
-bool beginsLikeDatabase(QByteArrayView head)
-{
-    return std::ranges::any_of(std::array{0, 4'096, 8'192, 16'384, 32'768, 65'536}, [head](int page) {
-        return head.size() > page + 16 && head.sliced(page + 16).startsWith("\xed\xda\x0c\xed");
-    });
-}
-
 void noteFile(SnapshotFault &fault, const QString &name)
 {
     if (name.isEmpty())
@@ -58,17 +50,28 @@ bool salvagePacking(const SnapshotFault &fault, SnapshotFacts &facts)
 }
 
 /// Reads to the end of the archive, because a second database may follow the first.
-std::optional<SnapshotFault> copyOnlyDatabase(PackedReader &reader, ScratchFile &scratch,
+std::optional<SnapshotFault> copyOnlyDatabase(PackedReader &reader, RawFile &file, const ArchiveClaim &claim,
                                               SnapshotFacts &facts, const SnapshotProgress &progress)
 {
     SnapshotFault none{SnapshotFault::Kind::NoneInside};
     SnapshotFault several{SnapshotFault::Kind::SeveralInside};
+    ScratchFile scratch;
     int databases = 0;
+    bool isClaimed = false;
     while (const std::optional<PackedReader::Entry> entry = reader.next()) {
         if (progress.isCancelled)
             return SnapshotFault{SnapshotFault::Kind::Cancelled};
         if (entry->isEncrypted)
             none.kind = SnapshotFault::Kind::Encrypted;
+        if (ScratchFile *const claimed = claim && !entry->isEncrypted ? claim(entry->name) : nullptr) {
+            isClaimed = true;
+            if (auto fault = claimed->create(entry->size))
+                return fault;
+            if (auto fault = copyEntry(reader, reader.read(), *claimed, progress))
+                return fault;
+        }
+        if (isClaimed)
+            continue;
         const QByteArrayView head = entry->isEncrypted ? QByteArrayView() : reader.read();
         if (!beginsLikeDatabase(head)) {
             noteFile(none, entry->name);
@@ -83,14 +86,27 @@ std::optional<SnapshotFault> copyOnlyDatabase(PackedReader &reader, ScratchFile 
         if (auto fault = copyEntry(reader, head, scratch, progress))
             return fault;
     }
-    if (auto fault = reader.fault(); fault && !(databases == 1 && salvagePacking(*fault, facts)))
+    if (auto fault = reader.fault();
+        fault && !((isClaimed || databases == 1) && salvagePacking(*fault, facts)))
         return fault;
-    if (databases == 1)
-        return std::nullopt;
-    return databases == 0 ? none : several;
+    if (isClaimed)
+        facts.nameInArchive.clear();
+    else if (databases != 1)
+        return databases == 0 ? none : several;
+    else if (!file.hasChanged()) // which the caller asks next
+        scratch.moveTo(file);
+    return std::nullopt;
 }
 
 } // namespace
+
+/// bbolt's magic number is in each of the first two pages. One of them may be damaged.
+bool beginsLikeDatabase(QByteArrayView head)
+{
+    return std::ranges::any_of(std::array{0, 4'096, 8'192, 16'384, 32'768, 65'536}, [head](int page) {
+        return head.size() > page + 16 && head.sliced(page + 16).startsWith("\xed\xda\x0c\xed");
+    });
+}
 
 bool holdsPackedSnapshot(const QString &path)
 {
@@ -102,13 +118,16 @@ bool holdsPackedSnapshot(const QString &path)
                         [&handled](qint64, qint64 bytes) { return (handled += bytes) < quickLookBytes; });
     qint64 entries = 0;
     while (const std::optional<PackedReader::Entry> entry = reader.next()) {
-        if (entry->isEncrypted || ++entries > quickLookEntries || beginsLikeDatabase(reader.read()))
+        const bool isSegment = entry->name.endsWith(u".wal") && entry->name.right(21).startsWith(u'-');
+        if (entry->isEncrypted || ++entries > quickLookEntries || isSegment ||
+            beginsLikeDatabase(reader.read()))
             return true;
     }
     return reader.isArchive() && reader.fault();
 }
 
-std::optional<SnapshotFault> unpackSnapshot(RawFile &file, SnapshotFacts &facts, SnapshotProgress &progress)
+std::optional<SnapshotFault> unpackSnapshot(RawFile &file, SnapshotFacts &facts, SnapshotProgress &progress,
+                                            const ArchiveClaim &claim)
 {
     PackedReader reader(file, [&progress](qint64 offset, qint64) {
         progress.done = offset;
@@ -120,13 +139,11 @@ std::optional<SnapshotFault> unpackSnapshot(RawFile &file, SnapshotFacts &facts,
     facts.packedSize = file.size();
     progress.total = file.size();
     progress.isUnpacking = true;
-    ScratchFile scratch;
-    std::optional<SnapshotFault> fault = copyOnlyDatabase(reader, scratch, facts, progress);
+    std::optional<SnapshotFault> fault = copyOnlyDatabase(reader, file, claim, facts, progress);
     if (file.hasChanged()) // which also explains any damage
         return SnapshotFault{SnapshotFault::Kind::Changed};
     if (fault)
         return fault;
-    scratch.moveTo(file);
     progress.total = 0;
     progress.done = 0;
     progress.isUnpacking = false;

@@ -1,0 +1,334 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/memberdiagnosis.h"
+
+#include "core/base/crc32c.h"
+#include "core/base/wire.h"
+#include "core/datadir/loggedrequest.h"
+#include "core/datadir/memberfiles.h"
+#include "core/datadir/memberfolder.h"
+#include "core/snapshot/rawfile.h"
+#include "core/snapshot/snapshotcontents.h"
+
+#include <QVersionNumber>
+
+#include <algorithm>
+#include <functional>
+#include <optional>
+#include <set>
+#include <utility>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A .snap file is protobuf: the checksum (1) of the data (2) that follows it.
+bool snapFileFits(const RawFile &file, const std::atomic<bool> &isCancelled)
+{
+    constexpr qint64 pieceSize = qint64(1024) * 1024;
+    FileWindow window(file);
+    const QByteArrayView head =
+        window.bytes(0, std::min<qint64>(file.size(), 2 * wire::maximumHead)).value_or(QByteArrayView());
+    const char *at = head.data();
+    wire::Head stored;
+    wire::Head data;
+    if (wire::readHead(at, head.end(), stored) != wire::Outcome::Ok ||
+        wire::readHead(at, head.end(), data) != wire::Outcome::Ok || stored.field != 1 || data.field != 2)
+        return false;
+    qint64 offset = at - head.data();
+    if (data.value == 0 || data.value != quint64(file.size() - offset))
+        return false;
+    quint32 checksum = 0;
+    for (; offset < file.size() && !isCancelled; offset += pieceSize) {
+        const auto piece = window.bytes(offset, std::min(pieceSize, file.size() - offset));
+        if (!piece)
+            return false;
+        checksum = crc32c(*piece, checksum);
+    }
+    return checksum == stored.value;
+}
+
+QString snapFileNameOf(const RaftLog::SnapshotMark &mark)
+{
+    return QString::asprintf("%016llx-%016llx.snap", quint64(mark.term), quint64(mark.index));
+}
+
+/// The index with which the segment begins, by its name.
+qint64 firstIndexInName(const QString &segment)
+{
+    return qint64(segment.mid(17, 16).toULongLong(nullptr, 16));
+}
+
+class MemberDiagnosis final
+{
+public:
+    using Kind = MemberFault::Kind;
+    using Effect = MemberFault::Effect;
+    using State = StoredDatabase::State;
+
+    MemberDiagnosis(MemberFiles &files, const MemberFolder &folder, const StoredDatabase &database,
+                    const std::atomic<bool> &isCancelled)
+        : m_files(files)
+        , m_log(files.log->facts())
+        , m_folder(folder)
+        , m_database(database)
+        , m_isCancelled(isCancelled)
+        , m_alarms(database.alarms)
+    {
+    }
+
+    /// In the order in which etcd comes to the faults.
+    void run()
+    {
+        identify();
+        if (m_database.isArchiveDamaged)
+            return add({.kind = Kind::ArchiveDamaged});
+        checkDatabaseFile();
+        checkLog();
+        // The files of a running member are of different moments, and damage hides snapshots and entries.
+        if (!m_files.isInUse && m_isLogWhole && m_log.memberId != 0)
+            checkStart();
+        else if (m_database.state == State::Missing || m_database.state == State::Empty)
+            add({.kind = Kind::NoDatabase});
+        if (m_isRemoved)
+            addStop({.kind = Kind::Removed}, "the member has been permanently removed from the cluster");
+        std::set<QByteArray> kinds;
+        for (const Alarm &alarm : m_alarms) {
+            if ((alarm.kind == "NOSPACE" || alarm.kind == "CORRUPT") &&
+                kinds.insert(alarm.kind).second) // an alarm refuses writes, but stops no start
+                add({.kind = Kind::Alarm,
+                     .effect = Effect::Starts,
+                     .words = QString::fromLatin1(alarm.kind)});
+        }
+        std::ranges::stable_sort(m_files.faults, {}, [](const MemberFault &one) {
+            const bool isMended = one.kind == Kind::Log || one.kind == Kind::MissingSnapshotFile;
+            return std::pair(one.effect, one.effect == Effect::Starts && isMended);
+        });
+    }
+
+private:
+    void add(MemberFault fault) { m_files.faults.push_back(std::move(fault)); }
+
+    void addStop(MemberFault fault, const char *etcdWords)
+    {
+        fault.effect = Effect::StopsStart;
+        fault.etcdWords = QString::fromLatin1(etcdWords);
+        add(std::move(fault));
+    }
+
+    /// False if the version is not known.
+    [[nodiscard]] bool isAtLeast(int minor) const
+    {
+        return QVersionNumber::fromString(QString::fromLatin1(m_files.version)) >= QVersionNumber(3, minor);
+    }
+
+    void identify()
+    {
+        m_files.members = m_files.contents->members;
+        m_files.memberId = m_log.memberId;
+        m_files.clusterId = m_log.clusterId;
+        m_files.version = m_files.facts().clusterVersion;
+        const auto own = std::ranges::find(m_files.members, m_files.memberId, &Member::id);
+        if (own != m_files.members.end())
+            m_files.name = own->name;
+        m_isRemoved = std::ranges::count(m_database.removedMembers, m_files.memberId) > 0;
+
+        const RaftLog &log = *m_files.log;
+        const bool needsName = m_files.name.isEmpty();
+        const bool needsVersion = m_files.version.isEmpty();
+        RaftLog::Reader reader(log);
+        const qsizetype first = needsName || needsVersion ? 0 : log.rowOf(m_files.databaseIndex).value_or(0);
+        for (qsizetype row = first; row < log.size() && !m_isCancelled; ++row) {
+            constexpr qsizetype maxRelevantSize = 8 * 1024;
+            const RaftLog::Entry entry = log.at(row);
+            const RequestStanding standing = m_files.standingOf(entry);
+            if (standing != RequestStanding::Applied && standing != RequestStanding::Agreed)
+                continue;
+            const std::optional<QByteArrayView> data = reader.dataOf(row);
+            if (!data || data->size() > maxRelevantSize)
+                continue;
+            const LoggedRequest request = decodeRequest(*data, entry.isConfChange);
+            if (needsName && request.kind == LoggedRequest::Kind::Member &&
+                request.memberId == m_files.memberId && !request.subject.isEmpty())
+                m_files.name = QString::fromUtf8(request.subject);
+            else if (request.name == "cluster-version" &&
+                     (needsVersion || standing == RequestStanding::Agreed))
+                m_files.version = request.subject.left(32);
+            else if (standing == RequestStanding::Agreed)
+                takeUnapplied(request);
+        }
+    }
+
+    /// etcd applies it while it starts.
+    void takeUnapplied(const LoggedRequest &request)
+    {
+        const Alarm alarm{request.memberId, request.subject};
+        if (request.name == "member-remove" && request.memberId == m_files.memberId)
+            m_isRemoved = true;
+        else if (request.name == "alarm-deactivate")
+            std::erase(m_alarms, alarm);
+        else if (request.name == "alarm-activate" && std::ranges::count(m_alarms, alarm) == 0)
+            m_alarms.push_back(alarm);
+    }
+
+    void checkDatabaseFile()
+    {
+        if (m_database.state == State::NotRead)
+            return add({.kind = Kind::DatabaseNotRead, .words = m_database.refusal});
+        if (!m_database.hasMetaPage)
+            return addStop({.kind = Kind::DatabaseDamaged}, "invalid database");
+        if (m_database.state == State::Unusable)
+            return add({.kind = Kind::DatabaseDamaged});
+        const std::optional<DatabaseLoss> &loss = m_files.facts().loss;
+        if (m_files.databaseName.isEmpty() || !loss)
+            return;
+        // etcd walks all pages when it starts. Which damage it notices, and its words, depend on the release.
+        m_isIndexKnown = !loss->damagedBuckets.contains("meta") && !loss->isGarbled;
+        const bool hasLostPages =
+            loss->badPages > 0 || !loss->gaps.empty() || !loss->damagedBuckets.isEmpty();
+        add({.kind = Kind::DatabaseDamaged,
+             .effect = hasLostPages && loss->missingBytes > 0 && !loss->isGarbled  ? Effect::StopsStart
+                       : hasLostPages || loss->isGarbled || loss->missingBytes > 0 ? Effect::MayStopStart
+                                                                                   : Effect::Starts});
+    }
+
+    void checkLog()
+    {
+        if (!m_folder.walRefusal.isEmpty())
+            return add({.kind = Kind::LogNotRead, .words = m_folder.walRefusal});
+        if (m_folder.wal.empty())
+            return add({.kind = Kind::NoLog});
+        if (m_log.memberId == 0 && m_log.bytes == 0 && m_log.faults.empty())
+            return addStop({.kind = Kind::NoLog}, "");
+        std::set<RaftLogFault::Kind> seen;
+        for (const RaftLogFault &fault : m_log.faults) {
+            const bool isTorn = fault.kind == RaftLogFault::Kind::TornTail;
+            if ((isTorn && m_files.isInUse) || !seen.insert(fault.kind).second)
+                continue;
+            const MemberFault found{.kind = Kind::Log, .log = fault};
+            // etcd ends its reading at the first fault.
+            const char *const words = m_isLogWhole && !fault.looksTorn ? wordsOfStop(fault) : nullptr;
+            if (isTorn && (!fault.passesFileEnd || isAtLeast(6)))
+                add({.kind = Kind::Log, .effect = Effect::Starts, .log = fault});
+            else if (words)
+                addStop(found, words);
+            else
+                add(found);
+            m_isLogWhole = m_isLogWhole && isTorn;
+        }
+    }
+
+    /// Null unless the fault certainly stops etcd. It verifies all segments, also those that it does not
+    /// need.
+    [[nodiscard]] const char *wordsOfStop(const RaftLogFault &fault) const
+    {
+        using enum RaftLogFault::Kind;
+        if (fault.kind == WrongChecksum || fault.kind == MissingSegment)
+            return fault.row > 0 || fault.kind == WrongChecksum ? "crc mismatch" : nullptr;
+        if (fault.kind == CutShort) // an empty first segment is skipped
+            return fault.row > 0 ? "" : nullptr;
+        // In an older segment, etcd passes over a record of an unknown type.
+        return fault.kind == Malformed && fault.segment == m_folder.wal.rbegin()->first ? "" : nullptr;
+    }
+
+    /// Empty if the file cannot be read, which proves nothing.
+    [[nodiscard]] std::optional<bool> hasSnapFile(const RaftLog::SnapshotMark &mark) const
+    {
+        if (!m_folder.hasSnapFolder || !m_folder.snapRefusal.isEmpty())
+            return std::nullopt;
+        const auto found = m_folder.snap.find(snapFileNameOf(mark));
+        if (found == m_folder.snap.end())
+            return false;
+        RawFile file;
+        return found->second.openInto(file) ? std::nullopt : std::optional(snapFileFits(file, m_isCancelled));
+    }
+
+    /// etcd starts from the newest agreed snapshot. Before 3.7 it needs its file, and else takes an older
+    /// one.
+    void checkStart()
+    {
+        const std::vector<RaftLog::SnapshotMark> marks = agreedSnapshotsOf(*m_files.log);
+        const qint64 newest = marks.empty() ? 0 : marks.front().index;
+        const qint64 logBegin = firstIndexInName(m_folder.wal.begin()->first);
+        qint64 start = isAtLeast(7) ? newest : 0;
+        bool isWhole = true; // the log has the entries between `start` and `newest`
+        for (auto mark = marks.begin(); mark != marks.end() && start == 0; ++mark) {
+            if (hasSnapFile(*mark).value_or(true))
+                start = mark->index;
+            else if (const auto row = m_files.log->rowOf(mark->index);
+                     !row || m_files.log->at(*row).term != mark->term)
+                isWhole = false;
+        }
+        // Without a version, it is not known whether etcd needs the file.
+        const bool isStartKnown = start == newest || isAtLeast(0);
+
+        checkDatabaseAgainst(start, isStartKnown && m_folder.hasSnapFolder, logBegin <= start && isWhole);
+        if (logBegin > newest) {
+            const RaftLogFault missing{.kind = RaftLogFault::Kind::MissingSegment,
+                                       .segment = m_folder.wal.begin()->first};
+            addStop({.kind = Kind::Log, .log = missing}, "file not found");
+        } else if (start < newest) {
+            MemberFault fault{
+                .kind = Kind::MissingSnapshotFile, .index = newest, .words = snapFileNameOf(marks.front())};
+            fault.effect = logBegin <= start && isWhole ? Effect::Starts : Effect::MayStopStart;
+            logBegin > start &&isStartKnown ? addStop(fault, "file not found") : add(fault);
+        }
+    }
+
+    void checkDatabaseAgainst(qint64 start, bool isStartKnown, bool hasEntries)
+    {
+        const char *const noSnapshotFile = "snapshot file doesn't exist";
+        const qint64 applied = m_files.databaseIndex;
+        if (m_database.isReplaced) { // by a rename that etcd makes up for when it starts
+            if (m_database.state == State::Missing)
+                addStop({.kind = Kind::NoDatabase}, "of the backend is missing");
+        } else if (m_database.state == State::Missing || m_database.state == State::Empty) {
+            if (start > 0 && isStartKnown)
+                addStop({.kind = Kind::NoDatabase}, noSnapshotFile);
+            else // etcd makes it again from a log that begins with the first entry
+                add({.kind = Kind::NoDatabase,
+                     .effect = isStartKnown && hasEntries ? Effect::Starts : Effect::MayStopStart});
+        } else if (m_database.state == State::Read && m_isIndexKnown) {
+            if (applied < start)
+                addStop({.kind = Kind::DatabaseBehind, .index = applied}, noSnapshotFile);
+            else if (applied > m_log.lastIndex) // alone it skips new requests; with a leader it panics
+                add({.kind = Kind::DatabaseAhead, .index = applied});
+        }
+    }
+
+    MemberFiles &m_files;
+    const RaftLog::Facts &m_log;
+    const MemberFolder &m_folder;
+    const StoredDatabase &m_database;
+    const std::atomic<bool> &m_isCancelled;
+    std::vector<Alarm> m_alarms;
+    bool m_isRemoved = false;
+    bool m_isLogWhole = true; // but for a torn tail
+    bool m_isIndexKnown = true;
+};
+
+} // namespace
+
+std::vector<RaftLog::SnapshotMark> agreedSnapshotsOf(const RaftLog &log)
+{
+    std::vector<RaftLog::SnapshotMark> marks = log.facts().snapshots;
+    std::erase_if(marks, [&log](const RaftLog::SnapshotMark &one) {
+        return one.index <= 0 || one.index > log.facts().commit;
+    });
+    std::ranges::sort(marks, std::greater(), &RaftLog::SnapshotMark::index);
+    // A member marks a snapshot twice if it was killed at the wrong moment.
+    marks.erase(std::unique(marks.begin(), marks.end(),
+                            [](const auto &one, const auto &other) { return one.index == other.index; }),
+                marks.end());
+    return marks;
+}
+
+bool diagnoseMember(MemberFiles &files, const MemberFolder &folder, const StoredDatabase &database,
+                    const std::atomic<bool> &isCancelled)
+{
+    MemberDiagnosis(files, folder, database, isCancelled).run();
+    return !isCancelled;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/memberfiles.h"
+
+#include "core/snapshot/checkedsnapshot.h"
+#include "core/snapshot/snapshotcontents.h"
+
+#include <algorithm>
+
+namespace etcdscope {
+
+const SnapshotFacts &MemberFiles::facts() const
+{
+    return contents->facts;
+}
+
+bool MemberFiles::has(MemberFault::Kind kind) const
+{
+    return std::ranges::find(faults, kind, &MemberFault::kind) != faults.end();
+}
+
+bool MemberFiles::isOnlyVoter() const
+{
+    const std::optional<DatabaseLoss> &loss = facts().loss;
+    if (members.empty() || (loss && loss->damagedBuckets.contains("members")))
+        return false;
+    return std::ranges::all_of(members,
+                               [this](const Member &one) { return one.isLearner != (one.id == memberId); });
+}
+
+RequestStanding MemberFiles::standingOf(const RaftLog::Entry &entry) const
+{
+    if (entry.isOverwritten)
+        return RequestStanding::Overwritten;
+    if (entry.mayBeOverwritten && !isOnlyVoter())
+        return RequestStanding::NotKnown;
+    if (entry.index <= databaseIndex)
+        return RequestStanding::Applied;
+    return entry.index <= replay->agreedIndex() ? RequestStanding::Agreed : RequestStanding::NotKnown;
+}
+
+std::shared_ptr<const MemberFiles> memberFilesOf(const SnapshotInfo *snapshot)
+{
+    const auto *const checked = dynamic_cast<const CheckedSnapshot *>(snapshot);
+    return checked ? checked->member() : nullptr;
+}
+
+} // namespace etcdscope

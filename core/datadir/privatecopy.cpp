@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/privatecopy.h"
+
+#include "core/snapshot/rawfile.h"
+#include "core/snapshot/scratchfile.h"
+#include "core/snapshot/snapshotcontents.h"
+
+#include <QByteArray>
+#include <QDeadlineTimer>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qint64 privateCopyPiece = qint64(1024) * 1024;
+
+enum class WhileCopying { MayChange, MustNotChange };
+
+std::optional<SnapshotFault> copyFirstBytes(const RawFile &file, qint64 size, WhileCopying rule,
+                                            RawFile &copy, SnapshotProgress &progress)
+{
+    ScratchFile scratch;
+    if (auto fault = scratch.create(size))
+        return fault;
+    QByteArray piece;
+    for (qint64 offset = 0; offset < size; offset += piece.size()) {
+        if (progress.isCancelled)
+            return SnapshotFault{SnapshotFault::Kind::Cancelled};
+        piece.resize(std::min(privateCopyPiece, size - offset));
+        const bool isRead = file.read(offset, piece.data(), piece.size());
+        if (rule == WhileCopying::MustNotChange && file.hasChanged())
+            return SnapshotFault{SnapshotFault::Kind::Changed};
+        if (!isRead)
+            return SnapshotFault{SnapshotFault::Kind::Unreadable, qt_error_string()};
+        if (auto fault = scratch.append(piece))
+            return fault;
+    }
+    scratch.moveTo(copy);
+    return std::nullopt;
+}
+
+} // namespace
+
+std::optional<SnapshotFault> copyRunningDatabase(const QString &path, RawFile &copy,
+                                                 SnapshotProgress &progress)
+{
+    // A try ends with the commit that spoils it, so the next one has the whole time until the next commit.
+    const QDeadlineTimer patience(3'000);
+    while (true) {
+        RawFile file;
+        std::optional<SnapshotFault> fault = file.open(path, RawFile::IfLocked::Ignore);
+        if (!fault)
+            fault = copyFirstBytes(file, file.size(), WhileCopying::MustNotChange, copy, progress);
+        if (!fault || fault->kind != SnapshotFault::Kind::Changed || patience.hasExpired())
+            return fault;
+    }
+}
+
+std::optional<SnapshotFault> copyRunningSegment(const RawFile &segment, RawFile &copy,
+                                                SnapshotProgress &progress)
+{
+    // etcd only appends, so all bytes before a written one are final. A reader that went forward instead
+    // could see zeros and then later records, which looks like damage.
+    constexpr qint64 sector = 512;
+    QByteArray piece;
+    qint64 end = segment.size();
+    while (end > 0 && !progress.isCancelled) {
+        piece.resize(std::min(privateCopyPiece, end));
+        end -= piece.size();
+        if (!segment.read(end, piece.data(), piece.size()))
+            return SnapshotFault{SnapshotFault::Kind::Unreadable, qt_error_string()};
+        const auto written =
+            std::find_if(piece.crbegin(), piece.crend(), [](char byte) { return byte != 0; });
+        if (written != piece.crend()) { // a record may end with zeros
+            end = std::min(end + (piece.crend() - written) + sector, segment.size());
+            break;
+        }
+    }
+    return copyFirstBytes(segment, end, WhileCopying::MayChange, copy, progress);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,301 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/storedfiles.h"
+
+#include "core/datadir/logreplay.h"
+#include "core/datadir/memberdiagnosis.h"
+#include "core/datadir/memberfiles.h"
+#include "core/datadir/memberfolder.h"
+#include "core/datadir/privatecopy.h"
+#include "core/datadir/raftlog.h"
+#include "core/snapshot/packedsnapshot.h"
+#include "core/snapshot/rawfile.h"
+#include "core/snapshot/snapshotcontents.h"
+
+#include <QFileInfo>
+
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <future>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+StoredFiles cancelledReading()
+{
+    return {.fault = SnapshotFault{SnapshotFault::Kind::Cancelled}};
+}
+
+/// Reads the files of one member. Workers do that, while the caller's thread adds up their progress and
+/// passes on a cancellation.
+class MemberReading final
+{
+public:
+    using State = StoredDatabase::State;
+
+    /// `facts` are those of the folder or the archive.
+    MemberReading(FoundMember found, SnapshotFacts facts, SnapshotProgress &progress)
+        : m_found(std::move(found))
+        , m_facts(std::move(facts))
+        , m_progress(progress)
+    {
+        m_facts.isDataDirectory = true;
+        m_files->path = m_facts.path;
+        m_database.isArchiveDamaged = m_facts.loss.has_value();
+    }
+
+    [[nodiscard]] StoredFiles run()
+    {
+        std::future<StoredFiles> result = std::async(std::launch::async, [this] { return read(); });
+        while (result.wait_for(std::chrono::milliseconds(20)) != std::future_status::ready)
+            follow();
+        follow();
+        return m_progress.isCancelled ? cancelledReading() : result.get();
+    }
+
+private:
+    /// A step that counts in its own units, and has a share of the whole.
+    struct Part
+    {
+        SnapshotProgress progress;
+        std::atomic<qint64> bytes = 0;
+        std::atomic<bool> isFinished = false;
+    };
+
+    void follow()
+    {
+        qint64 done = 0;
+        qint64 total = 0;
+        for (Part *part : {&m_ofDatabase, &m_ofLog, &m_ofReplay}) {
+            part->progress.isCancelled = m_progress.isCancelled.load();
+            const auto whole = double(part->progress.total);
+            const double share = part->isFinished ? 1 : whole > 0 ? double(part->progress.done) / whole : 0;
+            done += qint64(std::clamp(share, 0.0, 1.0) * double(part->bytes));
+            total += part->bytes;
+        }
+        m_progress.total = total;
+        m_progress.done = std::max(done, m_progress.done.load()); // salvage may start again
+    }
+
+    [[nodiscard]] StoredFiles read()
+    {
+        std::optional<SnapshotFault> fault = openDatabase(u"db"_s);
+        if (m_files->isInUse) // after the copy, so that the log has all that the database has
+            m_found.folder = MemberFolder::list(m_found.path);
+        std::vector<LogSegment> segments = openSegments();
+        m_ofDatabase.bytes = m_contents->file.size();
+        m_ofReplay.bytes = (m_ofDatabase.bytes + m_ofLog.bytes) / 10;
+
+        std::future<std::shared_ptr<const RaftLog>> log = std::async(std::launch::async, [this, &segments] {
+            std::shared_ptr<const RaftLog> whole = RaftLog::read(std::move(segments), m_ofLog.progress);
+            m_ofLog.isFinished = true;
+            return whole;
+        });
+        if (!fault)
+            fault = m_contents->readOpenFile(m_ofDatabase.progress);
+        m_files->log = log.get();
+        if (!m_files->log)
+            return cancelledReading();
+        if (auto refusal = judgeDatabase(fault))
+            return {.fault = std::move(refusal)};
+        if (auto refusal = takeLeadersDatabase())
+            return {.fault = std::move(refusal)};
+        m_ofDatabase.isFinished = true;
+        return finish();
+    }
+
+    [[nodiscard]] std::optional<SnapshotFault> openDatabase(const QString &name)
+    {
+        m_contents = SnapshotContents::create();
+        m_contents->facts = m_facts;
+        const auto found = m_found.folder.snap.find(name);
+        if (found == m_found.folder.snap.end()) {
+            const QString &refusal = m_found.folder.snapRefusal;
+            return SnapshotFault{
+                refusal.isEmpty() ? SnapshotFault::Kind::Missing : SnapshotFault::Kind::Unreadable, refusal};
+        }
+        const MemberFile &file = found->second;
+        if (auto fault = file.openInto(m_contents->file, RawFile::IfLocked::Open))
+            return fault;
+        if (file.unpacked)
+            m_contents->facts.nameInArchive = file.path;
+        else
+            m_contents->facts.modified = m_contents->file.modified() / 1'000'000;
+        if (!m_contents->file.wasLocked())
+            return std::nullopt;
+        m_files->isInUse = true;
+        return copyRunningDatabase(file.path, m_contents->file, m_ofDatabase.progress);
+    }
+
+    [[nodiscard]] std::vector<LogSegment> openSegments()
+    {
+        std::vector<LogSegment> segments;
+        qint64 bytes = 0;
+        QString refusal;
+        for (const auto &[name, stored] : m_found.folder.wal) {
+            auto file = std::make_shared<RawFile>();
+            if (const std::optional<SnapshotFault> fault = stored.openInto(*file)) {
+                if (m_files->isInUse && fault->kind == SnapshotFault::Kind::Missing) // purged meanwhile
+                    continue;
+                refusal = fault->detail;
+                file.reset();
+            } else if (m_files->isInUse && name == m_found.folder.wal.rbegin()->first) {
+                if (auto copy = std::make_shared<RawFile>();
+                    !copyRunningSegment(*file, *copy, m_ofLog.progress))
+                    file = std::move(copy);
+            }
+            bytes += file ? file->size() : 0;
+            segments.push_back({name, std::move(file)});
+        }
+        m_ofLog.bytes = bytes;
+        m_hasSegment =
+            std::ranges::any_of(segments, [](const LogSegment &one) { return one.file != nullptr; });
+        if (!m_hasSegment && !refusal.isEmpty())
+            m_found.folder.walRefusal = refusal;
+        return segments;
+    }
+
+    /// Returns the fault if it ends the opening. Otherwise the log is opened beside an empty database.
+    [[nodiscard]] std::optional<SnapshotFault> judgeDatabase(const std::optional<SnapshotFault> &fault)
+    {
+        using enum SnapshotFault::Kind;
+        const RawFile &file = m_contents->file;
+        if (!fault || fault->kind == NoDatabase || fault->kind == NotOfEtcd) {
+            m_database.state = !fault ? State::Read : file.size() == 0 ? State::Empty : State::Unusable;
+            m_database.hasMetaPage = file.size() == 0 || hasMetaPage(file);
+            m_files->databaseBytes = file.size();
+        } else if (fault->kind == Missing) {
+            m_database.state = State::Missing;
+        } else if (fault->kind == Damaged || fault->kind == Truncated || fault->kind == Cancelled ||
+                   (fault->kind == Changed && !m_files->isInUse)) {
+            return fault;
+        } else {
+            m_database.state = State::NotRead;
+            m_database.refusal = fault->kind == NoSpace    ? u"no space for a copy in "_s + fault->detail
+                                 : fault->kind == NotAFile ? u"not a file"_s
+                                                           : fault->detail;
+        }
+        if (!fault) {
+            m_files->databaseName = u"db"_s;
+            return std::nullopt;
+        }
+        if (!m_hasSegment) {
+            const QString &refusal = m_found.folder.walRefusal;
+            return fault->kind != Missing ? *fault
+                   : refusal.isEmpty()    ? SnapshotFault{NotAFile}
+                                          : SnapshotFault{Unreadable, refusal};
+        }
+        const qint64 modified = m_contents->facts.modified;
+        m_contents = SnapshotContents::create(); // lets go of the file, which may change
+        m_contents->facts = m_facts;
+        m_contents->facts.modified = std::max(modified, m_facts.modified);
+        m_contents->makeEmpty();
+        return std::nullopt;
+    }
+
+    [[nodiscard]] static bool hasMetaPage(const RawFile &file)
+    {
+        constexpr qint64 twoLargestPages = qint64(128) * 1024;
+        FileWindow window(file);
+        const std::optional<QByteArrayView> head = window.bytes(0, std::min(file.size(), twoLargestPages));
+        return !head || beginsLikeDatabase(*head);
+    }
+
+    /// A follower stores the database from its leader as INDEX.snap.db, marks that in its log, and then
+    /// renames the file. If it dies before the last step, etcd takes that step when it starts.
+    [[nodiscard]] std::optional<SnapshotFault> takeLeadersDatabase()
+    {
+        const std::vector<RaftLog::SnapshotMark> marks = agreedSnapshotsOf(*m_files->log);
+        if (m_files->isInUse || marks.empty() || marks.front().index <= m_contents->facts.appliedIndex ||
+            m_database.state == State::NotRead)
+            return std::nullopt;
+        const QString name = QString::asprintf("%016llx.snap.db", quint64(marks.front().index));
+        if (!m_found.folder.snap.contains(name))
+            return std::nullopt;
+        std::optional<SnapshotFault> fault = openDatabase(name);
+        if (!fault)
+            fault = m_contents->readOpenFile(m_ofDatabase.progress);
+        m_database.isReplaced = true;
+        m_files->databaseName = name;
+        m_files->databaseBytes = m_contents->file.size();
+        return fault;
+    }
+
+    [[nodiscard]] StoredFiles finish()
+    {
+        SnapshotFacts &facts = m_contents->facts;
+        m_files->databaseIndex = facts.appliedIndex;
+        m_database.alarms = facts.alarms;
+        if (const auto removed = m_contents->records.find("members_removed");
+            removed != m_contents->records.end()) {
+            for (const auto &[id, word] : removed->second) {
+                if (const quint64 number = id.toULongLong(nullptr, 16); number != 0)
+                    m_database.removedMembers.push_back(number);
+            }
+        }
+        m_files->replay = LogReplay::run(*m_files->log, *m_contents, facts.choice.apply, m_ofReplay.progress);
+        if (!m_files->replay)
+            return cancelledReading();
+        // An empty store must not pass for a cluster without keys.
+        if (m_files->databaseName.isEmpty() && facts.appliedRequests == 0)
+            facts.loss =
+                DatabaseLoss{.gaps = {{2, 2}}, .isEndLost = true, .detail = u"no database was read"_s};
+        m_files->contents = m_contents;
+        if (!m_contents->keepChosenKeys(m_ofReplay.progress) ||
+            !diagnoseMember(*m_files, m_found.folder, m_database, m_ofReplay.progress.isCancelled))
+            return cancelledReading();
+        m_ofReplay.isFinished = true;
+        return {.contents = m_contents, .member = m_files};
+    }
+
+    FoundMember m_found;
+    SnapshotFacts m_facts;
+    SnapshotProgress &m_progress;
+    Part m_ofDatabase;
+    Part m_ofLog;
+    Part m_ofReplay;
+    const std::shared_ptr<MemberFiles> m_files = std::make_shared<MemberFiles>();
+    std::shared_ptr<SnapshotContents> m_contents;
+    StoredDatabase m_database;
+    bool m_hasSegment = false; // that can be read
+};
+
+StoredFiles readFoundMember(FoundMember found, const SnapshotFacts &facts, SnapshotProgress &progress)
+{
+    if (found.fault)
+        return {.fault = found.fault};
+    return MemberReading(std::move(found), facts, progress).run();
+}
+
+} // namespace
+
+StoredFiles readStoredFiles(const QString &path, const RecoveryChoice &choice, SnapshotProgress &progress)
+{
+    const std::shared_ptr<SnapshotContents> contents = SnapshotContents::create();
+    SnapshotFacts &facts = contents->facts;
+    facts.path = path;
+    facts.choice = choice;
+    if (QFileInfo(path).isDir())
+        return readFoundMember(findMemberIn(path), facts, progress);
+
+    if (auto fault = contents->file.open(path))
+        return {.fault = std::move(fault)};
+    facts.modified = contents->file.modified() / 1'000'000;
+    MemberArchive archive;
+    const auto claim = [&archive](const QString &name) { return archive.claim(name); };
+    if (auto fault = unpackSnapshot(contents->file, facts, progress, claim))
+        return {.fault = std::move(fault)};
+    if (!archive.isEmpty())
+        return readFoundMember(archive.take(), facts, progress);
+
+    if (auto fault = contents->readOpenFile(progress))
+        return {.fault = std::move(fault)};
+    return contents->keepChosenKeys(progress) ? StoredFiles{.contents = contents} : cancelledReading();
+}
+
+} // namespace etcdscope
