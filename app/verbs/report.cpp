@@ -14,6 +14,7 @@
 #include "core/cluster/clusterstate.h"
 #include "core/logs/logdigest.h"
 #include "core/session/session.h"
+#include "core/store/snapshotinfo.h"
 #include "core/usage/sessionusage.h"
 #include "core/usage/usagesurvey.h"
 #include "ui/report/reportfacts.h"
@@ -59,7 +60,7 @@ void markSilentMembers(ClusterState &state, const QList<QUrl> &endpoints)
     }
 }
 
-/// Reads the logs, then asks the cluster and surveys its keys, and prints the report.
+/// Reads the logs, then asks the cluster or reads the files, surveys its keys, and prints the report.
 class ReportRun final : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(ReportVerb)
@@ -117,7 +118,19 @@ private:
     void openCluster()
     {
         m_source = std::make_unique<VerbSource>(std::move(*m_choice.source), m_console);
-        connect(m_source.get(), &VerbSource::opened, this, &ReportRun::askMembers);
+        connect(m_source.get(), &VerbSource::opened, this,
+                m_source->isSnapshot() ? &ReportRun::takeFiles : &ReportRun::askMembers);
+    }
+
+    void takeFiles()
+    {
+        const SnapshotInfo *const files = m_source->session().snapshot();
+        if (files->checksum() == SnapshotInfo::Checksum::Checking) {
+            connect(files, &SnapshotInfo::checked, this, &ReportRun::takeFiles);
+            return;
+        }
+        m_facts.takeSession(m_source->session());
+        m_choice.withUsage ? survey() : print();
     }
 
     void askMembers()
@@ -228,9 +241,6 @@ Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
     choice.logs.removeDuplicates();
     if (parser.positionalArguments().size() > 1) // not repeated: it may be a password
         return Error::local(ReportRun::tr("report takes only options. Give each log with --log."));
-    if (parser.isSet(u"snapshot"_s))
-        return Error::local(ReportRun::tr(
-            "A snapshot has no members to ask. “etcdscope usage --snapshot” says what fills it."));
     if (parser.isSet(u"prefix"_s) || parser.isSet(u"rev"_s))
         return Error::local(
             ReportRun::tr("--prefix and --rev do not apply: a report is about the whole cluster, now."));
@@ -248,6 +258,8 @@ Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
         if (!request)
             return request.error();
         request->readsKeys = choice.withUsage;
+        request->choice.salvages = true; // damage is a finding
+        request->tellsOfRecovery = false;
         choice.source = std::move(*request);
     }
     return choice;
@@ -273,7 +285,7 @@ Verb reportVerb()
          ReportRun::tr("Names keys down to this many levels. The default is 2, and 0 names none."), u"N"_s},
         {u"usage"_s, ReportRun::tr("Adds an estimate of what fills the database. That reads all keys.")},
         {u"json"_s, ReportRun::tr("Prints one JSON object with the findings.")}};
-    const QStringList refused{u"prefix"_s, u"rev"_s, u"snapshot"_s}; // known, to be refused clearly
+    const QStringList refused{u"prefix"_s, u"rev"_s}; // known, to be refused clearly
     for (QCommandLineOption option : sourceOptions()) {
         if (refused.contains(option.names().constFirst()))
             option.setFlags(QCommandLineOption::HiddenFromHelp);

@@ -15,6 +15,7 @@ etcdscope_room(
   reportlogs.cpp
   reportmarkdown.cpp
   reportmarkdown.h
+  reportmemberfiles.cpp
   reportmembers.cpp
   reportoutput.cpp
   reportoutput.h
@@ -34,6 +35,7 @@ etcdscope_room(
   store
   keys
   cluster
+  datadir
   session
   usage
   timeline
@@ -41,6 +43,7 @@ etcdscope_room(
   ui_workspace
   ui_usagetext
   ui_clustertext
+  ui_datadirtext
   ui_timelinetext
   LIBRARIES
   Qt6::Gui

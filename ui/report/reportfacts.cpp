@@ -4,6 +4,7 @@
 #include "core/base/error.h"
 #include "core/cluster/clustermonitor.h"
 #include "core/cluster/memberdiff.h"
+#include "core/datadir/memberfiles.h"
 #include "core/net/unixendpoint.h"
 #include "core/session/link.h"
 #include "core/session/session.h"
@@ -59,7 +60,7 @@ void ReportFacts::takeSession(Session &session)
     keyLevel.separator = session.firstLink()->keys().index().separator();
     isV3 = session.firstLink()->api() == Api::V3;
     if (const SnapshotInfo *file = session.snapshot())
-        snapshot = Snapshot{file->facts(), file->checksum()};
+        snapshot = Snapshot{file->facts(), file->checksum(), memberFilesOf(file)};
     const ClusterMonitor *const monitor = session.monitor();
     if (!monitor)
         return;

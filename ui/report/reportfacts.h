@@ -25,6 +25,7 @@ namespace etcdscope {
 class LogSet;
 class Session;
 class SessionUsage;
+struct MemberFiles;
 
 /// What a report is made of. A plain value, which a worker may read. It has whole names of keys; `keyLevel`
 /// says how much of them is published.
@@ -34,6 +35,7 @@ struct ReportFacts
     {
         SnapshotFacts facts = {};
         SnapshotInfo::Checksum checksum = SnapshotInfo::Checksum::Absent;
+        std::shared_ptr<const MemberFiles> member = {}; ///< null unless it is a data directory
     };
 
     /// The name of the connection, and its cluster or snapshot as it is now. Requires an open session.

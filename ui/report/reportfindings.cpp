@@ -174,7 +174,7 @@ std::vector<ReportFinding> reportFindings(const ReportFacts &facts)
         found = findingsOf(state, facts.time);
     found.insert(found.end(), facts.usageNotes.begin(), facts.usageNotes.end());
 
-    std::vector<ReportFinding> findings;
+    std::vector<ReportFinding> findings = storedFileFindings(facts);
     for (ClusterFinding &one : found) {
         if (facts.isOfVerb && needsTwoReadings(one.kind))
             continue;

@@ -18,9 +18,12 @@ struct ReportFinding
     QString text = {};
 };
 
-/// The findings of the cluster, its usage and the logs, worst first. The verb leaves out those that need two
-/// readings.
+/// The findings of the cluster or the files, its usage and the logs, worst first. The verb leaves out those
+/// that need two readings.
 [[nodiscard]] std::vector<ReportFinding> reportFindings(const ReportFacts &facts);
+
+/// The part of reportFindings() that is about a snapshot or a data directory.
+[[nodiscard]] std::vector<ReportFinding> storedFileFindings(const ReportFacts &facts);
 
 /// How many findings are more than notes.
 [[nodiscard]] int seriousCount(const std::vector<ReportFinding> &findings);

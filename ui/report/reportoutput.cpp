@@ -30,6 +30,9 @@ public:
     /// Sentences about what could not be asked.
     static QStringList unknowns(const ReportFacts &facts)
     {
+        if (facts.snapshot && facts.snapshot->member)
+            return {
+                tr("A member's files tell neither the health of its cluster nor when something happened.")};
         if (facts.snapshot)
             return {tr("A snapshot tells neither the health of its cluster nor when something happened.")};
         if (!facts.cluster)
@@ -61,11 +64,12 @@ public:
 
     static QString verdict(const ReportFacts &facts, const std::vector<ReportFinding> &findings)
     {
+        if (facts.snapshot && facts.snapshot->checksum == SnapshotInfo::Checksum::Differs)
+            return tr("The snapshot is damaged");
         if (const int serious = seriousCount(findings); serious > 0)
             return tr("%n thing(s) need attention", nullptr, serious);
         if (facts.snapshot)
-            return facts.snapshot->checksum == SnapshotInfo::Checksum::Differs ? tr("The snapshot is damaged")
-                                                                               : tr("A snapshot");
+            return facts.snapshot->member ? tr("No fault was found that stops the member") : tr("A snapshot");
         if (!facts.cluster)
             return tr("No cluster was asked, so its health is unknown");
         return unknowns(facts).isEmpty() ? tr("All is well") : tr("Not all members can be checked");
@@ -143,6 +147,7 @@ ReportDocument reportAsDocument(const ReportFacts &facts, const std::vector<Repo
         }
         document.addTable(table);
     }
+    addMemberFilesSection(document, facts);
     addSnapshotSection(document, facts);
     addMemberSection(document, facts);
     addTimelineSection(document, facts);

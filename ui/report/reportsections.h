@@ -8,6 +8,7 @@ struct ReportFacts;
 
 // Each adds nothing where its subject does not apply. Where it applies and is not known, it says so.
 
+void addMemberFilesSection(ReportDocument &document, const ReportFacts &facts);
 void addSnapshotSection(ReportDocument &document, const ReportFacts &facts);
 /// With their versions, the comparison of their data, and their certificates.
 void addMemberSection(ReportDocument &document, const ReportFacts &facts);

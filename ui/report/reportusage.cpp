@@ -123,7 +123,7 @@ public:
 
 void addSnapshotSection(ReportDocument &document, const ReportFacts &facts)
 {
-    if (!facts.snapshot)
+    if (!facts.snapshot || facts.snapshot->member)
         return;
     const SnapshotFacts &file = facts.snapshot->facts;
     ReportDocument::Table table{

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/storedfiles.h"
+#include "core/snapshot/snapshotcontents.h"
+#include "tests/support/realmember.h"
+#include "ui/datadirtext/losstext.h"
+#include "ui/datadirtext/membertext.h"
+
+#include <QTest>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+class TestMemberFilesText : public QObject
+{
+    Q_OBJECT
+
+    MemberFiles m_files;
+
+private slots:
+    void initTestCase()
+    {
+        EtcdServer server(testing::quickMember());
+        QVERIFY(server.start() && server.etcdctl({"put", "a", "1"}).startsWith("OK"));
+        server.stop();
+        SnapshotProgress progress;
+        const StoredFiles stored = readStoredFiles(testing::dataDirectoryOf(server), {}, progress);
+        QVERIFY(stored.member);
+        m_files = *stored.member;
+    }
+
+    void healthyMemberHasGoodCards()
+    {
+        QCOMPARE(MemberFilesText::verdict(m_files).headline, u"Nothing is wrong with these files."_s);
+        QVERIFY(MemberFilesText::identityLine(m_files).startsWith(u"Name: test · Member: "));
+        QCOMPARE(MemberFilesText::databaseCard(m_files).line, u"1 key at r 2"_s);
+        QCOMPARE(MemberFilesText::logCard(m_files).title, u"The log is intact"_s);
+        QCOMPARE(MemberFilesText::savedCard(m_files).revision, 2);
+    }
+
+    void onlyACertainStopIsCalledOne()
+    {
+        using enum MemberFault::Kind;
+        for (const auto kind : {Log, NoLog, NoDatabase, DatabaseDamaged, MissingSnapshotFile}) {
+            for (const auto effect : {MemberFault::Effect::StopsStart, MemberFault::Effect::MayStopStart}) {
+                const MemberFaultText text = MemberFaultText::of({.kind = kind, .effect = effect}, m_files);
+                QCOMPARE(text.headline.startsWith(u"test does not start"),
+                         effect == MemberFault::Effect::StopsStart);
+                QVERIFY(!text.id.isEmpty() && !text.word.isEmpty() && !text.steps.isEmpty());
+            }
+        }
+    }
+
+    void safeWayComesFirstWhereThereAreOthers()
+    {
+        MemberFiles files = m_files;
+        const MemberFault fault{.kind = MemberFault::Kind::DatabaseBehind};
+        QVERIFY(MemberFaultText::of(fault, files).steps.first().startsWith(u"This is the only voter."));
+        files.members.push_back(files.members.front());
+        ++files.members.back().id;
+        QVERIFY(MemberFaultText::of(fault, files)
+                    .steps.first()
+                    .startsWith(u"While the other members have a quorum"));
+    }
+
+    void lossSaysWhatIsShownAndLeftOut()
+    {
+        SnapshotFacts facts;
+        QCOMPARE(LossText::summary(facts), QString());
+        facts.loss = {.shown = RecoveryChoice::Keys::Certain,
+                      .certainKeys = 1'200,
+                      .uncertainKeys = 3,
+                      .gaps = {{4, 9}, {20, 20}},
+                      .isEndLost = true,
+                      .missingBytes = 512};
+        QCOMPARE(
+            LossText::summary(facts),
+            u"The database was cut short. Only certain keys are shown: 1,200. Uncertain ones left out: 3."_s);
+        QVERIFY(
+            LossText::details(*facts.loss).contains(u"Changes may be missing at these revisions: 4–9."_s));
+        facts.loss->shown = RecoveryChoice::Keys::Uncertain;
+        QVERIFY(LossText::shownKeys(*facts.loss).startsWith(u"Only uncertain keys are shown: 3."));
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestMemberFilesText, QCoreApplication)
+
+#include "tst_memberfilestext.moc"
