@@ -6,7 +6,6 @@
 #include "core/snapshot/snapshotcontents.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/realmember.h"
-#include "tests/ui/tunnel/tunnelfixture.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
