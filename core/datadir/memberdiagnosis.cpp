@@ -199,7 +199,8 @@ private:
             return add({.kind = Kind::LogNotRead, .words = m_folder.walRefusal});
         if (m_folder.wal.empty())
             return add({.kind = Kind::NoLog});
-        if (m_log.memberId == 0 && m_log.bytes == 0 && m_log.faults.empty())
+        if (m_log.bytes == 0 &&
+            std::ranges::count(m_log.faults, RaftLogFault::Kind::Unreadable, &RaftLogFault::kind) == 0)
             return addStop({.kind = Kind::NoLog}, "");
         std::set<RaftLogFault::Kind> seen;
         for (const RaftLogFault &fault : m_log.faults) {
@@ -228,8 +229,11 @@ private:
             return fault.row > 0 || fault.kind == WrongChecksum ? "crc mismatch" : nullptr;
         if (fault.kind == CutShort) // an empty first segment is skipped
             return fault.row > 0 ? "" : nullptr;
-        // In an older segment, etcd passes over a record of an unknown type.
-        return fault.kind == Malformed && fault.segment == m_folder.wal.rbegin()->first ? "" : nullptr;
+        // In an older segment, etcd passes over a record of an unknown type. It also passes over an empty
+        // one.
+        return fault.kind == Malformed && fault.bytes > 0 && fault.segment == m_folder.wal.rbegin()->first
+                   ? ""
+                   : nullptr;
     }
 
     /// Empty if the file cannot be read, which proves nothing.
