@@ -106,7 +106,7 @@ private:
                 return m_console.fail(
                     tr("Entry %1 can no longer be read. Its file has changed, or the disk fails.")
                         .arg(formatNumber(entry.index)));
-            const WalRow line{entry, decodeRequest(*data, entry.isConfChange), m_files->standingOf(entry),
+            const WalRow line{entry, decodeRequest(*data, entry.isConfChange), m_files->statusOf(entry),
                               m_outcomes->at(row)};
             m_hasUser = m_hasUser || !line.request.user.isEmpty();
             text += m_isJson ? walJsonLine(line) : walTableLine(line);

@@ -43,14 +43,14 @@ QByteArray walColumns(const std::array<QString, 8> &cells)
 QString walStatusText(const WalRow &row)
 {
     const bool isRefused = row.outcome.effect == RequestOutcome::Effect::Refused;
-    switch (row.standing) {
-    case RequestStanding::Applied:
+    switch (row.status) {
+    case RequestStatus::Applied:
         return isRefused ? WalTableText::tr("refused") : WalTableText::tr("applied");
-    case RequestStanding::Agreed:
+    case RequestStatus::Agreed:
         return isRefused ? WalTableText::tr("refused") : WalTableText::tr("agreed");
-    case RequestStanding::NotKnown:
+    case RequestStatus::NotKnown:
         break;
-    case RequestStanding::Overwritten:
+    case RequestStatus::Overwritten:
         return WalTableText::tr("overwritten");
     }
     return WalTableText::tr("not known");
@@ -179,7 +179,7 @@ QByteArray walTableHead()
 QByteArray walTableLine(const WalRow &row)
 {
     using enum RequestOutcome::Effect;
-    const bool mayHaveOne = row.standing != RequestStanding::Overwritten &&
+    const bool mayHaveOne = row.status != RequestStatus::Overwritten &&
                             (row.outcome.effect == Changed || row.outcome.effect == Unknown);
     const QString revision = row.outcome.revision > 0 ? QString::number(row.outcome.revision)
                              : mayHaveOne             ? u"?"_s
@@ -199,9 +199,9 @@ QByteArray walJsonLine(const WalRow &row)
     json.bytes("request", row.request.name);
     json.body(row.request);
     json.number("size", row.request.size);
-    json.bytes("status", std::array{"applied", "agreed", "unknown", "overwritten"}[size_t(row.standing)]);
+    json.bytes("status", std::array{"applied", "agreed", "unknown", "overwritten"}[size_t(row.status)]);
     json.flag("afterFault", row.entry.isAfterFault);
-    if (row.standing != RequestStanding::Overwritten) {
+    if (row.status != RequestStatus::Overwritten) {
         json.bytes("outcome",
                    std::array{"unknown", "changed", "unchanged", "refused"}[size_t(row.outcome.effect)]);
         if (row.request.kind == LoggedRequest::Kind::Txn)

@@ -14,7 +14,7 @@ struct WalRow
 {
     RaftLog::Entry entry = {};
     LoggedRequest request = {};
-    RequestStanding standing = RequestStanding::NotKnown;
+    RequestStatus status = RequestStatus::NotKnown;
     RequestOutcome outcome = {};
 };
 

@@ -79,7 +79,7 @@ private:
                            .index = one.entry.index,
                            .user = one.request.user,
                            .request = one.request.kind,
-                           .standing = m_files.standingOf(one.entry),
+                           .status = m_files.statusOf(one.entry),
                            .outcome = fate.outcome(),
                            .touch = touch,
                            .place = place});

@@ -49,7 +49,7 @@ struct TrailStep
     qint64 index = 0;
     QByteArray user = {};
     LoggedRequest::Kind request = LoggedRequest::Kind::Put; ///< Put, Delete, Txn or RevokeLease
-    RequestStanding standing = RequestStanding::Applied;
+    RequestStatus status = RequestStatus::Applied;
     RequestOutcome outcome = {};
     KeyTouch touch = {};
     int place = 0; ///< tells the touches of one row apart

@@ -142,8 +142,8 @@ private:
         for (qsizetype row = first; row < log.size() && !m_isCancelled; ++row) {
             constexpr qsizetype maxRelevantSize = 8 * 1024;
             const RaftLog::Entry entry = log.at(row);
-            const RequestStanding standing = m_files.standingOf(entry);
-            if (standing != RequestStanding::Applied && standing != RequestStanding::Agreed)
+            const RequestStatus status = m_files.statusOf(entry);
+            if (status != RequestStatus::Applied && status != RequestStatus::Agreed)
                 continue;
             const std::optional<QByteArrayView> data = reader.dataOf(row);
             if (!data || data->size() > maxRelevantSize)
@@ -152,10 +152,9 @@ private:
             if (needsName && request.kind == LoggedRequest::Kind::Member &&
                 request.memberId == m_files.memberId && !request.subject.isEmpty())
                 m_files.name = QString::fromUtf8(request.subject);
-            else if (request.name == "cluster-version" &&
-                     (needsVersion || standing == RequestStanding::Agreed))
+            else if (request.name == "cluster-version" && (needsVersion || status == RequestStatus::Agreed))
                 m_files.version = request.subject.left(32);
-            else if (standing == RequestStanding::Agreed)
+            else if (status == RequestStatus::Agreed)
                 takeUnapplied(request);
         }
     }

@@ -27,15 +27,15 @@ bool MemberFiles::isOnlyVoter() const
                                [this](const Member &one) { return one.isLearner != (one.id == memberId); });
 }
 
-RequestStanding MemberFiles::standingOf(const RaftLog::Entry &entry) const
+RequestStatus MemberFiles::statusOf(const RaftLog::Entry &entry) const
 {
     if (entry.isOverwritten)
-        return RequestStanding::Overwritten;
+        return RequestStatus::Overwritten;
     if (entry.mayBeOverwritten && !isOnlyVoter())
-        return RequestStanding::NotKnown;
+        return RequestStatus::NotKnown;
     if (entry.index <= databaseIndex)
-        return RequestStanding::Applied;
-    return entry.index <= replay->agreedIndex() ? RequestStanding::Agreed : RequestStanding::NotKnown;
+        return RequestStatus::Applied;
+    return entry.index <= replay->agreedIndex() ? RequestStatus::Agreed : RequestStatus::NotKnown;
 }
 
 std::shared_ptr<const MemberFiles> memberFilesOf(const SnapshotInfo *snapshot)

@@ -78,7 +78,7 @@ struct MemberFiles
     [[nodiscard]] bool has(MemberFault::Kind kind) const;
     /// Whether this member alone decides, so that no other has its data.
     [[nodiscard]] bool isOnlyVoter() const;
-    [[nodiscard]] RequestStanding standingOf(const RaftLog::Entry &entry) const;
+    [[nodiscard]] RequestStatus statusOf(const RaftLog::Entry &entry) const;
 };
 
 /// Null unless the store is that of a data directory.

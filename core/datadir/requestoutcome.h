@@ -6,7 +6,7 @@
 namespace etcdscope {
 
 /// How far an entry of the log has come.
-enum class RequestStanding {
+enum class RequestStatus {
     Applied,     ///< the database on disk has applied it
     Agreed,      ///< but the database lacks it
     NotKnown,    ///< it may have been agreed and acknowledged

@@ -270,7 +270,7 @@ void RequestPane::showRequest(const LoggedRequest &request)
 {
     using Kind = LoggedRequest::Kind;
     const RequestOutcome outcome = m_outcomes ? m_outcomes->at(*m_row) : RequestOutcome();
-    const RequestStanding status = m_files->standingOf(m_files->log->at(*m_row));
+    const RequestStatus status = m_files->statusOf(m_files->log->at(*m_row));
     const bool namesKey = request.kind == Kind::Put || request.kind == Kind::Delete;
     const bool listsKeys = !namesKey || !request.step.rangeEnd.isEmpty();
     const bool hasKeys = RequestPaneText::mayChangeKeys(request.kind) && request.kind != Kind::Unknown;

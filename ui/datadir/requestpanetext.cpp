@@ -17,14 +17,14 @@ namespace etcdscope {
 
 namespace {
 
-bool isAgreedStatus(RequestStanding status)
+bool isAgreedStatus(RequestStatus status)
 {
-    return status == RequestStanding::Applied || status == RequestStanding::Agreed;
+    return status == RequestStatus::Applied || status == RequestStatus::Agreed;
 }
 
 bool isAgreedRow(const MemberFiles &files, qsizetype row)
 {
-    return isAgreedStatus(files.standingOf(files.log->at(row)));
+    return isAgreedStatus(files.statusOf(files.log->at(row)));
 }
 
 } // namespace
@@ -56,11 +56,11 @@ bool RequestPaneText::mayChangeKeys(LoggedRequest::Kind kind)
 
 ListCell RequestPaneText::markCell(const MemberFiles &files, const RequestRows::Mark &mark)
 {
-    if (mark.head == RequestStanding::Applied)
+    if (mark.head == RequestStatus::Applied)
         return {.text = tr("In the database"),
                 .second = tr("agreed by the cluster, and applied"),
                 .isBold = true};
-    if (mark.head == RequestStanding::Agreed)
+    if (mark.head == RequestStatus::Agreed)
         return {.text = tr("Only in the log"),
                 .second = tr("agreed by the cluster, not yet in the database"),
                 .isBold = true};
@@ -108,9 +108,9 @@ ListCell RequestPaneText::markCell(const MemberFiles &files, const RequestRows::
 
 QString RequestPaneText::markDetails(const MemberFiles &files, const RequestRows::Mark &mark)
 {
-    if (mark.head == RequestStanding::Applied)
+    if (mark.head == RequestStatus::Applied)
         return tr("The database has applied the requests below this line.");
-    if (mark.head == RequestStanding::Agreed)
+    if (mark.head == RequestStatus::Agreed)
         return tr(
             "The cluster agreed on the requests below this line, but the member did not get to store them "
             "in its database. They can be applied in memory, and saved in a snapshot.");
@@ -131,7 +131,7 @@ QString RequestPaneText::markDetails(const MemberFiles &files, const RequestRows
     return lines.join(QLatin1String("\n\n"));
 }
 
-QString RequestPaneText::title(const LoggedRequest &request, RequestStanding status,
+QString RequestPaneText::title(const LoggedRequest &request, RequestStatus status,
                                const RequestOutcome &outcome)
 {
     if (request.user.isEmpty())
@@ -166,13 +166,13 @@ QList<Fact> RequestPaneText::facts(const MemberFiles &files, qsizetype row, cons
     return facts;
 }
 
-QString RequestPaneText::doubt(const LoggedRequest &request, RequestStanding status,
+QString RequestPaneText::doubt(const LoggedRequest &request, RequestStatus status,
                                const RequestOutcome &outcome)
 {
-    if (status == RequestStanding::Overwritten)
+    if (status == RequestStatus::Overwritten)
         return tr("A later leader overwrote this request, so it never happened.");
     QStringList sentences;
-    if (status == RequestStanding::NotKnown)
+    if (status == RequestStatus::NotKnown)
         sentences += tr("It is not known whether the cluster agreed on this request.");
     if (outcome.effect == RequestOutcome::Effect::Refused)
         sentences += tr("etcd refuses this request, so it changes nothing.");

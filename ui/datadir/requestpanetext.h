@@ -41,13 +41,13 @@ public:
     [[nodiscard]] static QString markDetails(const MemberFiles &files, const RequestRows::Mark &mark);
 
     /// "alice deleted", which the key follows. It says "asked to" unless the files prove that it happened.
-    [[nodiscard]] static QString title(const LoggedRequest &request, RequestStanding status,
+    [[nodiscard]] static QString title(const LoggedRequest &request, RequestStatus status,
                                        const RequestOutcome &outcome);
     /// The link of a fact is a revision.
     [[nodiscard]] static QList<Fact> facts(const MemberFiles &files, qsizetype row,
                                            const RequestOutcome &outcome);
     /// Whether the request happened. Empty if it simply did.
-    [[nodiscard]] static QString doubt(const LoggedRequest &request, RequestStanding status,
+    [[nodiscard]] static QString doubt(const LoggedRequest &request, RequestStatus status,
                                        const RequestOutcome &outcome);
     /// The conditions of a transaction, one in a line, and the branch that it took.
     [[nodiscard]] static QString conditions(const LoggedRequest &request, const RequestOutcome &outcome);

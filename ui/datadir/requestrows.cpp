@@ -16,14 +16,14 @@ RequestRows::RequestRows(const MemberFiles &files, std::optional<std::vector<qui
     constexpr size_t maxMarks = 1'000;
     const std::vector<RaftLogFault> &faults = files.log->facts().faults;
     size_t fault = 0;
-    RequestStanding above = RequestStanding::Applied;
+    RequestStatus above = RequestStatus::Applied;
     for (int listed = 0; listed < m_requests; ++listed) {
         const qsizetype row = m_matches ? qsizetype((*m_matches)[size_t(listed)]) : listed;
         for (; fault < faults.size() && faults[fault].row <= row; ++fault)
             m_marks.push_back({.position = listed + int(m_marks.size()), .fault = fault});
-        const RequestStanding status =
-            m_marks.size() < maxMarks ? files.standingOf(files.log->at(row)) : RequestStanding::NotKnown;
-        if (status != RequestStanding::Overwritten && std::exchange(above, status) != status)
+        const RequestStatus status =
+            m_marks.size() < maxMarks ? files.statusOf(files.log->at(row)) : RequestStatus::NotKnown;
+        if (status != RequestStatus::Overwritten && std::exchange(above, status) != status)
             m_marks.push_back({.position = listed + int(m_marks.size()), .head = status});
     }
     for (; fault < faults.size(); ++fault)

@@ -19,8 +19,8 @@ public:
     struct Mark
     {
         int position = 0;
-        std::optional<RequestStanding> head = {}; ///< of the requests below it; empty = it is a fault
-        size_t fault = 0;                         ///< in RaftLog::Facts::faults
+        std::optional<RequestStatus> head = {}; ///< of the requests below it; empty = it is a fault
+        size_t fault = 0;                       ///< in RaftLog::Facts::faults
     };
 
     RequestRows() = default;

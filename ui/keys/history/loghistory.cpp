@@ -20,7 +20,7 @@ QString requestSentence(const TrailStep &step)
 {
     const bool isRevoke = step.request == LoggedRequest::Kind::RevokeLease;
     const QString entry = formatNumber(step.index);
-    const bool isDone = step.touch.fate == KeyTouch::Fate::Done && step.standing != RequestStanding::NotKnown;
+    const bool isDone = step.touch.fate == KeyTouch::Fate::Done && step.status != RequestStatus::NotKnown;
     if (step.user.isEmpty())
         return (isRevoke              ? LogHistory::tr("Entry %1: its lease expired, or was revoked.")
                 : step.touch.isDelete ? isDone ? LogHistory::tr("Entry %1: it was deleted.")
@@ -122,7 +122,7 @@ KeyVersion LogHistory::versionOf(size_t step) const
             .lease = one.touch.lease,
             .logStep = qsizetype(step),
             .isVoid = !one.touch.isPossible(),
-            .isInDoubt = one.touch.isPossible() && (!isDone || one.standing == RequestStanding::NotKnown)};
+            .isInDoubt = one.touch.isPossible() && (!isDone || one.status == RequestStatus::NotKnown)};
 }
 
 std::vector<KeyVersion> LogHistory::joinedWith(std::vector<KeyVersion> stored) const
@@ -178,9 +178,9 @@ QString LogHistory::sentencesOf(const KeyVersion &version) const
                    ? tr("No request in the log is known to have made this version.")
                    : QString();
     QStringList sentences{requestSentence(*step), fateSentence(step->touch)};
-    if (step->standing == RequestStanding::NotKnown)
+    if (step->status == RequestStatus::NotKnown)
         sentences += tr("The entry is not known to be agreed.");
-    else if (step->standing == RequestStanding::Agreed)
+    else if (step->status == RequestStatus::Agreed)
         sentences += tr("The entry was agreed, but the database on disk lacks it.");
     else if (version.source == KeyVersion::Source::Log && version.revision > 0 &&
              version.revision <= m_files->facts().compacted.value && !m_files->facts().loss)

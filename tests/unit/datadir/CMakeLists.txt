@@ -1,0 +1,16 @@
+etcdscope_tests(
+  datadir
+  SOURCES madereplay.h mixedload.cpp mixedload.h pastedcommands.h replayedtext.h tracingclient.h
+  USES base commands datadir playground snapshot store testsupport
+  LIBRARIES PkgConfig::Archive PkgConfig::Formats Qt6::Network)
+etcdscope_test_classes(datadir CLASSES killedmembers LABELS integration TIMEOUT 300)
+etcdscope_test_classes(datadir CLASSES loggedrequest LABELS unit)
+etcdscope_test_classes(datadir CLASSES logreplay LABELS unit)
+etcdscope_test_classes(datadir CLASSES memberdiagnosis LABELS integration TIMEOUT 300)
+etcdscope_test_classes(datadir CLASSES raftlog LABELS integration TIMEOUT 300)
+etcdscope_test_classes(datadir CLASSES requestoutcomes LABELS integration TIMEOUT 300)
+etcdscope_test_classes(datadir CLASSES restorecommands LABELS unit)
+etcdscope_test_classes(datadir CLASSES salvage LABELS integration TIMEOUT 300)
+etcdscope_test_classes(datadir CLASSES snapshotwriter LABELS integration TIMEOUT 300)
+etcdscope_test_classes(datadir CLASSES storedfiles LABELS integration TIMEOUT 300)
+etcdscope_test_classes(datadir CLASSES survivors LABELS unit)

@@ -1,0 +1,21 @@
+etcdscope_room(
+  ui_datadirtext
+  SOURCES
+  losstext.cpp
+  losstext.h
+  memberfaulttext.cpp
+  membertext.cpp
+  membertext.h
+  requesttext.cpp
+  requesttext.h
+  USES
+  base
+  cluster
+  datadir
+  store
+  ui_workspace
+  widgets
+  LIBRARIES
+  Qt6::Gui
+  Qt6::Network
+  Qt6::Widgets)
