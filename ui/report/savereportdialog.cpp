@@ -14,6 +14,7 @@
 #include "ui/widgets/jobbar.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/savepath.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>
@@ -179,6 +180,8 @@ void SaveReportDialog::chooseFile()
 
 void SaveReportDialog::save(const QString &path)
 {
+    if (const QString refusal = savePathRefusal(*this, path); !refusal.isEmpty())
+        return m_errorBar->showMessage(MessageBar::Severity::Error, refusal);
     m_errorBar->dismiss();
     m_writing = onWorker(
         this, [path, bytes = m_bytes] { return WholeFile(path, WholeFile::Rights::Owner).write(bytes); },
