@@ -158,7 +158,12 @@ class TestKilledMembers : public QObject
             tally.notKnown += all.requests - agreed.requests;
         }
 
-        QVERIFY(cluster.restart());
+        // With authentication, etcdctl calls a member healthy only if it can sign in. Without, it ignores
+        // this.
+        qputenv("ETCDCTL_USER", "root:root-secret");
+        const bool isRestarted = cluster.restart();
+        qunsetenv("ETCDCTL_USER");
+        QVERIFY(isRestarted);
         QVERIFY(load.signIn());
         const Served served = servedBy(load);
         // Of several members, one whose log has won the election.
