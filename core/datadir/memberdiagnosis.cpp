@@ -6,6 +6,7 @@
 #include "core/datadir/loggedrequest.h"
 #include "core/datadir/memberfiles.h"
 #include "core/datadir/memberfolder.h"
+#include "core/snapshot/packedsnapshot.h"
 #include "core/snapshot/rawfile.h"
 #include "core/snapshot/snapshotcontents.h"
 
@@ -47,6 +48,16 @@ bool snapFileFits(const RawFile &file, const std::atomic<bool> &isCancelled)
         checksum = crc32c(*piece, checksum);
     }
     return checksum == stored.value;
+}
+
+bool lacksMetaPage(const SnapshotContents &contents)
+{
+    constexpr qint64 headSize = 32;
+    FileWindow window(contents.file);
+    const auto lacks = [&window](qint64 offset) {
+        return !beginsLikeDatabase(window.bytes(offset, headSize).value_or(QByteArrayView()));
+    };
+    return lacks(0) || lacks(contents.pages.pageSize);
 }
 
 QString snapFileNameOf(const RaftLog::SnapshotMark &mark)
@@ -183,9 +194,12 @@ private:
         if (m_files.databaseName.isEmpty() || !loss)
             return;
         // etcd walks all pages when it starts. Which damage it notices, and its words, depend on the release.
-        m_isIndexKnown = !loss->damagedBuckets.contains("meta") && !loss->isGarbled;
+        // It takes the older meta page only if the newer one is of no use, never because of damage below it.
+        const bool lacksMeta = loss->usesOlderMeta && lacksMetaPage(*m_files.contents);
+        m_isIndexKnown =
+            !loss->damagedBuckets.contains("meta") && !loss->isGarbled && loss->usesOlderMeta == lacksMeta;
         const bool hasLostPages =
-            loss->badPages > 0 || !loss->gaps.empty() || !loss->damagedBuckets.isEmpty();
+            loss->badPages > (lacksMeta ? 1 : 0) || !loss->gaps.empty() || !loss->damagedBuckets.isEmpty();
         add({.kind = Kind::DatabaseDamaged,
              .effect = hasLostPages && loss->missingBytes > 0 && !loss->isGarbled  ? Effect::StopsStart
                        : hasLostPages || loss->isGarbled || loss->missingBytes > 0 ? Effect::MayStopStart

@@ -66,7 +66,7 @@ QStringList LossText::details(const DatabaseLoss &loss)
     if (loss.badPages > 0)
         sentences += tr("Pages that cannot be read: %1.").arg(formatNumber(loss.badPages));
     if (loss.usesOlderMeta)
-        sentences += tr("One of the two meta pages is of no use, so the last commit may be missing.");
+        sentences += tr("The last commit is damaged or may be lost, so this may be the state before it.");
     if (loss.isGarbled)
         sentences += tr("Bytes were changed, not only lost, so no stored key is certain.");
     if (loss.zeroedValues > 0)

@@ -174,7 +174,10 @@ class TestMemberDiagnosis : public QObject
             log += etcd.readAll();
         const bool hasEnded =
             etcd.state() == QProcess::NotRunning || (!serves(log) && etcd.waitForFinished(1'000));
-        etcd.kill();
+        if (arguments.isEmpty())
+            etcd.kill();
+        else // the files are used again, and only then have the last commit
+            etcd.terminate();
         etcd.waitForFinished();
         return log + etcd.readAll() + (hasEnded ? "ENDED" : serves(log) ? "SERVES" : "HANGS");
     }
@@ -310,7 +313,7 @@ private slots:
         QVERIFY(keep("long", server) && keep("long with snapshots", server));
         QCOMPARE(m_bases["long"]->segments().size(), 3);
         // A member takes a snapshot as soon as it has applied that many entries.
-        QVERIFY(startOn(*m_bases["long with snapshots"], "saved snapshot", {u"--snapshot-count=20"_s})
+        QVERIFY(startOn(*m_bases["long with snapshots"], "saved snapshot", {u"--snapshot-count=1"_s})
                     .endsWith("SERVES"));
 
         EtcdServer other(testing::quickMember({u"--snapshot-count=20"_s}));

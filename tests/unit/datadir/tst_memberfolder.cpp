@@ -18,7 +18,7 @@
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
 
-class TestStoredFiles : public QObject
+class TestMemberFolder : public QObject
 {
     Q_OBJECT
 
@@ -223,6 +223,6 @@ private slots:
     }
 };
 
-ETCDSCOPE_ETCD_TEST_MAIN(TestStoredFiles, QCoreApplication)
+ETCDSCOPE_ETCD_TEST_MAIN(TestMemberFolder, QCoreApplication)
 
-#include "tst_storedfiles.moc"
+#include "tst_memberfolder.moc"
