@@ -210,14 +210,15 @@ bool BoltSalvager::Leaf::hasAlignedZeros(QByteArrayView part) const
 std::optional<qint64> BoltSalvager::guessPageSize(const RawFile &file)
 {
     constexpr qint64 samples = 4'096;
+    constexpr qint64 enough = 64;
     constexpr qint64 largestInUse = 65'536;
     FileWindow window(file);
     std::optional<qint64> best;
     qint64 mostFound = 0;
-    for (qint64 size = bolt::smallestPage; size <= largestInUse; size *= 2) {
+    for (qint64 size = bolt::smallestPage; size <= largestInUse && mostFound < enough; size *= 2) {
         const qint64 pages = file.size() / size;
         qint64 found = 0;
-        for (qint64 id = 2; id < pages; id += id < samples ? 1 : (pages / samples) | 1)
+        for (qint64 id = 2; id < pages && found < enough; id += id < samples ? 1 : (pages / samples) | 1)
             found += isPageHead(window.bytes(id * size, bolt::pageHeadSize), quint64(id)) ? 1 : 0;
         if (found > mostFound) {
             mostFound = found;
@@ -326,18 +327,21 @@ bool BoltSalvager::walkLoose(const Visitor &visit)
         const auto head = isRead(id) ? std::nullopt : bytes(leaf.offset, bolt::pageHeadSize);
         if (!isPageHead(head, id) || bolt::numberAt<quint16>(*head, 8) != bolt::leafFlag)
             continue;
-        // The overflow of a freed page may have been used again. Then the page ends there.
+        // The overflow of a freed page may have been used again. Then the page ends there. So it is read in
+        // growing pieces, whatever length it claims.
         const qint64 extent = extentOf(*head, m_pageSize);
         const qint64 most = std::min({extent, bolt::largestExtent, m_file.size() - leaf.offset});
+        std::optional<QByteArrayView> page = bytes(leaf.offset, std::min(most, 16 * m_pageSize));
         qint64 size = m_pageSize;
-        for (; size < most && !isRead(id + 1) &&
-               !isPageHead(bytes(leaf.offset + size, bolt::pageHeadSize), id + 1);
-             size += m_pageSize)
-            ++id;
-        const std::optional<QByteArrayView> page = bytes(leaf.offset, std::min(size, most));
+        for (; page && size + bolt::pageHeadSize <= most && !isRead(id + 1); size += m_pageSize, ++id) {
+            if (size == page->size())
+                page = bytes(leaf.offset, std::min(most, 4 * size));
+            if (!page || isPageHead(page->sliced(size), id + 1))
+                break;
+        }
         if (!page)
             continue;
-        leaf.bytes = *page;
+        leaf.bytes = page->first(std::min(size, most));
         leaf.items.clear();
         leaf.damage.reset();
         readItems(leaf, extent);

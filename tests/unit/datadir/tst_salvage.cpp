@@ -166,7 +166,7 @@ private slots:
         server.etcdctl({testing::asRoot, "put", "/last", "value"});
         const QString path = m_folder.filePath(u"snapshot.db"_s);
         server.etcdctl({testing::asRoot, "snapshot", "save", QFile::encodeName(path)});
-        server.stop();
+        server.kill(); // stopping adds an empty commit, after which both meta pages name one tree
         m_snapshot = bytesOf(path);
         m_database = bytesOf(server.databasePath());
         const Contents contents = opened(m_snapshot, {});
@@ -268,7 +268,7 @@ private slots:
         QVERIFY(!opened(bytes, {}));
         const Contents older = opened(bytes, {.salvages = true});
         QVERIFY(older && older->facts.loss && older->facts.loss->usesOlderMeta);
-        QCOMPARE(older->facts.loss->uncertainKeys, 0);
+        QCOMPARE(older->facts.loss->uncertainKeys, 1); // "/zeros"
         QVERIFY(older->facts.loss->certainKeys > 400 && isRight(*older, *truth));
         QVERIFY(older->accounts.users.contains("alice") && older->facts.appliedIndex > 0);
     }
@@ -278,7 +278,9 @@ private slots:
         const Contents contents =
             opened(QByteArray(m_snapshot).replace(0, 512, QByteArray(512, '\0')), {.salvages = true});
         QVERIFY(contents && contents->facts.loss && !contents->facts.loss->usesOlderMeta);
-        QVERIFY(stateOf(*contents) == stateOf(*opened(m_snapshot, {})));
+        State expected = stateOf(*opened(m_snapshot, {}));
+        expected.erase("/zeros"); // in a damaged file they may be lost sectors
+        QVERIFY(stateOf(*contents) == expected);
         QVERIFY(contents->facts.loss->shown == Keys::Certain);
     }
 
