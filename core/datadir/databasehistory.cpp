@@ -40,7 +40,15 @@ std::pair<VersionNumber, VersionNumber> DatabaseHistory::versionsOf(qint64 revis
     if (m_isGarbled)
         return {};
     const VersionLog &log = m_contents.log;
-    const VersionNumber first = log.countUpTo(revision - 1);
+    const auto isFirst = [&](VersionNumber one) {
+        return one < log.size() && log.at(one).modRevision >= revision &&
+               (one == 0 || log.at(one - 1).modRevision < revision);
+    };
+    const VersionNumber first = isFirst(m_lastFound)       ? m_lastFound
+                                : isFirst(m_lastFound - 1) ? m_lastFound - 1
+                                : isFirst(m_lastFound + 1) ? m_lastFound + 1
+                                                           : log.countUpTo(revision - 1);
+    m_lastFound = first;
     const auto isOfIt = [&](VersionNumber one) {
         return one < log.size() && log.at(one).modRevision == revision;
     };
@@ -164,16 +172,19 @@ bool DatabaseHistory::mayHaveMade(const RequestWrites &row, Branch branch, qint6
             return write.branch == branch && test(write);
         });
     };
-    const auto [first, end] = versionsOf(revision);
-    if (!anyWrite([](const auto &) { return true; }) || (first == end && hasAllOf(revision)))
+    if (!anyWrite([](const auto &) { return true; }))
         return false;
+    const auto [first, end] = versionsOf(revision);
+    if (first == end && hasAllOf(revision))
+        return false;
+    const QByteArrayView firstKey = first < end ? m_contents.log.key(first) : QByteArrayView();
     for (VersionNumber number = first; number < end && number - first < maxCheckedVersions; ++number) {
         const StoredVersion version = m_contents.log.at(number);
         if (!anyWrite([&](const RequestWrites::Write &write) { return mayHaveWritten(write, version); }))
             return false;
     }
     const auto leftNoTrace = [&](const RequestWrites::Write &write) {
-        if (write.isNested || write.isRange())
+        if (write.isNested || write.isRange() || firstKey == QByteArrayView(write.step->key))
             return false;
         const State after = stateOf(write.step->key, RevisionBounds::exactly(revision));
         const bool isWritten = after.version && after.version->modRevision == revision;
@@ -192,6 +203,8 @@ bool DatabaseHistory::mayHaveMade(const RequestWrites &row, qint64 revision) con
 
 bool DatabaseHistory::wouldWrite(const RequestWrites &row, Branch branch, const RevisionBounds &before) const
 {
+    if (row.writes.size() == 1 && !row.writes.front().isDelete())
+        return row.writes.front().branch == branch && !row.writes.front().isNested;
     // The keys that the next revision has deleted were there to be deleted.
     const auto [first, end] = before.isExact() && hasAllOf(before.low + 1)
                                   ? versionsOf(before.low + 1)

@@ -13,7 +13,7 @@ namespace etcdscope {
 struct SnapshotContents;
 
 /// What a database proves about its past. Above its compaction an intact database has every version. Below
-/// it, and after damage, the versions that it has are true, but a missing one proves nothing.
+/// it, and after damage, the versions that it has are true, but a missing one proves nothing. For one thread.
 class DatabaseHistory final
 {
 public:
@@ -61,6 +61,7 @@ private:
     const qint64 m_compacted;
     const qint64 m_newest;
     bool m_isIntact = true;
+    mutable VersionNumber m_lastFound = 0; // revisions are mostly asked for in a row
     bool m_isGarbled = false;
 };
 

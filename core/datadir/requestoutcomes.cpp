@@ -6,6 +6,7 @@
 #include "core/snapshot/snapshotcontents.h"
 
 #include <QHashFunctions>
+#include <QVersionNumber>
 #include <QtEndian>
 
 #include <algorithm>
@@ -157,6 +158,10 @@ private:
             hasNoAlarm = hasNoAlarm && !isObscure && missing <= 0 && one.request.name != "alarm-deactivate";
             RequestOutcomes::Row &stored = rowAt(row);
             stored.neverWrites = !isObscure && one.writes.empty() && !one.isRevoke() && !one.isTransaction();
+            stored.namesWrites = !one.writes.empty();
+            stored.isTransaction = one.isTransaction();
+            stored.writesOnFailure =
+                std::ranges::count(one.writes, Branch::Failure, &RequestWrites::Write::branch) > 0;
             if (isObscure || missing > 0 || one.request.name == "auth-enable")
                 m_authMayBeOnFrom = row;
             if (isObscure || missing > 0 || one.request.name == "alarm-activate")
@@ -244,6 +249,10 @@ private:
                 continue;
             stored.isPermitted = stored.isPermitted || (m_outcomes.m_beginsEmpty && row < m_authMayBeOnFrom);
             stored.hasNoAlarm = stored.hasNoAlarm || (m_outcomes.m_beginsEmpty && row < m_alarmMayBeOnFrom);
+            if (row + 1 < m_log.size() && m_outcomes.boundsBefore(row + 1).isExact()) {
+                now = {}; // this row cannot narrow them
+                continue;
+            }
             const RequestWrites one(m_log, m_reader, row);
             now = {now.low + mustWrite(row, one, RevisionBounds::exactly(now.low)),
                    now.high +
@@ -267,6 +276,16 @@ private:
                 rowAt(row).effect = quint8(Effect::NoChange);
                 if (!narrow(row, now))
                     return false;
+                continue;
+            }
+            // Most rows are settled by now, and need not be read again.
+            if (const RevisionBounds before = m_outcomes.boundsBefore(row);
+                before.isExact() && now.isExact() && now.low == before.low + 1 &&
+                !rowAt(row).writesOnFailure && !entry.mayBeOverwritten) {
+                rowAt(row).effect = quint8(Effect::Changed);
+                rowAt(row).branch = quint8(rowAt(row).isTransaction ? Branch::Success : Branch::Unknown);
+                m_outcomes.m_numbered.push_back(quint32(row));
+                now = before;
                 continue;
             }
             const RequestWrites one(m_log, m_reader, row);
@@ -327,6 +346,11 @@ private:
     /// The rows that the database has not applied.
     void takeOthers()
     {
+        // etcd 3.4 stores its index only with keys. Up to the next change of a key, the database may already
+        // have what an entry did to leases or users. A second try is refused then, although the first was
+        // not.
+        bool mayBeRepeated =
+            QVersionNumber::fromString(QLatin1String(m_files.version)) < QVersionNumber(3, 5);
         RevisionBounds now = boundsAtEnd();
         for (qsizetype row = 0; row < m_log.size() && !m_isCancelled; ++row) {
             const RaftLog::Entry entry = m_log.at(row);
@@ -341,7 +365,10 @@ private:
                     m_outcomes.setBoundsBefore(row, {.low = now.low});
                 continue;
             }
-            rowAt(row).effect = quint8(outcome->effect);
+            mayBeRepeated = mayBeRepeated && outcome->effect != Effect::Changed;
+            const bool isSecondTry =
+                mayBeRepeated && outcome->effect == Effect::Refused && !rowAt(row).namesWrites;
+            rowAt(row).effect = quint8(isSecondTry ? Effect::NoChange : outcome->effect);
             rowAt(row).branch = quint8(outcome->branch);
             m_outcomes.setBoundsBefore(
                 row, outcome->revision > 0 ? RevisionBounds::exactly(outcome->revision - 1) : now);

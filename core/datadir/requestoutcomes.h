@@ -48,6 +48,9 @@ private:
         bool isPermitted : 1 = false;
         bool hasNoAlarm : 1 = false;
         bool neverWrites : 1 = false;
+        bool namesWrites : 1 = false;
+        bool isTransaction : 1 = false;
+        bool writesOnFailure : 1 = false;
     };
 
     void setBoundsBefore(qsizetype row, const RevisionBounds &bounds);

@@ -20,19 +20,22 @@ inline void newerServers()
 }
 
 /// What one member of this etcd version wrote, from the shared data sets. It is unpacked into a temporary
-/// folder, without the write-ahead log.
+/// folder. The write-ahead log takes 64 MB, so it is left out unless it is asked for.
 class ServerFiles final
 {
 public:
-    explicit ServerFiles(const QString &version)
+    enum class Log { LeftOut, Unpacked };
+
+    explicit ServerFiles(const QString &version, Log log = Log::LeftOut)
         : m_name(QStringLiteral("etcd-") + version)
     {
         const QString archive = sharedPath(QStringLiteral("servers/%1.tar.xz").arg(m_name));
         m_isAvailable = !archive.isEmpty() && !QStandardPaths::findExecutable(QStringLiteral("xz")).isEmpty();
+        QStringList arguments{QStringLiteral("-xJf"), archive, QStringLiteral("-C"), m_folder.path()};
+        if (log == Log::LeftOut)
+            arguments += QStringLiteral("--exclude=*.wal");
         if (m_isAvailable)
-            QProcess::execute(QStringLiteral("tar"),
-                              {QStringLiteral("-xJf"), archive, QStringLiteral("--exclude=*.wal"),
-                               QStringLiteral("-C"), m_folder.path()});
+            QProcess::execute(QStringLiteral("tar"), arguments);
     }
 
     /// False without the data sets, or without xz.

@@ -3,7 +3,7 @@
 #include "core/session/session.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/realmember.h"
-#include "tests/support/shareddata.h"
+#include "tests/support/serverfiles.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/window/sessionview.h"
@@ -80,10 +80,10 @@ private slots:
 
     void aDeletedKeyIsFoundByItsName()
     {
-        const QString archive = sharedPath(u"servers/etcd-3.7.1.tar.xz"_s);
-        if (archive.isEmpty())
-            QSKIP("the shared data sets are not here");
-        open(archive);
+        const ServerFiles server(u"3.7.1"_s, ServerFiles::Log::Unpacked);
+        if (!server.isAvailable())
+            QSKIP(noSharedData);
+        open(server.path(u"data"_s));
         QVERIFY(!QTest::currentTestFailed() && view()->showWorkspace("keys"));
         QTest::keyClicks(part("keyFilter"), u"/app/db/url"_s);
         QTest::keyClick(part("keyFilter"), Qt::Key_Return);

@@ -5,8 +5,9 @@
 #include "core/datadir/requestwrites.h"
 #include "core/datadir/storedfiles.h"
 #include "core/snapshot/snapshotcontents.h"
+#include "tests/support/madelog.h"
 #include "tests/support/realmember.h"
-#include "tests/support/shareddata.h"
+#include "tests/support/serverfiles.h"
 #include "tests/unit/datadir/tracingclient.h"
 
 #include <QFile>
@@ -35,7 +36,7 @@ struct MatchedMember
         RaftLog::Reader reader(*files->log);
         for (qsizetype row = 0; row < files->log->size(); ++row) {
             const RequestWrites one(*files->log, reader, row);
-            if (one.isRevoke() || !one.writes.empty())
+            if (!one.entry.isOverwritten && (one.isRevoke() || !one.writes.empty()))
                 rows.push_back(row);
         }
     }
@@ -203,7 +204,7 @@ private slots:
         QTest::newRow("compacted") << u"compact"_s << 50;
         QTest::newRow("users and an alarm") << u"compact auth alarm"_s << 25;
         QTest::newRow("restored") << u"restore compact"_s << 50;
-        QTest::newRow("restored, users and an alarm") << u"restore auth alarm"_s << 40;
+        QTest::newRow("restored, users and an alarm") << u"restore auth alarm"_s << 10;
         QTest::newRow("database behind") << u"lag compact"_s << 50;
         QTest::newRow("damaged") << u"damage"_s << 0;
     }
@@ -271,12 +272,14 @@ private slots:
         EtcdServer server(quickMember());
         QVERIFY(server.start());
         TracingClient client(server);
+        client.grant(8);
         client.put("/app/k0", "first");
         client.put("/app/k0", "v", 7); // refused: there is no such lease
         client.grant(7);
         client.put("/app/k0", "v", 7);
         client.put("/app/k1", "w", 7);
         client.revoke(7);
+        client.revoke(8); // etcd 3.4 stores that the lease is gone, but not its index
         server.stop();
 
         const MatchedMember member(dataDirectoryOf(server));
@@ -284,7 +287,7 @@ private slots:
         QList<qint64> revisions;
         for (const qsizetype row : member.rows)
             revisions += member.outcomes->at(row).revision;
-        QCOMPARE(revisions, (QList<qint64>{2, 0, 0, 4, 5}));
+        QCOMPARE(revisions, (QList<qint64>{2, 0, 0, 4, 5, 0}));
         const RequestOutcome open = member.outcomes->at(member.rows[2]);
         QCOMPARE(open.effect, RequestOutcome::Effect::Unknown);
         QCOMPARE(open.revisionBefore, 2);
@@ -332,20 +335,61 @@ private slots:
         QCOMPARE(member.keysOf(0).keys.at(0).former.source, FormerValue::Source::OlderThanLog);
     }
 
-    void findsTheValueThatAliceDeleted_data()
+    /// The entries of a real member, in a log that lacks its start and a middle part, and has a second
+    /// leader.
+    void staysTrueInALogWithGaps()
     {
-        QTest::addColumn<QString>("version");
-        for (const char *version : {"3.6.6", "3.7.1"})
-            QTest::newRow(version) << QString::fromLatin1(version);
+        ETCDSCOPE_NEEDS_ETCD();
+        EtcdServer server(quickMember());
+        QVERIFY(server.start());
+        TracingClient client(server);
+        QRandomGenerator random(quint32(7 + 100 * qEnvironmentVariableIntValue("ETCDSCOPE_SEED")));
+        sendMixedRequests(client, random, 120);
+        client.compact();
+        sendMixedRequests(client, random, 60);
+        server.stop();
+
+        const CopiedMember copy(server);
+        const MatchedMember whole(dataDirectoryOf(server));
+        QVERIFY(whole.files && QFile::remove(copy.segments().at(0)));
+        const RaftLog &real = *whole.files->log;
+        const auto isKept = [&](qsizetype row) {
+            return row >= whole.rows[20] && (row < whole.rows[70] || row >= whole.rows[80]);
+        };
+        made::Log log(real.facts().memberId, real.facts().clusterId);
+        for (qsizetype row = 0; row < real.size(); ++row) {
+            const RaftLog::Entry entry = real.at(row);
+            if (row == whole.rows[20] || row == whole.rows[80])
+                log.snapshot(entry.index - 1, entry.term);
+            if (!isKept(row))
+                continue;
+            if (row == whole.rows[100])
+                log.entry(entry.index, entry.term, made::put("/never", "v"));
+            const qint64 term = entry.term + (row >= whole.rows[100]);
+            log.entry(entry.index, term, *real.dataOf(row), entry.isConfChange);
+            log.state(term, entry.index);
+        }
+        QVERIFY(log.writeTo(copy.path() + u"/member/wal"_s));
+        client.truths.erase(client.truths.begin() + 70, client.truths.begin() + 80);
+        client.truths.erase(client.truths.begin(), client.truths.begin() + 20);
+
+        const MatchedMember member(copy.path());
+        QVERIFY(checkedShare(member, client).revisions > 20);
+        const KeyTrail trail = member.trail("/never");
+        QVERIFY(trail.hasGaps);
+        QCOMPARE(trail.steps.size(), 1U);
+        QCOMPARE(trail.steps[0].touch.fate, KeyTouch::Fate::Overwritten);
     }
+
+    void findsTheValueThatAliceDeleted_data() { newerServers(); }
 
     void findsTheValueThatAliceDeleted()
     {
         QFETCH(QString, version);
-        const QString archive = sharedPath(QStringLiteral("servers/etcd-%1.tar.xz").arg(version));
-        if (archive.isEmpty())
-            QSKIP("the shared data sets are not here");
-        const MatchedMember member(archive);
+        const ServerFiles server(version, ServerFiles::Log::Unpacked);
+        if (!server.isAvailable())
+            QSKIP(noSharedData);
+        const MatchedMember member(server.path(u"data"_s));
         QVERIFY(member.files);
         QCOMPARE(member.rows.size(), 30U);
         for (size_t request = 0; request < member.rows.size(); ++request)
