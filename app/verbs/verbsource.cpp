@@ -142,6 +142,9 @@ QStringList VerbSource::recoveryNotes() const
     if (facts.choice.apply != Apply::All && all.revision > agreed.revision)
         notes += tr("%Ln more request(s) may have been agreed. To apply them too, use --apply all.", nullptr,
                     int(all.requests - agreed.requests));
+    if (const LogReplay::Reach &wanted = facts.choice.apply == Apply::All ? all : agreed; wanted.isCutShort)
+        notes += tr("Requests after entry %1 of the log cannot be applied, so newer changes may be missing.")
+                     .arg(formatNumber(wanted.lastIndex));
     if (const MemberFaultText verdict = MemberFilesText::verdict(*member);
         verdict.severity != ClusterFinding::Severity::Note)
         notes += verdict.headline;

@@ -123,7 +123,8 @@ private:
 
     JsonRecord m_record{m_json,
                         {"key", "value", "keyBase64", "valueBase64", "directory", "lease", "ttl", "format",
-                         "version", "api", "cluster", "revision", "prefix", "prefixBase64", "keys", "name"}};
+                         "version", "api", "cluster", "revision", "prefix", "prefixBase64", "keys", "name",
+                         "salvaged"}};
     bool m_isAtStart = true;
     bool m_hasHead = false;
 };

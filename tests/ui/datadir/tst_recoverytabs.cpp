@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/objects/objectcheck.h"
 #include "core/session/session.h"
 #include "core/transfer/folderexport.h"
 #include "tests/support/etcdserver.h"
@@ -130,13 +131,24 @@ private slots:
     void initTestCase()
     {
         QVERIFY(m_server.start());
+        const auto putNamespace = [this](const QByteArray &name) {
+            m_server.etcdctl(
+                {"put", "/registry/namespaces/" + name,
+                 R"({"apiVersion":"v1","kind":"Namespace","metadata":{"name":"NAME"}})"_ba.replace("NAME",
+                                                                                                   name)});
+        };
+        putNamespace("shop");
         for (const QByteArray &group : QByteArrayList{"old", "mid", "new"}) {
             QByteArray steps = "\n";
             for (int i = 10; i < 70; ++i)
                 steps += "put /" + group + '/' + QByteArray::number(i) + ' ' + group.repeated(100) + '\n';
             m_server.etcdctl({"txn"}, steps + "\n\n");
         }
-        m_server.etcdctl({"role", "add", "commits-the-database"});
+        putNamespace("other");
+        m_server.etcdctl(
+            {"put", "/registry/configmaps/shop/a",
+             R"({"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a","namespace":"shop"}})"});
+        m_server.etcdctl({"defrag"}); // commits the database
         m_server.etcdctl({"put", "/only-in-the-log", "1"});
         m_name = u"%1 (data directory)"_s.arg(
             QString::fromUtf8(m_server.etcdctl({"member", "list"}).split(',').value(2).trimmed()));
@@ -164,7 +176,7 @@ private slots:
              QStringList{m_member->path(), m_member->path() + u"/member"_s, archive,
                          m_member->path() + u"/member/snap"_s, m_member->segments()[0]}) {
             start({path});
-            ETCDSCOPE_SOON(isLoaded(m_name) && view()->summary().state == u"data directory at r 4");
+            ETCDSCOPE_SOON(isLoaded(m_name) && view()->summary().state == u"data directory at r 7");
         }
         QVERIFY(view()->summary().files.contains(u"written by etcd 3."));
         QVERIFY(!view()->summary().alert && view()->currentWorkspace() == "keys" &&
@@ -210,7 +222,7 @@ private slots:
         const CopiedMember copy(m_member->path());
         QVERIFY(damage(copy.databasePath()));
         start({copy.path()});
-        ETCDSCOPE_SOON(isLoaded(m_name) && view()->summary().keys.endsWith(u" certain keys"));
+        ETCDSCOPE_SOON(isLoaded(m_name) && view()->summary().keys.contains(u" certain key"));
         QCOMPARE(view()->currentWorkspace(), "cluster");
         QCOMPARE(view()->summary().alert.word, u"Damaged"_s);
         QVERIFY(view()->showWorkspace("usage") && click("status.alert"));
@@ -232,7 +244,7 @@ private slots:
 
         QVERIFY(click("session.otherKeys"));
         ETCDSCOPE_SOON(isLoaded(u"hurt.db (uncertain keys)"_s) &&
-                       view()->summary().keys.endsWith(u" uncertain keys"));
+                       view()->summary().keys.contains(u" uncertain key"));
         QVERIFY(has("/old/42") && !has("/new/42") && click("session.otherKeys"));
         QCOMPARE(view()->name(), u"hurt.db"_s);
         QVERIFY(click("session.otherKeys") && click("session.unusedPages"));
@@ -294,6 +306,18 @@ private slots:
         transfer({.kind = TransferRequest::Kind::CopyHere, .keys = salvaged});
         QVERIFY(click("copyPreview"));
         ETCDSCOPE_SOON(part("copyWarning") && shows("This is incomplete"));
+    }
+
+    void aLostNamespaceIsNotCalledGone()
+    {
+        start({m_hurt});
+        ETCDSCOPE_SOON(isLoaded(u"hurt.db"_s));
+        QVERIFY(has("/registry/configmaps/shop/a") && !has("/registry/namespaces/shop"));
+        const ObjectCheck check(keys(), {.prefixes = {"/registry/"}});
+        QTRY_COMPARE(check.state(), Job::State::Finished);
+        QCOMPARE(check.report().checked, 2);
+        QCOMPARE(check.report().findingCount(), 0);
+        QVERIFY(!check.report().isComplete);
     }
 
     void nothingIsSavedIntoTheDataDirectory()
