@@ -61,7 +61,7 @@ RestoreCommandsView::RestoreCommandsView(QWidget *parent)
     QLabel *const label = plainLabel(tr("Installation:"), this);
     label->setBuddy(m_installation);
     m_steps->setObjectName(u"restoreSteps"_s);
-    m_steps->setAccessibleName(tr("Steps"));
+    m_steps->setFocusPolicy(Qt::NoFocus); // it scrolls to the step that has the focus
     m_steps->setWidgetResizable(true);
     m_steps->setFrameShape(QFrame::NoFrame);
 
@@ -126,7 +126,7 @@ void RestoreCommandsView::showSteps()
     m_steps->setWidget(page);
     page->setAutoFillBackground(false);
     // New widgets are the last of their window for the Tab key.
-    QWidget *before = m_steps;
+    QWidget *before = m_installation;
     for (QWidget *const part : page->findChildren<QWidget *>(Qt::FindDirectChildrenOnly)) {
         if (part->focusPolicy() & Qt::TabFocus)
             setTabOrder(std::exchange(before, part), part);

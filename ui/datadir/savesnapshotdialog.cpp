@@ -72,6 +72,7 @@ SaveSnapshotDialog::SaveSnapshotDialog(const SnapshotInfo &source, QWidget *pare
     layout->addStretch();
     layout->addWidget(buttons);
     showWarning();
+    m_save->setFocus();
     constexpr int usualWidth = 680;
     resize(usualWidth, layout->totalHeightForWidth(usualWidth) + 3 * fontMetrics().height());
 }

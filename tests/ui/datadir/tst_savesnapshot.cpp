@@ -63,6 +63,9 @@ class SaveSnapshotTest final : public QObject
 
     static void audit(QDialog &dialog, const QString &view)
     {
+        QCoreApplication::processEvents();
+        dialog.activateWindow();
+        QTRY_COMPARE(QApplication::activeWindow(), &dialog);
         ViewAudit audit;
         audit.examine(dialog, view);
         QCOMPARE(audit.findings().join(u'\n'), QString());

@@ -73,6 +73,15 @@ class SnapshotWriterTest final : public QObject
         return status.waitForFinished() && status.exitCode() == 0;
     }
 
+    /// The check that the server is ready has to sign in.
+    static bool restoreAsRoot(EtcdServer &server, const QString &path)
+    {
+        qputenv("ETCDCTL_USER", asRoot.split('=').last());
+        const bool isRestored = server.restoreFrom(path);
+        qunsetenv("ETCDCTL_USER");
+        return isRestored;
+    }
+
     QTemporaryDir m_out;
 
 private Q_SLOTS:
@@ -103,7 +112,7 @@ private Q_SLOTS:
         QVERIFY(!(QFile::permissions(path) & (QFile::ReadGroup | QFile::ReadOther)));
         QVERIFY(passesCheck(path));
 
-        QVERIFY(server.restoreFrom(path));
+        QVERIFY(restoreAsRoot(server, path));
         QVERIFY(listing(server, {asRoot})[u"kvs"] == now[u"kvs"]);
         QCOMPARE(revisionOf(listing(server, {asRoot})), revisionOf(now));
         QVERIFY(listing(server, {asRoot, "--rev=20"})[u"kvs"] == past[u"kvs"]);
@@ -117,9 +126,10 @@ private Q_SLOTS:
         // Removing nearly all makes bbolt join and free every kind of page that was written.
         server.etcdctl({asRoot, "del", "/app/", "--prefix"});
         server.etcdctl({asRoot, "compact", "--physical", QByteArray::number(revisionOf(now) + 2)});
+        server.etcdctl({asRoot, "auth", "disable"});
         server.stop();
-        QVERIFY(server.restart());
-        QCOMPARE(listing(server, {asRoot})[u"count"].toInt(), 1);
+        QVERIFY(passesCheck(server.databasePath()) && server.restart());
+        QCOMPARE(listing(server)[u"count"].toInt(), 1);
     }
 
     void revisionSurvivesWhenItsChangeIsCompacted()
@@ -171,7 +181,7 @@ private Q_SLOTS:
         QCOMPARE(written.isAuthenticationTurnedOff, written.usersWithoutPassword.contains("root"));
         QFile file(path);
         QVERIFY(file.open(QIODevice::ReadOnly) && !file.readAll().contains("-secret"));
-        QVERIFY(server.restoreFrom(path));
+        QVERIFY(written.hasAuthentication ? restoreAsRoot(server, path) : server.restoreFrom(path));
         QCOMPARE(
             listing(server, written.hasAuthentication ? QByteArrayList{asRoot} : QByteArrayList{})[u"count"]
                 .toInt(),
