@@ -40,6 +40,13 @@ QByteArray walColumns(const std::array<QString, 8> &cells)
     return QString(line + cells.back() + u'\n').toUtf8();
 }
 
+/// If another leader has overwritten the entry, its revision went to another request.
+bool hasAgreedRevision(const WalRow &row)
+{
+    return row.outcome.revision > 0 &&
+           (row.status == RequestStatus::Applied || row.status == RequestStatus::Agreed);
+}
+
 QString walStatusText(const WalRow &row)
 {
     const bool isRefused = row.outcome.effect == RequestOutcome::Effect::Refused;
@@ -181,9 +188,9 @@ QByteArray walTableLine(const WalRow &row)
     using enum RequestOutcome::Effect;
     const bool mayHaveOne = row.status != RequestStatus::Overwritten &&
                             (row.outcome.effect == Changed || row.outcome.effect == Unknown);
-    const QString revision = row.outcome.revision > 0 ? QString::number(row.outcome.revision)
-                             : mayHaveOne             ? u"?"_s
-                                                      : u"-"_s;
+    const QString revision = hasAgreedRevision(row) ? QString::number(row.outcome.revision)
+                             : mayHaveOne           ? u"?"_s
+                                                    : u"-"_s;
     return walColumns({QString::number(row.entry.index), QString::number(row.entry.term), revision,
                        walStatusText(row), row.request.user.isEmpty() ? u"-"_s : printable(row.request.user),
                        requestKindText(row.request), QString::number(row.request.size),
@@ -206,7 +213,7 @@ QByteArray walJsonLine(const WalRow &row)
                    std::array{"unknown", "changed", "unchanged", "refused"}[size_t(row.outcome.effect)]);
         if (row.request.kind == LoggedRequest::Kind::Txn)
             json.bytes("branch", std::array{"unknown", "success", "failure"}[size_t(row.outcome.branch)]);
-        if (row.outcome.revision > 0)
+        if (hasAgreedRevision(row))
             json.number("revision", row.outcome.revision);
     }
     text.append("}\n");
