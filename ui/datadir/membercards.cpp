@@ -7,6 +7,7 @@
 #include "ui/datadirtext/membertext.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/menubutton.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/opentabs.h"
@@ -100,6 +101,7 @@ MemberCards::MemberCards(std::shared_ptr<const MemberFiles> files, QAction *save
     m_buttons->addWidget(apply, 0, Qt::AlignHCenter);
     saved->parts().addSpacing(8);
     saved->parts().addLayout(m_buttons);
+    orderTabsByLayout(*saved);
     setNarrow(false);
 }
 

@@ -73,7 +73,7 @@ private:
 } // namespace
 
 RequestTable::RequestTable(RequestModel &model, QWidget *parent)
-    : RowTable(model, {9, 7, 11, 11, 15, 0, 8}, parent)
+    : RowTable(model, {8, 6, 10, 11, 14, 0, 7}, parent)
     , m_model(model)
 {
     setObjectName(QStringLiteral("requestTable"));

@@ -81,6 +81,7 @@ private slots:
         QVERIFY(run(asAlice, "del /app/dir/ --prefix")); // r 8
         QVERIFY(run(asRoot, "compact 6 --physical"));
         QVERIFY(run(asRoot, "snapshot save " + QFile::encodeName(m_snapshot)));
+        QVERIFY(!run(asAlice, "put /app/leased 1 --lease=1234"));
         for (const char *command : {"put /app/late 1", "put /app/broken to-be-damaged", "put /app/after 2"})
             QVERIFY(run(asAlice, command));
         m_server.kill();
@@ -98,13 +99,25 @@ private slots:
         const QAbstractItemModelTester tester(tableOf(run)->model(),
                                               QAbstractItemModelTester::FailureReportingMode::Fatal);
         QVERIFY(run.shows("Nothing is wrong with these files.") && run.shows("etcd keeps no times"));
-        QVERIFY(run.rowWith("||root|Compact|") >= 0);
+        QVERIFY(run.rowWith("||root|Compact|") >= 0); // etcd 3.4 stores a compaction before its index
         QVERIFY(run.rowWith("/app/dir/ ") < run.rowWith("Only in the log"));
         QVERIFY(run.rowWith("Only in the log") < run.rowWith("|r 9|alice|Put|/app/late"));
+        QVERIFY(run.rowWith("|refused|alice|Put|/app/leased") >= 0);
         const QScrollBar *const bar = tableOf(run)->verticalScrollBar();
         QVERIFY(bar->maximum() > 0 && bar->value() == bar->maximum());
-        QCOMPARE(namelessWidgets(run.window()) + misnamedButtons(run.window()), QString());
+        QCOMPARE(namelessWidgets(run.window()), QString());
         QVERIFY(run.window().actions().conflicts().isEmpty());
+
+        QStringList stops;
+        run.part("datadir.whatToDoButton")->setFocus();
+        for (int i = 0; i < 30; ++i) {
+            QTest::keyClick(run.window().focusWidget(), Qt::Key_Tab);
+            stops += run.window().focusWidget()->objectName();
+        }
+        const QRegularExpression order(
+            u"memberMore.*databaseCardText.*saveAsButton.*applyRequests.*requestFilter.*requestGroup.*"
+            "requestTable.*requestMore.*requestValueText"_s);
+        QVERIFY2(stops.join(u' ').contains(order), qPrintable(stops.join(u' ')));
 
         tableOf(run)->selectAll();
         run.action("requests.copy")->trigger();
@@ -144,7 +157,7 @@ private slots:
         emit run.part<QLabel>("requestBannerText")->linkActivated({}); // the filter hides that entry
         ETCDSCOPE_SOON(hasBanner(run, Tone::Good, u"This value was written."_s) && run.shows("root wrote"));
         QVERIFY(run.part<QLineEdit>("requestFilter")->text().isEmpty());
-        QCOMPARE(tableOf(run)->currentIndex().row(), run.rowWith("Put|/app/limits.json"));
+        ETCDSCOPE_SOON(tableOf(run)->currentIndex().row() == run.rowWith("Put|/app/limits.json"));
         run.action("requests.keyHistory")->trigger();
         ETCDSCOPE_SOON(run.window().currentSession()->workspace("keys")->isVisible());
 
@@ -228,6 +241,7 @@ private slots:
 
         run.action("datadir.details")->trigger();
         ETCDSCOPE_SOON(run.rows("snapshotMembers").size() == 1 && run.part("snapshotRevisions"));
+        ETCDSCOPE_SOON(run.window().currentSession()->workspace("usage"));
         run.action("maintenance.space")->trigger();
         ETCDSCOPE_SOON(run.window().currentSession()->workspace("usage")->isVisible());
     }

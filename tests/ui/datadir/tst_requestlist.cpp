@@ -106,6 +106,10 @@ private slots:
         }
         report("scrolling");
         run.part<QLineEdit>("requestFilter")->setText(u"eve"_s);
+        QTest::keyClick(run.part("requestFilter"), Qt::Key_Return);
+        QTest::keyClick(table, Qt::Key_Escape);
+        QVERIFY(run.shows("The search was stopped") && table->model()->rowCount() > count);
+        QTest::keyClick(run.part("requestFilter"), Qt::Key_Return);
         QVERIFY(QTest::qWaitFor([&] { return table->model()->rowCount() < 10; }, 120'000));
         ETCDSCOPE_SOON(run.rows("requestTable").filter(u"|eve|Put|/rare|"_s).size() == 2);
         report("searching");
