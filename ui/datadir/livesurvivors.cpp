@@ -73,7 +73,7 @@ QString LiveSurvivors::note() const
                              .arg(shortName(one.member.name.toUtf8()), formatNumber(one.status->raftIndex));
         }
     }
-    if (state.hasLogin || state.isEndpointRefusing) {
+    if (!hasLeader() && (state.hasLogin || state.isEndpointRefusing)) {
         sentences += tr("Members tell their status and keys without a quorum, but nobody can sign in. If a "
                         "member is missing here, add its data directory.");
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/datadir/quorumguide.h"
 
+#include "core/session/session.h"
 #include "ui/datadir/restorecommandsview.h"
 #include "ui/datadir/survivorspage.h"
 #include "ui/datadir/survivortext.h"
@@ -39,7 +40,7 @@ QuorumGuide::QuorumGuide(Session &session, QWidget *parent)
     , m_next(new QPushButton(this))
 {
     setObjectName(u"quorumGuide"_s);
-    setWindowTitle(tr("Recover from Lost Quorum"));
+    setWindowTitle(tr("Recover from Lost Quorum: %1").arg(session.name()));
     m_hasLeader->setObjectName(u"quorumHasLeader"_s);
     m_hasLeader->setClosable(false);
     auto *const scroller = new QScrollArea(this);

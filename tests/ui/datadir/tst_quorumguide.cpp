@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/datadir/snapshotopening.h"
 #include "tests/ui/window/clusterfixture.h"
+#include "tests/ui/window/viewaudit.h"
 #include "tests/unit/datadir/pastedcommands.h"
 #include "ui/datadir/quorumguide.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/palette.h"
 
 #include <QClipboard>
 #include <QFileDialog>
@@ -47,7 +50,26 @@ class TestQuorumGuide : public QObject, ClusterFixture
         QVERIFY(w->row("survivorsKeys", "/same").isEmpty());
     }
 
+    void audit(const char *view) const
+    {
+        QWidget &guide = *w->part("quorumGuide");
+        guide.activateWindow();
+        QTRY_COMPARE(QApplication::activeWindow(), &guide);
+        QCoreApplication::processEvents(); // the layouts settle
+        ViewAudit audit;
+        audit.examine(guide, QLatin1String(view));
+        if (qEnvironmentVariableIsSet("ETCDSCOPE_REPORTS"))
+            guide.grab().save(
+                u"%1/%2.png"_s.arg(qEnvironmentVariable("ETCDSCOPE_REPORTS"), QLatin1String(view)));
+        QCOMPARE(audit.findings().join(u'\n'), QString());
+    }
+
 private slots:
+    void initTestCase()
+    {
+        QApplication::setStyle(new FlatStyle);
+        usePalette(lightPalette());
+    }
     void cleanup() { w.reset(); }
 
     void theFindingLeadsToCommandsThatBringTheClusterBack()
@@ -62,6 +84,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("findings", "The cluster has no quorum."));
         QVERIFY(w->click("findingStep"));
         QVERIFY(w->says("quorumSafeWay", "That loses nothing.") && !w->part("quorumHasLeader"));
+        audit("quorum-safe-way");
         QVERIFY(w->click("quorumNext"));
         ETCDSCOPE_SOON(w->says("survivorsHeadline", "m2 is the only survivor"));
         QVERIFY(w->says("survivorsDoubts", "possibly newer: m1, m3"));
@@ -89,7 +112,7 @@ private slots:
             const QString title = boxes[i]->accessibleName();
             testing::MemberShell &shell = shells[title.contains(u"m1") ? 0 : title.contains(u"m3") ? 2 : 1];
             if (!commands.contains(u"etcd --name")) {
-                QVERIFY(shell.run(commands, title.contains(u"vote")));
+                QVERIFY(shell.run(commands, title.contains(u"vote") || title.contains(u"Check")));
                 continue;
             }
             shell.start(commands);
@@ -105,10 +128,12 @@ private slots:
             QTRY_COMPARE(testing::keysOfMember(cluster.at(i)), testing::keysAfterFalling);
         QCOMPARE(cluster.at(0).etcdctl({"member", "list"}).count(", false"), 3);
         QVERIFY(shells[1].run(u"test -s \"$DATA_DIR\"/copy-*/member/snap/db"_s));
-        QCOMPARE(boxes[0]->parent(), buttons[0]->parent()); // the steps have stayed meanwhile
+        QCOMPARE(w->part("restoreSteps")->findChildren<QPlainTextEdit *>(), boxes); // they have stayed
 
         QVERIFY(w->choose("restoreInstallation", "k3s"));
         QVERIFY(w->part("restoreSteps")->findChild<QPlainTextEdit *>()->toPlainText().contains(u"stop k3s"));
+        QVERIFY(w->choose("restoreInstallation", "kubeadm"));
+        audit("quorum-commands");
     }
 
     void foldersAndOpenTabsAreCompared()
@@ -137,6 +162,7 @@ private slots:
                 w->says("survivorsDoubts", "a majority"));
         QVERIFY(w->select("survivors", "m1") && w->says("survivorsLoss", "that m3 has: 3. Revisions: 3."));
         verifyLostKeys();
+        audit("quorum-folders");
         QVERIFY(w->click("survivorsRemove"));
         ETCDSCOPE_SOON(w->says("survivorsHeadline", "m3 is the only survivor"));
     }
@@ -169,6 +195,7 @@ private slots:
         ETCDSCOPE_SOON(
             w->says("survivorsHeadline", 'm' + QByteArray::number((leader + 2) % 4 + 1) + " has the newest"));
         QVERIFY(w->select("survivors", "Revisions behind") && w->says("survivorsLoss", "keys are not known"));
+        audit("quorum-running");
         QVERIFY(w->click("survivorsFindKeysLink"));
         verifyLostKeys();
         QVERIFY(!w->says("survivorsLoss", "keys"));

@@ -24,6 +24,7 @@ public:
         // These stand for the member's other flags.
         m_environment.insert(QStringLiteral("ETCD_HEARTBEAT_INTERVAL"), QStringLiteral("50"));
         m_environment.insert(QStringLiteral("ETCD_ELECTION_TIMEOUT"), QStringLiteral("500"));
+        m_environment.insert(QStringLiteral("ETCD_STRICT_RECONFIG_CHECK"), QStringLiteral("false"));
     }
     ~MemberShell() { interrupt(); }
 

@@ -224,7 +224,10 @@ private slots:
                 tools, [](const QString &tool) { return QStandardPaths::findExecutable(tool).isEmpty(); }))
             QSKIP("a tool for this packing is not installed");
         const QTemporaryDir folder;
-        QVERIFY(runWith(tools, u"echo data > './-a [1].db'; "_s + packer, folder));
+        QCOMPARE(
+            QProcess::execute(
+                u"sh"_s, {u"-c"_s, u"cd \"$0\" && echo data > './-a [1].db' && "_s + packer, folder.path()}),
+            0);
         const QString unpack =
             commandsOf({.snapshotPath = u"packed"_s, .packing = packing, .nameInArchive = u"-a [1].db"_s},
                        Installation::Plain, Kind::Unpack);
