@@ -8,7 +8,7 @@ namespace etcdscope {
 
 QString LossText::headline(const DatabaseLoss &loss)
 {
-    if (loss.isEndLost && loss.certainKeys == 0 && loss.uncertainKeys == 0)
+    if (loss.missingBytes == 0 && loss.isEndLost && loss.certainKeys == 0 && loss.uncertainKeys == 0)
         return tr("The database is missing, or none of its keys can be read.");
     if (loss.missingBytes > 0)
         return tr("The database was cut short.");
