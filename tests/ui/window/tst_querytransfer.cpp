@@ -160,7 +160,8 @@ private slots:
     {
         openTransfer();
         putMany();
-        ETCDSCOPE_SOON(keys().index().keyCount() == 3'000); // the watch has sent its values
+        openTransfer(); // a new window, because the watch of the first may still be getting the values
+        ETCDSCOPE_SOON(keys().index().keyCount() == 3'000 && keys().feed().isComplete());
         const qint64 before = relay->bytesToClient();
         request(TransferRequest::Kind::Export, {{u"@key matches \"/(100[02]|3999)$\""_s}});
         QCOMPARE(exportedKeys(), "/many/1000 /many/1002 /many/3999");
