@@ -96,7 +96,7 @@ ListCell RequestModel::revisionCell(const MemberFiles &files, const RequestOutco
     if (!outcomes)
         return {};
     const RequestOutcome outcome = outcomes->at(row);
-    if (RequestPaneText::isRefused(line.kind, outcome))
+    if (outcome.effect == RequestOutcome::Effect::Refused)
         return {.text = tr("refused"), .tone = Tone::Warning};
     if (outcome.revision > 0)
         return {.text = tr("r %1").arg(formatNumber(outcome.revision))};

@@ -54,13 +54,6 @@ bool RequestPaneText::mayChangeKeys(LoggedRequest::Kind kind)
            kind == Kind::Unknown;
 }
 
-/// etcd 3.4 stores a compaction without the index of its entry. Applied again, it fails, although it had
-/// worked.
-bool RequestPaneText::isRefused(LoggedRequest::Kind kind, const RequestOutcome &outcome)
-{
-    return outcome.effect == RequestOutcome::Effect::Refused && kind != LoggedRequest::Kind::Compact;
-}
-
 ListCell RequestPaneText::markCell(const MemberFiles &files, const RequestRows::Mark &mark)
 {
     if (mark.head == RequestStatus::Applied)
@@ -181,7 +174,7 @@ QString RequestPaneText::doubt(const LoggedRequest &request, RequestStatus statu
     QStringList sentences;
     if (status == RequestStatus::NotKnown)
         sentences += tr("It is not known whether the cluster agreed on this request.");
-    if (isRefused(request.kind, outcome))
+    if (outcome.effect == RequestOutcome::Effect::Refused)
         sentences += tr("etcd refuses this request, so it changes nothing.");
     else if (mayChangeKeys(request.kind) && outcome.effect == RequestOutcome::Effect::Unknown)
         sentences += tr("The log has only the request, and etcd may have refused it.");

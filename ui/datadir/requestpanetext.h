@@ -34,7 +34,6 @@ class RequestPaneText final
 
 public:
     [[nodiscard]] static bool mayChangeKeys(LoggedRequest::Kind kind);
-    [[nodiscard]] static bool isRefused(LoggedRequest::Kind kind, const RequestOutcome &outcome);
 
     /// A head or a fault, as its row shows it.
     [[nodiscard]] static ListCell markCell(const MemberFiles &files, const RequestRows::Mark &mark);
