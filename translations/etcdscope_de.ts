@@ -786,10 +786,6 @@
         <translation>Startet ein lokales etcd mit Beispieldaten. Beim Schließen des Fensters wird es gelöscht.</translation>
     </message>
     <message>
-        <source>Opens this snapshot, or the db file of a stopped member, without a server.</source>
-        <translation>Öffnet diesen Snapshot oder die db-Datei eines gestoppten Members, ohne Server.</translation>
-    </message>
-    <message>
         <source>Theme: system, light or dark.</source>
         <translation>Design: system, light oder dark.</translation>
     </message>
@@ -975,6 +971,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>A snapshot, a data directory, a file or folder of keys, a recording, a file of connections, or logs of etcd.</source>
         <translation>Ein Snapshot, ein Datenverzeichnis, eine Datei oder ein Ordner mit Schlüsseln, eine Aufzeichnung, eine Datei mit Verbindungen oder Logs von etcd.</translation>
+    </message>
+    <message>
+        <source>Opens this snapshot or data directory without a server.</source>
+        <translation>Öffnet diesen Snapshot oder dieses Datenverzeichnis ohne Server.</translation>
     </message>
 </context>
 <context>
@@ -2897,6 +2897,297 @@ Hilfe: &apos;%1 --help&apos;
     </message>
 </context>
 <context>
+    <name>FaultWording</name>
+    <message>
+        <source>etcd stops with “%1”.</source>
+        <translation>etcd bricht mit „%1“ ab.</translation>
+    </message>
+    <message>
+        <source>The write-ahead log of %1 cannot be read.</source>
+        <translation>Das Write-Ahead-Log von %1 ist nicht lesbar.</translation>
+    </message>
+    <message>
+        <source>The database of %1 cannot be read.</source>
+        <translation>Die Datenbank von %1 ist nicht lesbar.</translation>
+    </message>
+    <message>
+        <source>Old database</source>
+        <translation>Alte Datenbank</translation>
+    </message>
+    <message>
+        <source>%1 does not start because its database is behind its log.</source>
+        <translation>%1 startet nicht, weil seine Datenbank hinter seinem Log zurückliegt.</translation>
+    </message>
+    <message>
+        <source>The database ends at entry %1, but etcd needs one that has reached its last snapshot. That happens when a file is put back from a backup, or a disk loses writes.</source>
+        <translation>Die Datenbank endet bei Eintrag %1, aber etcd braucht eine, die seinen letzten Snapshot erreicht hat. Das passiert, wenn eine Datei aus einem Backup zurückgelegt wird oder eine Platte Geschriebenes verliert.</translation>
+    </message>
+    <message>
+        <source>Short log</source>
+        <translation>Kurzes Log</translation>
+    </message>
+    <message>
+        <source>%1 may not start because its log ends before its database.</source>
+        <translation>%1 startet möglicherweise nicht, weil sein Log vor seiner Datenbank endet.</translation>
+    </message>
+    <message>
+        <source>The database has applied entry %1, but the log ends at %2. With a leader, etcd may stop with “tocommit is out of range”. Alone, it skips new requests.</source>
+        <translation>Die Datenbank hat Eintrag %1 angewendet, aber das Log endet bei %2. Mit einem Leader kann etcd mit „tocommit is out of range“ abbrechen. Allein überspringt es neue Anfragen.</translation>
+    </message>
+    <message>
+        <source>Removed</source>
+        <translation>Entfernt</translation>
+    </message>
+    <message>
+        <source>%1 does not start because it was removed from its cluster.</source>
+        <translation>%1 startet nicht, weil er aus seinem Cluster entfernt wurde.</translation>
+    </message>
+    <message>
+        <source>To bring it back, move its data directory away, and add it as a new member.</source>
+        <translation>Um ihn zurückzuholen, verschieben Sie sein Datenverzeichnis und fügen Sie ihn als neuen Member hinzu.</translation>
+    </message>
+    <message>
+        <source>Damaged archive</source>
+        <translation>Archiv beschädigt</translation>
+    </message>
+    <message>
+        <source>The archive with the files of %1 is damaged or incomplete.</source>
+        <translation>Das Archiv mit den Dateien von %1 ist beschädigt oder unvollständig.</translation>
+    </message>
+    <message>
+        <source>What could be unpacked is shown. It does not tell whether the member starts.</source>
+        <translation>Gezeigt wird, was sich entpacken ließ. Ob der Member startet, geht daraus nicht hervor.</translation>
+    </message>
+    <message>
+        <source>Copy the archive again, or make a new one.</source>
+        <translation>Kopieren Sie das Archiv erneut oder erstellen Sie ein neues.</translation>
+    </message>
+    <message>
+        <source>This is the only voter. Restore it from a backup, or from a snapshot that you save from these files.</source>
+        <translation>Dies ist der einzige Voter. Stellen Sie ihn aus einem Backup wieder her oder aus einem Snapshot, den Sie aus diesen Dateien speichern.</translation>
+    </message>
+    <message>
+        <source>While the other members have a quorum, remove this member, move its data directory away, and add the member again. It gets all data from the leader.</source>
+        <translation>Solange die anderen Member ein Quorum haben, entfernen Sie diesen Member, verschieben Sie sein Datenverzeichnis und fügen Sie ihn wieder hinzu. Er erhält alle Daten vom Leader.</translation>
+    </message>
+    <message>
+        <source>Without a quorum, restore the cluster from the newest data: another member, a backup, or a snapshot that you save from these files.</source>
+        <translation>Ohne Quorum stellen Sie den Cluster aus den neuesten Daten wieder her: aus einem anderen Member, einem Backup oder einem Snapshot, den Sie aus diesen Dateien speichern.</translation>
+    </message>
+    <message>
+        <source>Keep a copy of the data directory before you start etcd on it again. etcd changes the files even when it fails.</source>
+        <translation>Bewahren Sie eine Kopie des Datenverzeichnisses auf, bevor Sie etcd wieder darauf starten. etcd ändert die Dateien auch, wenn es scheitert.</translation>
+    </message>
+    <message>
+        <source>The fault is in %1 at byte %2, after entry %3.</source>
+        <translation>Der Fehler liegt in %1 bei Byte %2, nach Eintrag %3.</translation>
+    </message>
+    <message>
+        <source>Torn record</source>
+        <translation>Abgerissener Datensatz</translation>
+    </message>
+    <message>
+        <source>The last record in the log of %1 is incomplete.</source>
+        <translation>Der letzte Datensatz im Log von %1 ist unvollständig.</translation>
+    </message>
+    <message>
+        <source>That is usual after a power cut. Start the member: etcd drops the record by itself.</source>
+        <translation>Das ist nach einem Stromausfall üblich. Starten Sie den Member: etcd verwirft den Datensatz von selbst.</translation>
+    </message>
+    <message>
+        <source>If it stops with “max entry size limit exceeded”, use the newest patch release of etcd, or replace the member.</source>
+        <translation>Bricht es mit „max entry size limit exceeded“ ab, verwenden Sie das neueste Patch-Release von etcd oder ersetzen Sie den Member.</translation>
+    </message>
+    <message>
+        <source>Incomplete log</source>
+        <translation>Log unvollständig</translation>
+    </message>
+    <message>
+        <source>%1 does not start because a segment of its write-ahead log is missing.</source>
+        <translation>%1 startet nicht, weil ein Segment seines Write-Ahead-Logs fehlt.</translation>
+    </message>
+    <message>
+        <source>%1 may not start because a segment of its write-ahead log is missing.</source>
+        <translation>%1 startet möglicherweise nicht, weil ein Segment seines Write-Ahead-Logs fehlt.</translation>
+    </message>
+    <message>
+        <source>The gap is before %1.</source>
+        <translation>Die Lücke liegt vor %1.</translation>
+    </message>
+    <message>
+        <source>Damaged log</source>
+        <translation>Log beschädigt</translation>
+    </message>
+    <message>
+        <source>%1 does not start because its write-ahead log is damaged.</source>
+        <translation>%1 startet nicht, weil sein Write-Ahead-Log beschädigt ist.</translation>
+    </message>
+    <message>
+        <source>%1 may not start because its write-ahead log is damaged.</source>
+        <translation>%1 startet möglicherweise nicht, weil sein Write-Ahead-Log beschädigt ist.</translation>
+    </message>
+    <message>
+        <source>A checksum is wrong.</source>
+        <translation>Eine Prüfsumme ist falsch.</translation>
+    </message>
+    <message>
+        <source>A segment ends early.</source>
+        <translation>Ein Segment endet vorzeitig.</translation>
+    </message>
+    <message>
+        <source>Entries are missing.</source>
+        <translation>Es fehlen Einträge.</translation>
+    </message>
+    <message>
+        <source>A segment belongs to another member.</source>
+        <translation>Ein Segment gehört zu einem anderen Member.</translation>
+    </message>
+    <message>
+        <source>A record is malformed.</source>
+        <translation>Ein Datensatz ist fehlerhaft.</translation>
+    </message>
+    <message>
+        <source>etcd takes this for the end of the log, and drops all that follows.</source>
+        <translation>etcd hält dies für das Ende des Logs und verwirft alles Folgende.</translation>
+    </message>
+    <message>
+        <source>No log</source>
+        <translation>Kein Log</translation>
+    </message>
+    <message>
+        <source>%1 does not start because its write-ahead log is empty.</source>
+        <translation>%1 startet nicht, weil sein Write-Ahead-Log leer ist.</translation>
+    </message>
+    <message>
+        <source>The write-ahead log of %1 is not among these files.</source>
+        <translation>Das Write-Ahead-Log von %1 ist nicht unter diesen Dateien.</translation>
+    </message>
+    <message>
+        <source>The newest writes may be only in the log.</source>
+        <translation>Die neuesten Schreibvorgänge stehen vielleicht nur im Log.</translation>
+    </message>
+    <message>
+        <source>If the member runs with --wal-dir, its log is there, and nothing is wrong. To see both, open one archive with both folders. Otherwise the log is lost.</source>
+        <translation>Läuft der Member mit --wal-dir, liegt sein Log dort, und nichts ist falsch. Um beides zu sehen, öffnen Sie ein Archiv mit beiden Ordnern. Andernfalls ist das Log verloren.</translation>
+    </message>
+    <message>
+        <source>Not readable</source>
+        <translation>Nicht lesbar</translation>
+    </message>
+    <message>
+        <source>The running member changes it faster than it can be copied.</source>
+        <translation>Der laufende Member ändert sie schneller, als sie sich kopieren lässt.</translation>
+    </message>
+    <message>
+        <source>Stop the member, or save a snapshot of it and open that.</source>
+        <translation>Halten Sie den Member an, oder speichern Sie einen Snapshot von ihm und öffnen Sie diesen.</translation>
+    </message>
+    <message>
+        <source>The cause: %1.</source>
+        <translation>Die Ursache: %1.</translation>
+    </message>
+    <message>
+        <source>Check the permissions and the disk, or open a copy that you may read.</source>
+        <translation>Prüfen Sie die Rechte und die Platte, oder öffnen Sie eine Kopie, die Sie lesen dürfen.</translation>
+    </message>
+    <message>
+        <source>No database</source>
+        <translation>Keine Datenbank</translation>
+    </message>
+    <message>
+        <source>%1 does not start because its database is missing or empty.</source>
+        <translation>%1 startet nicht, weil seine Datenbank fehlt oder leer ist.</translation>
+    </message>
+    <message>
+        <source>The database of %1 is not among these files, or is empty.</source>
+        <translation>Die Datenbank von %1 ist nicht unter diesen Dateien oder ist leer.</translation>
+    </message>
+    <message>
+        <source>The log begins with the first entry, so etcd makes the database again when it starts.</source>
+        <translation>Das Log beginnt mit dem ersten Eintrag, daher baut etcd die Datenbank beim Start neu auf.</translation>
+    </message>
+    <message>
+        <source>The keys are from snap/%1. etcd deletes that file when it fails to start.</source>
+        <translation>Die Schlüssel stammen aus snap/%1. etcd löscht diese Datei, wenn sein Start scheitert.</translation>
+    </message>
+    <message>
+        <source>If this is the folder of --wal-dir, open one archive that has the data directory too.</source>
+        <translation>Ist dies der Ordner von --wal-dir, öffnen Sie ein Archiv, das auch das Datenverzeichnis enthält.</translation>
+    </message>
+    <message>
+        <source>Damaged</source>
+        <translation>Beschädigt</translation>
+    </message>
+    <message>
+        <source>%1 does not start because its database is damaged.</source>
+        <translation>%1 startet nicht, weil seine Datenbank beschädigt ist.</translation>
+    </message>
+    <message>
+        <source>The database of %1 may be damaged, but that does not stop etcd.</source>
+        <translation>Die Datenbank von %1 ist möglicherweise beschädigt, aber das hält etcd nicht auf.</translation>
+    </message>
+    <message>
+        <source>%1 may not start because its database is damaged.</source>
+        <translation>%1 startet möglicherweise nicht, weil seine Datenbank beschädigt ist.</translation>
+    </message>
+    <message>
+        <source>The file snap/db is no database of etcd.</source>
+        <translation>Die Datei snap/db ist keine Datenbank von etcd.</translation>
+    </message>
+    <message>
+        <source>No snapshot file</source>
+        <translation>Snapshot-Datei fehlt</translation>
+    </message>
+    <message>
+        <source>%1 does not start because a snapshot file is missing.</source>
+        <translation>%1 startet nicht, weil eine Snapshot-Datei fehlt.</translation>
+    </message>
+    <message>
+        <source>A snapshot file of %1 is missing, but etcd does without it.</source>
+        <translation>Eine Snapshot-Datei von %1 fehlt, aber etcd kommt ohne sie aus.</translation>
+    </message>
+    <message>
+        <source>%1 may not start because a snapshot file is missing.</source>
+        <translation>%1 startet möglicherweise nicht, weil eine Snapshot-Datei fehlt.</translation>
+    </message>
+    <message>
+        <source>The log names snap/%1, which is missing or damaged. That file has no keys of v3.</source>
+        <translation>Das Log nennt snap/%1, die fehlt oder beschädigt ist. Diese Datei enthält keine Schlüssel von v3.</translation>
+    </message>
+    <message>
+        <source>Start the member. It reads its log from an earlier point.</source>
+        <translation>Starten Sie den Member. Er liest sein Log ab einer früheren Stelle.</translation>
+    </message>
+    <message>
+        <source>The alarm does not stop the start. But /health fails, so a liveness probe may restart the member again and again.</source>
+        <translation>Der Alarm verhindert den Start nicht. Aber /health schlägt fehl, daher kann eine Liveness-Probe den Member immer wieder neu starten.</translation>
+    </message>
+    <message>
+        <source>Full</source>
+        <translation>Voll</translation>
+    </message>
+    <message>
+        <source>%1 refuses writes because the alarm NOSPACE is raised.</source>
+        <translation>%1 lehnt Schreibvorgänge ab, weil der Alarm NOSPACE ausgelöst ist.</translation>
+    </message>
+    <message>
+        <source>Start the member. Then compact the history, defragment each member, and disarm the alarm. If the keys need more room, raise --quota-backend-bytes.</source>
+        <translation>Starten Sie den Member. Kompaktieren Sie dann den Verlauf, defragmentieren Sie jeden Member und heben Sie den Alarm auf. Brauchen die Schlüssel mehr Platz, erhöhen Sie --quota-backend-bytes.</translation>
+    </message>
+    <message>
+        <source>Corrupt</source>
+        <translation>Korrupt</translation>
+    </message>
+    <message>
+        <source>%1 refuses writes because the alarm CORRUPT is raised.</source>
+        <translation>%1 lehnt Schreibvorgänge ab, weil der Alarm CORRUPT ausgelöst ist.</translation>
+    </message>
+    <message>
+        <source>The members&apos; data differed. Find the member that is wrong, remove it and add it again, and only then disarm the alarm.</source>
+        <translation>Die Daten der Member waren verschieden. Finden Sie den fehlerhaften Member, entfernen Sie ihn, fügen Sie ihn wieder hinzu und heben Sie erst dann den Alarm auf.</translation>
+    </message>
+</context>
+<context>
     <name>FilterFacts</name>
     <message>
         <source>This is no whole condition, so it was searched as text.</source>
@@ -3704,6 +3995,10 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <source>The key</source>
         <comment>begins a sentence</comment>
         <translation>Der Schlüssel</translation>
+    </message>
+    <message>
+        <source>Recover from Lost Quorum…</source>
+        <translation>Nach Quorumverlust wiederherstellen…</translation>
     </message>
 </context>
 <context>
@@ -4917,6 +5212,129 @@ Lease %2, dezimal %3</translation>
     </message>
 </context>
 <context>
+    <name>LossText</name>
+    <message>
+        <source>The database is missing, or none of its keys can be read.</source>
+        <translation>Die Datenbank fehlt, oder keiner ihrer Schlüssel ist lesbar.</translation>
+    </message>
+    <message>
+        <source>The database was cut short.</source>
+        <translation>Die Datenbank wurde abgeschnitten.</translation>
+    </message>
+    <message>
+        <source>The database may be damaged.</source>
+        <translation>Die Datenbank ist möglicherweise beschädigt.</translation>
+    </message>
+    <message>
+        <source>The database is damaged.</source>
+        <translation>Die Datenbank ist beschädigt.</translation>
+    </message>
+    <message>
+        <source>No keys are shown.</source>
+        <translation>Es werden keine Schlüssel gezeigt.</translation>
+    </message>
+    <message>
+        <source>No key is certain. The uncertain ones are shown: %1.</source>
+        <translation>Kein Schlüssel ist sicher. Gezeigt werden die unsicheren: %1.</translation>
+    </message>
+    <message>
+        <source>Only uncertain keys are shown: %1. Certain ones left out: %2.</source>
+        <translation>Nur unsichere Schlüssel werden gezeigt: %1. Ausgelassene sichere: %2.</translation>
+    </message>
+    <message>
+        <source>All keys that could be read are certain: %1.</source>
+        <translation>Alle lesbaren Schlüssel sind sicher: %1.</translation>
+    </message>
+    <message>
+        <source>Only certain keys are shown: %1. Uncertain ones left out: %2.</source>
+        <translation>Nur sichere Schlüssel werden gezeigt: %1. Ausgelassene unsichere: %2.</translation>
+    </message>
+    <message>
+        <source>Certain keys (%1) and uncertain ones (%2) are shown together.</source>
+        <translation>Sichere Schlüssel (%1) und unsichere (%2) werden zusammen gezeigt.</translation>
+    </message>
+    <message>
+        <source>Certain keys</source>
+        <translation>Sichere Schlüssel</translation>
+    </message>
+    <message>
+        <source>Uncertain keys</source>
+        <translation>Unsichere Schlüssel</translation>
+    </message>
+    <message>
+        <source>Certain and uncertain keys</source>
+        <translation>Sichere und unsichere Schlüssel</translation>
+    </message>
+    <message>
+        <source>A certain key had this value at the revision shown.</source>
+        <translation>Ein sicherer Schlüssel hatte bei der gezeigten Revision diesen Wert.</translation>
+    </message>
+    <message>
+        <source>An uncertain key may have wrong bytes, or may have been changed or deleted later.</source>
+        <translation>Ein unsicherer Schlüssel kann falsche Bytes haben oder später geändert oder gelöscht worden sein.</translation>
+    </message>
+    <message>
+        <source>An uncertain key may have been changed or deleted later, in a part that is lost.</source>
+        <translation>Ein unsicherer Schlüssel kann später geändert oder gelöscht worden sein, in einem Teil, der verloren ist.</translation>
+    </message>
+    <message>
+        <source>A key that is not here may still have existed.</source>
+        <translation>Ein Schlüssel, der hier fehlt, kann trotzdem existiert haben.</translation>
+    </message>
+    <message>
+        <source>Missing at the end of the file: %1.</source>
+        <translation>Am Ende der Datei fehlen: %1.</translation>
+    </message>
+    <message>
+        <source>Pages that cannot be read: %1.</source>
+        <translation>Nicht lesbare Seiten: %1.</translation>
+    </message>
+    <message>
+        <source>Bytes were changed, not only lost, so no stored key is certain.</source>
+        <translation>Bytes wurden verändert, nicht nur verloren, daher ist kein gespeicherter Schlüssel sicher.</translation>
+    </message>
+    <message>
+        <source>Values with a sector of zeros, which may be a lost one: %1.</source>
+        <translation>Werte mit einem Sektor voller Nullen, der verloren sein könnte: %1.</translation>
+    </message>
+    <message>
+        <source>Changes may be missing at these revisions: %1.</source>
+        <translation>Bei diesen Revisionen können Änderungen fehlen: %1.</translation>
+    </message>
+    <message>
+        <source>The newest changes are lost, so the last revision is not known.</source>
+        <translation>Die neuesten Änderungen sind verloren, daher ist die letzte Revision unbekannt.</translation>
+    </message>
+    <message>
+        <source>Changes found on pages that nothing points to: %1.</source>
+        <translation>Änderungen auf Seiten, auf die nichts verweist: %1.</translation>
+    </message>
+    <message>
+        <source>Leases may be missing.</source>
+        <translation>Leases können fehlen.</translation>
+    </message>
+    <message>
+        <source>Users and roles may be missing, or whether authentication is on.</source>
+        <translation>Benutzer und Rollen können fehlen, oder ob die Authentifizierung eingeschaltet ist.</translation>
+    </message>
+    <message>
+        <source>Members and alarms may be missing.</source>
+        <translation>Member und Alarme können fehlen.</translation>
+    </message>
+    <message>
+        <source>Requests of the log that are applied in memory, agreed or not: %1. The files are unchanged.</source>
+        <translation>Im Speicher angewendete Anfragen des Logs, beschlossen oder nicht: %1. Die Dateien sind unverändert.</translation>
+    </message>
+    <message>
+        <source>Agreed requests of the log that are applied in memory: %1. The files are unchanged.</source>
+        <translation>Im Speicher angewendete beschlossene Anfragen des Logs: %1. Die Dateien sind unverändert.</translation>
+    </message>
+    <message>
+        <source>The last commit is damaged or may be lost, so this may be the state before it.</source>
+        <translation>Der letzte Commit ist beschädigt oder vielleicht verloren, daher kann dies der Stand davor sein.</translation>
+    </message>
+</context>
+<context>
     <name>MainWindow</name>
     <message>
         <source>Unsaved edits</source>
@@ -5194,6 +5612,179 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>It may exist at another revision.</source>
         <translation>Vielleicht gibt es ihn in einer anderen Revision.</translation>
+    </message>
+</context>
+<context>
+    <name>MemberFilesText</name>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>Member</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>Term</source>
+        <translation>Term</translation>
+    </message>
+    <message>
+        <source>Last index</source>
+        <translation>Letzter Index</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a label, its value</comment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Nothing is wrong with these files.</source>
+        <translation>An diesen Dateien ist nichts falsch.</translation>
+    </message>
+    <message>
+        <source>If the member does not start, look elsewhere: at its flags, certificates, disk or peers. etcd&apos;s own log tells more.</source>
+        <translation>Startet der Member nicht, suchen Sie woanders: bei seinen Flags, Zertifikaten, seiner Platte oder seinen Peers. Das eigene Log von etcd sagt mehr.</translation>
+    </message>
+    <message>
+        <source>A member is running on these files. This is how they were when they were opened.</source>
+        <translation>Auf diesen Dateien läuft ein Member. So waren sie, als sie geöffnet wurden.</translation>
+    </message>
+    <message>
+        <source>The database cannot be read</source>
+        <translation>Die Datenbank ist nicht lesbar</translation>
+    </message>
+    <message>
+        <source>There is no database</source>
+        <translation>Es gibt keine Datenbank</translation>
+    </message>
+    <message>
+        <source>%1 at r %2</source>
+        <comment>keys, a revision</comment>
+        <translation>%1 bei r %2</translation>
+    </message>
+    <message>
+        <source>The database may be damaged</source>
+        <translation>Die Datenbank ist vielleicht beschädigt</translation>
+    </message>
+    <message>
+        <source>The database is damaged</source>
+        <translation>Die Datenbank ist beschädigt</translation>
+    </message>
+    <message>
+        <source>%1 can be read</source>
+        <comment>keys</comment>
+        <translation>%1 lesbar</translation>
+    </message>
+    <message>
+        <source>The database is intact, but too old</source>
+        <translation>Die Datenbank ist intakt, aber zu alt</translation>
+    </message>
+    <message>
+        <source>The database is intact</source>
+        <translation>Die Datenbank ist intakt</translation>
+    </message>
+    <message>
+        <source>every page checked</source>
+        <translation>jede Seite geprüft</translation>
+    </message>
+    <message>
+        <source>The log cannot be read</source>
+        <translation>Das Log ist nicht lesbar</translation>
+    </message>
+    <message>
+        <source>There is no log</source>
+        <translation>Es gibt kein Log</translation>
+    </message>
+    <message>
+        <source>The log is incomplete</source>
+        <translation>Das Log ist unvollständig</translation>
+    </message>
+    <message>
+        <source>The log is intact</source>
+        <translation>Das Log ist intakt</translation>
+    </message>
+    <message>
+        <source>Entries %1 to %2</source>
+        <translation>Einträge %1 bis %2</translation>
+    </message>
+    <message>
+        <source>every checksum fits</source>
+        <translation>jede Prüfsumme stimmt</translation>
+    </message>
+    <message>
+        <source>The last record is torn</source>
+        <translation>Der letzte Datensatz ist abgerissen</translation>
+    </message>
+    <message>
+        <source>The log breaks at entry %1</source>
+        <translation>Das Log bricht bei Eintrag %1 ab</translation>
+    </message>
+    <message>
+        <source>All entries before it can be read</source>
+        <translation>Alle Einträge davor sind lesbar</translation>
+    </message>
+    <message>
+        <source>%1 damaged</source>
+        <comment>a size</comment>
+        <translation>%1 beschädigt</translation>
+    </message>
+    <message>
+        <source>The log may be incomplete</source>
+        <translation>Das Log ist vielleicht unvollständig</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file(s)</source>
+        <translation>
+            <numerusform>%n Datei</numerusform>
+            <numerusform>%n Dateien</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>What can be saved</source>
+        <translation>Was sich retten lässt</translation>
+    </message>
+    <message>
+        <source>No keys</source>
+        <translation>Keine Schlüssel</translation>
+    </message>
+    <message>
+        <source>Single values may be in the log</source>
+        <translation>Einzelne Werte können im Log stehen</translation>
+    </message>
+    <message>
+        <source>From the log alone</source>
+        <translation>Allein aus dem Log</translation>
+    </message>
+    <message>
+        <source>The database</source>
+        <translation>Die Datenbank</translation>
+    </message>
+    <message numerus="yes">
+        <source>The database and %n newer entry(s)</source>
+        <translation>
+            <numerusform>Die Datenbank und %n neuerer Eintrag</numerusform>
+            <numerusform>Die Datenbank und %n neuere Einträge</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>with uncertain keys</source>
+        <translation>mit unsicheren Schlüsseln</translation>
+    </message>
+    <message>
+        <source>keys may be missing</source>
+        <translation>Schlüssel können fehlen</translation>
     </message>
 </context>
 <context>
@@ -6903,6 +7494,25 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     </message>
 </context>
 <context>
+    <name>ReportFilesText</name>
+    <message>
+        <source>The SHA-256 does not match. The file is damaged.</source>
+        <translation>Die SHA-256 stimmt nicht. Die Datei ist beschädigt.</translation>
+    </message>
+    <message>
+        <source>Data directory</source>
+        <translation>Datenverzeichnis</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Dateien</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+</context>
+<context>
     <name>ReportFindingText</name>
     <message>
         <source>Panics or fatal errors in the logs: %1.</source>
@@ -7061,7 +7671,7 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     </message>
     <message>
         <source>%1 names no member id that this cluster has. It may be of another cluster, or from before a restore or of a removed member.</source>
-        <translation>%1 nennt keine Mitglieds-ID, die dieser Cluster hat. Es kann von einem anderen Cluster, aus der Zeit vor einer Wiederherstellung oder von einem entfernten Mitglied stammen.</translation>
+        <translation>%1 nennt keine Member-ID, die dieser Cluster hat. Es kann von einem anderen Cluster, aus der Zeit vor einer Wiederherstellung oder von einem entfernten Member stammen.</translation>
     </message>
     <message>
         <source>%1 was left out, because another log has all of its text.</source>
@@ -7336,6 +7946,14 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>How near %1 are to their quotas is unknown.</source>
         <translation>Wie nah %1 an ihrer Quota sind, ist unbekannt.</translation>
     </message>
+    <message>
+        <source>A member&apos;s files tell neither the health of its cluster nor when something happened.</source>
+        <translation>Die Dateien eines Members sagen weder, wie es seinem Cluster geht, noch wann etwas geschah.</translation>
+    </message>
+    <message>
+        <source>No fault was found that stops the member</source>
+        <translation>Es wurde kein Fehler gefunden, der den Member aufhält</translation>
+    </message>
 </context>
 <context>
     <name>ReportTimeText</name>
@@ -7606,10 +8224,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>report nimmt nur Optionen. Geben Sie jedes Log mit --log an.</translation>
     </message>
     <message>
-        <source>A snapshot has no members to ask. “etcdscope usage --snapshot” says what fills it.</source>
-        <translation>Ein Snapshot hat keine Member, die sich fragen lassen. „etcdscope usage --snapshot“ sagt, was ihn füllt.</translation>
-    </message>
-    <message>
         <source>--log needs the name of a file.</source>
         <translation>--log braucht den Namen einer Datei.</translation>
     </message>
@@ -7652,6 +8266,853 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>Adds an estimate of what fills the database. That reads all keys.</source>
         <translation>Ergänzt eine Schätzung, was die Datenbank füllt. Dafür werden alle Schlüssel gelesen.</translation>
+    </message>
+</context>
+<context>
+    <name>RequestPaneText</name>
+    <message>
+        <source>In the database</source>
+        <translation>In der Datenbank</translation>
+    </message>
+    <message>
+        <source>agreed by the cluster, and applied</source>
+        <translation>vom Cluster beschlossen und angewendet</translation>
+    </message>
+    <message>
+        <source>Only in the log</source>
+        <translation>Nur im Log</translation>
+    </message>
+    <message>
+        <source>agreed by the cluster, not yet in the database</source>
+        <translation>vom Cluster beschlossen, noch nicht in der Datenbank</translation>
+    </message>
+    <message>
+        <source>Not known to be agreed</source>
+        <translation>Nicht sicher beschlossen</translation>
+    </message>
+    <message>
+        <source>these requests may or may not have happened</source>
+        <translation>diese Anfragen wurden vielleicht ausgeführt, vielleicht nicht</translation>
+    </message>
+    <message>
+        <source>Damaged.</source>
+        <translation>Beschädigt.</translation>
+    </message>
+    <message>
+        <source>Torn.</source>
+        <translation>Abgerissen.</translation>
+    </message>
+    <message>
+        <source>The last record was not written to its end.</source>
+        <translation>Der letzte Datensatz wurde nicht zu Ende geschrieben.</translation>
+    </message>
+    <message>
+        <source>The checksum of a record is wrong here.</source>
+        <translation>Hier ist die Prüfsumme eines Datensatzes falsch.</translation>
+    </message>
+    <message>
+        <source>These bytes are no record that etcd wrote.</source>
+        <translation>Diese Bytes sind kein Datensatz, den etcd geschrieben hat.</translation>
+    </message>
+    <message>
+        <source>A file of the log ends too early here.</source>
+        <translation>Hier endet eine Datei des Logs zu früh.</translation>
+    </message>
+    <message>
+        <source>Missing.</source>
+        <translation>Fehlt.</translation>
+    </message>
+    <message>
+        <source>A file of the log is missing here.</source>
+        <translation>Hier fehlt eine Datei des Logs.</translation>
+    </message>
+    <message>
+        <source>Entries are missing here.</source>
+        <translation>Hier fehlen Einträge.</translation>
+    </message>
+    <message>
+        <source>A file of another member follows.</source>
+        <translation>Es folgt eine Datei eines anderen Members.</translation>
+    </message>
+    <message>
+        <source>A file of the log cannot be read.</source>
+        <translation>Eine Datei des Logs kann nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>The database has applied the requests below this line.</source>
+        <translation>Die Datenbank hat die Anfragen unter dieser Zeile angewendet.</translation>
+    </message>
+    <message>
+        <source>The cluster agreed on the requests below this line, but the member did not get to store them in its database. They can be applied in memory, and saved in a snapshot.</source>
+        <translation>Der Cluster hat die Anfragen unter dieser Zeile beschlossen, aber der Member hat sie nicht mehr in seiner Datenbank gespeichert. Sie lassen sich im Speicher anwenden und in einem Snapshot sichern.</translation>
+    </message>
+    <message>
+        <source>These files do not say whether the cluster agreed on the requests below this line. Their clients may have been told that they succeeded. You choose whether to apply them in memory.</source>
+        <translation>Diese Dateien sagen nicht, ob der Cluster die Anfragen unter dieser Zeile beschlossen hat. Ihren Clients wurde vielleicht Erfolg gemeldet. Sie entscheiden, ob sie im Speicher angewendet werden.</translation>
+    </message>
+    <message>
+        <source>The record begins with the bytes %1.</source>
+        <translation>Der Datensatz beginnt mit den Bytes %1.</translation>
+    </message>
+    <message>
+        <source>There are %1 of zeros at offset %2.</source>
+        <translation>Bei Offset %2 stehen %1 Nullen.</translation>
+    </message>
+    <message>
+        <source>The damaged bytes are not shown, because they could be those of a password.</source>
+        <translation>Die beschädigten Bytes werden nicht gezeigt, weil sie zu einem Passwort gehören könnten.</translation>
+    </message>
+    <message>
+        <source>%1 wrote</source>
+        <translation>%1 schrieb</translation>
+    </message>
+    <message>
+        <source>%1 asked to write</source>
+        <translation>%1 wollte schreiben:</translation>
+    </message>
+    <message>
+        <source>%1 deleted</source>
+        <translation>%1 löschte</translation>
+    </message>
+    <message>
+        <source>%1 asked to delete</source>
+        <translation>%1 wollte löschen:</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>entry %1</source>
+        <translation>Eintrag %1</translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>Term %1</translation>
+    </message>
+    <message>
+        <source>r %1</source>
+        <translation>r %1</translation>
+    </message>
+    <message>
+        <source>at %1</source>
+        <translation>bei %1</translation>
+    </message>
+    <message>
+        <source>between %1</source>
+        <translation>zwischen %1</translation>
+    </message>
+    <message>
+        <source>r %1 and r %2</source>
+        <translation>r %1 und r %2</translation>
+    </message>
+    <message>
+        <source>after %1</source>
+        <translation>nach %1</translation>
+    </message>
+    <message>
+        <source>before %1</source>
+        <translation>vor %1</translation>
+    </message>
+    <message>
+        <source>A later leader overwrote this request, so it never happened.</source>
+        <translation>Ein späterer Leader hat diese Anfrage überschrieben. Sie wurde also nie ausgeführt.</translation>
+    </message>
+    <message>
+        <source>It is not known whether the cluster agreed on this request.</source>
+        <translation>Es ist nicht bekannt, ob der Cluster diese Anfrage beschlossen hat.</translation>
+    </message>
+    <message>
+        <source>etcd refuses this request, so it changes nothing.</source>
+        <translation>etcd lehnt diese Anfrage ab, sie ändert also nichts.</translation>
+    </message>
+    <message>
+        <source>The log has only the request, and etcd may have refused it.</source>
+        <translation>Das Log enthält nur die Anfrage, und etcd hat sie vielleicht abgelehnt.</translation>
+    </message>
+    <message>
+        <source>This request changes no key.</source>
+        <translation>Diese Anfrage ändert keinen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>%1 up to %2</source>
+        <translation>%1 bis vor %2</translation>
+    </message>
+    <message>
+        <source>version of %1 %2 %3</source>
+        <translation>Version von %1 %2 %3</translation>
+    </message>
+    <message>
+        <source>create revision of %1 %2 %3</source>
+        <translation>Erstellungsrevision von %1 %2 %3</translation>
+    </message>
+    <message>
+        <source>mod revision of %1 %2 %3</source>
+        <translation>Änderungsrevision von %1 %2 %3</translation>
+    </message>
+    <message>
+        <source>lease of %1 %2 %3</source>
+        <translation>Lease von %1 %2 %3</translation>
+    </message>
+    <message>
+        <source>value of %1 %2 a value of %3</source>
+        <translation>Wert von %1 %2 ein Wert mit %3</translation>
+    </message>
+    <message>
+        <source>If %1</source>
+        <translation>Wenn %1</translation>
+    </message>
+    <message>
+        <source>and %1</source>
+        <translation>und %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more condition(s)</source>
+        <translation>
+            <numerusform>und %Ln weitere Bedingung</numerusform>
+            <numerusform>und %Ln weitere Bedingungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It has no conditions.</source>
+        <translation>Sie hat keine Bedingungen.</translation>
+    </message>
+    <message>
+        <source>The conditions held, so the branch “then” ran.</source>
+        <translation>Die Bedingungen waren erfüllt, also lief der Zweig „dann“.</translation>
+    </message>
+    <message>
+        <source>A condition did not hold, so the branch “else” ran.</source>
+        <translation>Eine Bedingung war nicht erfüllt, also lief der Zweig „sonst“.</translation>
+    </message>
+    <message>
+        <source>It is not known which branch ran.</source>
+        <translation>Es ist nicht bekannt, welcher Zweig lief.</translation>
+    </message>
+    <message>
+        <source>It contains transactions with conditions of their own.</source>
+        <translation>Sie enthält Transaktionen mit eigenen Bedingungen.</translation>
+    </message>
+    <message>
+        <source>delete</source>
+        <translation>delete</translation>
+    </message>
+    <message>
+        <source>put</source>
+        <translation>put</translation>
+    </message>
+    <message>
+        <source>then: %1</source>
+        <translation>dann: %1</translation>
+    </message>
+    <message>
+        <source>else: %1</source>
+        <translation>sonst: %1</translation>
+    </message>
+    <message>
+        <source>The request, or the value that it keeps, is not certain.</source>
+        <translation>Die Anfrage oder der Wert, den sie beibehält, ist nicht sicher.</translation>
+    </message>
+    <message>
+        <source>etcd may have refused the request.</source>
+        <translation>etcd hat die Anfrage vielleicht abgelehnt.</translation>
+    </message>
+    <message>
+        <source>The transaction may have taken the other branch.</source>
+        <translation>Die Transaktion hat vielleicht den anderen Zweig genommen.</translation>
+    </message>
+    <message>
+        <source>The transaction took the other branch.</source>
+        <translation>Die Transaktion hat den anderen Zweig genommen.</translation>
+    </message>
+    <message>
+        <source>etcd refused the request.</source>
+        <translation>etcd hat die Anfrage abgelehnt.</translation>
+    </message>
+    <message>
+        <source>The request changed nothing.</source>
+        <translation>Die Anfrage hat nichts geändert.</translation>
+    </message>
+    <message>
+        <source>A later leader overwrote the request.</source>
+        <translation>Ein späterer Leader hat die Anfrage überschrieben.</translation>
+    </message>
+    <message>
+        <source>did not happen</source>
+        <translation>nicht ausgeführt</translation>
+    </message>
+    <message>
+        <source>select it to read it</source>
+        <translation>zum Lesen auswählen</translation>
+    </message>
+    <message>
+        <source>no former value</source>
+        <translation>kein früherer Wert</translation>
+    </message>
+    <message>
+        <source>older than this log</source>
+        <translation>älter als dieses Log</translation>
+    </message>
+    <message>
+        <source>value found</source>
+        <translation>Wert gefunden</translation>
+    </message>
+    <message>
+        <source>value uncertain</source>
+        <translation>Wert unsicher</translation>
+    </message>
+    <message>
+        <source>etcd may have refused that request, or a later one for this key.</source>
+        <translation>etcd hat jene Anfrage oder eine spätere für diesen Schlüssel vielleicht abgelehnt.</translation>
+    </message>
+    <message>
+        <source>A transaction names this key, and it is not known which branch ran.</source>
+        <translation>Eine Transaktion nennt diesen Schlüssel, und es ist nicht bekannt, welcher Zweig lief.</translation>
+    </message>
+    <message>
+        <source>The database is damaged, so a later change may be lost.</source>
+        <translation>Die Datenbank ist beschädigt, daher kann eine spätere Änderung verloren sein.</translation>
+    </message>
+    <message>
+        <source>Entries are missing from the log, so a later change may be lost.</source>
+        <translation>Im Log fehlen Einträge, daher kann eine spätere Änderung verloren sein.</translation>
+    </message>
+    <message>
+        <source>It is not known whether the cluster agreed on that request.</source>
+        <translation>Es ist nicht bekannt, ob der Cluster jene Anfrage beschlossen hat.</translation>
+    </message>
+    <message>
+        <source>It is only in the log: the database does not have it.</source>
+        <translation>Er steht nur im Log: Die Datenbank hat ihn nicht.</translation>
+    </message>
+    <message>
+        <source>This value was written.</source>
+        <translation>Dieser Wert wurde geschrieben.</translation>
+    </message>
+    <message>
+        <source>It is uncertain whether this value was written.</source>
+        <translation>Es ist unsicher, ob dieser Wert geschrieben wurde.</translation>
+    </message>
+    <message>
+        <source>This value was not written.</source>
+        <translation>Dieser Wert wurde nicht geschrieben.</translation>
+    </message>
+    <message>
+        <source>The request keeps the former value.</source>
+        <translation>Die Anfrage behält den früheren Wert bei.</translation>
+    </message>
+    <message>
+        <source>Its former value is older than this log.</source>
+        <translation>Sein früherer Wert ist älter als dieses Log.</translation>
+    </message>
+    <message>
+        <source>The database does not have it either. The key may also not have existed.</source>
+        <translation>Auch die Datenbank hat ihn nicht. Vielleicht gab es den Schlüssel auch nicht.</translation>
+    </message>
+    <message>
+        <source>The key did not exist before.</source>
+        <translation>Den Schlüssel gab es vorher nicht.</translation>
+    </message>
+    <message>
+        <source>The key may not have existed before.</source>
+        <translation>Den Schlüssel gab es vorher vielleicht nicht.</translation>
+    </message>
+    <message>
+        <source>Its former value was found.</source>
+        <translation>Sein früherer Wert wurde gefunden.</translation>
+    </message>
+    <message>
+        <source>Its former value is uncertain.</source>
+        <translation>Sein früherer Wert ist unsicher.</translation>
+    </message>
+    <message>
+        <source>Deleted in %1.</source>
+        <translation>Gelöscht in %1.</translation>
+    </message>
+    <message>
+        <source>Written in %1.</source>
+        <translation>Geschrieben in %1.</translation>
+    </message>
+    <message>
+        <source>Deleted by %1 in %2.</source>
+        <translation>Gelöscht von %1 in %2.</translation>
+    </message>
+    <message>
+        <source>Written by %1 in %2.</source>
+        <translation>Geschrieben von %1 in %2.</translation>
+    </message>
+    <message>
+        <source>Written at r %1.</source>
+        <translation>Geschrieben bei r %1.</translation>
+    </message>
+</context>
+<context>
+    <name>RequestText</name>
+    <message>
+        <source>Put</source>
+        <translation>Schreiben</translation>
+    </message>
+    <message>
+        <source>Transaction</source>
+        <translation>Transaktion</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>Lesen</translation>
+    </message>
+    <message>
+        <source>New leader</source>
+        <translation>Neuer Leader</translation>
+    </message>
+    <message>
+        <source>Compact</source>
+        <translation>Kompaktieren</translation>
+    </message>
+    <message>
+        <source>Grant lease</source>
+        <translation>Lease anlegen</translation>
+    </message>
+    <message>
+        <source>Revoke lease</source>
+        <translation>Lease widerrufen</translation>
+    </message>
+    <message>
+        <source>Lease checkpoint</source>
+        <translation>Lease-Checkpoint</translation>
+    </message>
+    <message>
+        <source>List alarms</source>
+        <translation>Alarme auflisten</translation>
+    </message>
+    <message>
+        <source>Raise alarm</source>
+        <translation>Alarm auslösen</translation>
+    </message>
+    <message>
+        <source>Disarm alarm</source>
+        <translation>Alarm aufheben</translation>
+    </message>
+    <message>
+        <source>Sign in</source>
+        <translation>Anmelden</translation>
+    </message>
+    <message>
+        <source>Enable authentication</source>
+        <translation>Authentifizierung einschalten</translation>
+    </message>
+    <message>
+        <source>Disable authentication</source>
+        <translation>Authentifizierung ausschalten</translation>
+    </message>
+    <message>
+        <source>Authentication status</source>
+        <translation>Status der Authentifizierung</translation>
+    </message>
+    <message>
+        <source>Add user</source>
+        <translation>Benutzer hinzufügen</translation>
+    </message>
+    <message>
+        <source>Delete user</source>
+        <translation>Benutzer löschen</translation>
+    </message>
+    <message>
+        <source>Read user</source>
+        <translation>Benutzer lesen</translation>
+    </message>
+    <message>
+        <source>Change password</source>
+        <translation>Passwort ändern</translation>
+    </message>
+    <message>
+        <source>Grant role</source>
+        <translation>Rolle gewähren</translation>
+    </message>
+    <message>
+        <source>Revoke role</source>
+        <translation>Rolle entziehen</translation>
+    </message>
+    <message>
+        <source>List users</source>
+        <translation>Benutzer auflisten</translation>
+    </message>
+    <message>
+        <source>List roles</source>
+        <translation>Rollen auflisten</translation>
+    </message>
+    <message>
+        <source>Add role</source>
+        <translation>Rolle hinzufügen</translation>
+    </message>
+    <message>
+        <source>Delete role</source>
+        <translation>Rolle löschen</translation>
+    </message>
+    <message>
+        <source>Read role</source>
+        <translation>Rolle lesen</translation>
+    </message>
+    <message>
+        <source>Grant permission</source>
+        <translation>Recht gewähren</translation>
+    </message>
+    <message>
+        <source>Revoke permission</source>
+        <translation>Recht entziehen</translation>
+    </message>
+    <message>
+        <source>Add member</source>
+        <translation>Member hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add learner</source>
+        <translation>Learner hinzufügen</translation>
+    </message>
+    <message>
+        <source>Promote learner</source>
+        <translation>Learner befördern</translation>
+    </message>
+    <message>
+        <source>Remove member</source>
+        <translation>Member entfernen</translation>
+    </message>
+    <message>
+        <source>Update member</source>
+        <translation>Member ändern</translation>
+    </message>
+    <message>
+        <source>Change members</source>
+        <translation>Mehrere Member ändern</translation>
+    </message>
+    <message>
+        <source>Member started</source>
+        <translation>Member gestartet</translation>
+    </message>
+    <message>
+        <source>Cluster version</source>
+        <translation>Cluster-Version</translation>
+    </message>
+    <message>
+        <source>Enable downgrade</source>
+        <translation>Downgrade einschalten</translation>
+    </message>
+    <message>
+        <source>End downgrade</source>
+        <translation>Downgrade beenden</translation>
+    </message>
+    <message>
+        <source>Test downgrade</source>
+        <translation>Downgrade testen</translation>
+    </message>
+    <message>
+        <source>Put (v2)</source>
+        <translation>Schreiben (v2)</translation>
+    </message>
+    <message>
+        <source>Create in order (v2)</source>
+        <translation>Geordnet anlegen (v2)</translation>
+    </message>
+    <message>
+        <source>Delete (v2)</source>
+        <translation>Löschen (v2)</translation>
+    </message>
+    <message>
+        <source>Read (v2)</source>
+        <translation>Lesen (v2)</translation>
+    </message>
+    <message>
+        <source>Expire keys (v2)</source>
+        <translation>Schlüssel ablaufen lassen (v2)</translation>
+    </message>
+    <message>
+        <source>all keys</source>
+        <translation>alle Schlüssel</translation>
+    </message>
+    <message>
+        <source>and all keys after it</source>
+        <translation>und alle Schlüssel danach</translation>
+    </message>
+    <message>
+        <source>all keys with this prefix</source>
+        <translation>alle Schlüssel mit diesem Präfix</translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <translation>bis vor %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <translation>
+            <numerusform>und %Ln weiterer</numerusform>
+            <numerusform>und %Ln weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>up to r %1</source>
+        <translation>bis r %1</translation>
+    </message>
+    <message>
+        <source>%1, %2 s</source>
+        <comment>a lease, its seconds</comment>
+        <translation>%1, %2 s</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln lease(s)</source>
+        <translation>
+            <numerusform>%Ln Lease</numerusform>
+            <numerusform>%Ln Leases</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Deletes</source>
+        <translation>Löschungen</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>Schreibzugriffe</translation>
+    </message>
+    <message>
+        <source>Leases</source>
+        <translation>Leases</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Member</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>Zugriff</translation>
+    </message>
+    <message>
+        <source>All requests</source>
+        <translation>Alle Anfragen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln request(s) with encrypted values could not be searched.</source>
+        <translation>
+            <numerusform>%Ln Anfrage mit verschlüsselten Werten konnte nicht durchsucht werden.</numerusform>
+            <numerusform>%Ln Anfragen mit verschlüsselten Werten konnten nicht durchsucht werden.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln request(s) with damaged or very large values could not be searched.</source>
+        <translation>
+            <numerusform>%Ln Anfrage mit beschädigten oder sehr großen Werten konnte nicht durchsucht werden.</numerusform>
+            <numerusform>%Ln Anfragen mit beschädigten oder sehr großen Werten konnten nicht durchsucht werden.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>For %Ln request(s), the log does not have what the query asks for.</source>
+        <translation>
+            <numerusform>Für %Ln Anfrage enthält das Log nicht, wonach die Abfrage fragt.</numerusform>
+            <numerusform>Für %Ln Anfragen enthält das Log nicht, wonach die Abfrage fragt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln request(s) could not be read.</source>
+        <translation>
+            <numerusform>%Ln Anfrage konnte nicht gelesen werden.</numerusform>
+            <numerusform>%Ln Anfragen konnten nicht gelesen werden.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>RestoreStepText</name>
+    <message>
+        <source>Etcdscope runs none of these commands. None of them deletes data: old data is moved aside.</source>
+        <translation>Etcdscope führt keinen dieser Befehle aus. Keiner löscht Daten: Alte Daten werden beiseitegelegt.</translation>
+    </message>
+    <message>
+        <source>Run them as the user that etcd runs as. DATA_DIR is the member&apos;s --data-dir; copy or move a separate --wal-dir with it. etcdctl takes certificates and login from your ETCDCTL_ variables.</source>
+        <translation>Führen Sie sie als der Benutzer aus, unter dem etcd läuft. DATA_DIR ist das --data-dir des Members; kopieren oder verschieben Sie ein eigenes --wal-dir mit. etcdctl nimmt Zertifikate und Anmeldung aus Ihren ETCDCTL_-Variablen.</translation>
+    </message>
+    <message>
+        <source>Run them as root. They assume the default paths. etcdctl and etcdutl may have to be installed first.</source>
+        <translation>Führen Sie sie als root aus. Sie setzen die Standardpfade voraus. etcdctl und etcdutl müssen eventuell erst installiert werden.</translation>
+    </message>
+    <message>
+        <source>The revision is raised, so that Kubernetes reads everything again. That needs the tools of etcd 3.4.28, 3.5.10 or newer. Use the same flags on every member.</source>
+        <translation>Die Revision wird erhöht, damit Kubernetes alles neu liest. Das braucht die Werkzeuge von etcd 3.4.28, 3.5.10 oder neuer. Verwenden Sie auf jedem Member dieselben Flags.</translation>
+    </message>
+    <message>
+        <source>The file has no checksum, so etcd cannot tell whether it is complete.</source>
+        <translation>Die Datei hat keine Prüfsumme, daher kann etcd nicht erkennen, ob sie vollständig ist.</translation>
+    </message>
+    <message>
+        <source>Set these shell variables first, or nothing runs: %1</source>
+        <translation>Setzen Sie zuerst diese Shell-Variablen, sonst läuft nichts: %1</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message>
+        <source>each other member</source>
+        <translation>jeden weiteren Member</translation>
+    </message>
+    <message>
+        <source>the member</source>
+        <translation>den Member</translation>
+    </message>
+    <message>
+        <source>Stop it as you usually do, for example with “systemctl stop etcd”.</source>
+        <translation>Stoppen Sie es wie gewohnt, zum Beispiel mit „systemctl stop etcd“.</translation>
+    </message>
+    <message>
+        <source>The kubelet stops a pod whose manifest is moved away.</source>
+        <translation>Das Kubelet stoppt einen Pod, dessen Manifest weggeschoben wird.</translation>
+    </message>
+    <message>
+        <source>This stops all pods of the node, because etcd is one of them.</source>
+        <translation>Das stoppt alle Pods des Knotens, denn etcd ist einer davon.</translation>
+    </message>
+    <message>
+        <source>If the configuration has a “server” address, take it out for this step.</source>
+        <translation>Hat die Konfiguration eine „server“-Adresse, nehmen Sie sie für diesen Schritt heraus.</translation>
+    </message>
+    <message>
+        <source>Add the member&apos;s other flags, or put these flags into its service and start that.</source>
+        <translation>Ergänzen Sie die übrigen Flags des Members, oder tragen Sie diese Flags in seinen Dienst ein und starten Sie ihn.</translation>
+    </message>
+    <message>
+        <source>Stop etcd on every member</source>
+        <translation>etcd auf jedem Member stoppen</translation>
+    </message>
+    <message>
+        <source>A member that cannot be reached must not come back with its old data.</source>
+        <translation>Ein nicht erreichbarer Member darf nicht mit seinen alten Daten zurückkommen.</translation>
+    </message>
+    <message>
+        <source>Stop etcd on %1</source>
+        <translation>etcd für %1 stoppen</translation>
+    </message>
+    <message>
+        <source>Unpack the snapshot</source>
+        <translation>Snapshot entpacken</translation>
+    </message>
+    <message>
+        <source>etcd cannot restore a packed file.</source>
+        <translation>etcd kann keine gepackte Datei wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Make a snapshot with a checksum</source>
+        <translation>Snapshot mit Prüfsumme erstellen</translation>
+    </message>
+    <message>
+        <source>k3s and RKE2 refuse this file, because it has none. “Save as Snapshot…” writes a file that they take.</source>
+        <translation>k3s und RKE2 lehnen diese Datei ab, weil sie keine hat. „Als Snapshot speichern…“ schreibt eine Datei, die sie annehmen.</translation>
+    </message>
+    <message>
+        <source>Restore the snapshot on one server</source>
+        <translation>Snapshot auf einem Server wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Copy the file there first. On a new host, add --token with the token of the old cluster.</source>
+        <translation>Kopieren Sie die Datei zuerst dorthin. Ergänzen Sie auf einem neuen Host --token mit dem Token des alten Clusters.</translation>
+    </message>
+    <message>
+        <source>Restore the snapshot on %1</source>
+        <translation>Snapshot für %1 wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Copy the file there first. Every member needs the same file.</source>
+        <translation>Kopieren Sie die Datei zuerst dorthin. Jeder Member braucht dieselbe Datei.</translation>
+    </message>
+    <message>
+        <source>Start that server</source>
+        <translation>Diesen Server starten</translation>
+    </message>
+    <message>
+        <source>Start etcd on every member</source>
+        <translation>etcd auf jedem Member starten</translation>
+    </message>
+    <message>
+        <source>Start it as you usually do. The cluster answers when a majority runs.</source>
+        <translation>Starten Sie es wie gewohnt. Der Cluster antwortet, sobald eine Mehrheit läuft.</translation>
+    </message>
+    <message>
+        <source>Copy the data of %1</source>
+        <translation>Daten für %1 kopieren</translation>
+    </message>
+    <message>
+        <source>The next step changes it for good.</source>
+        <translation>Der nächste Schritt ändert sie endgültig.</translation>
+    </message>
+    <message>
+        <source>Make %1 a cluster of its own</source>
+        <translation>%1 zu einem eigenen Cluster machen</translation>
+    </message>
+    <message>
+        <source>Wait until it says that it can be restarted.</source>
+        <translation>Warten Sie, bis es meldet, dass es neu gestartet werden kann.</translation>
+    </message>
+    <message>
+        <source>Start %1 without that flag</source>
+        <translation>%1 ohne dieses Flag starten</translation>
+    </message>
+    <message>
+        <source>When it serves clients, stop it and start it as you usually do. With --force-new-cluster, each restart would drop the other members again.</source>
+        <translation>Sobald er Clients bedient, stoppen Sie ihn und starten ihn wie gewohnt. Mit --force-new-cluster würde jeder Neustart die anderen Member wieder entfernen.</translation>
+    </message>
+    <message>
+        <source>This fails until etcd serves clients. With --force-new-cluster, each restart would drop the other members again.</source>
+        <translation>Das schlägt fehl, bis etcd Clients bedient. Mit --force-new-cluster würde jeder Neustart die anderen Member wieder entfernen.</translation>
+    </message>
+    <message>
+        <source>Remove %1 from the cluster</source>
+        <translation>%1 aus dem Cluster entfernen</translation>
+    </message>
+    <message>
+        <source>Run this on a healthy member. It needs a quorum.</source>
+        <translation>Führen Sie das auf einem gesunden Member aus. Es braucht ein Quorum.</translation>
+    </message>
+    <message>
+        <source>Add %1 to the cluster</source>
+        <translation>%1 zum Cluster hinzufügen</translation>
+    </message>
+    <message>
+        <source>Finish one member before you add the next. If etcd calls the cluster unhealthy, wait a few seconds and repeat.</source>
+        <translation>Schließen Sie einen Member ab, bevor Sie den nächsten hinzufügen. Nennt etcd den Cluster „unhealthy“, warten Sie einige Sekunden und wiederholen Sie den Schritt.</translation>
+    </message>
+    <message>
+        <source>Start %1 without its old data</source>
+        <translation>%1 ohne die alten Daten starten</translation>
+    </message>
+    <message>
+        <source>Take one server at a time. Its configuration needs the token and the “server” address of a running server, or it starts a cluster of its own.</source>
+        <translation>Nehmen Sie einen Server nach dem anderen. Seine Konfiguration braucht das Token und die „server“-Adresse eines laufenden Servers, sonst startet er einen eigenen Cluster.</translation>
+    </message>
+    <message>
+        <source>Run this on its host. --initial-cluster must list the members that the step before has printed.</source>
+        <translation>Führen Sie das auf seinem Host aus. --initial-cluster muss die Member nennen, die der vorige Schritt ausgegeben hat.</translation>
+    </message>
+    <message>
+        <source>Let %1 vote</source>
+        <translation>%1 zum Voter hochstufen</translation>
+    </message>
+    <message>
+        <source>etcd refuses this until the member has caught up. Then repeat.</source>
+        <translation>etcd lehnt das ab, bis der Member aufgeholt hat. Wiederholen Sie es dann.</translation>
+    </message>
+    <message>
+        <source>Start Kubernetes on every control plane node</source>
+        <translation>Kubernetes auf jedem Control-Plane-Knoten starten</translation>
+    </message>
+    <message>
+        <source>Check the cluster</source>
+        <translation>Cluster prüfen</translation>
+    </message>
+    <message>
+        <source>Then restart clients that keep a cache, such as the API servers and controllers of Kubernetes. They may have seen newer revisions.</source>
+        <translation>Starten Sie danach Clients mit Cache neu, etwa die API-Server und Controller von Kubernetes. Sie haben eventuell neuere Revisionen gesehen.</translation>
     </message>
 </context>
 <context>
@@ -7866,6 +9327,13 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>, </source>
         <translation>, </translation>
+    </message>
+</context>
+<context>
+    <name>SavePath</name>
+    <message>
+        <source>Nothing was saved at %1, because that could change %2. Etcdscope never writes into files that it recovers from. Choose another place.</source>
+        <translation>Unter %1 wurde nichts gespeichert, weil das %2 ändern könnte. Etcdscope schreibt nie in Dateien, aus denen es Daten rettet. Wählen Sie einen anderen Ort.</translation>
     </message>
 </context>
 <context>
@@ -8231,6 +9699,32 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <source>Edits of Secrets are not kept on disk. They are lost if Etcdscope or the computer crashes.</source>
         <translation>Änderungen an Secrets werden nicht auf der Festplatte gesichert. Sie gehen verloren, wenn Etcdscope oder der Rechner abstürzt.</translation>
     </message>
+    <message>
+        <source>data directory at r %1</source>
+        <translation>Datenverzeichnis bei r %1</translation>
+    </message>
+    <message>
+        <source>This tab shows the data directory %1. Nothing is written there.</source>
+        <translation>Dieser Tab zeigt das Datenverzeichnis %1. Dort wird nichts geschrieben.</translation>
+    </message>
+    <message>
+        <source>%1 · written by etcd %2</source>
+        <translation>%1 · geschrieben von etcd %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln uncertain key(s)</source>
+        <translation>
+            <numerusform>%Ln unsicherer Schlüssel</numerusform>
+            <numerusform>%Ln unsichere Schlüssel</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln certain key(s)</source>
+        <translation>
+            <numerusform>%Ln sicherer Schlüssel</numerusform>
+            <numerusform>%Ln sichere Schlüssel</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>SessionTab</name>
@@ -8244,7 +9738,7 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <name>SourceOptions</name>
     <message>
         <source>Reads this cluster. Repeat it or use commas for several members.</source>
-        <translation>Liest diesen Cluster. Für mehrere Mitglieder wiederholen oder Kommas verwenden.</translation>
+        <translation>Liest diesen Cluster. Für mehrere Member wiederholen oder Kommas verwenden.</translation>
     </message>
     <message>
         <source>The authority of the server&apos;s certificate.</source>
@@ -8324,10 +9818,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Liest die gespeicherte Verbindung mit diesem Namen.</translation>
     </message>
     <message>
-        <source>Reads this snapshot, or the db file of a stopped member.</source>
-        <translation>Liest diesen Snapshot oder die Datei db eines gestoppten Mitglieds.</translation>
-    </message>
-    <message>
         <source>--api must be auto, v3 or v2.</source>
         <translation>--api muss auto, v3 oder v2 sein.</translation>
     </message>
@@ -8346,6 +9836,35 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>Decrypts Kubernetes objects with the keys in this EncryptionConfiguration.</source>
         <translation>Entschlüsselt Kubernetes-Objekte mit den Schlüsseln in dieser EncryptionConfiguration.</translation>
+    </message>
+    <message>
+        <source>%1 needs %2.</source>
+        <comment>two options</comment>
+        <translation>%1 braucht %2.</translation>
+    </message>
+    <message>
+        <source>--salvage must be either certain or uncertain.</source>
+        <translation>--salvage muss entweder certain oder uncertain sein.</translation>
+    </message>
+    <message>
+        <source>--apply must be agreed or all.</source>
+        <translation>--apply muss agreed oder all sein.</translation>
+    </message>
+    <message>
+        <source>Reads this snapshot or data directory, also in an archive.</source>
+        <translation>Liest diesen Snapshot oder dieses Datenverzeichnis, auch in einem Archiv.</translation>
+    </message>
+    <message>
+        <source>Reads the keys of a damaged database: certain (the default) or uncertain.</source>
+        <translation>Liest die Schlüssel einer beschädigten Datenbank: certain (Standard) oder uncertain.</translation>
+    </message>
+    <message>
+        <source>With --salvage, also searches the pages that nothing points to.</source>
+        <translation>Durchsucht mit --salvage auch die Seiten, auf die nichts verweist.</translation>
+    </message>
+    <message>
+        <source>Applies requests of the write-ahead log in memory: agreed or all.</source>
+        <translation>Wendet Anfragen des Write-Ahead-Logs im Speicher an: agreed oder all.</translation>
     </message>
 </context>
 <context>
@@ -8562,7 +10081,202 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     </message>
     <message>
         <source>read from one member, may be stale</source>
-        <translation>von einem Mitglied gelesen, evtl. veraltet</translation>
+        <translation>von einem Member gelesen, evtl. veraltet</translation>
+    </message>
+    <message>
+        <source>This is incomplete: it has only the certain keys of a damaged database.</source>
+        <translation>Dies ist unvollständig: Es enthält nur die sicheren Schlüssel einer beschädigten Datenbank.</translation>
+    </message>
+    <message>
+        <source>These keys are uncertain: they may have had other values, or may have been deleted. Other keys are missing.</source>
+        <translation>Diese Schlüssel sind unsicher: Sie hatten vielleicht andere Werte oder waren gelöscht. Andere Schlüssel fehlen.</translation>
+    </message>
+    <message>
+        <source>The database is damaged. A key that is not here may be among the uncertain keys, or lost.</source>
+        <translation>Die Datenbank ist beschädigt. Ein Schlüssel, der hier fehlt, kann unter den unsicheren Schlüsseln oder verloren sein.</translation>
+    </message>
+    <message>
+        <source>The database is damaged. A key that is not here may be among the certain keys, or lost.</source>
+        <translation>Die Datenbank ist beschädigt. Ein Schlüssel, der hier fehlt, kann unter den sicheren Schlüsseln oder verloren sein.</translation>
+    </message>
+</context>
+<context>
+    <name>SurvivorText</name>
+    <message>
+        <source>Add the data directory of each member that is left.</source>
+        <translation>Fügen Sie das Datenverzeichnis jedes verbliebenen Members hinzu.</translation>
+    </message>
+    <message>
+        <source>These members went on separately, and have applied different requests. Choose by their keys.</source>
+        <translation>Diese Member liefen getrennt weiter und haben verschiedene Anfragen angewendet. Wählen Sie anhand ihrer Schlüssel.</translation>
+    </message>
+    <message>
+        <source>None of these can go on alone. Open the newest in a tab, and use “Save as Snapshot…”.</source>
+        <translation>Keiner davon kann allein weitermachen. Öffnen Sie den neuesten in einem Tab und verwenden Sie „Als Snapshot speichern…“.</translation>
+    </message>
+    <message>
+        <source>%1 is the only survivor so far.</source>
+        <translation>%1 ist bisher der einzige verbliebene Member.</translation>
+    </message>
+    <message>
+        <source>%1 has the newest data of these survivors.</source>
+        <translation>%1 hat von diesen Membern die neuesten Daten.</translation>
+    </message>
+    <message>
+        <source>%1 keeps the most data of the survivors that can go on alone.</source>
+        <translation>%1 behält die meisten Daten von den Membern, die allein weitermachen können.</translation>
+    </message>
+    <message>
+        <source>These members are a majority. If they run and reach each other, the cluster recovers by itself and loses nothing.</source>
+        <translation>Diese Member sind eine Mehrheit. Wenn sie laufen und einander erreichen, erholt sich der Cluster von selbst und verliert nichts.</translation>
+    </message>
+    <message>
+        <source>%1 has the newest log, but would drop its end when it goes on alone.</source>
+        <translation>%1 hat das neueste Log, würde aber dessen Ende verwerfen, wenn er allein weitermacht.</translation>
+    </message>
+    <message>
+        <source>%1 has the newest log, but cannot go on alone.</source>
+        <translation>%1 hat das neueste Log, kann aber nicht allein weitermachen.</translation>
+    </message>
+    <message>
+        <source>Not compared, and possibly newer: %1.</source>
+        <translation>Nicht verglichen und möglicherweise neuer: %1.</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>, </translation>
+    </message>
+    <message>
+        <source>The other members are not known. One of them may be newer.</source>
+        <translation>Die anderen Member sind nicht bekannt. Einer davon kann neuer sein.</translation>
+    </message>
+    <message>
+        <source>A running member tells only what it knows to be agreed, and its term says nothing about its data. Its data directory shows the rest of its log.</source>
+        <translation>Ein laufender Member nennt nur, was er als beschlossen kennt, und sein Term sagt nichts über seine Daten. Sein Datenverzeichnis zeigt den Rest seines Logs.</translation>
+    </message>
+    <message>
+        <source>%1 was running while its files were read, so they may have changed.</source>
+        <translation>%1 lief, während seine Dateien gelesen wurden; sie können sich also geändert haben.</translation>
+    </message>
+    <message>
+        <source>Damaged</source>
+        <translation>Beschädigt</translation>
+    </message>
+    <message>
+        <source>Removed from the cluster</source>
+        <translation>Aus dem Cluster entfernt</translation>
+    </message>
+    <message>
+        <source>Learner</source>
+        <translation>Learner</translation>
+    </message>
+    <message>
+        <source>Of another cluster</source>
+        <translation>Aus einem anderen Cluster</translation>
+    </message>
+    <message>
+        <source>Recommended</source>
+        <translation>Empfohlen</translation>
+    </message>
+    <message>
+        <source>Lacks no agreed write</source>
+        <translation>Nichts Beschlossenes fehlt</translation>
+    </message>
+    <message>
+        <source>Went on separately</source>
+        <translation>Lief getrennt weiter</translation>
+    </message>
+    <message>
+        <source>Revisions behind: %1</source>
+        <translation>Revisionen im Rückstand: %1</translation>
+    </message>
+    <message>
+        <source>Behind</source>
+        <translation>Im Rückstand</translation>
+    </message>
+    <message>
+        <source>%1 is damaged, and may not start or may have wrong data. Open its data directory in a tab, and use “Save as Snapshot…” instead.</source>
+        <translation>%1 ist beschädigt und startet eventuell nicht oder hat falsche Daten. Öffnen Sie sein Datenverzeichnis in einem Tab und verwenden Sie stattdessen „Als Snapshot speichern…“.</translation>
+    </message>
+    <message>
+        <source>%1 is not a voter, so it cannot go on alone. Open its data directory in a tab, and use “Save as Snapshot…” instead.</source>
+        <translation>%1 ist kein Voter und kann daher nicht allein weitermachen. Öffnen Sie sein Datenverzeichnis in einem Tab und verwenden Sie stattdessen „Als Snapshot speichern…“.</translation>
+    </message>
+    <message>
+        <source>%1 belongs to the cluster %2, and is not compared with the others.</source>
+        <translation>%1 gehört zum Cluster %2 und wird nicht mit den anderen verglichen.</translation>
+    </message>
+    <message>
+        <source>Going on from %1 loses agreed requests that another survivor has.</source>
+        <translation>Mit %1 gehen beschlossene Anfragen verloren, die ein anderer verbliebener Member hat.</translation>
+    </message>
+    <message>
+        <source>at most %1</source>
+        <translation>höchstens %1</translation>
+    </message>
+    <message>
+        <source>Agreed writes that %1 has: %2. Revisions: %3.</source>
+        <translation>Beschlossene Schreibvorgänge, die %1 hat: %2. Revisionen: %3.</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>Writes at the end of the log of %1, not known to be agreed: %2.</source>
+        <translation>Schreibvorgänge am Ende des Logs von %1, nicht als beschlossen bekannt: %2.</translation>
+    </message>
+    <message>
+        <source>The chosen member has other requests in their place.</source>
+        <translation>Der gewählte Member hat an ihrer Stelle andere Anfragen.</translation>
+    </message>
+    <message>
+        <source>Clients may have been told of success. “Save as Snapshot…” in its tab can keep them.</source>
+        <translation>Clients kann Erfolg gemeldet worden sein. „Als Snapshot speichern…“ in seinem Tab kann sie erhalten.</translation>
+    </message>
+    <message>
+        <source>Their keys are not known.</source>
+        <translation>Ihre Schlüssel sind nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>They may change more keys than are listed.</source>
+        <translation>Sie können mehr Schlüssel ändern, als aufgeführt sind.</translation>
+    </message>
+    <message>
+        <source>Write requested</source>
+        <translation>Schreiben angefragt</translation>
+    </message>
+    <message>
+        <source>Deletion requested</source>
+        <translation>Löschen angefragt</translation>
+    </message>
+    <message>
+        <source>Deletion of a range requested</source>
+        <translation>Löschen eines Bereichs angefragt</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>Gelöscht</translation>
+    </message>
+    <message>
+        <source>Deleted at revision %1</source>
+        <translation>Gelöscht bei Revision %1</translation>
+    </message>
+    <message>
+        <source>Written at revision %1</source>
+        <translation>Geschrieben bei Revision %1</translation>
+    </message>
+    <message>
+        <source>%1 is neither a data directory nor an archive of one.</source>
+        <translation>%1 ist weder ein Datenverzeichnis noch ein Archiv davon.</translation>
+    </message>
+    <message>
+        <source>%1 has the files of several members. Add each by itself.</source>
+        <translation>%1 enthält die Dateien mehrerer Member. Fügen Sie jeden einzeln hinzu.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read. Opening it in a tab tells why.</source>
+        <translation>%1 kann nicht gelesen werden. Beim Öffnen in einem Tab erfahren Sie den Grund.</translation>
     </message>
 </context>
 <context>
@@ -10511,6 +12225,172 @@ Exit-Status: 0, oder 2 nach einem Fehler.</translation>
     </message>
 </context>
 <context>
+    <name>Wal</name>
+    <message>
+        <source>Reading the files: %1%</source>
+        <translation>Die Dateien werden gelesen: %1 %</translation>
+    </message>
+    <message>
+        <source>%1 has no write-ahead log. Name a data directory, which has member/wal.</source>
+        <translation>%1 hat kein Write-Ahead-Log. Geben Sie ein Datenverzeichnis an; es enthält member/wal.</translation>
+    </message>
+    <message>
+        <source>Searched %1, found %2…</source>
+        <comment>numbers of requests</comment>
+        <translation>%1 durchsucht, %2 gefunden…</translation>
+    </message>
+    <message>
+        <source>Entry %1 can no longer be read. Its file has changed, or the disk fails.</source>
+        <translation>Eintrag %1 lässt sich nicht mehr lesen. Seine Datei wurde geändert, oder der Datenträger ist defekt.</translation>
+    </message>
+    <message>
+        <source>The output cannot be written: %1</source>
+        <translation>Die Ausgabe lässt sich nicht schreiben: %1</translation>
+    </message>
+    <message>
+        <source>The log has no entry that can be read.</source>
+        <translation>Das Log hat keinen lesbaren Eintrag.</translation>
+    </message>
+    <message>
+        <source>Nothing found in the entries %1 to %2.</source>
+        <translation>In den Einträgen %1 bis %2 wurde nichts gefunden.</translation>
+    </message>
+    <message>
+        <source>Older entries are not in the log.</source>
+        <translation>Ältere Einträge stehen nicht im Log.</translation>
+    </message>
+    <message>
+        <source>The query means: %1.</source>
+        <translation>Die Abfrage bedeutet: %1.</translation>
+    </message>
+    <message>
+        <source>The log has no times.</source>
+        <translation>Das Log enthält keine Zeiten.</translation>
+    </message>
+    <message>
+        <source>The log has no times, and names users only while authentication is on.</source>
+        <translation>Das Log enthält keine Zeiten und nennt Benutzer nur bei eingeschalteter Authentifizierung.</translation>
+    </message>
+    <message>
+        <source>To search encrypted values, add --encryption-config.</source>
+        <translation>Fügen Sie --encryption-config hinzu, um verschlüsselte Werte zu durchsuchen.</translation>
+    </message>
+    <message>
+        <source>--snapshot needs the name of one data directory.</source>
+        <translation>--snapshot braucht den Namen genau eines Datenverzeichnisses.</translation>
+    </message>
+    <message>
+        <source>Only one query can be given. Put it in quotes: &apos;kind = Pod&apos;</source>
+        <translation>Nur eine Abfrage ist möglich. Setzen Sie sie in Anführungszeichen: &apos;kind = Pod&apos;</translation>
+    </message>
+    <message>
+        <source>%1 cannot be used together with %2.</source>
+        <comment>two options</comment>
+        <translation>%1 geht nicht zusammen mit %2.</translation>
+    </message>
+    <message>
+        <source>--only needs one of these: %1</source>
+        <translation>--only braucht eines davon: %1</translation>
+    </message>
+    <message>
+        <source>Prints the requests in the write-ahead log of a member.</source>
+        <translation>Gibt die Anfragen im Write-Ahead-Log eines Members aus.</translation>
+    </message>
+    <message>
+        <source>The query is that of find. Plain text also finds a user:</source>
+        <translation>Die Abfrage ist die von find. Einfacher Text findet auch einen Benutzer:</translation>
+    </message>
+    <message>
+        <source>Passwords, their hashes and tokens are never printed.
+Exit status: 0 if a request was found, 1 if none was, 2 after an error.</source>
+        <translation>Passwörter, ihre Hashes und Tokens werden nie ausgegeben.
+Exit-Status: 0, wenn eine Anfrage gefunden wurde, 1, wenn keine, 2 nach einem Fehler.</translation>
+    </message>
+    <message>
+        <source>Reads this data directory, or an archive of it.</source>
+        <translation>Liest dieses Datenverzeichnis oder ein Archiv davon.</translation>
+    </message>
+    <message>
+        <source>Only prints deletes, writes, leases, members or access.</source>
+        <translation>Gibt nur eine Gruppe aus: deletes, writes, leases, members oder access.</translation>
+    </message>
+    <message>
+        <source>Searches plain text in the values too, not only in the names.</source>
+        <translation>Sucht einfachen Text auch in den Werten, nicht nur in den Namen.</translation>
+    </message>
+    <message>
+        <source>Takes the query as plain text, even if it reads as a condition.</source>
+        <translation>Nimmt die Abfrage als einfachen Text, auch wenn sie eine Bedingung sein könnte.</translation>
+    </message>
+    <message>
+        <source>Takes the query as a regular expression.</source>
+        <translation>Nimmt die Abfrage als regulären Ausdruck.</translation>
+    </message>
+    <message>
+        <source>Tells upper and lower case apart.</source>
+        <translation>Unterscheidet Groß- und Kleinschreibung.</translation>
+    </message>
+    <message>
+        <source>Prints one JSON object a line, with the values.</source>
+        <translation>Gibt je Zeile ein JSON-Objekt aus, mit den Werten.</translation>
+    </message>
+</context>
+<context>
+    <name>WalTableText</name>
+    <message>
+        <source>refused</source>
+        <translation>abgelehnt</translation>
+    </message>
+    <message>
+        <source>applied</source>
+        <translation>angewendet</translation>
+    </message>
+    <message>
+        <source>agreed</source>
+        <translation>beschlossen</translation>
+    </message>
+    <message>
+        <source>overwritten</source>
+        <translation>überschrieben</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>Index</translation>
+    </message>
+    <message>
+        <source>Term</source>
+        <translation>Term</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>Revision</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>Anfrage</translation>
+    </message>
+    <message>
+        <source>Bytes</source>
+        <translation>Bytes</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::AboutDialog</name>
     <message>
         <source>About Etcdscope</source>
@@ -12402,6 +14282,10 @@ Nicht verfügbar: %2</translation>
         <source>Copied the link</source>
         <translation>Link kopiert</translation>
     </message>
+    <message>
+        <source>Recover from Lost &amp;Quorum…</source>
+        <translation>Nach &amp;Quorumverlust wiederherstellen…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CodeEditor</name>
@@ -12573,6 +14457,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>what happened, events, restarts, slow requests</source>
         <translation>was geschah, Ereignisse, Neustarts, langsame Anfragen</translation>
+    </message>
+    <message>
+        <source>disaster recovery, survivors, force-new-cluster, cluster-reset</source>
+        <translation>Notfallwiederherstellung, verbliebene Member, force-new-cluster, cluster-reset</translation>
     </message>
 </context>
 <context>
@@ -14100,6 +15988,18 @@ Nicht verfügbar: %2</translation>
         <source>The selected keys are the same on both sides.</source>
         <translation>Die ausgewählten Schlüssel sind auf beiden Seiten gleich.</translation>
     </message>
+    <message>
+        <source>Left: %1</source>
+        <translation>Links: %1</translation>
+    </message>
+    <message>
+        <source>Right: %1</source>
+        <translation>Rechts: %1</translation>
+    </message>
+    <message>
+        <source>A key that such a side lacks may have existed there.</source>
+        <translation>Ein Schlüssel, der auf einer solchen Seite fehlt, kann dort existiert haben.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DirectoryPage</name>
@@ -14969,6 +16869,10 @@ Nicht verfügbar: %2</translation>
         <source>For kubectl apply: each object without what its cluster has assigned. Secrets are written decrypted, with their values. Other keys are left out.</source>
         <translation>Für kubectl apply: jedes Objekt ohne das, was sein Cluster vergeben hat. Secrets werden entschlüsselt mit ihren Werten geschrieben. Andere Schlüssel werden ausgelassen.</translation>
     </message>
+    <message>
+        <source>A folder cannot say that. Do not delete keys because it has no file for them.</source>
+        <translation>Ein Ordner kann das nicht festhalten. Löschen Sie keine Schlüssel, weil er keine Datei für sie hat.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::FieldSheet</name>
@@ -15016,14 +16920,6 @@ Nicht verfügbar: %2</translation>
         <translation>%1 ist nicht lesbar: %2.</translation>
     </message>
     <message>
-        <source>%1 is not a file. In the data folder of a member, choose member/snap/db.</source>
-        <translation>%1 ist keine Datei. Wählen Sie member/snap/db im Datenordner eines Members.</translation>
-    </message>
-    <message>
-        <source>A running etcd has locked %1. Stop that member, or save a snapshot of it and open that.</source>
-        <translation>Ein laufendes etcd hat %1 gesperrt. Stoppen Sie diesen Member, oder speichern Sie einen Snapshot davon und öffnen Sie den.</translation>
-    </message>
-    <message>
         <source>%1 is not a snapshot of etcd 3. If it is compressed, unpack it first.</source>
         <translation>%1 ist kein Snapshot von etcd 3. Falls die Datei komprimiert ist, entpacken Sie sie zuerst.</translation>
     </message>
@@ -15044,16 +16940,8 @@ Nicht verfügbar: %2</translation>
         <translation>%1 ist beschädigt und lässt sich nicht öffnen.</translation>
     </message>
     <message>
-        <source>%1 is a write-ahead log of etcd, which Etcdscope cannot read. To see the keys, open the member&apos;s data directory.</source>
-        <translation>%1 ist ein Write-Ahead-Log von etcd. Etcdscope kann es nicht lesen. Die Schlüssel sehen Sie, wenn Sie das Datenverzeichnis des Members öffnen.</translation>
-    </message>
-    <message>
         <source>%1 is a certificate or a key. Choose it on the TLS page of a connection.</source>
         <translation>%1 ist ein Zertifikat oder ein privater Schlüssel. Wählen Sie die Datei in einer Verbindung unter TLS.</translation>
-    </message>
-    <message>
-        <source>%1 is not a data directory of etcd 3: it has no file member/snap/db.</source>
-        <translation>%1 ist kein Datenverzeichnis von etcd 3: Die Datei member/snap/db fehlt.</translation>
     </message>
     <message>
         <source>Open a File</source>
@@ -15119,10 +17007,6 @@ Nicht verfügbar: %2</translation>
         <translation>%1 enthält keinen Snapshot von etcd 3, nur %2.</translation>
     </message>
     <message>
-        <source>%1 contains several databases: %2. Unpack the one that you want, and open it.</source>
-        <translation>%1 enthält mehrere Datenbanken: %2. Entpacken und öffnen Sie die gewünschte.</translation>
-    </message>
-    <message>
         <source>%1 is encrypted. Unpack it with its password, and open the snapshot.</source>
         <translation>%1 ist verschlüsselt. Entpacken Sie die Datei mit ihrem Passwort, und öffnen Sie den Snapshot.</translation>
     </message>
@@ -15160,6 +17044,45 @@ Nicht verfügbar: %2</translation>
         <source>Logs</source>
         <comment>the tab of logs without a cluster</comment>
         <translation>Logs</translation>
+    </message>
+    <message>
+        <source>%1 is a write-ahead log of etcd outside of a data directory. Put it into a folder member/wal with the other files of that log, and open member.</source>
+        <translation>%1 ist ein Write-Ahead-Log von etcd außerhalb eines Datenverzeichnisses. Legen Sie es mit den anderen Dateien dieses Logs in einen Ordner member/wal und öffnen Sie member.</translation>
+    </message>
+    <message>
+        <source>%1 has files of a write-ahead log, but is not a data directory. Put them into a folder member/wal, and open member.</source>
+        <translation>%1 enthält Dateien eines Write-Ahead-Logs, ist aber kein Datenverzeichnis. Legen Sie sie in einen Ordner member/wal und öffnen Sie member.</translation>
+    </message>
+    <message>
+        <source>Open a &amp;Data Directory…</source>
+        <translation>Datenver&amp;zeichnis öffnen…</translation>
+    </message>
+    <message>
+        <source>%1 is neither a file nor a data directory of etcd 3, which has member/snap or member/wal.</source>
+        <translation>%1 ist weder eine Datei noch ein Datenverzeichnis von etcd 3, das member/snap oder member/wal enthält.</translation>
+    </message>
+    <message>
+        <source>A running etcd has locked %1. Open its data directory instead, or save a snapshot of it and open that.</source>
+        <translation>Ein laufendes etcd hat %1 gesperrt. Öffnen Sie stattdessen sein Datenverzeichnis, oder speichern Sie einen Snapshot und öffnen Sie diesen.</translation>
+    </message>
+    <message>
+        <source>%1 contains several databases: %2. Open one of them. If it is in an archive, unpack it first.</source>
+        <translation>%1 enthält mehrere Datenbanken: %2. Öffnen Sie eine davon. Liegt sie in einem Archiv, entpacken Sie sie zuerst.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::FileReopener</name>
+    <message>
+        <source>%1 (uncertain keys)</source>
+        <translation>%1 (unsichere Schlüssel)</translation>
+    </message>
+    <message>
+        <source>%1 (data directory, uncertain keys)</source>
+        <translation>%1 (Datenverzeichnis, unsichere Schlüssel)</translation>
+    </message>
+    <message>
+        <source>%1 (data directory)</source>
+        <translation>%1 (Datenverzeichnis)</translation>
     </message>
 </context>
 <context>
@@ -15409,6 +17332,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Each file is whole, and the others are as before. Export again to complete the folder.</source>
         <translation>Jede Datei ist vollständig, die übrigen sind unverändert. Exportieren Sie erneut, um den Ordner zu vervollständigen.</translation>
+    </message>
+    <message>
+        <source>The keys come from a damaged database. No file is deleted, and the folder will not tell the salvaged keys from the others.</source>
+        <translation>Die Schlüssel stammen aus einer beschädigten Datenbank. Keine Datei wird gelöscht, und im Ordner sind die geretteten Schlüssel nicht von den anderen zu unterscheiden.</translation>
     </message>
 </context>
 <context>
@@ -17062,6 +18989,38 @@ Nicht verfügbar: %2</translation>
         <source>This value is not text. Copy it from the Hex view.</source>
         <translation>Dieser Wert ist kein Text. Kopieren Sie ihn aus der Hex-Ansicht.</translation>
     </message>
+    <message>
+        <source>entry %1</source>
+        <translation>Eintrag %1</translation>
+    </message>
+    <message>
+        <source>Compare with entry %1</source>
+        <translation>Mit Eintrag %1 vergleichen</translation>
+    </message>
+    <message>
+        <source>versions: %1 in the database</source>
+        <translation>Versionen: %1 in der Datenbank</translation>
+    </message>
+    <message>
+        <source>%1 in the log</source>
+        <translation>%1 im Log</translation>
+    </message>
+    <message>
+        <source>The log has changed since it was opened.</source>
+        <translation>Das Log hat sich seit dem Öffnen geändert.</translation>
+    </message>
+    <message>
+        <source>This request keeps the value</source>
+        <translation>Diese Anfrage behält den Wert bei</translation>
+    </message>
+    <message>
+        <source>It only sets the key&apos;s lease.</source>
+        <translation>Sie setzt nur die Lease des Schlüssels.</translation>
+    </message>
+    <message>
+        <source>Show in the Log</source>
+        <translation>Im Log zeigen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyLabel</name>
@@ -17279,6 +19238,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>new key</source>
         <translation>neuer Schlüssel</translation>
+    </message>
+    <message>
+        <source>Search the Log</source>
+        <translation>Im Log suchen</translation>
+    </message>
+    <message>
+        <source>This key was not found</source>
+        <translation>Dieser Schlüssel wurde nicht gefunden</translation>
+    </message>
+    <message>
+        <source>not found</source>
+        <translation>nicht gefunden</translation>
     </message>
 </context>
 <context>
@@ -18191,6 +20162,21 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::LiveSurvivors</name>
+    <message>
+        <source>%1 is newer than these: it was last seen at index %2.</source>
+        <translation>%1 ist neuer als diese: Er wurde zuletzt bei Index %2 gesehen.</translation>
+    </message>
+    <message>
+        <source>Members tell their status and keys without a quorum, but nobody can sign in. If a member is missing here, add its data directory.</source>
+        <translation>Member nennen Status und Schlüssel auch ohne Quorum, aber niemand kann sich anmelden. Fehlt hier ein Member, fügen Sie sein Datenverzeichnis hinzu.</translation>
+    </message>
+    <message>
+        <source>Not every member told its keys. %1</source>
+        <translation>Nicht jeder Member hat seine Schlüssel genannt. %1</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::LoadLine</name>
     <message>
         <source>%1 in %2</source>
@@ -18834,7 +20820,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>%1 names no member id that this cluster has. It may be of another cluster, or from before a restore or of a removed member.</source>
-        <translation>%1 nennt keine Mitglieds-ID, die dieser Cluster hat. Es kann von einem anderen Cluster, aus der Zeit vor einer Wiederherstellung oder von einem entfernten Mitglied stammen.</translation>
+        <translation>%1 nennt keine Member-ID, die dieser Cluster hat. Es kann von einem anderen Cluster, aus der Zeit vor einer Wiederherstellung oder von einem entfernten Member stammen.</translation>
     </message>
 </context>
 <context>
@@ -18932,6 +20918,125 @@ Nicht verfügbar: %2</translation>
         <source>%1 to %2</source>
         <comment>a call to an endpoint</comment>
         <translation>%1 an %2</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::LogHistory</name>
+    <message>
+        <source>Entry %1: its lease expired, or was revoked.</source>
+        <translation>Eintrag %1: Seine Lease lief ab oder wurde widerrufen.</translation>
+    </message>
+    <message>
+        <source>Entry %1: it was deleted.</source>
+        <translation>Eintrag %1: Er wurde gelöscht.</translation>
+    </message>
+    <message>
+        <source>Entry %1: a request to delete it.</source>
+        <translation>Eintrag %1: eine Anfrage, ihn zu löschen.</translation>
+    </message>
+    <message>
+        <source>Entry %1: it was written.</source>
+        <translation>Eintrag %1: Er wurde geschrieben.</translation>
+    </message>
+    <message>
+        <source>Entry %1: a request to write it.</source>
+        <translation>Eintrag %1: eine Anfrage, ihn zu schreiben.</translation>
+    </message>
+    <message>
+        <source>Entry %1: its lease expired, or %2 revoked it.</source>
+        <translation>Eintrag %1: Seine Lease lief ab, oder %2 hat sie widerrufen.</translation>
+    </message>
+    <message>
+        <source>Entry %1: %2 deleted it.</source>
+        <translation>Eintrag %1: %2 hat ihn gelöscht.</translation>
+    </message>
+    <message>
+        <source>Entry %1: %2 asked to delete it.</source>
+        <translation>Eintrag %1: %2 wollte ihn löschen.</translation>
+    </message>
+    <message>
+        <source>Entry %1: %2 wrote it.</source>
+        <translation>Eintrag %1: %2 hat ihn geschrieben.</translation>
+    </message>
+    <message>
+        <source>Entry %1: %2 asked to write it.</source>
+        <translation>Eintrag %1: %2 wollte ihn schreiben.</translation>
+    </message>
+    <message>
+        <source>It may have been refused, or have found no key.</source>
+        <translation>Die Anfrage wurde vielleicht abgelehnt oder fand keinen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>It may have been refused.</source>
+        <translation>Die Anfrage wurde vielleicht abgelehnt.</translation>
+    </message>
+    <message>
+        <source>It stands in a transaction whose branch is not known.</source>
+        <translation>Sie steht in einer Transaktion, deren Zweig nicht bekannt ist.</translation>
+    </message>
+    <message>
+        <source>It did not happen: the transaction took its other branch.</source>
+        <translation>Das geschah nicht: Die Transaktion nahm ihren anderen Zweig.</translation>
+    </message>
+    <message>
+        <source>It was refused.</source>
+        <translation>Die Anfrage wurde abgelehnt.</translation>
+    </message>
+    <message>
+        <source>It changed nothing.</source>
+        <translation>Die Anfrage hat nichts geändert.</translation>
+    </message>
+    <message>
+        <source>It did not happen: a later leader overwrote the entry.</source>
+        <translation>Das geschah nicht: Ein späterer Leader hat den Eintrag überschrieben.</translation>
+    </message>
+    <message>
+        <source>No request in the log is known to have made this version.</source>
+        <translation>Von keiner Anfrage im Log ist bekannt, dass sie diese Version erzeugt hat.</translation>
+    </message>
+    <message>
+        <source>The entry is not known to be agreed.</source>
+        <translation>Ob der Eintrag beschlossen wurde, ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>The entry was agreed, but the database on disk lacks it.</source>
+        <translation>Der Eintrag wurde beschlossen, fehlt aber in der gespeicherten Datenbank.</translation>
+    </message>
+    <message>
+        <source>It is only in the log: the database was compacted since.</source>
+        <translation>Das steht nur im Log: Die Datenbank wurde seither kompaktiert.</translation>
+    </message>
+    <message>
+        <source>Reading the write-ahead log…</source>
+        <translation>Das Write-Ahead-Log wird gelesen…</translation>
+    </message>
+    <message>
+        <source>There is no write-ahead log that could be read.</source>
+        <translation>Es gibt kein lesbares Write-Ahead-Log.</translation>
+    </message>
+    <message>
+        <source>No request for this key was found in the log.</source>
+        <translation>Im Log wurde keine Anfrage zu diesem Schlüssel gefunden.</translation>
+    </message>
+    <message>
+        <source>The log has no times, and names only while authentication is on.</source>
+        <translation>Das Log enthält keine Zeiten, und Namen nur bei eingeschalteter Authentifizierung.</translation>
+    </message>
+    <message>
+        <source>The log has no times.</source>
+        <translation>Das Log enthält keine Zeiten.</translation>
+    </message>
+    <message>
+        <source>Only its newest requests for this key are shown.</source>
+        <translation>Nur seine neuesten Anfragen zu diesem Schlüssel werden gezeigt.</translation>
+    </message>
+    <message>
+        <source>It begins at entry %1.</source>
+        <translation>Es beginnt bei Eintrag %1.</translation>
+    </message>
+    <message>
+        <source>Some of its entries are missing or damaged.</source>
+        <translation>Einige seiner Einträge fehlen oder sind beschädigt.</translation>
     </message>
 </context>
 <context>
@@ -19665,6 +21770,73 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The snapshot is kept in %1, where %2 are free, in a file that has no name. It holds every value, secrets too. It is gone with the next estimate, or when this tab closes.</source>
         <translation>Der Snapshot liegt in einer namenlosen Datei in %1, wo %2 frei sind. Er enthält alle Werte, auch Geheimnisse. Mit der nächsten Schätzung oder dem Schließen des Tabs ist er weg.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::MemberCards</name>
+    <message>
+        <source>r %1</source>
+        <translation>r %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln request(s) applied</source>
+        <translation>
+            <numerusform>%Ln Anfrage angewendet</numerusform>
+            <numerusform>%Ln Anfragen angewendet</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apply in Memory</source>
+        <translation>Im Speicher anwenden</translation>
+    </message>
+    <message>
+        <source>Chooses which requests of the log this tab shows on top of the database. The files do not change.</source>
+        <translation>Wählt, welche Anfragen des Logs dieser Tab zusätzlich zur Datenbank zeigt. Die Dateien ändern sich nicht.</translation>
+    </message>
+    <message>
+        <source>%1: %2 at r %3</source>
+        <translation>%1: %2 bei r %3</translation>
+    </message>
+    <message>
+        <source>The database alone</source>
+        <translation>Nur die Datenbank</translation>
+    </message>
+    <message numerus="yes">
+        <source>With %Ln agreed request(s)</source>
+        <translation>
+            <numerusform>Mit %Ln beschlossenen Anfrage</numerusform>
+            <numerusform>Mit %Ln beschlossenen Anfragen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Also with %Ln request(s) not known to be agreed</source>
+        <translation>
+            <numerusform>Auch mit %Ln nicht sicher beschlossenen Anfrage</numerusform>
+            <numerusform>Auch mit %Ln nicht sicher beschlossenen Anfragen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The entries after %1 cannot be applied</source>
+        <translation>Die Einträge nach %1 lassen sich nicht anwenden</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::MemberFilesPage</name>
+    <message>
+        <source>&amp;Find</source>
+        <translation>S&amp;uchen</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Anfragen</translation>
+    </message>
+    <message>
+        <source>More about this data directory</source>
+        <translation>Mehr zu diesem Datenverzeichnis</translation>
+    </message>
+    <message>
+        <source>What to Do</source>
+        <translation>Was zu tun ist</translation>
     </message>
 </context>
 <context>
@@ -21964,6 +24136,61 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::QuorumGuide</name>
+    <message>
+        <source>&amp;Back</source>
+        <translation>&amp;Zurück</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>The safe way: bring the lost members back</source>
+        <translation>Der sichere Weg: die verlorenen Member zurückholen</translation>
+    </message>
+    <message>
+        <source>That loses nothing. When a majority runs with its data directories and reaches each other, the cluster recovers by itself. Look for a full disk, an expired certificate or a broken network. A data directory can also be moved to a new host with the same peer address.</source>
+        <translation>Dabei geht nichts verloren. Wenn eine Mehrheit mit ihren Datenverzeichnissen läuft und einander erreicht, erholt sich der Cluster von selbst. Suchen Sie nach einer vollen Platte, einem abgelaufenen Zertifikat oder einem gestörten Netz. Ein Datenverzeichnis kann auch auf einen neuen Host mit derselben Peer-Adresse umziehen.</translation>
+    </message>
+    <message>
+        <source>If they are gone for good: go on from one survivor</source>
+        <translation>Wenn sie endgültig weg sind: mit einem verbliebenen Member weitermachen</translation>
+    </message>
+    <message>
+        <source>One member becomes a cluster of its own, and the others join it without their data. Whatever that member lacks is lost, even if clients were told of success. So compare the survivors first.</source>
+        <translation>Ein Member wird zu einem eigenen Cluster, und die anderen treten ihm ohne ihre Daten bei. Was diesem Member fehlt, ist verloren, auch wenn Clients Erfolg gemeldet wurde. Vergleichen Sie deshalb zuerst die verbliebenen Member.</translation>
+    </message>
+    <message>
+        <source>What the comparison needs</source>
+        <translation>Was der Vergleich braucht</translation>
+    </message>
+    <message>
+        <source>It takes members that still answer, data directories, and archives of them. A member that was restarted without a quorum may not answer, and signing in needs a quorum: use the data directory then. This guide only reads, and runs no command.</source>
+        <translation>Er nimmt Member, die noch antworten, Datenverzeichnisse und Archive davon. Ein Member, der ohne Quorum neu gestartet wurde, antwortet eventuell nicht, und das Anmelden braucht ein Quorum: Verwenden Sie dann das Datenverzeichnis. Diese Anleitung liest nur und führt keinen Befehl aus.</translation>
+    </message>
+    <message>
+        <source>Go on from %1</source>
+        <translation>Mit %1 weitermachen</translation>
+    </message>
+    <message>
+        <source>&amp;Compare the Survivors</source>
+        <translation>Verbliebene Member &amp;vergleichen</translation>
+    </message>
+    <message>
+        <source>Show the &amp;Commands</source>
+        <translation>&amp;Befehle anzeigen</translation>
+    </message>
+    <message>
+        <source>The cluster has a leader, so it has a quorum. Do not force a new cluster now. A lost member can be removed and added again.</source>
+        <translation>Der Cluster hat einen Leader, also auch ein Quorum. Erzwingen Sie jetzt keinen neuen Cluster. Ein verlorener Member kann entfernt und wieder hinzugefügt werden.</translation>
+    </message>
+    <message>
+        <source>Recover from Lost Quorum: %1</source>
+        <translation>Nach Quorumverlust wiederherstellen: %1</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ReadOnlySwitch</name>
     <message>
         <source>Read-&amp;Only</source>
@@ -22040,6 +24267,181 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Keep Writing</source>
         <translation>Weiter schreiben</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RecoveredKeysBar</name>
+    <message numerus="yes">
+        <source>%Ln uncertain value(s)</source>
+        <translation>
+            <numerusform>%Ln unsicherer Wert</numerusform>
+            <numerusform>%Ln unsichere Werte</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln certain value(s)</source>
+        <translation>
+            <numerusform>%Ln sicherer Wert</numerusform>
+            <numerusform>%Ln sichere Werte</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stage in…</source>
+        <translation>Vormerken in…</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exportieren…</translation>
+    </message>
+    <message>
+        <source>Save Value…</source>
+        <translation>Wert speichern…</translation>
+    </message>
+    <message>
+        <source>%1 does not have this key.</source>
+        <translation>%1 hat diesen Schlüssel nicht.</translation>
+    </message>
+    <message>
+        <source>%1 has this key.</source>
+        <translation>%1 hat diesen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>%1 has all these keys.</source>
+        <translation>%1 hat alle diese Schlüssel.</translation>
+    </message>
+    <message>
+        <source>%1 lacks %2 of these keys.</source>
+        <translation>In %1 nicht vorhanden: %2 dieser Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Export Keys</source>
+        <translation>Schlüssel exportieren</translation>
+    </message>
+    <message>
+        <source>Save Value to File</source>
+        <translation>Wert in Datei speichern</translation>
+    </message>
+    <message>
+        <source>%1 was not written. %2</source>
+        <translation>%1 wurde nicht geschrieben. %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Saved %Ln value(s) to %1.</source>
+        <translation>
+            <numerusform>%Ln Wert in %1 gespeichert.</numerusform>
+            <numerusform>%Ln Werte in %1 gespeichert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) are uncertain. Check them before you use them.</source>
+        <translation>
+            <numerusform>%Ln Wert ist unsicher. Prüfen Sie ihn, bevor Sie ihn verwenden.</numerusform>
+            <numerusform>%Ln Werte sind unsicher. Prüfen Sie sie, bevor Sie sie verwenden.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) had a lease, which does not come back.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel hatte eine Lease, die nicht zurückkommt.</numerusform>
+            <numerusform>%Ln Schlüssel hatten eine Lease, die nicht zurückkommt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>First open the destination cluster in another tab.</source>
+        <translation>Öffnen Sie zuerst den Ziel-Cluster in einem anderen Tab.</translation>
+    </message>
+    <message>
+        <source>Stage %1 in:</source>
+        <comment>3 certain values</comment>
+        <translation>%1 – vormerken in:</translation>
+    </message>
+    <message>
+        <source>same cluster ID</source>
+        <translation>gleiche Cluster-ID</translation>
+    </message>
+    <message>
+        <source>Nothing was staged, because the tab of %1 is limited to other keys.</source>
+        <translation>Nichts wurde vorgemerkt, weil der Tab von %1 auf andere Schlüssel beschränkt ist.</translation>
+    </message>
+    <message>
+        <source>Reading these keys in %1…</source>
+        <translation>Diese Schlüssel werden in %1 gelesen…</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. %1</source>
+        <translation>Nichts wurde vorgemerkt. %1</translation>
+    </message>
+    <message>
+        <source>Nothing was staged, because %1 has the same already.</source>
+        <translation>Nichts wurde vorgemerkt, weil %1 schon dasselbe hat.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Staged %Ln key(s).</source>
+        <translation>
+            <numerusform>%Ln Schlüssel vorgemerkt.</numerusform>
+            <numerusform>%Ln Schlüssel vorgemerkt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel mit vorgemerkter Änderung ausgelassen. Wenden Sie das Vorgemerkte zuerst an oder verwerfen Sie es.</numerusform>
+            <numerusform>%Ln Schlüssel mit vorgemerkter Änderung ausgelassen. Wenden Sie das Vorgemerkte zuerst an oder verwerfen Sie es.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RecoveryBars</name>
+    <message>
+        <source>Damaged</source>
+        <translation>Beschädigt</translation>
+    </message>
+    <message>
+        <source>Damaged database</source>
+        <translation>Beschädigte Datenbank</translation>
+    </message>
+    <message>
+        <source>Read Again</source>
+        <translation>Erneut lesen</translation>
+    </message>
+    <message>
+        <source>Show Certain Keys</source>
+        <translation>Sichere Schlüssel zeigen</translation>
+    </message>
+    <message>
+        <source>Show Uncertain Keys</source>
+        <translation>Unsichere Schlüssel zeigen</translation>
+    </message>
+    <message>
+        <source>Search Unused Pages</source>
+        <translation>Ungenutzte Seiten durchsuchen</translation>
+    </message>
+    <message>
+        <source>Leave Out Unused Pages</source>
+        <translation>Ungenutzte Seiten auslassen</translation>
+    </message>
+    <message>
+        <source>Show the Database Alone</source>
+        <translation>Nur die Datenbank zeigen</translation>
+    </message>
+    <message numerus="yes">
+        <source>The write-ahead log has %Ln agreed request(s) that the database lacks.</source>
+        <translation>
+            <numerusform>Das Write-Ahead-Log hat %Ln beschlossene Anfrage, die der Datenbank fehlt.</numerusform>
+            <numerusform>Das Write-Ahead-Log hat %Ln beschlossene Anfragen, die der Datenbank fehlen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apply in Memory</source>
+        <translation>Im Speicher anwenden</translation>
+    </message>
+    <message>
+        <source>Reading the files again…</source>
+        <translation>Die Dateien werden neu gelesen…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
     </message>
 </context>
 <context>
@@ -22289,6 +24691,300 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Preview</source>
         <translation>Vorschau</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RequestList</name>
+    <message>
+        <source>Stop</source>
+        <translation>Stopp</translation>
+    </message>
+    <message>
+        <source>Keys at This &amp;Revision</source>
+        <translation>Schlüssel bei dieser &amp;Revision</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Anfragen</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>&amp;Kopieren</translation>
+    </message>
+    <message>
+        <source>Requests in the log</source>
+        <translation>Anfragen im Log</translation>
+    </message>
+    <message>
+        <source>in order; etcd keeps no times</source>
+        <translation>der Reihe nach; etcd speichert keine Zeiten</translation>
+    </message>
+    <message>
+        <source>Find a key or user</source>
+        <translation>Schlüssel oder Benutzer suchen</translation>
+    </message>
+    <message>
+        <source>Kind of request</source>
+        <translation>Art der Anfrage</translation>
+    </message>
+    <message>
+        <source>Progress of the search</source>
+        <translation>Fortschritt der Suche</translation>
+    </message>
+    <message>
+        <source>No requests</source>
+        <translation>Keine Anfragen</translation>
+    </message>
+    <message>
+        <source>These files have no entries of a write-ahead log.</source>
+        <translation>Diese Dateien enthalten keine Einträge eines Write-Ahead-Logs.</translation>
+    </message>
+    <message>
+        <source>no times, and no users without authentication</source>
+        <translation>keine Zeiten, und ohne Authentifizierung keine Benutzer</translation>
+    </message>
+    <message>
+        <source>etcd keeps no times in its log. It keeps the names of users only while authentication is on, and no request here has one.</source>
+        <translation>etcd speichert in seinem Log keine Zeiten. Benutzernamen speichert es nur bei eingeschalteter Authentifizierung, und hier hat keine Anfrage einen.</translation>
+    </message>
+    <message>
+        <source>Find a key</source>
+        <translation>Schlüssel suchen</translation>
+    </message>
+    <message>
+        <source>The list shows all requests.</source>
+        <translation>Die Liste zeigt alle Anfragen.</translation>
+    </message>
+    <message>
+        <source>Search as text</source>
+        <translation>Als Text suchen</translation>
+    </message>
+    <message>
+        <source>Searching: %1 found in %2 of %3 requests so far.</source>
+        <translation>Suche läuft: bisher %1 gefunden in %2 von %3 Anfragen.</translation>
+    </message>
+    <message>
+        <source>The search was stopped, so the list shows all requests. Press Enter in the field to search again.</source>
+        <translation>Die Suche wurde gestoppt, daher zeigt die Liste alle Anfragen. Drücken Sie im Feld die Eingabetaste, um erneut zu suchen.</translation>
+    </message>
+    <message>
+        <source>What is damaged or missing could not be searched.</source>
+        <translation>Was beschädigt ist oder fehlt, konnte nicht durchsucht werden.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln request(s)</source>
+        <translation>
+            <numerusform>%Ln Anfrage</numerusform>
+            <numerusform>%Ln Anfragen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Searched the entries %1 to %2.</source>
+        <translation>Die Einträge %1 bis %2 wurden durchsucht.</translation>
+    </message>
+    <message>
+        <source>This tab has no revision of this request.</source>
+        <translation>Dieser Tab hat keine Revision dieser Anfrage.</translation>
+    </message>
+    <message>
+        <source>Only the first %1 rows were copied. “etcdscope wal” prints all.</source>
+        <translation>Nur die ersten %1 Zeilen wurden kopiert. „etcdscope wal“ gibt alle aus.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RequestModel</name>
+    <message>
+        <source>Unreadable</source>
+        <translation>Unlesbar</translation>
+    </message>
+    <message>
+        <source>the file has changed</source>
+        <translation>die Datei hat sich geändert</translation>
+    </message>
+    <message>
+        <source>overwritten</source>
+        <translation>überschrieben</translation>
+    </message>
+    <message>
+        <source>A later leader overwrote this request, so it never happened.</source>
+        <translation>Ein späterer Leader hat diese Anfrage überschrieben. Sie wurde also nie ausgeführt.</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>abgelehnt</translation>
+    </message>
+    <message>
+        <source>r %1</source>
+        <translation>r %1</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>Index</translation>
+    </message>
+    <message>
+        <source>Term</source>
+        <translation>Term</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>Revision</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>Anfrage</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Größe</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RequestPane</name>
+    <message>
+        <source>&amp;History of the Key</source>
+        <translation>&amp;Verlauf des Schlüssels</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Anfragen</translation>
+    </message>
+    <message>
+        <source>Tick &amp;All Keys</source>
+        <translation>&amp;Alle Schlüssel anhaken</translation>
+    </message>
+    <message>
+        <source>Tick &amp;No Key</source>
+        <translation>Kei&amp;nen Schlüssel anhaken</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>More actions for the selection</source>
+        <translation>Weitere Aktionen für die Auswahl</translation>
+    </message>
+    <message>
+        <source>Keys of the request</source>
+        <translation>Schlüssel der Anfrage</translation>
+    </message>
+    <message>
+        <source>Written Value</source>
+        <translation>Geschriebener Wert</translation>
+    </message>
+    <message>
+        <source>Former Value</source>
+        <translation>Früherer Wert</translation>
+    </message>
+    <message>
+        <source>There is no list of keys.</source>
+        <translation>Es gibt keine Liste von Schlüsseln.</translation>
+    </message>
+    <message>
+        <source>No request selected</source>
+        <translation>Keine Anfrage ausgewählt</translation>
+    </message>
+    <message>
+        <source>What to Do</source>
+        <translation>Was zu tun ist</translation>
+    </message>
+    <message>
+        <source>This entry cannot be read any more</source>
+        <translation>Dieser Eintrag ist nicht mehr lesbar</translation>
+    </message>
+    <message>
+        <source>Its file has changed since it was opened.</source>
+        <translation>Seine Datei hat sich seit dem Öffnen geändert.</translation>
+    </message>
+    <message>
+        <source>Reading the log and the database…</source>
+        <translation>Log und Datenbank werden gelesen…</translation>
+    </message>
+    <message>
+        <source>Only the first %1 keys are listed.</source>
+        <translation>Nur die ersten %1 Schlüssel sind aufgeführt.</translation>
+    </message>
+    <message>
+        <source>It may have deleted more keys, which neither the log nor the database knows any more.</source>
+        <translation>Sie hat vielleicht weitere Schlüssel gelöscht, die weder das Log noch die Datenbank noch kennen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) not read and not ticked, to save memory. Select a key to read its value.</source>
+        <translation>
+            <numerusform>%Ln Wert nicht gelesen und nicht angehakt, um Speicher zu sparen. Wählen Sie einen Schlüssel aus, um seinen Wert zu lesen.</numerusform>
+            <numerusform>%Ln Werte nicht gelesen und nicht angehakt, um Speicher zu sparen. Wählen Sie einen Schlüssel aus, um seinen Wert zu lesen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No keys</source>
+        <translation>Keine Schlüssel</translation>
+    </message>
+    <message>
+        <source>These files know no key that this request writes or deletes.</source>
+        <translation>Diese Dateien kennen keinen Schlüssel, den diese Anfrage schreibt oder löscht.</translation>
+    </message>
+    <message>
+        <source>No value</source>
+        <translation>Kein Wert</translation>
+    </message>
+    <message>
+        <source>The value cannot be read</source>
+        <translation>Der Wert kann nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>Select a request with a key first.</source>
+        <translation>Wählen Sie zuerst eine Anfrage mit einem Schlüssel aus.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RequestTable</name>
+    <message>
+        <source>Requests in the log</source>
+        <translation>Anfragen im Log</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RestoreCommandsView</name>
+    <message>
+        <source>Installation</source>
+        <translation>Installation</translation>
+    </message>
+    <message>
+        <source>Plain etcd</source>
+        <translation>Reines etcd</translation>
+    </message>
+    <message>
+        <source>Installation:</source>
+        <translation>Installation:</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <comment>the number and the title of a step</comment>
+        <translation>%1. %2</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
+    </message>
+    <message>
+        <source>Copy the commands of step %1</source>
+        <translation>Befehle von Schritt %1 kopieren</translation>
+    </message>
+    <message>
+        <source>Copied the commands</source>
+        <translation>Befehle kopiert</translation>
     </message>
 </context>
 <context>
@@ -22983,6 +25679,145 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::SaveSnapshotDialog</name>
+    <message>
+        <source>Save as Snapshot</source>
+        <translation>Als Snapshot speichern</translation>
+    </message>
+    <message>
+        <source>&amp;Save…</source>
+        <translation>&amp;Speichern…</translation>
+    </message>
+    <message>
+        <source>This writes a new file from which etcd can restore a cluster, with leases, users and roles. It has all values and the hashes of passwords, so only you can read it.</source>
+        <translation>Dies schreibt eine neue Datei, aus der etcd einen Cluster wiederherstellen kann, mit Leases, Benutzern und Rollen. Sie enthält alle Werte und die Hashes der Passwörter, daher können nur Sie sie lesen.</translation>
+    </message>
+    <message>
+        <source>Also save the &amp;uncertain keys (%1)</source>
+        <translation>Auch die &amp;unsicheren Schlüssel speichern (%1)</translation>
+    </message>
+    <message>
+        <source>Keys: %1. Revision: %2. Entries from the log: %3.</source>
+        <translation>Schlüssel: %1. Revision: %2. Einträge aus dem Log: %3.</translation>
+    </message>
+    <message>
+        <source>The &amp;database alone</source>
+        <translation>Nur die &amp;Datenbank</translation>
+    </message>
+    <message>
+        <source>With the &amp;agreed requests that it lacks</source>
+        <translation>Mit den &amp;beschlossenen Anfragen, die ihr fehlen</translation>
+    </message>
+    <message>
+        <source>Also with the requests that are &amp;not known to be agreed</source>
+        <translation>Auch mit den Anfragen, die &amp;nicht sicher beschlossen sind</translation>
+    </message>
+    <message>
+        <source>Keys may be missing from the snapshot, and it has no history.</source>
+        <translation>Im Snapshot können Schlüssel fehlen, und er hat keinen Verlauf.</translation>
+    </message>
+    <message>
+        <source>An uncertain key may be outdated or deleted. The snapshot cannot mark these keys.</source>
+        <translation>Ein unsicherer Schlüssel kann veraltet oder gelöscht sein. Der Snapshot kann diese Schlüssel nicht kennzeichnen.</translation>
+    </message>
+    <message>
+        <source>It gets only the certain keys (%1).</source>
+        <translation>Er erhält nur die sicheren Schlüssel (%1).</translation>
+    </message>
+    <message>
+        <source>This file does not fit its checksum, so any value in it may be wrong. The new snapshot gets a new checksum, which hides that.</source>
+        <translation>Diese Datei passt nicht zu ihrer Prüfsumme, daher kann jeder Wert darin falsch sein. Der neue Snapshot erhält eine neue Prüfsumme, die das verdeckt.</translation>
+    </message>
+    <message>
+        <source>The requests that are left out may have been acknowledged to clients.</source>
+        <translation>Die ausgelassenen Anfragen können Clients als erfolgreich gemeldet worden sein.</translation>
+    </message>
+    <message>
+        <source>The cluster may have dropped the requests that are not known to be agreed.</source>
+        <translation>Der Cluster kann die Anfragen verworfen haben, die nicht sicher beschlossen sind.</translation>
+    </message>
+    <message>
+        <source>Entries after %1 cannot be applied, so later changes are missing.</source>
+        <translation>Einträge nach %1 lassen sich nicht anwenden, daher fehlen spätere Änderungen.</translation>
+    </message>
+    <message>
+        <source>Comparing the file with its checksum…</source>
+        <translation>Die Datei wird mit ihrer Prüfsumme verglichen…</translation>
+    </message>
+    <message>
+        <source>That is the file which is open. Choose a new name.</source>
+        <translation>Das ist die geöffnete Datei. Wählen Sie einen neuen Namen.</translation>
+    </message>
+    <message>
+        <source>Reading the files…</source>
+        <translation>Die Dateien werden gelesen…</translation>
+    </message>
+    <message>
+        <source>Writing the snapshot…</source>
+        <translation>Der Snapshot wird geschrieben…</translation>
+    </message>
+    <message>
+        <source>Checking the snapshot…</source>
+        <translation>Der Snapshot wird geprüft…</translation>
+    </message>
+    <message>
+        <source>%1 was written, but not checked.</source>
+        <translation>%1 wurde geschrieben, aber nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>Stopped. Nothing was saved.</source>
+        <translation>Angehalten. Nichts wurde gespeichert.</translation>
+    </message>
+    <message>
+        <source>%1 was written, but fails its check. Do not restore it.</source>
+        <translation>%1 wurde geschrieben, besteht aber die Prüfung nicht. Stellen Sie die Datei nicht wieder her.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: %2</source>
+        <translation>%1 kann nicht geschrieben werden: %2</translation>
+    </message>
+    <message>
+        <source>Nothing was saved, because %1 has changed or cannot be read any more.</source>
+        <translation>Nichts wurde gespeichert, weil %1 sich geändert hat oder nicht mehr lesbar ist.</translation>
+    </message>
+    <message>
+        <source>%1 is saved and checked (%2). Keys: %3. Revision: %4. Leases: %5. Users: %6.</source>
+        <translation>%1 ist gespeichert und geprüft (%2). Schlüssel: %3. Revision: %4. Leases: %5. Benutzer: %6.</translation>
+    </message>
+    <message>
+        <source>It is made from a damaged database, so keys may be missing.</source>
+        <translation>Er stammt aus einer beschädigten Datenbank, daher können Schlüssel fehlen.</translation>
+    </message>
+    <message>
+        <source>Authentication is off in it, because root could not sign in. Set the password of root, and turn authentication on before clients can reach the cluster.</source>
+        <translation>Die Authentifizierung ist darin aus, weil root sich nicht anmelden könnte. Setzen Sie das Passwort von root und schalten Sie die Authentifizierung ein, bevor Clients den Cluster erreichen.</translation>
+    </message>
+    <message>
+        <source>Authentication is off in it. Whether the member had it on is not known.</source>
+        <translation>Die Authentifizierung ist darin aus. Ob sie beim Member an war, ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>Users and roles may be missing.</source>
+        <translation>Benutzer und Rollen können fehlen.</translation>
+    </message>
+    <message>
+        <source>These users need a new password: %1.</source>
+        <translation>Diese Benutzer brauchen ein neues Passwort: %1.</translation>
+    </message>
+    <message>
+        <source>Keys whose lease is lost will not expire (%1).</source>
+        <translation>Schlüssel, deren Lease verloren ist, laufen nicht ab (%1).</translation>
+    </message>
+    <message>
+        <source>The alarms are left out, so that the restored cluster takes requests.</source>
+        <translation>Die Alarme sind weggelassen, damit der wiederhergestellte Cluster Anfragen annimmt.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::SearchBar</name>
     <message>
         <source>Search, or type a full key</source>
@@ -23418,6 +26253,10 @@ Nicht verfügbar: %2</translation>
         <source>%1 Sign in with a new one.</source>
         <comment>why a token is refused</comment>
         <translation>%1 Melden Sie sich mit einem neuen an.</translation>
+    </message>
+    <message>
+        <source>Recover from Lost Quorum…</source>
+        <translation>Nach Quorumverlust wiederherstellen…</translation>
     </message>
 </context>
 <context>
@@ -24009,6 +26848,62 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
         <source>Save &amp;Report…</source>
         <translation>&amp;Bericht speichern…</translation>
     </message>
+    <message>
+        <source>&amp;Save as Snapshot…</source>
+        <translation>Als &amp;Snapshot speichern…</translation>
+    </message>
+    <message>
+        <source>&amp;Commands to Replace This Member</source>
+        <translation>Befehle zum &amp;Ersetzen dieses Members</translation>
+    </message>
+    <message>
+        <source>Restore &amp;Commands</source>
+        <translation>Befehle zum &amp;Wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Back to the Data Directory</source>
+        <translation>Zurück zum Datenverzeichnis</translation>
+    </message>
+    <message>
+        <source>What to &amp;Do</source>
+        <translation>Was zu &amp;tun ist</translation>
+    </message>
+    <message>
+        <source>&amp;Facts and Members</source>
+        <translation>&amp;Fakten und Member</translation>
+    </message>
+    <message>
+        <source>Recover from Lost &amp;Quorum…</source>
+        <translation>Nach &amp;Quorumverlust wiederherstellen…</translation>
+    </message>
+    <message>
+        <source>These files name no other member.</source>
+        <translation>Diese Dateien nennen keinen anderen Member.</translation>
+    </message>
+    <message>
+        <source>What to Do</source>
+        <translation>Was zu tun ist</translation>
+    </message>
+    <message>
+        <source>etcd will not restore this file.</source>
+        <translation>etcd stellt diese Datei nicht wieder her.</translation>
+    </message>
+    <message>
+        <source>A new snapshot would have its keys as they are here, and some may be wrong.</source>
+        <translation>Ein neuer Snapshot hätte ihre Schlüssel so, wie sie hier stehen, und manche können falsch sein.</translation>
+    </message>
+    <message>
+        <source>This is a database, not a snapshot.</source>
+        <translation>Dies ist eine Datenbank, kein Snapshot.</translation>
+    </message>
+    <message>
+        <source>Save it as a snapshot to get a file with a checksum.</source>
+        <translation>Speichern Sie sie als Snapshot, um eine Datei mit Prüfsumme zu erhalten.</translation>
+    </message>
+    <message>
+        <source>This file is damaged. Save it as a new snapshot first.</source>
+        <translation>Diese Datei ist beschädigt. Speichern Sie sie zuerst als neuen Snapshot.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SpanChooser</name>
@@ -24400,6 +27295,125 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
             <numerusform>%Ln Schlüssel mit vorgemerkter Änderung ausgelassen. Wenden Sie das Vorgemerkte zuerst an oder verwerfen Sie es.</numerusform>
             <numerusform>%Ln Schlüssel mit vorgemerkter Änderung ausgelassen. Wenden Sie das Vorgemerkte zuerst an oder verwerfen Sie es.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SurvivorsPage</name>
+    <message>
+        <source>Survivor</source>
+        <translation>Verbliebener Member</translation>
+    </message>
+    <message>
+        <source>Term</source>
+        <translation>Term</translation>
+    </message>
+    <message>
+        <source>Raft index</source>
+        <translation>Raft-Index</translation>
+    </message>
+    <message>
+        <source>Applied</source>
+        <translation>Angewendet</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>Revision</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>&amp;Remove from List</source>
+        <translation>Aus Liste &amp;entfernen</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>&amp;Stopp</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Lost change</source>
+        <translation>Verlorene Änderung</translation>
+    </message>
+    <message>
+        <source>Found on</source>
+        <translation>Gefunden bei</translation>
+    </message>
+    <message>
+        <source>Add &amp;Folder…</source>
+        <translation>&amp;Ordner hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Add &amp;Archive…</source>
+        <translation>&amp;Archiv hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Add Open &amp;Tab</source>
+        <translation>Offenen &amp;Tab hinzufügen</translation>
+    </message>
+    <message>
+        <source>Survivors</source>
+        <translation>Verbliebene Member</translation>
+    </message>
+    <message>
+        <source>Keys that would lose a change</source>
+        <translation>Schlüssel, die eine Änderung verlieren würden</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>Fortschritt</translation>
+    </message>
+    <message>
+        <source>Add a Data Directory</source>
+        <translation>Datenverzeichnis hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add an Archive of a Data Directory</source>
+        <translation>Archiv eines Datenverzeichnisses hinzufügen</translation>
+    </message>
+    <message>
+        <source>No data directory is open</source>
+        <translation>Kein Datenverzeichnis ist geöffnet</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>%1 wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Comparing the members…</source>
+        <translation>Die Member werden verglichen…</translation>
+    </message>
+    <message>
+        <source>Going on from %1 loses no write that these survivors show.</source>
+        <translation>Mit %1 geht kein Schreibvorgang verloren, den diese Member zeigen.</translation>
+    </message>
+    <message>
+        <source>Going on from %1 loses:</source>
+        <translation>Mit %1 geht verloren:</translation>
+    </message>
+    <message>
+        <source>Finding the keys reads all keys and values of each running member once.</source>
+        <translation>Für die Suche werden alle Schlüssel und Werte jedes laufenden Members einmal gelesen.</translation>
+    </message>
+    <message>
+        <source>Find the Keys</source>
+        <translation>Schlüssel suchen</translation>
+    </message>
+    <message>
+        <source>As it last answered</source>
+        <translation>Laut seiner letzten Antwort</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>keeps %1</source>
+        <translation>behält %1</translation>
     </message>
 </context>
 <context>
@@ -25599,6 +28613,21 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>%1 keeps its certificates in %2, but you may not read them. Copy that folder as root, and choose %3 in the copy as the authority.</source>
         <comment>an installer, a folder, a file</comment>
         <translation>%1 legt seine Zertifikate in %2 ab, aber Sie dürfen sie nicht lesen. Kopieren Sie den Ordner als root und wählen Sie in der Kopie %3 als Zertifizierungsstelle.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TouchedKeys</name>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Operation</source>
+        <translation>Operation</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
     </message>
 </context>
 <context>
@@ -27013,6 +30042,44 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>This needs the v3 API. The keys of v2 are not in the database file.</source>
         <translation>Das braucht die v3-API. Die Schlüssel von v2 liegen nicht in der Datenbankdatei.</translation>
     </message>
+    <message>
+        <source>To read what is left of it, add --salvage.</source>
+        <translation>Um zu lesen, was davon übrig ist, fügen Sie --salvage hinzu.</translation>
+    </message>
+    <message>
+        <source>--apply needs a data directory. %1 has no write-ahead log.</source>
+        <translation>--apply braucht ein Datenverzeichnis. %1 hat kein Write-Ahead-Log.</translation>
+    </message>
+    <message>
+        <source>The database is intact, so it has no uncertain keys.</source>
+        <translation>Die Datenbank ist intakt und hat daher keine unsicheren Schlüssel.</translation>
+    </message>
+    <message>
+        <source>To read the uncertain keys instead, use --salvage=uncertain.</source>
+        <translation>Um stattdessen die unsicheren Schlüssel zu lesen, verwenden Sie --salvage=uncertain.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The write-ahead log has %Ln agreed request(s) that the database lacks.</source>
+        <translation>
+            <numerusform>Das Write-Ahead-Log hat %Ln beschlossene Anfrage, die der Datenbank fehlt.</numerusform>
+            <numerusform>Das Write-Ahead-Log hat %Ln beschlossene Anfragen, die der Datenbank fehlen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>To apply them in memory, add --apply agreed.</source>
+        <translation>Um sie im Speicher anzuwenden, fügen Sie --apply agreed hinzu.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more request(s) may have been agreed. To apply them too, use --apply all.</source>
+        <translation>
+            <numerusform>%Ln weitere Anfrage wurde vielleicht beschlossen. Um auch sie anzuwenden, verwenden Sie --apply all.</numerusform>
+            <numerusform>%Ln weitere Anfragen wurden vielleicht beschlossen. Um auch sie anzuwenden, verwenden Sie --apply all.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Requests after entry %1 of the log cannot be applied, so newer changes may be missing.</source>
+        <translation>Anfragen nach Eintrag %1 des Logs lassen sich nicht anwenden, daher können neuere Änderungen fehlen.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::VersionSlider</name>
@@ -27055,6 +30122,22 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>r %1</source>
         <translation>r %1</translation>
+    </message>
+    <message>
+        <source>no effect</source>
+        <translation>wirkungslos</translation>
+    </message>
+    <message>
+        <source>deleted?</source>
+        <translation>gelöscht?</translation>
+    </message>
+    <message>
+        <source>written?</source>
+        <translation>geschrieben?</translation>
+    </message>
+    <message>
+        <source>in the log</source>
+        <translation>im Log</translation>
     </message>
 </context>
 <context>

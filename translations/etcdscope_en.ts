@@ -328,6 +328,23 @@
     </message>
 </context>
 <context>
+    <name>MemberFilesText</name>
+    <message numerus="yes">
+        <source>%n file(s)</source>
+        <translation>
+            <numerusform>%n file</numerusform>
+            <numerusform>%n files</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The database and %n newer entry(s)</source>
+        <translation>
+            <numerusform>The database and %n newer entry</numerusform>
+            <numerusform>The database and %n newer entries</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>MemberText</name>
     <message numerus="yes">
         <source>%n voter(s), %1 known to run, %2 needed.</source>
@@ -434,6 +451,61 @@
     </message>
 </context>
 <context>
+    <name>RequestPaneText</name>
+    <message numerus="yes">
+        <source>and %Ln more condition(s)</source>
+        <translation>
+            <numerusform>and %Ln more condition</numerusform>
+            <numerusform>and %Ln more conditions</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>RequestText</name>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <translation>
+            <numerusform>and %Ln more</numerusform>
+            <numerusform>and %Ln more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln lease(s)</source>
+        <translation>
+            <numerusform>%Ln lease</numerusform>
+            <numerusform>%Ln leases</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln request(s) with encrypted values could not be searched.</source>
+        <translation>
+            <numerusform>%Ln request with encrypted values could not be searched.</numerusform>
+            <numerusform>%Ln requests with encrypted values could not be searched.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln request(s) with damaged or very large values could not be searched.</source>
+        <translation>
+            <numerusform>%Ln request with damaged or very large values could not be searched.</numerusform>
+            <numerusform>%Ln requests with damaged or very large values could not be searched.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>For %Ln request(s), the log does not have what the query asks for.</source>
+        <translation>
+            <numerusform>For %Ln request, the log does not have what the query asks for.</numerusform>
+            <numerusform>For %Ln requests, the log does not have what the query asks for.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln request(s) could not be read.</source>
+        <translation>
+            <numerusform>%Ln request could not be read.</numerusform>
+            <numerusform>%Ln requests could not be read.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>RightsWords</name>
     <message numerus="yes">
         <source>%1 and %n more</source>
@@ -512,6 +584,20 @@
         <translation>
             <numerusform>%n unsaved edit</numerusform>
             <numerusform>%n unsaved edits</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln uncertain key(s)</source>
+        <translation>
+            <numerusform>%Ln uncertain key</numerusform>
+            <numerusform>%Ln uncertain keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln certain key(s)</source>
+        <translation>
+            <numerusform>%Ln certain key</numerusform>
+            <numerusform>%Ln certain keys</numerusform>
         </translation>
     </message>
 </context>
@@ -1369,6 +1455,30 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::MemberCards</name>
+    <message numerus="yes">
+        <source>%Ln request(s) applied</source>
+        <translation>
+            <numerusform>%Ln request applied</numerusform>
+            <numerusform>%Ln requests applied</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>With %Ln agreed request(s)</source>
+        <translation>
+            <numerusform>With %Ln agreed request</numerusform>
+            <numerusform>With %Ln agreed requests</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Also with %Ln request(s) not known to be agreed</source>
+        <translation>
+            <numerusform>Also with %Ln request not known to be agreed</numerusform>
+            <numerusform>Also with %Ln requests not known to be agreed</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::NameCopier</name>
     <message numerus="yes">
         <source>Copied %Ln name(s)</source>
@@ -1483,6 +1593,68 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::RecoveredKeysBar</name>
+    <message numerus="yes">
+        <source>%Ln uncertain value(s)</source>
+        <translation>
+            <numerusform>%Ln uncertain value</numerusform>
+            <numerusform>%Ln uncertain values</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln certain value(s)</source>
+        <translation>
+            <numerusform>%Ln certain value</numerusform>
+            <numerusform>%Ln certain values</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Saved %Ln value(s) to %1.</source>
+        <translation>
+            <numerusform>Saved %Ln value to %1.</numerusform>
+            <numerusform>Saved %Ln values to %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) are uncertain. Check them before you use them.</source>
+        <translation>
+            <numerusform>%Ln value is uncertain. Check it before you use it.</numerusform>
+            <numerusform>%Ln values are uncertain. Check them before you use them.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) had a lease, which does not come back.</source>
+        <translation>
+            <numerusform>%Ln key had a lease, which does not come back.</numerusform>
+            <numerusform>%Ln keys had a lease, which does not come back.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Staged %Ln key(s).</source>
+        <translation>
+            <numerusform>Staged %Ln key.</numerusform>
+            <numerusform>Staged %Ln keys.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <translation>
+            <numerusform>Left out %Ln key with a staged change. Apply or discard what is staged first.</numerusform>
+            <numerusform>Left out %Ln keys with a staged change. Apply or discard what is staged first.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RecoveryBars</name>
+    <message numerus="yes">
+        <source>The write-ahead log has %Ln agreed request(s) that the database lacks.</source>
+        <translation>
+            <numerusform>The write-ahead log has %Ln agreed request that the database lacks.</numerusform>
+            <numerusform>The write-ahead log has %Ln agreed requests that the database lacks.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::RenameSheet</name>
     <message numerus="yes">
         <source>Run in %n step(s). &amp;Other clients may see a partial result.</source>
@@ -1503,6 +1675,26 @@
         <translation>
             <numerusform>&amp;Skip %Ln key whose new name is taken</numerusform>
             <numerusform>&amp;Skip %Ln keys whose new names are taken</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RequestList</name>
+    <message numerus="yes">
+        <source>%Ln request(s)</source>
+        <translation>
+            <numerusform>%Ln request</numerusform>
+            <numerusform>%Ln requests</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RequestPane</name>
+    <message numerus="yes">
+        <source>%Ln value(s) not read and not ticked, to save memory. Select a key to read its value.</source>
+        <translation>
+            <numerusform>%Ln value not read and not ticked, to save memory. Select a key to read its value.</numerusform>
+            <numerusform>%Ln values not read and not ticked, to save memory. Select a key to read its value.</numerusform>
         </translation>
     </message>
 </context>
@@ -1696,6 +1888,23 @@
         <translation>
             <numerusform>Left out %Ln key whose former value is not known.</numerusform>
             <numerusform>Left out %Ln keys whose former values are not known.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::VerbSource</name>
+    <message numerus="yes">
+        <source>The write-ahead log has %Ln agreed request(s) that the database lacks.</source>
+        <translation>
+            <numerusform>The write-ahead log has %Ln agreed request that the database lacks.</numerusform>
+            <numerusform>The write-ahead log has %Ln agreed requests that the database lacks.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more request(s) may have been agreed. To apply them too, use --apply all.</source>
+        <translation>
+            <numerusform>%Ln more request may have been agreed. To apply it too, use --apply all.</numerusform>
+            <numerusform>%Ln more requests may have been agreed. To apply them too, use --apply all.</numerusform>
         </translation>
     </message>
 </context>

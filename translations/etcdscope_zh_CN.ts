@@ -778,10 +778,6 @@
         <translation>启动带示例数据的本地 etcd，关闭窗口即删除。</translation>
     </message>
     <message>
-        <source>Opens this snapshot, or the db file of a stopped member, without a server.</source>
-        <translation>打开此快照或已停止成员的 db 文件，无需服务器。</translation>
-    </message>
-    <message>
         <source>Theme: system, light or dark.</source>
         <translation>主题：system、light 或 dark。</translation>
     </message>
@@ -967,6 +963,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>A snapshot, a data directory, a file or folder of keys, a recording, a file of connections, or logs of etcd.</source>
         <translation>快照、数据目录、包含键的文件或文件夹、录制文件、连接文件或 etcd 日志。</translation>
+    </message>
+    <message>
+        <source>Opens this snapshot or data directory without a server.</source>
+        <translation>无需服务器即可打开此快照或数据目录。</translation>
     </message>
 </context>
 <context>
@@ -1799,7 +1799,7 @@ Try &apos;%1 --help&apos;.
     </message>
     <message>
         <source>%1 may be read as another type than you mean; write &quot;%1&quot; if it is a text</source>
-        <translation>%1 可能被读成并非您本意的类型；如果它是文本，请写成 &quot;%1&quot;</translation>
+        <translation>%1 可能被读成并非你本意的类型；如果它是文本，请写成 &quot;%1&quot;</translation>
     </message>
     <message>
         <source>%1, byte %2</source>
@@ -2082,7 +2082,7 @@ Try &apos;%1 --help&apos;.
     </message>
     <message>
         <source>Not all keys were examined, so there may be more. Your answer holds for them too, but a copy or an import asks again if it finds worse.</source>
-        <translation>并未检查所有键，因此可能还有更多。您的回答对它们同样有效，但复制或导入若发现更严重的情况会再次询问。</translation>
+        <translation>并未检查所有键，因此可能还有更多。你的回答对它们同样有效，但复制或导入若发现更严重的情况会再次询问。</translation>
     </message>
     <message>
         <source>The API server announces the object as deleted, without waiting for finalizers. Controllers remove what belongs to it, and Undo does not create that again.</source>
@@ -2882,6 +2882,297 @@ Try &apos;%1 --help&apos;.
     </message>
 </context>
 <context>
+    <name>FaultWording</name>
+    <message>
+        <source>etcd stops with “%1”.</source>
+        <translation>etcd 因“%1”而停止。</translation>
+    </message>
+    <message>
+        <source>The write-ahead log of %1 cannot be read.</source>
+        <translation>无法读取 %1 的预写日志。</translation>
+    </message>
+    <message>
+        <source>The database of %1 cannot be read.</source>
+        <translation>无法读取 %1 的数据库。</translation>
+    </message>
+    <message>
+        <source>Old database</source>
+        <translation>数据库过旧</translation>
+    </message>
+    <message>
+        <source>%1 does not start because its database is behind its log.</source>
+        <translation>%1 无法启动，因为其数据库落后于日志。</translation>
+    </message>
+    <message>
+        <source>The database ends at entry %1, but etcd needs one that has reached its last snapshot. That happens when a file is put back from a backup, or a disk loses writes.</source>
+        <translation>数据库止于条目 %1，但 etcd 需要已达到其最后一个快照的数据库。从备份放回某个文件或磁盘丢失写入时会出现这种情况。</translation>
+    </message>
+    <message>
+        <source>Short log</source>
+        <translation>日志过短</translation>
+    </message>
+    <message>
+        <source>%1 may not start because its log ends before its database.</source>
+        <translation>%1 可能无法启动，因为其日志比数据库结束得早。</translation>
+    </message>
+    <message>
+        <source>The database has applied entry %1, but the log ends at %2. With a leader, etcd may stop with “tocommit is out of range”. Alone, it skips new requests.</source>
+        <translation>数据库已应用条目 %1，但日志止于 %2。有 Leader 时，etcd 可能因“tocommit is out of range”而停止；单独运行时，它会跳过新的请求。</translation>
+    </message>
+    <message>
+        <source>Removed</source>
+        <translation>已移除</translation>
+    </message>
+    <message>
+        <source>%1 does not start because it was removed from its cluster.</source>
+        <translation>%1 无法启动，因为它已被移出集群。</translation>
+    </message>
+    <message>
+        <source>To bring it back, move its data directory away, and add it as a new member.</source>
+        <translation>要让它重新加入，请移走其数据目录，再将其添加为新成员。</translation>
+    </message>
+    <message>
+        <source>Damaged archive</source>
+        <translation>归档已损坏</translation>
+    </message>
+    <message>
+        <source>The archive with the files of %1 is damaged or incomplete.</source>
+        <translation>包含 %1 文件的归档已损坏或不完整。</translation>
+    </message>
+    <message>
+        <source>What could be unpacked is shown. It does not tell whether the member starts.</source>
+        <translation>显示的是能够解压的部分，无法据此判断成员能否启动。</translation>
+    </message>
+    <message>
+        <source>Copy the archive again, or make a new one.</source>
+        <translation>请重新复制归档，或新建一个。</translation>
+    </message>
+    <message>
+        <source>This is the only voter. Restore it from a backup, or from a snapshot that you save from these files.</source>
+        <translation>这是唯一的投票成员。请从备份恢复，或从由这些文件保存的快照恢复。</translation>
+    </message>
+    <message>
+        <source>While the other members have a quorum, remove this member, move its data directory away, and add the member again. It gets all data from the leader.</source>
+        <translation>只要其他成员仍达到法定人数，就移除此成员，移走其数据目录，再重新添加。它会从 Leader 获得全部数据。</translation>
+    </message>
+    <message>
+        <source>Without a quorum, restore the cluster from the newest data: another member, a backup, or a snapshot that you save from these files.</source>
+        <translation>若未达到法定人数，请用最新的数据恢复集群：另一个成员、备份，或由这些文件保存的快照。</translation>
+    </message>
+    <message>
+        <source>Keep a copy of the data directory before you start etcd on it again. etcd changes the files even when it fails.</source>
+        <translation>再次在该数据目录上启动 etcd 之前，请先保留一份副本。etcd 即使启动失败也会改动文件。</translation>
+    </message>
+    <message>
+        <source>The fault is in %1 at byte %2, after entry %3.</source>
+        <translation>故障位于 %1 的第 %2 字节，在条目 %3 之后。</translation>
+    </message>
+    <message>
+        <source>Torn record</source>
+        <translation>记录不完整</translation>
+    </message>
+    <message>
+        <source>The last record in the log of %1 is incomplete.</source>
+        <translation>%1 的日志中最后一条记录不完整。</translation>
+    </message>
+    <message>
+        <source>That is usual after a power cut. Start the member: etcd drops the record by itself.</source>
+        <translation>这在断电后很常见。启动该成员即可：etcd 会自行丢弃这条记录。</translation>
+    </message>
+    <message>
+        <source>If it stops with “max entry size limit exceeded”, use the newest patch release of etcd, or replace the member.</source>
+        <translation>如果它因“max entry size limit exceeded”而停止，请使用 etcd 最新的补丁版本，或替换该成员。</translation>
+    </message>
+    <message>
+        <source>Incomplete log</source>
+        <translation>日志不完整</translation>
+    </message>
+    <message>
+        <source>%1 does not start because a segment of its write-ahead log is missing.</source>
+        <translation>%1 无法启动，因为其预写日志缺少一个段。</translation>
+    </message>
+    <message>
+        <source>%1 may not start because a segment of its write-ahead log is missing.</source>
+        <translation>%1 可能无法启动，因为其预写日志缺少一个段。</translation>
+    </message>
+    <message>
+        <source>The gap is before %1.</source>
+        <translation>缺口在 %1 之前。</translation>
+    </message>
+    <message>
+        <source>Damaged log</source>
+        <translation>日志已损坏</translation>
+    </message>
+    <message>
+        <source>%1 does not start because its write-ahead log is damaged.</source>
+        <translation>%1 无法启动，因为其预写日志已损坏。</translation>
+    </message>
+    <message>
+        <source>%1 may not start because its write-ahead log is damaged.</source>
+        <translation>%1 可能无法启动，因为其预写日志已损坏。</translation>
+    </message>
+    <message>
+        <source>A checksum is wrong.</source>
+        <translation>有一个校验和错误。</translation>
+    </message>
+    <message>
+        <source>A segment ends early.</source>
+        <translation>有一个段提前结束。</translation>
+    </message>
+    <message>
+        <source>Entries are missing.</source>
+        <translation>缺少条目。</translation>
+    </message>
+    <message>
+        <source>A segment belongs to another member.</source>
+        <translation>有一个段属于另一个成员。</translation>
+    </message>
+    <message>
+        <source>A record is malformed.</source>
+        <translation>有一条记录格式错误。</translation>
+    </message>
+    <message>
+        <source>etcd takes this for the end of the log, and drops all that follows.</source>
+        <translation>etcd 会把这里当作日志的末尾，并丢弃其后的全部内容。</translation>
+    </message>
+    <message>
+        <source>No log</source>
+        <translation>没有日志</translation>
+    </message>
+    <message>
+        <source>%1 does not start because its write-ahead log is empty.</source>
+        <translation>%1 无法启动，因为其预写日志为空。</translation>
+    </message>
+    <message>
+        <source>The write-ahead log of %1 is not among these files.</source>
+        <translation>这些文件中没有 %1 的预写日志。</translation>
+    </message>
+    <message>
+        <source>The newest writes may be only in the log.</source>
+        <translation>最新的写入可能只在日志中。</translation>
+    </message>
+    <message>
+        <source>If the member runs with --wal-dir, its log is there, and nothing is wrong. To see both, open one archive with both folders. Otherwise the log is lost.</source>
+        <translation>如果该成员使用 --wal-dir 运行，日志就在那里，并无问题。要同时查看两者，请打开包含这两个文件夹的归档。否则日志已丢失。</translation>
+    </message>
+    <message>
+        <source>Not readable</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>The running member changes it faster than it can be copied.</source>
+        <translation>运行中的成员改动它的速度快于复制的速度。</translation>
+    </message>
+    <message>
+        <source>Stop the member, or save a snapshot of it and open that.</source>
+        <translation>请停止该成员，或保存它的快照并打开快照。</translation>
+    </message>
+    <message>
+        <source>The cause: %1.</source>
+        <translation>原因：%1。</translation>
+    </message>
+    <message>
+        <source>Check the permissions and the disk, or open a copy that you may read.</source>
+        <translation>请检查权限和磁盘，或打开一份有权读取的副本。</translation>
+    </message>
+    <message>
+        <source>No database</source>
+        <translation>没有数据库</translation>
+    </message>
+    <message>
+        <source>%1 does not start because its database is missing or empty.</source>
+        <translation>%1 无法启动，因为其数据库缺失或为空。</translation>
+    </message>
+    <message>
+        <source>The database of %1 is not among these files, or is empty.</source>
+        <translation>这些文件中没有 %1 的数据库，或数据库为空。</translation>
+    </message>
+    <message>
+        <source>The log begins with the first entry, so etcd makes the database again when it starts.</source>
+        <translation>日志从第一个条目开始，因此 etcd 启动时会重建数据库。</translation>
+    </message>
+    <message>
+        <source>The keys are from snap/%1. etcd deletes that file when it fails to start.</source>
+        <translation>键来自 snap/%1。etcd 启动失败时会删除该文件。</translation>
+    </message>
+    <message>
+        <source>If this is the folder of --wal-dir, open one archive that has the data directory too.</source>
+        <translation>如果这是 --wal-dir 的文件夹，请打开同时包含数据目录的归档。</translation>
+    </message>
+    <message>
+        <source>Damaged</source>
+        <translation>已损坏</translation>
+    </message>
+    <message>
+        <source>%1 does not start because its database is damaged.</source>
+        <translation>%1 无法启动，因为其数据库已损坏。</translation>
+    </message>
+    <message>
+        <source>The database of %1 may be damaged, but that does not stop etcd.</source>
+        <translation>%1 的数据库可能已损坏，但这不会阻止 etcd 启动。</translation>
+    </message>
+    <message>
+        <source>%1 may not start because its database is damaged.</source>
+        <translation>%1 可能无法启动，因为其数据库已损坏。</translation>
+    </message>
+    <message>
+        <source>The file snap/db is no database of etcd.</source>
+        <translation>文件 snap/db 不是 etcd 的数据库。</translation>
+    </message>
+    <message>
+        <source>No snapshot file</source>
+        <translation>缺少快照文件</translation>
+    </message>
+    <message>
+        <source>%1 does not start because a snapshot file is missing.</source>
+        <translation>%1 无法启动，因为缺少一个快照文件。</translation>
+    </message>
+    <message>
+        <source>A snapshot file of %1 is missing, but etcd does without it.</source>
+        <translation>%1 缺少一个快照文件，但 etcd 没有它也能启动。</translation>
+    </message>
+    <message>
+        <source>%1 may not start because a snapshot file is missing.</source>
+        <translation>%1 可能无法启动，因为缺少一个快照文件。</translation>
+    </message>
+    <message>
+        <source>The log names snap/%1, which is missing or damaged. That file has no keys of v3.</source>
+        <translation>日志提到的 snap/%1 缺失或已损坏。该文件不含 v3 的键。</translation>
+    </message>
+    <message>
+        <source>Start the member. It reads its log from an earlier point.</source>
+        <translation>启动该成员即可。它会从更早的位置读取日志。</translation>
+    </message>
+    <message>
+        <source>The alarm does not stop the start. But /health fails, so a liveness probe may restart the member again and again.</source>
+        <translation>告警不会阻止启动。但 /health 会失败，因此存活探针可能反复重启该成员。</translation>
+    </message>
+    <message>
+        <source>Full</source>
+        <translation>已满</translation>
+    </message>
+    <message>
+        <source>%1 refuses writes because the alarm NOSPACE is raised.</source>
+        <translation>%1 拒绝写入，因为已触发 NOSPACE 告警。</translation>
+    </message>
+    <message>
+        <source>Start the member. Then compact the history, defragment each member, and disarm the alarm. If the keys need more room, raise --quota-backend-bytes.</source>
+        <translation>请启动该成员，然后压缩历史，对每个成员进行碎片整理，并解除告警。如果键需要更多空间，请调高 --quota-backend-bytes。</translation>
+    </message>
+    <message>
+        <source>Corrupt</source>
+        <translation>数据损坏</translation>
+    </message>
+    <message>
+        <source>%1 refuses writes because the alarm CORRUPT is raised.</source>
+        <translation>%1 拒绝写入，因为已触发 CORRUPT 告警。</translation>
+    </message>
+    <message>
+        <source>The members&apos; data differed. Find the member that is wrong, remove it and add it again, and only then disarm the alarm.</source>
+        <translation>各成员的数据不一致。请找出有误的成员，将其移除后重新添加，之后再解除告警。</translation>
+    </message>
+</context>
+<context>
     <name>FilterFacts</name>
     <message>
         <source>This is no whole condition, so it was searched as text.</source>
@@ -3402,7 +3693,7 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     </message>
     <message>
         <source>Yours was not sent to %1, because that address is not part of this connection.</source>
-        <translation>您的登录信息未发送到 %1，因为该地址不属于此连接。</translation>
+        <translation>你的登录信息未发送到 %1，因为该地址不属于此连接。</translation>
     </message>
     <message>
         <source>Calls to %1 no longer fail.</source>
@@ -3685,6 +3976,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <source>The key</source>
         <comment>begins a sentence</comment>
         <translation>该键</translation>
+    </message>
+    <message>
+        <source>Recover from Lost Quorum…</source>
+        <translation>从法定人数丢失中恢复…</translation>
     </message>
 </context>
 <context>
@@ -4888,6 +5183,129 @@ Lease %2, in decimal %3</source>
     </message>
 </context>
 <context>
+    <name>LossText</name>
+    <message>
+        <source>The database is missing, or none of its keys can be read.</source>
+        <translation>数据库缺失，或其中的键均无法读取。</translation>
+    </message>
+    <message>
+        <source>The database was cut short.</source>
+        <translation>数据库被截断。</translation>
+    </message>
+    <message>
+        <source>The database may be damaged.</source>
+        <translation>数据库可能已损坏。</translation>
+    </message>
+    <message>
+        <source>The database is damaged.</source>
+        <translation>数据库已损坏。</translation>
+    </message>
+    <message>
+        <source>No keys are shown.</source>
+        <translation>未显示任何键。</translation>
+    </message>
+    <message>
+        <source>No key is certain. The uncertain ones are shown: %1.</source>
+        <translation>没有确定的键。显示的是不确定的键：%1。</translation>
+    </message>
+    <message>
+        <source>Only uncertain keys are shown: %1. Certain ones left out: %2.</source>
+        <translation>仅显示不确定的键：%1。未显示的确定的键：%2。</translation>
+    </message>
+    <message>
+        <source>All keys that could be read are certain: %1.</source>
+        <translation>所有能读取的键都是确定的：%1。</translation>
+    </message>
+    <message>
+        <source>Only certain keys are shown: %1. Uncertain ones left out: %2.</source>
+        <translation>仅显示确定的键：%1。未显示的不确定的键：%2。</translation>
+    </message>
+    <message>
+        <source>Certain keys (%1) and uncertain ones (%2) are shown together.</source>
+        <translation>确定的键（%1）与不确定的键（%2）一起显示。</translation>
+    </message>
+    <message>
+        <source>Certain keys</source>
+        <translation>确定的键</translation>
+    </message>
+    <message>
+        <source>Uncertain keys</source>
+        <translation>不确定的键</translation>
+    </message>
+    <message>
+        <source>Certain and uncertain keys</source>
+        <translation>确定的和不确定的键</translation>
+    </message>
+    <message>
+        <source>A certain key had this value at the revision shown.</source>
+        <translation>确定的键在所示修订版本时就是此值。</translation>
+    </message>
+    <message>
+        <source>An uncertain key may have wrong bytes, or may have been changed or deleted later.</source>
+        <translation>不确定的键可能含有错误的字节，也可能后来被修改或删除。</translation>
+    </message>
+    <message>
+        <source>An uncertain key may have been changed or deleted later, in a part that is lost.</source>
+        <translation>不确定的键可能后来被修改或删除，而那部分已丢失。</translation>
+    </message>
+    <message>
+        <source>A key that is not here may still have existed.</source>
+        <translation>这里没有的键仍可能存在过。</translation>
+    </message>
+    <message>
+        <source>Missing at the end of the file: %1.</source>
+        <translation>文件末尾缺少：%1。</translation>
+    </message>
+    <message>
+        <source>Pages that cannot be read: %1.</source>
+        <translation>无法读取的页：%1。</translation>
+    </message>
+    <message>
+        <source>Bytes were changed, not only lost, so no stored key is certain.</source>
+        <translation>字节不只是丢失，还被改动过，因此存储的键都不确定。</translation>
+    </message>
+    <message>
+        <source>Values with a sector of zeros, which may be a lost one: %1.</source>
+        <translation>含有全零扇区（可能是丢失的扇区）的值：%1。</translation>
+    </message>
+    <message>
+        <source>Changes may be missing at these revisions: %1.</source>
+        <translation>这些修订版本的变更可能缺失：%1。</translation>
+    </message>
+    <message>
+        <source>The newest changes are lost, so the last revision is not known.</source>
+        <translation>最新的变更已丢失，因此最后的修订版本未知。</translation>
+    </message>
+    <message>
+        <source>Changes found on pages that nothing points to: %1.</source>
+        <translation>在无引用的页中找到的变更：%1。</translation>
+    </message>
+    <message>
+        <source>Leases may be missing.</source>
+        <translation>租约可能缺失。</translation>
+    </message>
+    <message>
+        <source>Users and roles may be missing, or whether authentication is on.</source>
+        <translation>用户、角色或认证是否开启的信息可能缺失。</translation>
+    </message>
+    <message>
+        <source>Members and alarms may be missing.</source>
+        <translation>成员和告警可能缺失。</translation>
+    </message>
+    <message>
+        <source>Requests of the log that are applied in memory, agreed or not: %1. The files are unchanged.</source>
+        <translation>已在内存中应用的日志请求（无论是否已达成共识）：%1。文件未被改动。</translation>
+    </message>
+    <message>
+        <source>Agreed requests of the log that are applied in memory: %1. The files are unchanged.</source>
+        <translation>已在内存中应用的已达成共识的日志请求：%1。文件未被改动。</translation>
+    </message>
+    <message>
+        <source>The last commit is damaged or may be lost, so this may be the state before it.</source>
+        <translation>最后一次提交已损坏或可能丢失，因此这可能是它之前的状态。</translation>
+    </message>
+</context>
+<context>
     <name>MainWindow</name>
     <message>
         <source>Unsaved edits</source>
@@ -5154,6 +5572,177 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>It may exist at another revision.</source>
         <translation>它可能存在于其他修订版本中。</translation>
+    </message>
+</context>
+<context>
+    <name>MemberFilesText</name>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>Term</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>Last index</source>
+        <translation>最后的索引</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <comment>a label, its value</comment>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>Nothing is wrong with these files.</source>
+        <translation>这些文件没有问题。</translation>
+    </message>
+    <message>
+        <source>If the member does not start, look elsewhere: at its flags, certificates, disk or peers. etcd&apos;s own log tells more.</source>
+        <translation>如果该成员无法启动，请检查其他方面：参数、证书、磁盘或对等成员。etcd 自己的日志会提供更多信息。</translation>
+    </message>
+    <message>
+        <source>A member is running on these files. This is how they were when they were opened.</source>
+        <translation>有成员正在这些文件上运行。显示的是打开时的状态。</translation>
+    </message>
+    <message>
+        <source>The database cannot be read</source>
+        <translation>无法读取数据库</translation>
+    </message>
+    <message>
+        <source>There is no database</source>
+        <translation>没有数据库</translation>
+    </message>
+    <message>
+        <source>%1 at r %2</source>
+        <comment>keys, a revision</comment>
+        <translation>%1，位于 r %2</translation>
+    </message>
+    <message>
+        <source>The database may be damaged</source>
+        <translation>数据库可能已损坏</translation>
+    </message>
+    <message>
+        <source>The database is damaged</source>
+        <translation>数据库已损坏</translation>
+    </message>
+    <message>
+        <source>%1 can be read</source>
+        <comment>keys</comment>
+        <translation>可读取 %1</translation>
+    </message>
+    <message>
+        <source>The database is intact, but too old</source>
+        <translation>数据库完好，但过旧</translation>
+    </message>
+    <message>
+        <source>The database is intact</source>
+        <translation>数据库完好</translation>
+    </message>
+    <message>
+        <source>every page checked</source>
+        <translation>已检查每一页</translation>
+    </message>
+    <message>
+        <source>The log cannot be read</source>
+        <translation>无法读取日志</translation>
+    </message>
+    <message>
+        <source>There is no log</source>
+        <translation>没有日志</translation>
+    </message>
+    <message>
+        <source>The log is incomplete</source>
+        <translation>日志不完整</translation>
+    </message>
+    <message>
+        <source>The log is intact</source>
+        <translation>日志完好</translation>
+    </message>
+    <message>
+        <source>Entries %1 to %2</source>
+        <translation>条目 %1 至 %2</translation>
+    </message>
+    <message>
+        <source>every checksum fits</source>
+        <translation>所有校验和均正确</translation>
+    </message>
+    <message>
+        <source>The last record is torn</source>
+        <translation>最后一条记录不完整</translation>
+    </message>
+    <message>
+        <source>The log breaks at entry %1</source>
+        <translation>日志在条目 %1 处中断</translation>
+    </message>
+    <message>
+        <source>All entries before it can be read</source>
+        <translation>此前的所有条目均可读取</translation>
+    </message>
+    <message>
+        <source>%1 damaged</source>
+        <comment>a size</comment>
+        <translation>%1 已损坏</translation>
+    </message>
+    <message>
+        <source>The log may be incomplete</source>
+        <translation>日志可能不完整</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file(s)</source>
+        <translation>
+            <numerusform>%n 个文件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>What can be saved</source>
+        <translation>可以保存的内容</translation>
+    </message>
+    <message>
+        <source>No keys</source>
+        <translation>没有键</translation>
+    </message>
+    <message>
+        <source>Single values may be in the log</source>
+        <translation>日志中可能有个别值</translation>
+    </message>
+    <message>
+        <source>From the log alone</source>
+        <translation>仅来自日志</translation>
+    </message>
+    <message>
+        <source>The database</source>
+        <translation>数据库</translation>
+    </message>
+    <message numerus="yes">
+        <source>The database and %n newer entry(s)</source>
+        <translation>
+            <numerusform>数据库和 %n 个较新的条目</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>with uncertain keys</source>
+        <translation>含不确定的键</translation>
+    </message>
+    <message>
+        <source>keys may be missing</source>
+        <translation>可能缺少键</translation>
     </message>
 </context>
 <context>
@@ -6852,6 +7441,25 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     </message>
 </context>
 <context>
+    <name>ReportFilesText</name>
+    <message>
+        <source>The SHA-256 does not match. The file is damaged.</source>
+        <translation>SHA-256 不匹配。文件已损坏。</translation>
+    </message>
+    <message>
+        <source>Data directory</source>
+        <translation>数据目录</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>文件</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+</context>
+<context>
     <name>ReportFindingText</name>
     <message>
         <source>Panics or fatal errors in the logs: %1.</source>
@@ -7284,6 +7892,14 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>How near %1 are to their quotas is unknown.</source>
         <translation>%1 距离各自的配额还有多少未知。</translation>
     </message>
+    <message>
+        <source>A member&apos;s files tell neither the health of its cluster nor when something happened.</source>
+        <translation>成员的文件既不能说明其集群的健康状况，也不能说明事情发生的时间。</translation>
+    </message>
+    <message>
+        <source>No fault was found that stops the member</source>
+        <translation>未发现会阻止该成员启动的故障</translation>
+    </message>
 </context>
 <context>
     <name>ReportTimeText</name>
@@ -7364,7 +7980,7 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     </message>
     <message>
         <source>“You” is the person who made this report.</source>
-        <translation>“您”指生成此报告的人。</translation>
+        <translation>“你”指生成此报告的人。</translation>
     </message>
     <message>
         <source>%1 (%2)</source>
@@ -7554,10 +8170,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>report 只接受选项。请用 --log 指定每个日志。</translation>
     </message>
     <message>
-        <source>A snapshot has no members to ask. “etcdscope usage --snapshot” says what fills it.</source>
-        <translation>快照没有可询问的成员。“etcdscope usage --snapshot”可显示其空间占用。</translation>
-    </message>
-    <message>
         <source>--log needs the name of a file.</source>
         <translation>--log 需要一个文件名。</translation>
     </message>
@@ -7600,6 +8212,846 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Adds an estimate of what fills the database. That reads all keys.</source>
         <translation>添加数据库空间占用的估算。这会读取所有键。</translation>
+    </message>
+</context>
+<context>
+    <name>RequestPaneText</name>
+    <message>
+        <source>In the database</source>
+        <translation>在数据库中</translation>
+    </message>
+    <message>
+        <source>agreed by the cluster, and applied</source>
+        <translation>集群已达成共识，且已应用</translation>
+    </message>
+    <message>
+        <source>Only in the log</source>
+        <translation>仅在日志中</translation>
+    </message>
+    <message>
+        <source>agreed by the cluster, not yet in the database</source>
+        <translation>集群已达成共识，尚未写入数据库</translation>
+    </message>
+    <message>
+        <source>Not known to be agreed</source>
+        <translation>不确定是否达成共识</translation>
+    </message>
+    <message>
+        <source>these requests may or may not have happened</source>
+        <translation>这些请求可能已执行，也可能没有</translation>
+    </message>
+    <message>
+        <source>Damaged.</source>
+        <translation>已损坏。</translation>
+    </message>
+    <message>
+        <source>Torn.</source>
+        <translation>不完整。</translation>
+    </message>
+    <message>
+        <source>The last record was not written to its end.</source>
+        <translation>最后一条记录没有写完。</translation>
+    </message>
+    <message>
+        <source>The checksum of a record is wrong here.</source>
+        <translation>此处一条记录的校验和有误。</translation>
+    </message>
+    <message>
+        <source>These bytes are no record that etcd wrote.</source>
+        <translation>这些字节不是 etcd 写入的记录。</translation>
+    </message>
+    <message>
+        <source>A file of the log ends too early here.</source>
+        <translation>日志的一个文件在此处过早结束。</translation>
+    </message>
+    <message>
+        <source>Missing.</source>
+        <translation>缺失。</translation>
+    </message>
+    <message>
+        <source>A file of the log is missing here.</source>
+        <translation>此处缺少日志的一个文件。</translation>
+    </message>
+    <message>
+        <source>Entries are missing here.</source>
+        <translation>此处缺少条目。</translation>
+    </message>
+    <message>
+        <source>A file of another member follows.</source>
+        <translation>接下来是另一个成员的文件。</translation>
+    </message>
+    <message>
+        <source>A file of the log cannot be read.</source>
+        <translation>日志的一个文件无法读取。</translation>
+    </message>
+    <message>
+        <source>The database has applied the requests below this line.</source>
+        <translation>数据库已应用此行以下的请求。</translation>
+    </message>
+    <message>
+        <source>The cluster agreed on the requests below this line, but the member did not get to store them in its database. They can be applied in memory, and saved in a snapshot.</source>
+        <translation>集群已就此行以下的请求达成共识，但该成员没来得及将其存入数据库。可以在内存中应用它们，并保存到快照中。</translation>
+    </message>
+    <message>
+        <source>These files do not say whether the cluster agreed on the requests below this line. Their clients may have been told that they succeeded. You choose whether to apply them in memory.</source>
+        <translation>这些文件无法说明集群是否就此行以下的请求达成共识。客户端可能已被告知请求成功。是否在内存中应用由你决定。</translation>
+    </message>
+    <message>
+        <source>The record begins with the bytes %1.</source>
+        <translation>该记录以字节 %1 开头。</translation>
+    </message>
+    <message>
+        <source>There are %1 of zeros at offset %2.</source>
+        <translation>偏移量 %2 处有 %1 的零。</translation>
+    </message>
+    <message>
+        <source>The damaged bytes are not shown, because they could be those of a password.</source>
+        <translation>损坏的字节可能属于密码，因此不予显示。</translation>
+    </message>
+    <message>
+        <source>%1 wrote</source>
+        <translation>%1 写入了</translation>
+    </message>
+    <message>
+        <source>%1 asked to write</source>
+        <translation>%1 请求写入</translation>
+    </message>
+    <message>
+        <source>%1 deleted</source>
+        <translation>%1 删除了</translation>
+    </message>
+    <message>
+        <source>%1 asked to delete</source>
+        <translation>%1 请求删除</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>entry %1</source>
+        <translation>条目 %1</translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>r %1</source>
+        <translation>r %1</translation>
+    </message>
+    <message>
+        <source>at %1</source>
+        <translation>位于 %1</translation>
+    </message>
+    <message>
+        <source>between %1</source>
+        <translation>介于 %1</translation>
+    </message>
+    <message>
+        <source>r %1 and r %2</source>
+        <translation>r %1 与 r %2</translation>
+    </message>
+    <message>
+        <source>after %1</source>
+        <translation>%1 之后</translation>
+    </message>
+    <message>
+        <source>before %1</source>
+        <translation>%1 之前</translation>
+    </message>
+    <message>
+        <source>A later leader overwrote this request, so it never happened.</source>
+        <translation>后来的领导者覆盖了此请求，因此它从未执行。</translation>
+    </message>
+    <message>
+        <source>It is not known whether the cluster agreed on this request.</source>
+        <translation>不确定集群是否就此请求达成共识。</translation>
+    </message>
+    <message>
+        <source>etcd refuses this request, so it changes nothing.</source>
+        <translation>etcd 拒绝此请求，因此它不会改变任何内容。</translation>
+    </message>
+    <message>
+        <source>The log has only the request, and etcd may have refused it.</source>
+        <translation>日志中只有请求，etcd 可能已拒绝它。</translation>
+    </message>
+    <message>
+        <source>This request changes no key.</source>
+        <translation>此请求不改变任何键。</translation>
+    </message>
+    <message>
+        <source>%1 up to %2</source>
+        <translation>%1 至 %2（不含）</translation>
+    </message>
+    <message>
+        <source>version of %1 %2 %3</source>
+        <translation>%1 的版本 %2 %3</translation>
+    </message>
+    <message>
+        <source>create revision of %1 %2 %3</source>
+        <translation>%1 的创建修订版本 %2 %3</translation>
+    </message>
+    <message>
+        <source>mod revision of %1 %2 %3</source>
+        <translation>%1 的修改修订版本 %2 %3</translation>
+    </message>
+    <message>
+        <source>lease of %1 %2 %3</source>
+        <translation>%1 的租约 %2 %3</translation>
+    </message>
+    <message>
+        <source>value of %1 %2 a value of %3</source>
+        <translation>%1 的值 %2 一个 %3 的值</translation>
+    </message>
+    <message>
+        <source>If %1</source>
+        <translation>如果 %1</translation>
+    </message>
+    <message>
+        <source>and %1</source>
+        <translation>且 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more condition(s)</source>
+        <translation>
+            <numerusform>以及另外 %Ln 个条件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>It has no conditions.</source>
+        <translation>它没有条件。</translation>
+    </message>
+    <message>
+        <source>The conditions held, so the branch “then” ran.</source>
+        <translation>条件成立，因此执行了“则”分支。</translation>
+    </message>
+    <message>
+        <source>A condition did not hold, so the branch “else” ran.</source>
+        <translation>有条件不成立，因此执行了“否则”分支。</translation>
+    </message>
+    <message>
+        <source>It is not known which branch ran.</source>
+        <translation>不确定执行了哪个分支。</translation>
+    </message>
+    <message>
+        <source>It contains transactions with conditions of their own.</source>
+        <translation>它包含带有各自条件的事务。</translation>
+    </message>
+    <message>
+        <source>delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>put</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>then: %1</source>
+        <translation>则：%1</translation>
+    </message>
+    <message>
+        <source>else: %1</source>
+        <translation>否则：%1</translation>
+    </message>
+    <message>
+        <source>The request, or the value that it keeps, is not certain.</source>
+        <translation>该请求或它保留的值不确定。</translation>
+    </message>
+    <message>
+        <source>etcd may have refused the request.</source>
+        <translation>etcd 可能已拒绝该请求。</translation>
+    </message>
+    <message>
+        <source>The transaction may have taken the other branch.</source>
+        <translation>该事务可能执行了另一个分支。</translation>
+    </message>
+    <message>
+        <source>The transaction took the other branch.</source>
+        <translation>该事务执行了另一个分支。</translation>
+    </message>
+    <message>
+        <source>etcd refused the request.</source>
+        <translation>etcd 拒绝了该请求。</translation>
+    </message>
+    <message>
+        <source>The request changed nothing.</source>
+        <translation>该请求没有改变任何内容。</translation>
+    </message>
+    <message>
+        <source>A later leader overwrote the request.</source>
+        <translation>后来的领导者覆盖了该请求。</translation>
+    </message>
+    <message>
+        <source>did not happen</source>
+        <translation>未执行</translation>
+    </message>
+    <message>
+        <source>select it to read it</source>
+        <translation>选中以读取</translation>
+    </message>
+    <message>
+        <source>no former value</source>
+        <translation>没有原值</translation>
+    </message>
+    <message>
+        <source>older than this log</source>
+        <translation>早于此日志</translation>
+    </message>
+    <message>
+        <source>value found</source>
+        <translation>已找到值</translation>
+    </message>
+    <message>
+        <source>value uncertain</source>
+        <translation>值不确定</translation>
+    </message>
+    <message>
+        <source>etcd may have refused that request, or a later one for this key.</source>
+        <translation>etcd 可能拒绝了那个请求，或之后针对此键的请求。</translation>
+    </message>
+    <message>
+        <source>A transaction names this key, and it is not known which branch ran.</source>
+        <translation>有事务涉及此键，但不确定执行了哪个分支。</translation>
+    </message>
+    <message>
+        <source>The database is damaged, so a later change may be lost.</source>
+        <translation>数据库已损坏，之后的更改可能已丢失。</translation>
+    </message>
+    <message>
+        <source>Entries are missing from the log, so a later change may be lost.</source>
+        <translation>日志缺少条目，之后的更改可能已丢失。</translation>
+    </message>
+    <message>
+        <source>It is not known whether the cluster agreed on that request.</source>
+        <translation>不确定集群是否就那个请求达成共识。</translation>
+    </message>
+    <message>
+        <source>It is only in the log: the database does not have it.</source>
+        <translation>它仅在日志中：数据库里没有。</translation>
+    </message>
+    <message>
+        <source>This value was written.</source>
+        <translation>此值已写入。</translation>
+    </message>
+    <message>
+        <source>It is uncertain whether this value was written.</source>
+        <translation>不确定此值是否已写入。</translation>
+    </message>
+    <message>
+        <source>This value was not written.</source>
+        <translation>此值未写入。</translation>
+    </message>
+    <message>
+        <source>The request keeps the former value.</source>
+        <translation>该请求保留原值。</translation>
+    </message>
+    <message>
+        <source>Its former value is older than this log.</source>
+        <translation>它的原值早于此日志。</translation>
+    </message>
+    <message>
+        <source>The database does not have it either. The key may also not have existed.</source>
+        <translation>数据库中也没有。该键也可能原本就不存在。</translation>
+    </message>
+    <message>
+        <source>The key did not exist before.</source>
+        <translation>此前该键不存在。</translation>
+    </message>
+    <message>
+        <source>The key may not have existed before.</source>
+        <translation>此前该键可能不存在。</translation>
+    </message>
+    <message>
+        <source>Its former value was found.</source>
+        <translation>已找到它的原值。</translation>
+    </message>
+    <message>
+        <source>Its former value is uncertain.</source>
+        <translation>它的原值不确定。</translation>
+    </message>
+    <message>
+        <source>Deleted in %1.</source>
+        <translation>在%1 中删除。</translation>
+    </message>
+    <message>
+        <source>Written in %1.</source>
+        <translation>在%1 中写入。</translation>
+    </message>
+    <message>
+        <source>Deleted by %1 in %2.</source>
+        <translation>由 %1 在%2 中删除。</translation>
+    </message>
+    <message>
+        <source>Written by %1 in %2.</source>
+        <translation>由 %1 在%2 中写入。</translation>
+    </message>
+    <message>
+        <source>Written at r %1.</source>
+        <translation>写入于 r %1。</translation>
+    </message>
+</context>
+<context>
+    <name>RequestText</name>
+    <message>
+        <source>Put</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>Transaction</source>
+        <translation>事务</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>New leader</source>
+        <translation>新 Leader</translation>
+    </message>
+    <message>
+        <source>Compact</source>
+        <translation>压缩历史</translation>
+    </message>
+    <message>
+        <source>Grant lease</source>
+        <translation>创建租约</translation>
+    </message>
+    <message>
+        <source>Revoke lease</source>
+        <translation>吊销租约</translation>
+    </message>
+    <message>
+        <source>Lease checkpoint</source>
+        <translation>租约检查点</translation>
+    </message>
+    <message>
+        <source>List alarms</source>
+        <translation>列出告警</translation>
+    </message>
+    <message>
+        <source>Raise alarm</source>
+        <translation>触发告警</translation>
+    </message>
+    <message>
+        <source>Disarm alarm</source>
+        <translation>解除告警</translation>
+    </message>
+    <message>
+        <source>Sign in</source>
+        <translation>登录</translation>
+    </message>
+    <message>
+        <source>Enable authentication</source>
+        <translation>启用认证</translation>
+    </message>
+    <message>
+        <source>Disable authentication</source>
+        <translation>停用认证</translation>
+    </message>
+    <message>
+        <source>Authentication status</source>
+        <translation>认证状态</translation>
+    </message>
+    <message>
+        <source>Add user</source>
+        <translation>添加用户</translation>
+    </message>
+    <message>
+        <source>Delete user</source>
+        <translation>删除用户</translation>
+    </message>
+    <message>
+        <source>Read user</source>
+        <translation>读取用户</translation>
+    </message>
+    <message>
+        <source>Change password</source>
+        <translation>更改密码</translation>
+    </message>
+    <message>
+        <source>Grant role</source>
+        <translation>授予角色</translation>
+    </message>
+    <message>
+        <source>Revoke role</source>
+        <translation>收回角色</translation>
+    </message>
+    <message>
+        <source>List users</source>
+        <translation>列出用户</translation>
+    </message>
+    <message>
+        <source>List roles</source>
+        <translation>列出角色</translation>
+    </message>
+    <message>
+        <source>Add role</source>
+        <translation>添加角色</translation>
+    </message>
+    <message>
+        <source>Delete role</source>
+        <translation>删除角色</translation>
+    </message>
+    <message>
+        <source>Read role</source>
+        <translation>读取角色</translation>
+    </message>
+    <message>
+        <source>Grant permission</source>
+        <translation>授予权限</translation>
+    </message>
+    <message>
+        <source>Revoke permission</source>
+        <translation>收回权限</translation>
+    </message>
+    <message>
+        <source>Add member</source>
+        <translation>添加成员</translation>
+    </message>
+    <message>
+        <source>Add learner</source>
+        <translation>添加 Learner</translation>
+    </message>
+    <message>
+        <source>Promote learner</source>
+        <translation>提升 Learner</translation>
+    </message>
+    <message>
+        <source>Remove member</source>
+        <translation>移除成员</translation>
+    </message>
+    <message>
+        <source>Update member</source>
+        <translation>更新成员</translation>
+    </message>
+    <message>
+        <source>Change members</source>
+        <translation>变更成员</translation>
+    </message>
+    <message>
+        <source>Member started</source>
+        <translation>成员已启动</translation>
+    </message>
+    <message>
+        <source>Cluster version</source>
+        <translation>集群版本</translation>
+    </message>
+    <message>
+        <source>Enable downgrade</source>
+        <translation>启用降级</translation>
+    </message>
+    <message>
+        <source>End downgrade</source>
+        <translation>结束降级</translation>
+    </message>
+    <message>
+        <source>Test downgrade</source>
+        <translation>测试降级</translation>
+    </message>
+    <message>
+        <source>Put (v2)</source>
+        <translation>写入 (v2)</translation>
+    </message>
+    <message>
+        <source>Create in order (v2)</source>
+        <translation>按序创建 (v2)</translation>
+    </message>
+    <message>
+        <source>Delete (v2)</source>
+        <translation>删除 (v2)</translation>
+    </message>
+    <message>
+        <source>Read (v2)</source>
+        <translation>读取 (v2)</translation>
+    </message>
+    <message>
+        <source>Expire keys (v2)</source>
+        <translation>使键过期 (v2)</translation>
+    </message>
+    <message>
+        <source>all keys</source>
+        <translation>所有键</translation>
+    </message>
+    <message>
+        <source>and all keys after it</source>
+        <translation>及其后的所有键</translation>
+    </message>
+    <message>
+        <source>all keys with this prefix</source>
+        <translation>具有此前缀的所有键</translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <translation>直到 %1 之前</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %Ln more</source>
+        <translation>
+            <numerusform>及另外 %Ln 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>up to r %1</source>
+        <translation>直到 r %1</translation>
+    </message>
+    <message>
+        <source>%1, %2 s</source>
+        <comment>a lease, its seconds</comment>
+        <translation>%1，%2 秒</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln lease(s)</source>
+        <translation>
+            <numerusform>%Ln 个租约</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Deletes</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>Leases</source>
+        <translation>租约</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Access</source>
+        <translation>访问控制</translation>
+    </message>
+    <message>
+        <source>All requests</source>
+        <translation>所有请求</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln request(s) with encrypted values could not be searched.</source>
+        <translation>
+            <numerusform>%Ln 个含加密值的请求无法搜索。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln request(s) with damaged or very large values could not be searched.</source>
+        <translation>
+            <numerusform>%Ln 个含损坏或过大值的请求无法搜索。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>For %Ln request(s), the log does not have what the query asks for.</source>
+        <translation>
+            <numerusform>对于 %Ln 个请求，日志中没有查询所需的信息。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln request(s) could not be read.</source>
+        <translation>
+            <numerusform>%Ln 个请求无法读取。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>RestoreStepText</name>
+    <message>
+        <source>Etcdscope runs none of these commands. None of them deletes data: old data is moved aside.</source>
+        <translation>Etcdscope 不会运行这些命令。这些命令都不删除数据:旧数据只会被移到一旁。</translation>
+    </message>
+    <message>
+        <source>Run them as the user that etcd runs as. DATA_DIR is the member&apos;s --data-dir; copy or move a separate --wal-dir with it. etcdctl takes certificates and login from your ETCDCTL_ variables.</source>
+        <translation>请以运行 etcd 的用户执行。DATA_DIR 是该成员的 --data-dir;如有单独的 --wal-dir,请一并复制或移动。etcdctl 从 ETCDCTL_ 变量获取证书和登录信息。</translation>
+    </message>
+    <message>
+        <source>Run them as root. They assume the default paths. etcdctl and etcdutl may have to be installed first.</source>
+        <translation>请以 root 执行。命令假定使用默认路径。可能需要先安装 etcdctl 和 etcdutl。</translation>
+    </message>
+    <message>
+        <source>The revision is raised, so that Kubernetes reads everything again. That needs the tools of etcd 3.4.28, 3.5.10 or newer. Use the same flags on every member.</source>
+        <translation>修订版本会被提高,使 Kubernetes 重新读取全部内容。这需要 etcd 3.4.28、3.5.10 或更新版本的工具。请在每个成员上使用相同的参数。</translation>
+    </message>
+    <message>
+        <source>The file has no checksum, so etcd cannot tell whether it is complete.</source>
+        <translation>该文件没有校验和,因此 etcd 无法判断它是否完整。</translation>
+    </message>
+    <message>
+        <source>Set these shell variables first, or nothing runs: %1</source>
+        <translation>请先设置这些 shell 变量,否则不会执行任何命令:%1</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>each other member</source>
+        <translation>其余每个成员</translation>
+    </message>
+    <message>
+        <source>the member</source>
+        <translation>该成员</translation>
+    </message>
+    <message>
+        <source>Stop it as you usually do, for example with “systemctl stop etcd”.</source>
+        <translation>按平常的方式停止,例如“systemctl stop etcd”。</translation>
+    </message>
+    <message>
+        <source>The kubelet stops a pod whose manifest is moved away.</source>
+        <translation>清单被移走后,kubelet 会停止对应的 Pod。</translation>
+    </message>
+    <message>
+        <source>This stops all pods of the node, because etcd is one of them.</source>
+        <translation>这会停止该节点的所有 Pod,因为 etcd 是其中之一。</translation>
+    </message>
+    <message>
+        <source>If the configuration has a “server” address, take it out for this step.</source>
+        <translation>如果配置中有“server”地址,请在此步骤中暂时去掉。</translation>
+    </message>
+    <message>
+        <source>Add the member&apos;s other flags, or put these flags into its service and start that.</source>
+        <translation>请补上该成员的其他参数,或把这些参数写入它的服务并启动服务。</translation>
+    </message>
+    <message>
+        <source>Stop etcd on every member</source>
+        <translation>在每个成员上停止 etcd</translation>
+    </message>
+    <message>
+        <source>A member that cannot be reached must not come back with its old data.</source>
+        <translation>无法访问的成员不得带着旧数据重新上线。</translation>
+    </message>
+    <message>
+        <source>Stop etcd on %1</source>
+        <translation>在 %1 上停止 etcd</translation>
+    </message>
+    <message>
+        <source>Unpack the snapshot</source>
+        <translation>解压快照</translation>
+    </message>
+    <message>
+        <source>etcd cannot restore a packed file.</source>
+        <translation>etcd 无法恢复压缩过的文件。</translation>
+    </message>
+    <message>
+        <source>Make a snapshot with a checksum</source>
+        <translation>生成带校验和的快照</translation>
+    </message>
+    <message>
+        <source>k3s and RKE2 refuse this file, because it has none. “Save as Snapshot…” writes a file that they take.</source>
+        <translation>该文件没有校验和,k3s 和 RKE2 会拒绝它。“另存为快照…”可写出它们接受的文件。</translation>
+    </message>
+    <message>
+        <source>Restore the snapshot on one server</source>
+        <translation>在一台服务器上恢复快照</translation>
+    </message>
+    <message>
+        <source>Copy the file there first. On a new host, add --token with the token of the old cluster.</source>
+        <translation>请先把文件复制过去。在新主机上,请加上 --token 并给出旧集群的令牌。</translation>
+    </message>
+    <message>
+        <source>Restore the snapshot on %1</source>
+        <translation>在 %1 上恢复快照</translation>
+    </message>
+    <message>
+        <source>Copy the file there first. Every member needs the same file.</source>
+        <translation>请先把文件复制过去。每个成员都需要同一个文件。</translation>
+    </message>
+    <message>
+        <source>Start that server</source>
+        <translation>启动该服务器</translation>
+    </message>
+    <message>
+        <source>Start etcd on every member</source>
+        <translation>在每个成员上启动 etcd</translation>
+    </message>
+    <message>
+        <source>Start it as you usually do. The cluster answers when a majority runs.</source>
+        <translation>按平常的方式启动。多数成员运行后,集群即可响应。</translation>
+    </message>
+    <message>
+        <source>Copy the data of %1</source>
+        <translation>复制 %1 的数据</translation>
+    </message>
+    <message>
+        <source>The next step changes it for good.</source>
+        <translation>下一步会永久更改这些数据。</translation>
+    </message>
+    <message>
+        <source>Make %1 a cluster of its own</source>
+        <translation>让 %1 成为独立的集群</translation>
+    </message>
+    <message>
+        <source>Wait until it says that it can be restarted.</source>
+        <translation>请等到它提示可以重新启动。</translation>
+    </message>
+    <message>
+        <source>Start %1 without that flag</source>
+        <translation>不带该参数启动 %1</translation>
+    </message>
+    <message>
+        <source>When it serves clients, stop it and start it as you usually do. With --force-new-cluster, each restart would drop the other members again.</source>
+        <translation>它开始为客户端服务后,请停止它,再按平常的方式启动。若保留 --force-new-cluster,每次重启都会再次移除其他成员。</translation>
+    </message>
+    <message>
+        <source>This fails until etcd serves clients. With --force-new-cluster, each restart would drop the other members again.</source>
+        <translation>在 etcd 开始为客户端服务之前,此步骤会失败。若保留 --force-new-cluster,每次重启都会再次移除其他成员。</translation>
+    </message>
+    <message>
+        <source>Remove %1 from the cluster</source>
+        <translation>从集群中移除 %1</translation>
+    </message>
+    <message>
+        <source>Run this on a healthy member. It needs a quorum.</source>
+        <translation>请在健康的成员上执行。这需要法定人数。</translation>
+    </message>
+    <message>
+        <source>Add %1 to the cluster</source>
+        <translation>把 %1 加入集群</translation>
+    </message>
+    <message>
+        <source>Finish one member before you add the next. If etcd calls the cluster unhealthy, wait a few seconds and repeat.</source>
+        <translation>完成一个成员后再添加下一个。如果 etcd 报告集群不健康,请等待几秒后重试。</translation>
+    </message>
+    <message>
+        <source>Start %1 without its old data</source>
+        <translation>不带旧数据启动 %1</translation>
+    </message>
+    <message>
+        <source>Take one server at a time. Its configuration needs the token and the “server” address of a running server, or it starts a cluster of its own.</source>
+        <translation>一次处理一台服务器。它的配置需要令牌和一台运行中服务器的“server”地址,否则它会启动自己的集群。</translation>
+    </message>
+    <message>
+        <source>Run this on its host. --initial-cluster must list the members that the step before has printed.</source>
+        <translation>请在它的主机上执行。--initial-cluster 必须列出上一步输出的成员。</translation>
+    </message>
+    <message>
+        <source>Let %1 vote</source>
+        <translation>让 %1 参与投票</translation>
+    </message>
+    <message>
+        <source>etcd refuses this until the member has caught up. Then repeat.</source>
+        <translation>在该成员追上之前,etcd 会拒绝此操作。届时请重试。</translation>
+    </message>
+    <message>
+        <source>Start Kubernetes on every control plane node</source>
+        <translation>在每个控制平面节点上启动 Kubernetes</translation>
+    </message>
+    <message>
+        <source>Check the cluster</source>
+        <translation>检查集群</translation>
+    </message>
+    <message>
+        <source>Then restart clients that keep a cache, such as the API servers and controllers of Kubernetes. They may have seen newer revisions.</source>
+        <translation>然后重启带缓存的客户端,例如 Kubernetes 的 API 服务器和控制器。它们可能见过更新的修订版本。</translation>
     </message>
 </context>
 <context>
@@ -7807,6 +9259,13 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>, </source>
         <translation>，</translation>
+    </message>
+</context>
+<context>
+    <name>SavePath</name>
+    <message>
+        <source>Nothing was saved at %1, because that could change %2. Etcdscope never writes into files that it recovers from. Choose another place.</source>
+        <translation>未保存到 %1，因为这可能会更改 %2。Etcdscope 从不写入用于恢复数据的文件。请选择其他位置。</translation>
     </message>
 </context>
 <context>
@@ -8169,6 +9628,30 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <source>Edits of Secrets are not kept on disk. They are lost if Etcdscope or the computer crashes.</source>
         <translation>对 Secret 的编辑不会保留在磁盘上。Etcdscope 或计算机崩溃时它们会丢失。</translation>
     </message>
+    <message>
+        <source>data directory at r %1</source>
+        <translation>数据目录，r %1</translation>
+    </message>
+    <message>
+        <source>This tab shows the data directory %1. Nothing is written there.</source>
+        <translation>此标签页显示数据目录 %1。不会向其中写入任何内容。</translation>
+    </message>
+    <message>
+        <source>%1 · written by etcd %2</source>
+        <translation>%1 · 由 etcd %2 写入</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln uncertain key(s)</source>
+        <translation>
+            <numerusform>%Ln 个不确定的键</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln certain key(s)</source>
+        <translation>
+            <numerusform>%Ln 个确定的键</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>SessionTab</name>
@@ -8262,10 +9745,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>读取此名称的已保存连接。</translation>
     </message>
     <message>
-        <source>Reads this snapshot, or the db file of a stopped member.</source>
-        <translation>读取此快照，或已停止成员的 db 文件。</translation>
-    </message>
-    <message>
         <source>--api must be auto, v3 or v2.</source>
         <translation>--api 必须是 auto、v3 或 v2。</translation>
     </message>
@@ -8284,6 +9763,35 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Decrypts Kubernetes objects with the keys in this EncryptionConfiguration.</source>
         <translation>使用此 EncryptionConfiguration 中的密钥解密 Kubernetes 对象。</translation>
+    </message>
+    <message>
+        <source>%1 needs %2.</source>
+        <comment>two options</comment>
+        <translation>%1 需要 %2。</translation>
+    </message>
+    <message>
+        <source>--salvage must be either certain or uncertain.</source>
+        <translation>--salvage 必须是 certain 或 uncertain 之一。</translation>
+    </message>
+    <message>
+        <source>--apply must be agreed or all.</source>
+        <translation>--apply 必须是 agreed 或 all。</translation>
+    </message>
+    <message>
+        <source>Reads this snapshot or data directory, also in an archive.</source>
+        <translation>读取此快照或数据目录，也可以位于归档中。</translation>
+    </message>
+    <message>
+        <source>Reads the keys of a damaged database: certain (the default) or uncertain.</source>
+        <translation>读取已损坏数据库的键：certain（默认）或 uncertain。</translation>
+    </message>
+    <message>
+        <source>With --salvage, also searches the pages that nothing points to.</source>
+        <translation>与 --salvage 一起使用时，也搜索未被引用的页。</translation>
+    </message>
+    <message>
+        <source>Applies requests of the write-ahead log in memory: agreed or all.</source>
+        <translation>在内存中应用预写日志的请求：agreed 或 all。</translation>
     </message>
 </context>
 <context>
@@ -8498,6 +10006,201 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>read from one member, may be stale</source>
         <translation>读自单个成员，可能已过时</translation>
+    </message>
+    <message>
+        <source>This is incomplete: it has only the certain keys of a damaged database.</source>
+        <translation>内容不完整：仅包含已损坏数据库中确定的键。</translation>
+    </message>
+    <message>
+        <source>These keys are uncertain: they may have had other values, or may have been deleted. Other keys are missing.</source>
+        <translation>这些键不确定：它们可能有其他值，也可能已被删除。其他键不在其中。</translation>
+    </message>
+    <message>
+        <source>The database is damaged. A key that is not here may be among the uncertain keys, or lost.</source>
+        <translation>数据库已损坏。此处没有的键可能在不确定的键中，也可能已丢失。</translation>
+    </message>
+    <message>
+        <source>The database is damaged. A key that is not here may be among the certain keys, or lost.</source>
+        <translation>数据库已损坏。此处没有的键可能在确定的键中，也可能已丢失。</translation>
+    </message>
+</context>
+<context>
+    <name>SurvivorText</name>
+    <message>
+        <source>Add the data directory of each member that is left.</source>
+        <translation>请添加每个幸存成员的数据目录。</translation>
+    </message>
+    <message>
+        <source>These members went on separately, and have applied different requests. Choose by their keys.</source>
+        <translation>这些成员曾各自继续运行,应用了不同的请求。请根据它们的键来选择。</translation>
+    </message>
+    <message>
+        <source>None of these can go on alone. Open the newest in a tab, and use “Save as Snapshot…”.</source>
+        <translation>它们都无法单独继续运行。请在标签页中打开最新的一个,并使用“另存为快照…”。</translation>
+    </message>
+    <message>
+        <source>%1 is the only survivor so far.</source>
+        <translation>目前只有 %1 一个幸存成员。</translation>
+    </message>
+    <message>
+        <source>%1 has the newest data of these survivors.</source>
+        <translation>在这些幸存成员中,%1 的数据最新。</translation>
+    </message>
+    <message>
+        <source>%1 keeps the most data of the survivors that can go on alone.</source>
+        <translation>在能单独继续运行的幸存成员中,%1 保留的数据最多。</translation>
+    </message>
+    <message>
+        <source>These members are a majority. If they run and reach each other, the cluster recovers by itself and loses nothing.</source>
+        <translation>这些成员已构成多数。只要它们运行并能互相访问,集群就会自行恢复,不会丢失任何数据。</translation>
+    </message>
+    <message>
+        <source>%1 has the newest log, but would drop its end when it goes on alone.</source>
+        <translation>%1 的日志最新,但单独继续运行时会丢弃日志的末尾。</translation>
+    </message>
+    <message>
+        <source>%1 has the newest log, but cannot go on alone.</source>
+        <translation>%1 的日志最新,但无法单独继续运行。</translation>
+    </message>
+    <message>
+        <source>Not compared, and possibly newer: %1.</source>
+        <translation>未参与比较,且可能更新:%1。</translation>
+    </message>
+    <message>
+        <source>, </source>
+        <translation>、</translation>
+    </message>
+    <message>
+        <source>The other members are not known. One of them may be newer.</source>
+        <translation>其他成员未知,其中可能有更新的。</translation>
+    </message>
+    <message>
+        <source>A running member tells only what it knows to be agreed, and its term says nothing about its data. Its data directory shows the rest of its log.</source>
+        <translation>运行中的成员只报告它确知已达成共识的内容,其任期不能说明数据的新旧。它的数据目录可显示日志的其余部分。</translation>
+    </message>
+    <message>
+        <source>%1 was running while its files were read, so they may have changed.</source>
+        <translation>读取文件时 %1 正在运行,因此文件可能已经改变。</translation>
+    </message>
+    <message>
+        <source>Damaged</source>
+        <translation>已损坏</translation>
+    </message>
+    <message>
+        <source>Removed from the cluster</source>
+        <translation>已从集群移除</translation>
+    </message>
+    <message>
+        <source>Learner</source>
+        <translation>Learner</translation>
+    </message>
+    <message>
+        <source>Of another cluster</source>
+        <translation>属于另一个集群</translation>
+    </message>
+    <message>
+        <source>Recommended</source>
+        <translation>推荐</translation>
+    </message>
+    <message>
+        <source>Lacks no agreed write</source>
+        <translation>不缺已达成共识的写入</translation>
+    </message>
+    <message>
+        <source>Went on separately</source>
+        <translation>曾各自继续运行</translation>
+    </message>
+    <message>
+        <source>Revisions behind: %1</source>
+        <translation>落后的修订版本数:%1</translation>
+    </message>
+    <message>
+        <source>Behind</source>
+        <translation>落后</translation>
+    </message>
+    <message>
+        <source>%1 is damaged, and may not start or may have wrong data. Open its data directory in a tab, and use “Save as Snapshot…” instead.</source>
+        <translation>%1 已损坏,可能无法启动或数据有误。请在标签页中打开它的数据目录,改用“另存为快照…”。</translation>
+    </message>
+    <message>
+        <source>%1 is not a voter, so it cannot go on alone. Open its data directory in a tab, and use “Save as Snapshot…” instead.</source>
+        <translation>%1 不是投票成员,无法单独继续运行。请在标签页中打开它的数据目录,改用“另存为快照…”。</translation>
+    </message>
+    <message>
+        <source>%1 belongs to the cluster %2, and is not compared with the others.</source>
+        <translation>%1 属于集群 %2,不与其他成员比较。</translation>
+    </message>
+    <message>
+        <source>Going on from %1 loses agreed requests that another survivor has.</source>
+        <translation>从 %1 继续会丢失另一个幸存成员拥有的、已达成共识的请求。</translation>
+    </message>
+    <message>
+        <source>at most %1</source>
+        <translation>最多 %1</translation>
+    </message>
+    <message>
+        <source>Agreed writes that %1 has: %2. Revisions: %3.</source>
+        <translation>%1 拥有的已达成共识的写入:%2。修订版本数:%3。</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Writes at the end of the log of %1, not known to be agreed: %2.</source>
+        <translation>%1 日志末尾不确定是否已达成共识的写入:%2。</translation>
+    </message>
+    <message>
+        <source>The chosen member has other requests in their place.</source>
+        <translation>所选成员在相同位置上有其他请求。</translation>
+    </message>
+    <message>
+        <source>Clients may have been told of success. “Save as Snapshot…” in its tab can keep them.</source>
+        <translation>客户端可能已被告知成功。在它的标签页中使用“另存为快照…”可以保留这些写入。</translation>
+    </message>
+    <message>
+        <source>Their keys are not known.</source>
+        <translation>它们涉及的键未知。</translation>
+    </message>
+    <message>
+        <source>They may change more keys than are listed.</source>
+        <translation>它们更改的键可能多于列出的键。</translation>
+    </message>
+    <message>
+        <source>Write requested</source>
+        <translation>请求写入</translation>
+    </message>
+    <message>
+        <source>Deletion requested</source>
+        <translation>请求删除</translation>
+    </message>
+    <message>
+        <source>Deletion of a range requested</source>
+        <translation>请求删除一个范围</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>Deleted at revision %1</source>
+        <translation>在修订版本 %1 删除</translation>
+    </message>
+    <message>
+        <source>Written at revision %1</source>
+        <translation>在修订版本 %1 写入</translation>
+    </message>
+    <message>
+        <source>%1 is neither a data directory nor an archive of one.</source>
+        <translation>%1 既不是数据目录,也不是数据目录的归档。</translation>
+    </message>
+    <message>
+        <source>%1 has the files of several members. Add each by itself.</source>
+        <translation>%1 包含多个成员的文件。请逐个添加。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read. Opening it in a tab tells why.</source>
+        <translation>无法读取 %1。在标签页中打开它可了解原因。</translation>
     </message>
 </context>
 <context>
@@ -10408,6 +12111,172 @@ Exit status: 0, or 2 after an error.</source>
     </message>
 </context>
 <context>
+    <name>Wal</name>
+    <message>
+        <source>Reading the files: %1%</source>
+        <translation>正在读取文件：%1%</translation>
+    </message>
+    <message>
+        <source>%1 has no write-ahead log. Name a data directory, which has member/wal.</source>
+        <translation>%1 没有预写日志。请指定包含 member/wal 的数据目录。</translation>
+    </message>
+    <message>
+        <source>Searched %1, found %2…</source>
+        <comment>numbers of requests</comment>
+        <translation>已搜索 %1 个，找到 %2 个…</translation>
+    </message>
+    <message>
+        <source>Entry %1 can no longer be read. Its file has changed, or the disk fails.</source>
+        <translation>条目 %1 已无法读取。其文件已更改，或磁盘出现故障。</translation>
+    </message>
+    <message>
+        <source>The output cannot be written: %1</source>
+        <translation>无法写入输出：%1</translation>
+    </message>
+    <message>
+        <source>The log has no entry that can be read.</source>
+        <translation>日志中没有可读取的条目。</translation>
+    </message>
+    <message>
+        <source>Nothing found in the entries %1 to %2.</source>
+        <translation>在条目 %1 至 %2 中未找到任何内容。</translation>
+    </message>
+    <message>
+        <source>Older entries are not in the log.</source>
+        <translation>更早的条目不在日志中。</translation>
+    </message>
+    <message>
+        <source>The query means: %1.</source>
+        <translation>查询的含义：%1。</translation>
+    </message>
+    <message>
+        <source>The log has no times.</source>
+        <translation>日志不记录时间。</translation>
+    </message>
+    <message>
+        <source>The log has no times, and names users only while authentication is on.</source>
+        <translation>日志不记录时间，且仅在启用认证时记录用户。</translation>
+    </message>
+    <message>
+        <source>To search encrypted values, add --encryption-config.</source>
+        <translation>要搜索加密的值，请添加 --encryption-config。</translation>
+    </message>
+    <message>
+        <source>--snapshot needs the name of one data directory.</source>
+        <translation>--snapshot 需要一个数据目录的名称。</translation>
+    </message>
+    <message>
+        <source>Only one query can be given. Put it in quotes: &apos;kind = Pod&apos;</source>
+        <translation>只能给出一个查询。请用引号括起来：&apos;kind = Pod&apos;</translation>
+    </message>
+    <message>
+        <source>%1 cannot be used together with %2.</source>
+        <comment>two options</comment>
+        <translation>%1 不能与 %2 同时使用。</translation>
+    </message>
+    <message>
+        <source>--only needs one of these: %1</source>
+        <translation>--only 需要以下之一：%1</translation>
+    </message>
+    <message>
+        <source>Prints the requests in the write-ahead log of a member.</source>
+        <translation>输出成员预写日志中的请求。</translation>
+    </message>
+    <message>
+        <source>The query is that of find. Plain text also finds a user:</source>
+        <translation>查询与 find 相同。纯文本还可查找用户：</translation>
+    </message>
+    <message>
+        <source>Passwords, their hashes and tokens are never printed.
+Exit status: 0 if a request was found, 1 if none was, 2 after an error.</source>
+        <translation>绝不输出密码、其哈希和令牌。
+退出状态：找到请求时为 0，未找到时为 1，出错时为 2。</translation>
+    </message>
+    <message>
+        <source>Reads this data directory, or an archive of it.</source>
+        <translation>读取此数据目录或其归档。</translation>
+    </message>
+    <message>
+        <source>Only prints deletes, writes, leases, members or access.</source>
+        <translation>仅输出 deletes、writes、leases、members 或 access。</translation>
+    </message>
+    <message>
+        <source>Searches plain text in the values too, not only in the names.</source>
+        <translation>不仅在名称中，也在值中搜索纯文本。</translation>
+    </message>
+    <message>
+        <source>Takes the query as plain text, even if it reads as a condition.</source>
+        <translation>将查询视为纯文本，即使它可以读作条件。</translation>
+    </message>
+    <message>
+        <source>Takes the query as a regular expression.</source>
+        <translation>将查询视为正则表达式。</translation>
+    </message>
+    <message>
+        <source>Tells upper and lower case apart.</source>
+        <translation>区分大小写。</translation>
+    </message>
+    <message>
+        <source>Prints one JSON object a line, with the values.</source>
+        <translation>每行输出一个 JSON 对象，包含值。</translation>
+    </message>
+</context>
+<context>
+    <name>WalTableText</name>
+    <message>
+        <source>refused</source>
+        <translation>已拒绝</translation>
+    </message>
+    <message>
+        <source>applied</source>
+        <translation>已应用</translation>
+    </message>
+    <message>
+        <source>agreed</source>
+        <translation>已达成共识</translation>
+    </message>
+    <message>
+        <source>overwritten</source>
+        <translation>已覆盖</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>Term</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Bytes</source>
+        <translation>字节</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::AboutDialog</name>
     <message>
         <source>About Etcdscope</source>
@@ -10719,7 +12588,7 @@ TLS：%3
     </message>
     <message>
         <source>Nothing was sent, because somebody else has changed this user or role. Check what your change would do now.</source>
-        <translation>未发送任何内容，因为其他人修改了此用户或角色。请检查您的变更现在会产生什么效果。</translation>
+        <translation>未发送任何内容，因为其他人修改了此用户或角色。请检查你的变更现在会产生什么效果。</translation>
     </message>
 </context>
 <context>
@@ -11451,7 +13320,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>Leave empty if the cluster has no users, or knows you by a client certificate.</source>
-        <translation>如果集群没有用户，或通过客户端证书识别您，请留空。</translation>
+        <translation>如果集群没有用户，或通过客户端证书识别你，请留空。</translation>
     </message>
     <message>
         <source>Basics</source>
@@ -12263,7 +14132,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>The hashes need a login. Yours was not sent to %1, because those addresses are not part of this connection.</source>
-        <translation>获取哈希需要登录。您的登录信息未发送到 %1，因为这些地址不属于此连接。</translation>
+        <translation>获取哈希需要登录。你的登录信息未发送到 %1，因为这些地址不属于此连接。</translation>
     </message>
     <message>
         <source>This store is not a cluster.</source>
@@ -12276,6 +14145,10 @@ Not available: %2</source>
     <message>
         <source>Copied the link</source>
         <translation>已复制链接</translation>
+    </message>
+    <message>
+        <source>Recover from Lost &amp;Quorum…</source>
+        <translation>从法定人数丢失中恢复(&amp;Q)…</translation>
     </message>
 </context>
 <context>
@@ -12446,6 +14319,10 @@ Not available: %2</source>
     <message>
         <source>what happened, events, restarts, slow requests</source>
         <translation>发生了什么, 事件, 重启, 慢请求</translation>
+    </message>
+    <message>
+        <source>disaster recovery, survivors, force-new-cluster, cluster-reset</source>
+        <translation>灾难恢复, 幸存成员, force-new-cluster, cluster-reset</translation>
     </message>
 </context>
 <context>
@@ -13936,7 +15813,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>Nothing was staged. The cluster cannot store these files, or the keys have no file and you have not asked for their deletion.</source>
-        <translation>未暂存任何内容。集群无法存储这些文件，或者这些键没有对应文件而您未要求删除它们。</translation>
+        <translation>未暂存任何内容。集群无法存储这些文件，或者这些键没有对应文件而你未要求删除它们。</translation>
     </message>
     <message>
         <source>The prefix “%1” does not end with “/”. The names of the files follow it directly, and all keys that begin with it are compared.</source>
@@ -13961,6 +15838,18 @@ Not available: %2</source>
     <message>
         <source>The selected keys are the same on both sides.</source>
         <translation>选中的键在两侧相同。</translation>
+    </message>
+    <message>
+        <source>Left: %1</source>
+        <translation>左侧：%1</translation>
+    </message>
+    <message>
+        <source>Right: %1</source>
+        <translation>右侧：%1</translation>
+    </message>
+    <message>
+        <source>A key that such a side lacks may have existed there.</source>
+        <translation>这样的一侧缺少的键可能曾存在于该侧。</translation>
     </message>
 </context>
 <context>
@@ -14777,7 +16666,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>Only you can read the files that are written.</source>
-        <translation>只有您能读取写入的文件。</translation>
+        <translation>只有你能读取写入的文件。</translation>
     </message>
     <message>
         <source>For plain names, add “/” to the prefix.</source>
@@ -14827,6 +16716,10 @@ Not available: %2</source>
         <source>For kubectl apply: each object without what its cluster has assigned. Secrets are written decrypted, with their values. Other keys are left out.</source>
         <translation>供 kubectl apply 使用：每个对象都不含集群分配的内容。Secret 会解密后连同其值写入。其他键会被略过。</translation>
     </message>
+    <message>
+        <source>A folder cannot say that. Do not delete keys because it has no file for them.</source>
+        <translation>文件夹无法记录这一点。请勿因为其中没有对应文件而删除键。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::FieldSheet</name>
@@ -14874,14 +16767,6 @@ Not available: %2</source>
         <translation>无法读取 %1：%2。</translation>
     </message>
     <message>
-        <source>%1 is not a file. In the data folder of a member, choose member/snap/db.</source>
-        <translation>%1 不是文件。请在成员的数据文件夹中选择 member/snap/db。</translation>
-    </message>
-    <message>
-        <source>A running etcd has locked %1. Stop that member, or save a snapshot of it and open that.</source>
-        <translation>%1 已被运行中的 etcd 锁定。请停止该成员，或保存它的快照再打开。</translation>
-    </message>
-    <message>
         <source>%1 is not a snapshot of etcd 3. If it is compressed, unpack it first.</source>
         <translation>%1 不是 etcd 3 的快照。如果是压缩包，请先解压。</translation>
     </message>
@@ -14902,16 +16787,8 @@ Not available: %2</source>
         <translation>%1 已损坏，无法打开。</translation>
     </message>
     <message>
-        <source>%1 is a write-ahead log of etcd, which Etcdscope cannot read. To see the keys, open the member&apos;s data directory.</source>
-        <translation>%1 是 etcd 的预写日志，Etcdscope 无法读取。要查看键，请打开该成员的数据目录。</translation>
-    </message>
-    <message>
         <source>%1 is a certificate or a key. Choose it on the TLS page of a connection.</source>
         <translation>%1 是证书或私钥。请在连接的 TLS 页面中选择它。</translation>
-    </message>
-    <message>
-        <source>%1 is not a data directory of etcd 3: it has no file member/snap/db.</source>
-        <translation>%1 不是 etcd 3 的数据目录：其中没有 member/snap/db 文件。</translation>
     </message>
     <message>
         <source>Open a File</source>
@@ -14976,10 +16853,6 @@ Not available: %2</source>
         <translation>%1 中没有 etcd 3 的快照，只有 %2。</translation>
     </message>
     <message>
-        <source>%1 contains several databases: %2. Unpack the one that you want, and open it.</source>
-        <translation>%1 中有多个数据库：%2。请解压需要的那个，再打开它。</translation>
-    </message>
-    <message>
         <source>%1 is encrypted. Unpack it with its password, and open the snapshot.</source>
         <translation>%1 已加密。请用其密码解压，再打开快照。</translation>
     </message>
@@ -15017,6 +16890,45 @@ Not available: %2</source>
         <source>Logs</source>
         <comment>the tab of logs without a cluster</comment>
         <translation>日志</translation>
+    </message>
+    <message>
+        <source>%1 is a write-ahead log of etcd outside of a data directory. Put it into a folder member/wal with the other files of that log, and open member.</source>
+        <translation>%1 是位于数据目录之外的 etcd 预写日志。请将它与该日志的其他文件一起放入文件夹 member/wal，然后打开 member。</translation>
+    </message>
+    <message>
+        <source>%1 has files of a write-ahead log, but is not a data directory. Put them into a folder member/wal, and open member.</source>
+        <translation>%1 包含预写日志的文件，但不是数据目录。请将它们放入文件夹 member/wal，然后打开 member。</translation>
+    </message>
+    <message>
+        <source>Open a &amp;Data Directory…</source>
+        <translation>打开数据目录(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>%1 is neither a file nor a data directory of etcd 3, which has member/snap or member/wal.</source>
+        <translation>%1 既不是文件，也不是包含 member/snap 或 member/wal 的 etcd 3 数据目录。</translation>
+    </message>
+    <message>
+        <source>A running etcd has locked %1. Open its data directory instead, or save a snapshot of it and open that.</source>
+        <translation>正在运行的 etcd 已锁定 %1。请改为打开其数据目录，或保存快照后打开该快照。</translation>
+    </message>
+    <message>
+        <source>%1 contains several databases: %2. Open one of them. If it is in an archive, unpack it first.</source>
+        <translation>%1 包含多个数据库：%2。请打开其中一个。如果它在归档中，请先解压。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::FileReopener</name>
+    <message>
+        <source>%1 (uncertain keys)</source>
+        <translation>%1（不确定的键）</translation>
+    </message>
+    <message>
+        <source>%1 (data directory, uncertain keys)</source>
+        <translation>%1（数据目录，不确定的键）</translation>
+    </message>
+    <message>
+        <source>%1 (data directory)</source>
+        <translation>%1（数据目录）</translation>
     </message>
 </context>
 <context>
@@ -15256,6 +17168,10 @@ Not available: %2</source>
     <message>
         <source>Each file is whole, and the others are as before. Export again to complete the folder.</source>
         <translation>每个文件都是完整的，其余文件保持原样。再次导出即可补全文件夹。</translation>
+    </message>
+    <message>
+        <source>The keys come from a damaged database. No file is deleted, and the folder will not tell the salvaged keys from the others.</source>
+        <translation>这些键来自已损坏的数据库。不会删除任何文件，且文件夹中无法区分抢救出的键与其他键。</translation>
     </message>
 </context>
 <context>
@@ -16899,6 +18815,38 @@ Not available: %2</source>
         <source>This value is not text. Copy it from the Hex view.</source>
         <translation>此值不是文本。请从十六进制视图复制。</translation>
     </message>
+    <message>
+        <source>entry %1</source>
+        <translation>条目 %1</translation>
+    </message>
+    <message>
+        <source>Compare with entry %1</source>
+        <translation>与条目 %1 比较</translation>
+    </message>
+    <message>
+        <source>versions: %1 in the database</source>
+        <translation>版本：数据库中 %1 个</translation>
+    </message>
+    <message>
+        <source>%1 in the log</source>
+        <translation>日志中 %1 个</translation>
+    </message>
+    <message>
+        <source>The log has changed since it was opened.</source>
+        <translation>日志在打开后已发生变化。</translation>
+    </message>
+    <message>
+        <source>This request keeps the value</source>
+        <translation>此请求保留原值</translation>
+    </message>
+    <message>
+        <source>It only sets the key&apos;s lease.</source>
+        <translation>它只设置该键的租约。</translation>
+    </message>
+    <message>
+        <source>Show in the Log</source>
+        <translation>在日志中显示</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyLabel</name>
@@ -17116,6 +19064,18 @@ Not available: %2</source>
     <message>
         <source>new key</source>
         <translation>新键</translation>
+    </message>
+    <message>
+        <source>Search the Log</source>
+        <translation>在日志中查找</translation>
+    </message>
+    <message>
+        <source>This key was not found</source>
+        <translation>未找到此键</translation>
+    </message>
+    <message>
+        <source>not found</source>
+        <translation>未找到</translation>
     </message>
 </context>
 <context>
@@ -18026,6 +19986,21 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::LiveSurvivors</name>
+    <message>
+        <source>%1 is newer than these: it was last seen at index %2.</source>
+        <translation>%1 比这些成员更新:最后一次见到它时索引为 %2。</translation>
+    </message>
+    <message>
+        <source>Members tell their status and keys without a quorum, but nobody can sign in. If a member is missing here, add its data directory.</source>
+        <translation>没有法定人数时,成员仍会报告状态和键,但任何人都无法登录。如果这里缺少某个成员,请添加它的数据目录。</translation>
+    </message>
+    <message>
+        <source>Not every member told its keys. %1</source>
+        <translation>并非每个成员都报告了它的键。%1</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::LoadLine</name>
     <message>
         <source>%1 in %2</source>
@@ -18767,6 +20742,125 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::LogHistory</name>
+    <message>
+        <source>Entry %1: its lease expired, or was revoked.</source>
+        <translation>条目 %1：其租约已过期或被吊销。</translation>
+    </message>
+    <message>
+        <source>Entry %1: it was deleted.</source>
+        <translation>条目 %1：该键被删除。</translation>
+    </message>
+    <message>
+        <source>Entry %1: a request to delete it.</source>
+        <translation>条目 %1：删除该键的请求。</translation>
+    </message>
+    <message>
+        <source>Entry %1: it was written.</source>
+        <translation>条目 %1：该键被写入。</translation>
+    </message>
+    <message>
+        <source>Entry %1: a request to write it.</source>
+        <translation>条目 %1：写入该键的请求。</translation>
+    </message>
+    <message>
+        <source>Entry %1: its lease expired, or %2 revoked it.</source>
+        <translation>条目 %1：其租约已过期，或被 %2 吊销。</translation>
+    </message>
+    <message>
+        <source>Entry %1: %2 deleted it.</source>
+        <translation>条目 %1：%2 删除了该键。</translation>
+    </message>
+    <message>
+        <source>Entry %1: %2 asked to delete it.</source>
+        <translation>条目 %1：%2 请求删除该键。</translation>
+    </message>
+    <message>
+        <source>Entry %1: %2 wrote it.</source>
+        <translation>条目 %1：%2 写入了该键。</translation>
+    </message>
+    <message>
+        <source>Entry %1: %2 asked to write it.</source>
+        <translation>条目 %1：%2 请求写入该键。</translation>
+    </message>
+    <message>
+        <source>It may have been refused, or have found no key.</source>
+        <translation>该请求可能被拒绝，或当时该键不存在。</translation>
+    </message>
+    <message>
+        <source>It may have been refused.</source>
+        <translation>该请求可能被拒绝。</translation>
+    </message>
+    <message>
+        <source>It stands in a transaction whose branch is not known.</source>
+        <translation>它位于一个事务中，无法得知该事务执行了哪个分支。</translation>
+    </message>
+    <message>
+        <source>It did not happen: the transaction took its other branch.</source>
+        <translation>并未发生：事务执行了另一个分支。</translation>
+    </message>
+    <message>
+        <source>It was refused.</source>
+        <translation>该请求被拒绝。</translation>
+    </message>
+    <message>
+        <source>It changed nothing.</source>
+        <translation>该请求没有更改任何内容。</translation>
+    </message>
+    <message>
+        <source>It did not happen: a later leader overwrote the entry.</source>
+        <translation>并未发生：后来的 Leader 覆盖了该条目。</translation>
+    </message>
+    <message>
+        <source>No request in the log is known to have made this version.</source>
+        <translation>无法确定日志中哪个请求生成了此版本。</translation>
+    </message>
+    <message>
+        <source>The entry is not known to be agreed.</source>
+        <translation>无法得知该条目是否已达成共识。</translation>
+    </message>
+    <message>
+        <source>The entry was agreed, but the database on disk lacks it.</source>
+        <translation>该条目已达成共识，但磁盘上的数据库中没有它。</translation>
+    </message>
+    <message>
+        <source>It is only in the log: the database was compacted since.</source>
+        <translation>它只存在于日志中：数据库此后已被压缩。</translation>
+    </message>
+    <message>
+        <source>Reading the write-ahead log…</source>
+        <translation>正在读取预写日志…</translation>
+    </message>
+    <message>
+        <source>There is no write-ahead log that could be read.</source>
+        <translation>没有可读取的预写日志。</translation>
+    </message>
+    <message>
+        <source>No request for this key was found in the log.</source>
+        <translation>日志中未找到针对此键的请求。</translation>
+    </message>
+    <message>
+        <source>The log has no times, and names only while authentication is on.</source>
+        <translation>日志不含时间，且仅在启用认证时才含用户名。</translation>
+    </message>
+    <message>
+        <source>The log has no times.</source>
+        <translation>日志不记录时间。</translation>
+    </message>
+    <message>
+        <source>Only its newest requests for this key are shown.</source>
+        <translation>仅显示其中针对此键的最新请求。</translation>
+    </message>
+    <message>
+        <source>It begins at entry %1.</source>
+        <translation>日志从条目 %1 开始。</translation>
+    </message>
+    <message>
+        <source>Some of its entries are missing or damaged.</source>
+        <translation>其中部分条目缺失或已损坏。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::LogLinesDialog</name>
     <message>
         <source>Log Lines</source>
@@ -19415,7 +21509,7 @@ Not available: %2</source>
     <message numerus="yes">
         <source>Saved %Ln object(s) to %1. Only you can read the file.</source>
         <translation>
-            <numerusform>已将 %Ln 个对象保存到 %1。只有您能读取该文件。</numerusform>
+            <numerusform>已将 %Ln 个对象保存到 %1。只有你能读取该文件。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -19492,6 +21586,70 @@ Not available: %2</source>
     <message>
         <source>The snapshot is kept in %1, where %2 are free, in a file that has no name. It holds every value, secrets too. It is gone with the next estimate, or when this tab closes.</source>
         <translation>快照以无名文件的形式保存在 %1（可用 %2）。其中包含所有值，也包括机密。下次估算或关闭此标签页时，它即消失。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::MemberCards</name>
+    <message>
+        <source>r %1</source>
+        <translation>r %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln request(s) applied</source>
+        <translation>
+            <numerusform>已应用 %Ln 个请求</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apply in Memory</source>
+        <translation>在内存中应用</translation>
+    </message>
+    <message>
+        <source>Chooses which requests of the log this tab shows on top of the database. The files do not change.</source>
+        <translation>选择此标签页在数据库之上显示日志中的哪些请求。文件不会改变。</translation>
+    </message>
+    <message>
+        <source>%1: %2 at r %3</source>
+        <translation>%1：r %3 时有 %2</translation>
+    </message>
+    <message>
+        <source>The database alone</source>
+        <translation>仅数据库</translation>
+    </message>
+    <message numerus="yes">
+        <source>With %Ln agreed request(s)</source>
+        <translation>
+            <numerusform>加上 %Ln 个已达成共识的请求</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Also with %Ln request(s) not known to be agreed</source>
+        <translation>
+            <numerusform>再加上 %Ln 个不确定是否达成共识的请求</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The entries after %1 cannot be applied</source>
+        <translation>无法应用 %1 之后的条目</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::MemberFilesPage</name>
+    <message>
+        <source>&amp;Find</source>
+        <translation>查找(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>More about this data directory</source>
+        <translation>有关此数据目录的更多内容</translation>
+    </message>
+    <message>
+        <source>What to Do</source>
+        <translation>如何处理</translation>
     </message>
 </context>
 <context>
@@ -19958,7 +22116,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>You have stopped the reading</source>
-        <translation>您已停止读取</translation>
+        <translation>你已停止读取</translation>
     </message>
     <message>
         <source>There is no namespace %1 here</source>
@@ -21780,6 +23938,61 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::QuorumGuide</name>
+    <message>
+        <source>&amp;Back</source>
+        <translation>上一步(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>The safe way: bring the lost members back</source>
+        <translation>稳妥的办法:让丢失的成员恢复运行</translation>
+    </message>
+    <message>
+        <source>That loses nothing. When a majority runs with its data directories and reaches each other, the cluster recovers by itself. Look for a full disk, an expired certificate or a broken network. A data directory can also be moved to a new host with the same peer address.</source>
+        <translation>这样不会丢失任何数据。只要多数成员带着各自的数据目录运行并能互相访问,集群就会自行恢复。请检查磁盘是否已满、证书是否过期、网络是否中断。也可以把数据目录迁到使用相同对等地址的新主机上。</translation>
+    </message>
+    <message>
+        <source>If they are gone for good: go on from one survivor</source>
+        <translation>如果它们再也回不来:从一个幸存成员继续</translation>
+    </message>
+    <message>
+        <source>One member becomes a cluster of its own, and the others join it without their data. Whatever that member lacks is lost, even if clients were told of success. So compare the survivors first.</source>
+        <translation>一个成员成为独立的集群,其他成员不带数据加入它。该成员缺少的内容都会丢失,即使客户端已被告知成功。因此请先比较幸存成员。</translation>
+    </message>
+    <message>
+        <source>What the comparison needs</source>
+        <translation>比较需要什么</translation>
+    </message>
+    <message>
+        <source>It takes members that still answer, data directories, and archives of them. A member that was restarted without a quorum may not answer, and signing in needs a quorum: use the data directory then. This guide only reads, and runs no command.</source>
+        <translation>可以比较仍在响应的成员、数据目录及其归档。在没有法定人数时重启过的成员可能不响应,而登录也需要法定人数:这时请使用数据目录。本向导只读取,不运行任何命令。</translation>
+    </message>
+    <message>
+        <source>Go on from %1</source>
+        <translation>从 %1 继续</translation>
+    </message>
+    <message>
+        <source>&amp;Compare the Survivors</source>
+        <translation>比较幸存成员(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Show the &amp;Commands</source>
+        <translation>显示命令(&amp;C)</translation>
+    </message>
+    <message>
+        <source>The cluster has a leader, so it has a quorum. Do not force a new cluster now. A lost member can be removed and added again.</source>
+        <translation>集群有 Leader,因此具备法定人数。现在不要强制建立新集群。丢失的成员可以先移除再重新添加。</translation>
+    </message>
+    <message>
+        <source>Recover from Lost Quorum: %1</source>
+        <translation>从法定人数丢失中恢复:%1</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::ReadOnlySwitch</name>
     <message>
         <source>Read-&amp;Only</source>
@@ -21855,6 +24068,173 @@ Not available: %2</source>
     <message>
         <source>Keep Writing</source>
         <translation>保持可写</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RecoveredKeysBar</name>
+    <message numerus="yes">
+        <source>%Ln uncertain value(s)</source>
+        <translation>
+            <numerusform>%Ln 个不确定的值</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln certain value(s)</source>
+        <translation>
+            <numerusform>%Ln 个确定的值</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stage in…</source>
+        <translation>暂存到…</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
+    </message>
+    <message>
+        <source>Save Value…</source>
+        <translation>保存值…</translation>
+    </message>
+    <message>
+        <source>%1 does not have this key.</source>
+        <translation>%1 没有此键。</translation>
+    </message>
+    <message>
+        <source>%1 has this key.</source>
+        <translation>%1 有此键。</translation>
+    </message>
+    <message>
+        <source>%1 has all these keys.</source>
+        <translation>%1 有所有这些键。</translation>
+    </message>
+    <message>
+        <source>%1 lacks %2 of these keys.</source>
+        <translation>%1 缺少其中 %2 个键。</translation>
+    </message>
+    <message>
+        <source>Export Keys</source>
+        <translation>导出键</translation>
+    </message>
+    <message>
+        <source>Save Value to File</source>
+        <translation>将值保存到文件</translation>
+    </message>
+    <message>
+        <source>%1 was not written. %2</source>
+        <translation>未写入 %1。%2</translation>
+    </message>
+    <message numerus="yes">
+        <source>Saved %Ln value(s) to %1.</source>
+        <translation>
+            <numerusform>已将 %Ln 个值保存到 %1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) are uncertain. Check them before you use them.</source>
+        <translation>
+            <numerusform>%Ln 个值不确定。请在使用前检查。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) had a lease, which does not come back.</source>
+        <translation>
+            <numerusform>%Ln 个键曾有租约，租约不会恢复。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>First open the destination cluster in another tab.</source>
+        <translation>请先在另一个标签页中打开目标集群。</translation>
+    </message>
+    <message>
+        <source>Stage %1 in:</source>
+        <comment>3 certain values</comment>
+        <translation>将 %1 暂存到：</translation>
+    </message>
+    <message>
+        <source>same cluster ID</source>
+        <translation>集群 ID 相同</translation>
+    </message>
+    <message>
+        <source>Nothing was staged, because the tab of %1 is limited to other keys.</source>
+        <translation>未暂存任何内容，因为 %1 的标签页仅限于其他键。</translation>
+    </message>
+    <message>
+        <source>Reading these keys in %1…</source>
+        <translation>正在 %1 中读取这些键…</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. %1</source>
+        <translation>未暂存任何内容。%1</translation>
+    </message>
+    <message>
+        <source>Nothing was staged, because %1 has the same already.</source>
+        <translation>未暂存任何内容，因为 %1 已有相同的内容。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Staged %Ln key(s).</source>
+        <translation>
+            <numerusform>已暂存 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <translation>
+            <numerusform>已排除 %Ln 个已有暂存变更的键。请先应用或丢弃暂存的内容。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RecoveryBars</name>
+    <message>
+        <source>Damaged</source>
+        <translation>已损坏</translation>
+    </message>
+    <message>
+        <source>Damaged database</source>
+        <translation>数据库已损坏</translation>
+    </message>
+    <message>
+        <source>Read Again</source>
+        <translation>重新读取</translation>
+    </message>
+    <message>
+        <source>Show Certain Keys</source>
+        <translation>显示确定的键</translation>
+    </message>
+    <message>
+        <source>Show Uncertain Keys</source>
+        <translation>显示不确定的键</translation>
+    </message>
+    <message>
+        <source>Search Unused Pages</source>
+        <translation>搜索未使用的页</translation>
+    </message>
+    <message>
+        <source>Leave Out Unused Pages</source>
+        <translation>排除未使用的页</translation>
+    </message>
+    <message>
+        <source>Show the Database Alone</source>
+        <translation>仅显示数据库</translation>
+    </message>
+    <message numerus="yes">
+        <source>The write-ahead log has %Ln agreed request(s) that the database lacks.</source>
+        <translation>
+            <numerusform>预写日志中有 %Ln 个已达成共识但数据库中缺少的请求。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apply in Memory</source>
+        <translation>在内存中应用</translation>
+    </message>
+    <message>
+        <source>Reading the files again…</source>
+        <translation>正在重新读取文件…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
     </message>
 </context>
 <context>
@@ -22101,6 +24481,298 @@ Not available: %2</source>
     <message>
         <source>Preview</source>
         <translation>预览</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RequestList</name>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Keys at This &amp;Revision</source>
+        <translation>此修订版本时的键(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>复制(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Requests in the log</source>
+        <translation>日志中的请求</translation>
+    </message>
+    <message>
+        <source>in order; etcd keeps no times</source>
+        <translation>按顺序排列；etcd 不记录时间</translation>
+    </message>
+    <message>
+        <source>Find a key or user</source>
+        <translation>查找键或用户</translation>
+    </message>
+    <message>
+        <source>Kind of request</source>
+        <translation>请求类型</translation>
+    </message>
+    <message>
+        <source>Progress of the search</source>
+        <translation>搜索进度</translation>
+    </message>
+    <message>
+        <source>No requests</source>
+        <translation>没有请求</translation>
+    </message>
+    <message>
+        <source>These files have no entries of a write-ahead log.</source>
+        <translation>这些文件中没有预写日志的条目。</translation>
+    </message>
+    <message>
+        <source>no times, and no users without authentication</source>
+        <translation>没有时间；未启用身份验证时也没有用户</translation>
+    </message>
+    <message>
+        <source>etcd keeps no times in its log. It keeps the names of users only while authentication is on, and no request here has one.</source>
+        <translation>etcd 的日志不记录时间。它只在启用身份验证时记录用户名，而这里的请求都没有用户名。</translation>
+    </message>
+    <message>
+        <source>Find a key</source>
+        <translation>查找键</translation>
+    </message>
+    <message>
+        <source>The list shows all requests.</source>
+        <translation>列表显示所有请求。</translation>
+    </message>
+    <message>
+        <source>Search as text</source>
+        <translation>作为文本搜索</translation>
+    </message>
+    <message>
+        <source>Searching: %1 found in %2 of %3 requests so far.</source>
+        <translation>正在搜索：已查看 %3 个请求中的 %2 个，找到 %1 个。</translation>
+    </message>
+    <message>
+        <source>The search was stopped, so the list shows all requests. Press Enter in the field to search again.</source>
+        <translation>搜索已停止，因此列表显示所有请求。在输入框中按 Enter 可重新搜索。</translation>
+    </message>
+    <message>
+        <source>What is damaged or missing could not be searched.</source>
+        <translation>损坏或缺失的部分无法搜索。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln request(s)</source>
+        <translation>
+            <numerusform>%Ln 个请求</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Searched the entries %1 to %2.</source>
+        <translation>已搜索条目 %1 至 %2。</translation>
+    </message>
+    <message>
+        <source>This tab has no revision of this request.</source>
+        <translation>此标签页没有此请求的修订版本。</translation>
+    </message>
+    <message>
+        <source>Only the first %1 rows were copied. “etcdscope wal” prints all.</source>
+        <translation>只复制了前 %1 行。“etcdscope wal”可输出全部。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RequestModel</name>
+    <message>
+        <source>Unreadable</source>
+        <translation>无法读取</translation>
+    </message>
+    <message>
+        <source>the file has changed</source>
+        <translation>文件已改变</translation>
+    </message>
+    <message>
+        <source>overwritten</source>
+        <translation>已覆盖</translation>
+    </message>
+    <message>
+        <source>A later leader overwrote this request, so it never happened.</source>
+        <translation>后来的领导者覆盖了此请求，因此它从未执行。</translation>
+    </message>
+    <message>
+        <source>refused</source>
+        <translation>已拒绝</translation>
+    </message>
+    <message>
+        <source>r %1</source>
+        <translation>r %1</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>Term</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>Request</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>大小</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RequestPane</name>
+    <message>
+        <source>&amp;History of the Key</source>
+        <translation>键的历史(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Tick &amp;All Keys</source>
+        <translation>勾选所有键(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Tick &amp;No Key</source>
+        <translation>不勾选任何键(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
+    <message>
+        <source>More actions for the selection</source>
+        <translation>对选中项的更多操作</translation>
+    </message>
+    <message>
+        <source>Keys of the request</source>
+        <translation>请求涉及的键</translation>
+    </message>
+    <message>
+        <source>Written Value</source>
+        <translation>写入的值</translation>
+    </message>
+    <message>
+        <source>Former Value</source>
+        <translation>原值</translation>
+    </message>
+    <message>
+        <source>There is no list of keys.</source>
+        <translation>没有键的列表。</translation>
+    </message>
+    <message>
+        <source>No request selected</source>
+        <translation>未选择请求</translation>
+    </message>
+    <message>
+        <source>What to Do</source>
+        <translation>如何处理</translation>
+    </message>
+    <message>
+        <source>This entry cannot be read any more</source>
+        <translation>此条目已无法读取</translation>
+    </message>
+    <message>
+        <source>Its file has changed since it was opened.</source>
+        <translation>它的文件在打开后已改变。</translation>
+    </message>
+    <message>
+        <source>Reading the log and the database…</source>
+        <translation>正在读取日志和数据库…</translation>
+    </message>
+    <message>
+        <source>Only the first %1 keys are listed.</source>
+        <translation>仅列出前 %1 个键。</translation>
+    </message>
+    <message>
+        <source>It may have deleted more keys, which neither the log nor the database knows any more.</source>
+        <translation>它可能还删除了日志和数据库都已不再记录的其他键。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) not read and not ticked, to save memory. Select a key to read its value.</source>
+        <translation>
+            <numerusform>为节省内存，有 %Ln 个值未读取也未勾选。选中某个键即可读取它的值。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No keys</source>
+        <translation>没有键</translation>
+    </message>
+    <message>
+        <source>These files know no key that this request writes or deletes.</source>
+        <translation>这些文件中没有此请求写入或删除的键。</translation>
+    </message>
+    <message>
+        <source>No value</source>
+        <translation>没有值</translation>
+    </message>
+    <message>
+        <source>The value cannot be read</source>
+        <translation>无法读取该值</translation>
+    </message>
+    <message>
+        <source>Select a request with a key first.</source>
+        <translation>请先选择带有键的请求。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RequestTable</name>
+    <message>
+        <source>Requests in the log</source>
+        <translation>日志中的请求</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RestoreCommandsView</name>
+    <message>
+        <source>Installation</source>
+        <translation>安装方式</translation>
+    </message>
+    <message>
+        <source>Plain etcd</source>
+        <translation>独立 etcd</translation>
+    </message>
+    <message>
+        <source>Installation:</source>
+        <translation>安装方式:</translation>
+    </message>
+    <message>
+        <source>%1. %2</source>
+        <comment>the number and the title of a step</comment>
+        <translation>%1. %2</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Copy the commands of step %1</source>
+        <translation>复制第 %1 步的命令</translation>
+    </message>
+    <message>
+        <source>Copied the commands</source>
+        <translation>已复制命令</translation>
     </message>
 </context>
 <context>
@@ -22791,6 +25463,145 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::SaveSnapshotDialog</name>
+    <message>
+        <source>Save as Snapshot</source>
+        <translation>另存为快照</translation>
+    </message>
+    <message>
+        <source>&amp;Save…</source>
+        <translation>保存(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>This writes a new file from which etcd can restore a cluster, with leases, users and roles. It has all values and the hashes of passwords, so only you can read it.</source>
+        <translation>将写入一个新文件，etcd 可从中恢复集群，包括租约、用户和角色。文件含有所有值和密码的哈希，因此只有你可以读取。</translation>
+    </message>
+    <message>
+        <source>Also save the &amp;uncertain keys (%1)</source>
+        <translation>同时保存不确定的键（%1）(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Keys: %1. Revision: %2. Entries from the log: %3.</source>
+        <translation>键：%1。修订版本：%2。来自日志的条目：%3。</translation>
+    </message>
+    <message>
+        <source>The &amp;database alone</source>
+        <translation>仅数据库(&amp;D)</translation>
+    </message>
+    <message>
+        <source>With the &amp;agreed requests that it lacks</source>
+        <translation>加上数据库缺少的已达成共识的请求(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Also with the requests that are &amp;not known to be agreed</source>
+        <translation>再加上不知是否已达成共识的请求(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Keys may be missing from the snapshot, and it has no history.</source>
+        <translation>快照中可能缺少键，且没有历史。</translation>
+    </message>
+    <message>
+        <source>An uncertain key may be outdated or deleted. The snapshot cannot mark these keys.</source>
+        <translation>不确定的键可能已过时或已被删除。快照无法标记这些键。</translation>
+    </message>
+    <message>
+        <source>It gets only the certain keys (%1).</source>
+        <translation>快照只包含确定的键（%1）。</translation>
+    </message>
+    <message>
+        <source>This file does not fit its checksum, so any value in it may be wrong. The new snapshot gets a new checksum, which hides that.</source>
+        <translation>此文件与其校验和不符，因此其中任何值都可能有误。新快照会得到新的校验和，从而掩盖这一点。</translation>
+    </message>
+    <message>
+        <source>The requests that are left out may have been acknowledged to clients.</source>
+        <translation>被略去的请求可能已向客户端确认成功。</translation>
+    </message>
+    <message>
+        <source>The cluster may have dropped the requests that are not known to be agreed.</source>
+        <translation>集群可能已丢弃不知是否已达成共识的请求。</translation>
+    </message>
+    <message>
+        <source>Entries after %1 cannot be applied, so later changes are missing.</source>
+        <translation>%1 之后的条目无法应用，因此缺少之后的更改。</translation>
+    </message>
+    <message>
+        <source>Comparing the file with its checksum…</source>
+        <translation>正在将文件与其校验和比较…</translation>
+    </message>
+    <message>
+        <source>That is the file which is open. Choose a new name.</source>
+        <translation>这是当前打开的文件。请选择新的名称。</translation>
+    </message>
+    <message>
+        <source>Reading the files…</source>
+        <translation>正在读取文件…</translation>
+    </message>
+    <message>
+        <source>Writing the snapshot…</source>
+        <translation>正在写入快照…</translation>
+    </message>
+    <message>
+        <source>Checking the snapshot…</source>
+        <translation>正在检查快照…</translation>
+    </message>
+    <message>
+        <source>%1 was written, but not checked.</source>
+        <translation>%1 已写入，但未检查。</translation>
+    </message>
+    <message>
+        <source>Stopped. Nothing was saved.</source>
+        <translation>已停止。未保存任何内容。</translation>
+    </message>
+    <message>
+        <source>%1 was written, but fails its check. Do not restore it.</source>
+        <translation>%1 已写入，但未通过检查。请勿用它恢复。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written: %2</source>
+        <translation>无法写入 %1：%2</translation>
+    </message>
+    <message>
+        <source>Nothing was saved, because %1 has changed or cannot be read any more.</source>
+        <translation>未保存任何内容，因为 %1 已更改或无法再读取。</translation>
+    </message>
+    <message>
+        <source>%1 is saved and checked (%2). Keys: %3. Revision: %4. Leases: %5. Users: %6.</source>
+        <translation>%1 已保存并通过检查（%2）。键：%3。修订版本：%4。租约：%5。用户：%6。</translation>
+    </message>
+    <message>
+        <source>It is made from a damaged database, so keys may be missing.</source>
+        <translation>它来自损坏的数据库，因此可能缺少键。</translation>
+    </message>
+    <message>
+        <source>Authentication is off in it, because root could not sign in. Set the password of root, and turn authentication on before clients can reach the cluster.</source>
+        <translation>其中的身份验证已关闭，因为 root 将无法登录。请在客户端能访问集群之前设置 root 的密码并开启身份验证。</translation>
+    </message>
+    <message>
+        <source>Authentication is off in it. Whether the member had it on is not known.</source>
+        <translation>其中的身份验证已关闭。不知道该成员原来是否开启了身份验证。</translation>
+    </message>
+    <message>
+        <source>Users and roles may be missing.</source>
+        <translation>可能缺少用户和角色。</translation>
+    </message>
+    <message>
+        <source>These users need a new password: %1.</source>
+        <translation>这些用户需要新密码：%1。</translation>
+    </message>
+    <message>
+        <source>Keys whose lease is lost will not expire (%1).</source>
+        <translation>租约已丢失的键不会过期（%1）。</translation>
+    </message>
+    <message>
+        <source>The alarms are left out, so that the restored cluster takes requests.</source>
+        <translation>已略去告警，以便恢复后的集群接受请求。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::SearchBar</name>
     <message>
         <source>Search, or type a full key</source>
@@ -23227,6 +26038,10 @@ Not available: %2</source>
         <comment>why a token is refused</comment>
         <translation>%1 请使用新令牌登录。</translation>
     </message>
+    <message>
+        <source>Recover from Lost Quorum…</source>
+        <translation>从法定人数丢失中恢复…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SettingsDialog</name>
@@ -23656,7 +26471,7 @@ Not available: %2</source>
         <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords, so only you may read it.
 
 To restore it, stop all members. Run the command for each member on its host, and start it with the new data directory.</source>
-        <translation>已将 %2 保存到 %1，速度 %3/s。SHA-256 校验和匹配。该文件包含所有 v3 键和所有密码的哈希，因此只有您可以读取。
+        <translation>已将 %2 保存到 %1，速度 %3/s。SHA-256 校验和匹配。该文件包含所有 v3 键和所有密码的哈希，因此只有你可以读取。
 
 要恢复快照，请先停止所有成员。在每个成员的主机上运行对应的命令，再用新的数据目录启动它。</translation>
     </message>
@@ -23815,6 +26630,62 @@ To restore it, stop all members. Run the command for each member on its host, an
     <message>
         <source>Save &amp;Report…</source>
         <translation>保存报告(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>&amp;Save as Snapshot…</source>
+        <translation>另存为快照(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>&amp;Commands to Replace This Member</source>
+        <translation>替换此成员的命令(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Restore &amp;Commands</source>
+        <translation>恢复命令(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Back to the Data Directory</source>
+        <translation>返回数据目录</translation>
+    </message>
+    <message>
+        <source>What to &amp;Do</source>
+        <translation>如何处理(&amp;D)</translation>
+    </message>
+    <message>
+        <source>&amp;Facts and Members</source>
+        <translation>概况和成员(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Recover from Lost &amp;Quorum…</source>
+        <translation>从法定人数丢失中恢复(&amp;Q)…</translation>
+    </message>
+    <message>
+        <source>These files name no other member.</source>
+        <translation>这些文件中没有其他成员。</translation>
+    </message>
+    <message>
+        <source>What to Do</source>
+        <translation>如何处理</translation>
+    </message>
+    <message>
+        <source>etcd will not restore this file.</source>
+        <translation>etcd 不会恢复此文件。</translation>
+    </message>
+    <message>
+        <source>A new snapshot would have its keys as they are here, and some may be wrong.</source>
+        <translation>新快照将包含此处所示的键，其中一些可能有误。</translation>
+    </message>
+    <message>
+        <source>This is a database, not a snapshot.</source>
+        <translation>这是数据库，不是快照。</translation>
+    </message>
+    <message>
+        <source>Save it as a snapshot to get a file with a checksum.</source>
+        <translation>将其另存为快照即可得到带校验和的文件。</translation>
+    </message>
+    <message>
+        <source>This file is damaged. Save it as a new snapshot first.</source>
+        <translation>此文件已损坏。请先将其另存为新快照。</translation>
     </message>
 </context>
 <context>
@@ -24203,6 +27074,125 @@ To restore it, stop all members. Run the command for each member on its host, an
         <translation>
             <numerusform>已排除 %Ln 个已有暂存变更的键。请先应用或丢弃暂存的内容。</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SurvivorsPage</name>
+    <message>
+        <source>Survivor</source>
+        <translation>幸存成员</translation>
+    </message>
+    <message>
+        <source>Term</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>Raft index</source>
+        <translation>Raft 索引</translation>
+    </message>
+    <message>
+        <source>Applied</source>
+        <translation>已应用</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>&amp;Remove from List</source>
+        <translation>从列表中移除(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>停止(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Lost change</source>
+        <translation>丢失的更改</translation>
+    </message>
+    <message>
+        <source>Found on</source>
+        <translation>所在成员</translation>
+    </message>
+    <message>
+        <source>Add &amp;Folder…</source>
+        <translation>添加文件夹(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>Add &amp;Archive…</source>
+        <translation>添加归档(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>Add Open &amp;Tab</source>
+        <translation>添加已打开的标签页(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Survivors</source>
+        <translation>幸存成员</translation>
+    </message>
+    <message>
+        <source>Keys that would lose a change</source>
+        <translation>会丢失更改的键</translation>
+    </message>
+    <message>
+        <source>Progress</source>
+        <translation>进度</translation>
+    </message>
+    <message>
+        <source>Add a Data Directory</source>
+        <translation>添加数据目录</translation>
+    </message>
+    <message>
+        <source>Add an Archive of a Data Directory</source>
+        <translation>添加数据目录的归档</translation>
+    </message>
+    <message>
+        <source>No data directory is open</source>
+        <translation>没有已打开的数据目录</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>正在读取 %1…</translation>
+    </message>
+    <message>
+        <source>Comparing the members…</source>
+        <translation>正在比较成员…</translation>
+    </message>
+    <message>
+        <source>Going on from %1 loses no write that these survivors show.</source>
+        <translation>从 %1 继续不会丢失这些幸存成员所显示的任何写入。</translation>
+    </message>
+    <message>
+        <source>Going on from %1 loses:</source>
+        <translation>从 %1 继续会丢失:</translation>
+    </message>
+    <message>
+        <source>Finding the keys reads all keys and values of each running member once.</source>
+        <translation>查找这些键需要把每个运行中成员的全部键和值读取一遍。</translation>
+    </message>
+    <message>
+        <source>Find the Keys</source>
+        <translation>查找这些键</translation>
+    </message>
+    <message>
+        <source>As it last answered</source>
+        <translation>根据它最后一次的响应</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>keeps %1</source>
+        <translation>保留到 %1</translation>
     </message>
 </context>
 <context>
@@ -25396,6 +28386,21 @@ The certificate claims, without proof: %3</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::TouchedKeys</name>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Operation</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::TransactionPage</name>
     <message>
         <source>Keep former values</source>
@@ -25652,7 +28657,7 @@ The certificate claims, without proof: %3</source>
     </message>
     <message>
         <source>You have stopped the runaway writer.</source>
-        <translation>您已停止失控的写入方。</translation>
+        <translation>你已停止失控的写入方。</translation>
     </message>
     <message>
         <source>A client rewrites one key four times a second, for five minutes.</source>
@@ -25824,7 +28829,7 @@ The certificate claims, without proof: %3</source>
     </message>
     <message>
         <source>You are not allowed to list these. Type the name.</source>
-        <translation>您无权列出这些项。请输入名称。</translation>
+        <translation>你无权列出这些项。请输入名称。</translation>
     </message>
 </context>
 <context>
@@ -26803,6 +29808,42 @@ The certificate claims, without proof: %3</source>
         <source>This needs the v3 API. The keys of v2 are not in the database file.</source>
         <translation>此操作需要 v3 API。v2 的键不在数据库文件中。</translation>
     </message>
+    <message>
+        <source>To read what is left of it, add --salvage.</source>
+        <translation>要读取剩余的内容，请添加 --salvage。</translation>
+    </message>
+    <message>
+        <source>--apply needs a data directory. %1 has no write-ahead log.</source>
+        <translation>--apply 需要数据目录。%1 没有预写日志。</translation>
+    </message>
+    <message>
+        <source>The database is intact, so it has no uncertain keys.</source>
+        <translation>数据库完好，因此没有不确定的键。</translation>
+    </message>
+    <message>
+        <source>To read the uncertain keys instead, use --salvage=uncertain.</source>
+        <translation>要改为读取不确定的键，请使用 --salvage=uncertain。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The write-ahead log has %Ln agreed request(s) that the database lacks.</source>
+        <translation>
+            <numerusform>预写日志中有 %Ln 个已达成共识但数据库中缺少的请求。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>To apply them in memory, add --apply agreed.</source>
+        <translation>要在内存中应用它们，请添加 --apply agreed。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more request(s) may have been agreed. To apply them too, use --apply all.</source>
+        <translation>
+            <numerusform>另有 %Ln 个请求可能已达成共识。要同时应用它们，请使用 --apply all。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Requests after entry %1 of the log cannot be applied, so newer changes may be missing.</source>
+        <translation>无法应用日志条目 %1 之后的请求，因此可能缺少较新的更改。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::VersionSlider</name>
@@ -26845,6 +29886,22 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>r %1</source>
         <translation>r %1</translation>
+    </message>
+    <message>
+        <source>no effect</source>
+        <translation>未生效</translation>
+    </message>
+    <message>
+        <source>deleted?</source>
+        <translation>已删除？</translation>
+    </message>
+    <message>
+        <source>written?</source>
+        <translation>已写入？</translation>
+    </message>
+    <message>
+        <source>in the log</source>
+        <translation>在日志中</translation>
     </message>
 </context>
 <context>
@@ -26931,7 +29988,7 @@ The certificate claims, without proof: %3</source>
     </message>
     <message>
         <source>You may read only some of these keys. Each readable range gets its own watch.</source>
-        <translation>您只能读取其中一部分键。每个可读范围各有一个监听。</translation>
+        <translation>你只能读取其中一部分键。每个可读范围各有一个监听。</translation>
     </message>
     <message>
         <source>All keys with this prefix</source>
