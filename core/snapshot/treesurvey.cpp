@@ -293,7 +293,8 @@ void TreeSurvey::moveTo(SnapshotContents &contents)
     // Stale pages have many versions more than once. The best copy comes first.
     std::ranges::sort(m_spares, {},
                       [](const Spare &one) { return std::tie(one.place, one.isZeroed, one.isLoose); });
-    m_spares.erase(std::ranges::unique(m_spares, {}, &Spare::place).begin(), m_spares.end());
+    const auto isSame = [](const Spare &a, const Spare &b) { return a.place == b.place; };
+    m_spares.erase(std::unique(m_spares.begin(), m_spares.end(), isSame), m_spares.end());
     if (!m_spares.empty()) {
         const VersionLog sound = m_read.takeLog();
         VersionNumber next = 0;

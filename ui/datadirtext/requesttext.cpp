@@ -105,7 +105,8 @@ RequestSubjectText loggedRangeText(const QByteArray &key, const QByteArray &end)
 RequestSubjectText loggedKeysText(const LoggedRequest &request)
 {
     std::vector<const LoggedRequest::Step *> steps = request.keySteps();
-    std::ranges::stable_partition(steps, [](auto *step) { return step->kind != LoggedRequest::Kind::Range; });
+    std::stable_partition(steps.begin(), steps.end(),
+                          [](auto *step) { return step->kind != LoggedRequest::Kind::Range; });
     std::vector<std::pair<QByteArray, QByteArray>> ranges;
     ranges.reserve(steps.size() + request.step.comparisons.size());
     for (const LoggedRequest::Step *step : steps)

@@ -147,7 +147,8 @@ void RecoveredKeysBar::setKeys(QList<RecoveredKey> keys)
 {
     std::ranges::reverse(keys);
     std::ranges::stable_sort(keys, {}, &RecoveredKey::key);
-    keys.resize(std::ranges::unique(keys, {}, &RecoveredKey::key).begin() - keys.begin());
+    const auto isSame = [](const RecoveredKey &a, const RecoveredKey &b) { return a.key == b.key; };
+    keys.resize(std::unique(keys.begin(), keys.end(), isSame) - keys.begin());
     if (keys == m_keys)
         return;
     m_keys = std::move(keys);
@@ -175,7 +176,8 @@ QList<Session *> RecoveredKeysBar::clusters() const
         return session->snapshot() || session->state() != Session::State::Open ||
                session->firstLink()->api() != Api::V3;
     });
-    std::ranges::stable_partition(found, [this](const Session *session) { return isSameCluster(*session); });
+    std::stable_partition(found.begin(), found.end(),
+                          [this](const Session *session) { return isSameCluster(*session); });
     return found;
 }
 

@@ -132,7 +132,7 @@ public:
         m_revision = all[u"header"][u"revision"].toString().toLongLong();
         m_keys.clear();
         const QJsonArray stored = all[u"kvs"].toArray();
-        for (const QJsonValue &one : stored)
+        for (const QJsonValueConstRef &one : stored)
             m_keys[QByteArray::fromBase64(one[u"key"].toString().toLatin1())] = {
                 QByteArray::fromBase64(one[u"value"].toString().toLatin1()),
                 one[u"mod_revision"].toString().toLongLong(), one[u"lease"].toString().toLongLong()};
