@@ -5786,6 +5786,11 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>keys may be missing</source>
         <translation>Schlüssel können fehlen</translation>
     </message>
+    <message>
+        <source>%1, not all certain</source>
+        <comment>keys</comment>
+        <translation>%1, nicht alle sicher</translation>
+    </message>
 </context>
 <context>
     <name>MemberText</name>
@@ -8645,6 +8650,18 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <source>Written at r %1.</source>
         <translation>Geschrieben bei r %1.</translation>
     </message>
+    <message>
+        <source>The lease may have expired: etcd logs that as the same request.</source>
+        <translation>Die Lease kann abgelaufen sein: etcd schreibt dafür dieselbe Anfrage ins Log.</translation>
+    </message>
+    <message>
+        <source>Requested in %1.</source>
+        <translation>Angefordert in %1.</translation>
+    </message>
+    <message>
+        <source>Requested by %1 in %2.</source>
+        <translation>Angefordert von %1 in %2.</translation>
+    </message>
 </context>
 <context>
     <name>RequestText</name>
@@ -10277,6 +10294,10 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>%1 cannot be read. Opening it in a tab tells why.</source>
         <translation>%1 kann nicht gelesen werden. Beim Öffnen in einem Tab erfahren Sie den Grund.</translation>
+    </message>
+    <message>
+        <source>Clients may have been told of success. Its tab shows how many can be saved.</source>
+        <translation>Clients kann Erfolg gemeldet worden sein. Sein Tab zeigt, wie viele sich retten lassen.</translation>
     </message>
 </context>
 <context>
@@ -25815,6 +25836,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Close</source>
         <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Keys, with any uncertain ones: %1. Revision: %2. Entries from the log: %3.</source>
+        <translation>Schlüssel, samt unsicheren: %1. Revision: %2. Einträge aus dem Log: %3.</translation>
     </message>
 </context>
 <context>

@@ -5744,6 +5744,11 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>keys may be missing</source>
         <translation>可能缺少键</translation>
     </message>
+    <message>
+        <source>%1, not all certain</source>
+        <comment>keys</comment>
+        <translation>%1，并非全部确定</translation>
+    </message>
 </context>
 <context>
     <name>MemberText</name>
@@ -8590,6 +8595,18 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <source>Written at r %1.</source>
         <translation>写入于 r %1。</translation>
     </message>
+    <message>
+        <source>The lease may have expired: etcd logs that as the same request.</source>
+        <translation>租约可能已过期：etcd 会为此记录同样的请求。</translation>
+    </message>
+    <message>
+        <source>Requested in %1.</source>
+        <translation>在%1 中请求。</translation>
+    </message>
+    <message>
+        <source>Requested by %1 in %2.</source>
+        <translation>由 %1 在%2 中请求。</translation>
+    </message>
 </context>
 <context>
     <name>RequestText</name>
@@ -10201,6 +10218,10 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>%1 cannot be read. Opening it in a tab tells why.</source>
         <translation>无法读取 %1。在标签页中打开它可了解原因。</translation>
+    </message>
+    <message>
+        <source>Clients may have been told of success. Its tab shows how many can be saved.</source>
+        <translation>客户端可能已收到成功的答复。它的标签页会显示其中有多少可以挽救。</translation>
     </message>
 </context>
 <context>
@@ -25599,6 +25620,10 @@ Not available: %2</source>
     <message>
         <source>Close</source>
         <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Keys, with any uncertain ones: %1. Revision: %2. Entries from the log: %3.</source>
+        <translation>键（含不确定的键）：%1。修订版本：%2。来自日志的条目：%3。</translation>
     </message>
 </context>
 <context>

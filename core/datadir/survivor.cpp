@@ -99,9 +99,12 @@ Survivor Survivor::of(const MemberFiles &files, const std::atomic<bool> &isCance
             survivor.term = mark.term;
         }
     }
+    const LogReplay::Reach agreed = files.replay->reachOf(RecoveryChoice::Apply::Agreed);
+    // A commit that is stored behind damage does not bring back the entries before it.
+    if (survivor.flaw == Flaw::Damaged && agreed.stop == LogReplay::Stop::DamagedLog)
+        survivor.keptIndex = std::min(survivor.keptIndex, agreed.lastIndex);
     if (files.facts().loss || files.has(MemberFault::Kind::NoDatabase))
         return survivor;
-    const LogReplay::Reach agreed = files.replay->reachOf(RecoveryChoice::Apply::Agreed);
     if (survivor.keptIndex == files.databaseIndex)
         survivor.revision = files.replay->reachOf(RecoveryChoice::Apply::None).revision;
     else if (survivor.keptIndex == agreed.lastIndex)

@@ -98,7 +98,7 @@ ListCell RequestModel::revisionCell(const MemberFiles &files, const RequestOutco
     const RequestOutcome outcome = outcomes->at(row);
     if (outcome.effect == RequestOutcome::Effect::Refused)
         return {.text = tr("refused"), .tone = Tone::Warning};
-    if (outcome.revision > 0)
+    if (outcome.revision > 0 && files.statusOf(files.log->at(row)) != RequestStatus::NotKnown)
         return {.text = tr("r %1").arg(formatNumber(outcome.revision))};
     if (outcome.effect == RequestOutcome::Effect::NoChange || !RequestPaneText::mayChangeKeys(line.kind))
         return {};

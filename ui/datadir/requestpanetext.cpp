@@ -153,6 +153,8 @@ QList<Fact> RequestPaneText::facts(const MemberFiles &files, qsizetype row, cons
         facts += Fact{words, tr("r %1").arg(formatNumber(revision)),
                       canShowRevision(files, revision) ? revision : 0};
     };
+    if (!isAgreedRow(files, row)) // the cluster may have given its revision to another request
+        return facts;
     if (outcome.revision > 0)
         add(tr("at %1"), outcome.revision);
     else if (outcome.revisionBefore > 0 && outcome.revisionAfter > 0)
@@ -172,6 +174,9 @@ QString RequestPaneText::doubt(const LoggedRequest &request, RequestStatus statu
     if (status == RequestStatus::Overwritten)
         return tr("A later leader overwrote this request, so it never happened.");
     QStringList sentences;
+    if (request.kind == LoggedRequest::Kind::RevokeLease &&
+        (request.user.isEmpty() || request.user == "root"))
+        sentences += tr("The lease may have expired: etcd logs that as the same request.");
     if (status == RequestStatus::NotKnown)
         sentences += tr("It is not known whether the cluster agreed on this request.");
     if (outcome.effect == RequestOutcome::Effect::Refused)
@@ -327,10 +332,17 @@ StatusPanel::Content RequestPaneText::banner(const RowKeys::Key &key, const Foun
             found.isCertain ? tr("Its former value was found.") : tr("Its former value is uncertain.");
     if (former.row) {
         content.link = tr("entry %1").arg(formatNumber(former.index));
-        content.sentence = former.user.isEmpty()
-                               ? (isAbsent ? tr("Deleted in %1.") : tr("Written in %1.")).arg(content.link)
-                               : (isAbsent ? tr("Deleted by %1 in %2.") : tr("Written by %1 in %2."))
-                                     .arg(shortName(former.user), content.link);
+        if (former.user.isEmpty()) {
+            content.sentence = (!found.isCertain ? tr("Requested in %1.")
+                                : isAbsent       ? tr("Deleted in %1.")
+                                                 : tr("Written in %1."))
+                                   .arg(content.link);
+        } else {
+            content.sentence = (!found.isCertain ? tr("Requested by %1 in %2.")
+                                : isAbsent       ? tr("Deleted by %1 in %2.")
+                                                 : tr("Written by %1 in %2."))
+                                   .arg(shortName(former.user), content.link);
+        }
     } else if (!isAbsent && former.revision > 0) {
         content.sentence = tr("Written at r %1.").arg(formatNumber(former.revision));
     }

@@ -112,7 +112,9 @@ void SaveSnapshotDialog::addRequestChoices(QWidget &choices)
         button->setObjectName(name);
         QLabel *const gives = makeSentences(name + u"Gives"_s, &choices);
         gives->setText(
-            tr("Keys: %1. Revision: %2. Entries from the log: %3.")
+            (m_source.facts().loss
+                 ? tr("Keys, with any uncertain ones: %1. Revision: %2. Entries from the log: %3.")
+                 : tr("Keys: %1. Revision: %2. Entries from the log: %3."))
                 .arg(formatNumber(reach.keys), formatNumber(reach.revision), formatNumber(reach.requests)));
         gives->setIndent(2 * fontMetrics().height());
         button->setAccessibleDescription(gives->text());

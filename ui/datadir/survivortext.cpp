@@ -139,7 +139,9 @@ QString SurvivorText::loss(const SurvivorLoss &loss, const Survivor &source)
     }
     if (loss.isSplit)
         sentences += tr("The chosen member has other requests in their place.");
-    if (!loss.isAgreed)
+    if (!loss.isAgreed && source.flaw == Survivor::Flaw::Damaged)
+        sentences += tr("Clients may have been told of success. Its tab shows how many can be saved.");
+    else if (!loss.isAgreed)
         sentences +=
             tr("Clients may have been told of success. “Save as Snapshot…” in its tab can keep them.");
     if (loss.mayLackKeys)

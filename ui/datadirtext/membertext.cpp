@@ -125,6 +125,8 @@ MemberFilesText::Card MemberFilesText::databaseCard(const MemberFiles &files)
             card.line = tr("%1 can be read", "keys").arg(keysText(stored.keys));
             card.revision = 0;
         }
+        if (loss->uncertainKeys > 0)
+            card.line = tr("%1, not all certain", "keys").arg(card.line);
         return card;
     }
     const bool isBehind = fault && fault->kind == MemberFault::Kind::DatabaseBehind;
