@@ -28443,6 +28443,11 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>only logs tell of this time</source>
         <translation>nur aus Logs bekannt</translation>
     </message>
+    <message>
+        <source>at %1</source>
+        <comment>a time</comment>
+        <translation>um %1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TimelinePage</name>

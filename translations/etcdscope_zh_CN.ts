@@ -28213,6 +28213,11 @@ The certificate claims, without proof: %3</source>
         <source>only logs tell of this time</source>
         <translation>这段时间仅有日志</translation>
     </message>
+    <message>
+        <source>at %1</source>
+        <comment>a time</comment>
+        <translation>于 %1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TimelinePage</name>

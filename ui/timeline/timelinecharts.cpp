@@ -238,6 +238,7 @@ const TimelineEvent *TimelineCharts::selectedEvent() const
 /// Of the member of the selected event, or else of the member with the highest peak.
 TimelineCharts::Readout TimelineCharts::readoutOf(const Row &row) const
 {
+    constexpr qint64 fresh = 7'000;
     constexpr qint64 stillCurrent = 30'000;
     const bool hasBars = row.chart->kind == TimelineChart::Kind::SlowestRequest;
     const qint64 time = cursorTime();
@@ -274,6 +275,10 @@ TimelineCharts::Readout TimelineCharts::readoutOf(const Row &row) const
         readout.note = member.isEmpty() ? tr("highest") : tr("highest, of %1").arg(member);
     else if (!member.isEmpty())
         readout.note = tr("of %1", "a member").arg(member);
+    // While no member answers, the last reading must not pass for the present.
+    if (!showsPeak && time == 0 && readout.point && m_excerpt->span.end - readout.point->span.end > fresh)
+        readout.note =
+            (readout.note + u' ' + tr("at %1", "a time").arg(momentText(readout.point->span.end))).trimmed();
     return readout;
 }
 
