@@ -153,6 +153,20 @@ private slots:
         QVERIFY(!compared({damaged.path()}).recommended);
     }
 
+    void nothingBehindDamageInTheLogIsKept()
+    {
+        const CopiedMember damaged(m_follower->path());
+        QVERIFY(QFile::remove(damaged.databasePath())); // so that it has nothing but its log
+        QFile segment(damaged.segments().constLast());
+        QVERIFY(segment.open(QIODevice::ReadWrite));
+        const qsizetype at = segment.read(1 << 20).indexOf("/new");
+        QVERIFY(at > 0 && segment.seek(at) && segment.putChar('x') && segment.flush());
+        const SurvivorComparison two = compared({m_follower->path(), damaged.path()});
+        QCOMPARE(two.survivors[1].flaw, Survivor::Flaw::Damaged);
+        QVERIFY(two.survivors[1].keptIndex < two.survivors[0].keptIndex);
+        QVERIFY2(lossesOf(two, 1).contains(u"+/new"), qPrintable(lossesOf(two, 1)));
+    }
+
     void aMemberOfAnotherClusterIsNotCompared()
     {
         EtcdServer stranger(quickMember());
