@@ -51,6 +51,8 @@ private:
         m_calls[index].then(this, [this, index](Result<T> answer) { take(index, std::move(answer)); });
         if (m_asked < m_calls.size())
             m_delay.start(AttemptDelay);
+        else
+            m_delay.stop(); // it still runs if the one before has failed at once
     }
 
     void take(size_t index, Result<T> answer)

@@ -18,6 +18,7 @@ private slots:
     void firstThatAnswersAloneIsAsked();
     void nextIsAskedBesideASilentOne();
     void nextIsAskedAtOnceAfterAFailure();
+    void nobodyIsAskedAfterTheLast();
     void errorOfTheFirstIsToldWhenAllFail();
     void cancelEndsAll();
 
@@ -79,6 +80,16 @@ void TestFirstAnswer::nextIsAskedAtOnceAfterAFailure()
     QCOMPARE(m_servers.size(), size_t(2));
     m_servers[1].finish(9);
     QCOMPARE((*m_answer)->index, size_t(1));
+}
+
+void TestFirstAnswer::nobodyIsAskedAfterTheLast()
+{
+    ask(2);
+    m_servers[0].finish(error("refused"));
+    QCOMPARE(m_servers.size(), size_t(2));
+    QVERIFY(!QTest::qWaitFor([this] { return m_servers.size() > 2; }, 2 * AttemptDelay));
+    m_servers[1].finish(8);
+    QVERIFY(m_answer && m_answer->ok());
 }
 
 void TestFirstAnswer::errorOfTheFirstIsToldWhenAllFail()
