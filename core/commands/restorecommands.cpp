@@ -301,6 +301,10 @@ private:
     void moveAside()
     {
         const QString parent = isEmbedded() ? serverFolder() : dataDirectory();
+        // On the wrong host, or with DATA_DIR from an earlier step, this would be the survivor's data.
+        m_lines +=
+            u"if [ -f %1 ] && ! flock -n %1 true; then\n    echo 'etcd is using this data' >&2; exit 1\n  fi"_s
+                .arg(parent + (isEmbedded() ? "/db/etcd"_L1 : ""_L1) + "/member/snap/db"_L1);
         m_lines += u"if [ -e %1 ]; then\n    mv %1 %2\n  fi"_s.arg(
             parent + (isEmbedded() ? "/db"_L1 : "/member"_L1), newFolder(parent, "old"));
     }

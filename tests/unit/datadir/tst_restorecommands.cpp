@@ -278,6 +278,10 @@ private slots:
         const std::vector<Member> members = membersOf(cluster.at(0));
         const RestoreTask task{Goal::ReplaceMember, members, members[0].id, versionOf(cluster.at(0))};
         QVERIFY(letFirstMemberFallBehind(cluster));
+        MemberShell wrongHost(cluster.at(1));
+        QVERIFY(!wrongHost.run(commandsOf(task, Installation::Plain, Kind::Join)));
+        QVERIFY(wrongHost.run(uR"(test -d "$DATA_DIR/member" && ! ls -d "$DATA_DIR"/old-*)"_s));
+
         MemberShell shell(cluster.at(0));
         for (const RestoreStep &step : restoreSteps(task, Installation::Plain)) {
             if (step.kind == Kind::Join)
