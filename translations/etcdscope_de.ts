@@ -3313,6 +3313,10 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <source>To search encrypted values, add --encryption-config.</source>
         <translation>Fügen Sie --encryption-config hinzu, um verschlüsselte Werte zu durchsuchen.</translation>
     </message>
+    <message>
+        <source>Nothing found among the keys that could be read.</source>
+        <translation>Unter den lesbaren Schlüsseln wurde nichts gefunden.</translation>
+    </message>
 </context>
 <context>
     <name>FindText</name>
@@ -8920,13 +8924,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln request(s) with damaged or very large values could not be searched.</source>
-        <translation>
-            <numerusform>%Ln Anfrage mit beschädigten oder sehr großen Werten konnte nicht durchsucht werden.</numerusform>
-            <numerusform>%Ln Anfragen mit beschädigten oder sehr großen Werten konnten nicht durchsucht werden.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>For %Ln request(s), the log does not have what the query asks for.</source>
         <translation>
             <numerusform>Für %Ln Anfrage enthält das Log nicht, wonach die Abfrage fragt.</numerusform>
@@ -8938,6 +8935,13 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>
             <numerusform>%Ln Anfrage konnte nicht gelesen werden.</numerusform>
             <numerusform>%Ln Anfragen konnten nicht gelesen werden.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The values of %Ln request(s) could not be decoded, or were too large to search.</source>
+        <translation>
+            <numerusform>Die Werte von %Ln Anfrage ließen sich nicht dekodieren oder waren zu groß für die Suche.</numerusform>
+            <numerusform>Die Werte von %Ln Anfragen ließen sich nicht dekodieren oder waren zu groß für die Suche.</numerusform>
         </translation>
     </message>
 </context>
@@ -12354,6 +12358,10 @@ Exit-Status: 0, wenn eine Anfrage gefunden wurde, 1, wenn keine, 2 nach einem Fe
     <message>
         <source>Prints one JSON object a line, with the values.</source>
         <translation>Gibt je Zeile ein JSON-Objekt aus, mit den Werten.</translation>
+    </message>
+    <message>
+        <source>A key may also have ended with its lease. Those requests name no keys.</source>
+        <translation>Ein Schlüssel kann auch mit seiner Lease geendet haben. Diese Anfragen nennen keine Schlüssel.</translation>
     </message>
 </context>
 <context>

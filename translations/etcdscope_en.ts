@@ -484,13 +484,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln request(s) with damaged or very large values could not be searched.</source>
-        <translation>
-            <numerusform>%Ln request with damaged or very large values could not be searched.</numerusform>
-            <numerusform>%Ln requests with damaged or very large values could not be searched.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>For %Ln request(s), the log does not have what the query asks for.</source>
         <translation>
             <numerusform>For %Ln request, the log does not have what the query asks for.</numerusform>
@@ -502,6 +495,13 @@
         <translation>
             <numerusform>%Ln request could not be read.</numerusform>
             <numerusform>%Ln requests could not be read.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The values of %Ln request(s) could not be decoded, or were too large to search.</source>
+        <translation>
+            <numerusform>The values of %Ln request could not be decoded, or were too large to search.</numerusform>
+            <numerusform>The values of %Ln requests could not be decoded, or were too large to search.</numerusform>
         </translation>
     </message>
 </context>

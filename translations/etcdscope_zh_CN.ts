@@ -3295,6 +3295,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <source>To search encrypted values, add --encryption-config.</source>
         <translation>要搜索加密的值，请添加 --encryption-config。</translation>
     </message>
+    <message>
+        <source>Nothing found among the keys that could be read.</source>
+        <translation>在能够读取的键中未找到任何内容。</translation>
+    </message>
 </context>
 <context>
     <name>FindText</name>
@@ -8862,12 +8866,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln request(s) with damaged or very large values could not be searched.</source>
-        <translation>
-            <numerusform>%Ln 个含损坏或过大值的请求无法搜索。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>For %Ln request(s), the log does not have what the query asks for.</source>
         <translation>
             <numerusform>对于 %Ln 个请求，日志中没有查询所需的信息。</numerusform>
@@ -8877,6 +8875,12 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <source>%Ln request(s) could not be read.</source>
         <translation>
             <numerusform>%Ln 个请求无法读取。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The values of %Ln request(s) could not be decoded, or were too large to search.</source>
+        <translation>
+            <numerusform>%Ln 个请求的值无法解码，或因过大而无法搜索。</numerusform>
         </translation>
     </message>
 </context>
@@ -12240,6 +12244,10 @@ Exit status: 0 if a request was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>Prints one JSON object a line, with the values.</source>
         <translation>每行输出一个 JSON 对象，包含值。</translation>
+    </message>
+    <message>
+        <source>A key may also have ended with its lease. Those requests name no keys.</source>
+        <translation>键也可能随其租约一起结束。这类请求不包含键名。</translation>
     </message>
 </context>
 <context>

@@ -167,7 +167,10 @@ private:
         if (m_source.isSnapshot() && !m_source.at().isValid())
             sentences += snapshotTimeText(m_query);
         if (m_matches == 0) {
-            sentences.prepend(nothingFoundSentence(m_query, facts.tally, facts.position));
+            // A damaged database may have lost the keys, and its revision too.
+            sentences.prepend(m_source.link().keys().store().features().completeness != Completeness::Complete
+                                  ? tr("Nothing found among the keys that could be read.")
+                                  : nothingFoundSentence(m_query, facts.tally, facts.position));
             sentences << m_source.omissions() << adviceSentences(m_query);
         }
         if (m_brokenKeys > 0)

@@ -141,6 +141,8 @@ private:
         } else if (m_found.rows.empty()) {
             m_console.say(tr("Nothing found in the entries %1 to %2.")
                               .arg(formatNumber(facts.firstIndex), formatNumber(facts.lastIndex)));
+            if (query.kind() != Query::Kind::Empty)
+                m_console.say(tr("A key may also have ended with its lease. Those requests name no keys."));
             if (facts.firstIndex > 1)
                 m_console.say(tr("Older entries are not in the log."));
             if (query.kind() != Query::Kind::Empty)

@@ -123,7 +123,7 @@ RestoreStepText RestoreStepText::ofKind(const RestoreStep &step, const RestoreTa
         return {tr("Start Kubernetes on every control plane node")};
     case Check:
         return {tr("Check the cluster"),
-                task.goal == RestoreTask::Goal::ReplaceMember || !isPlain
+                task.goal == RestoreTask::Goal::ReplaceMember
                     ? QString()
                     : tr("Then restart clients that keep a cache, such as the API servers and controllers of "
                          "Kubernetes. They may have seen newer revisions.")};

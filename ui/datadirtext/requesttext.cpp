@@ -197,8 +197,9 @@ QString skippedRequestsText(const FilteredRequests &found)
         sentences += RequestText::tr("%Ln request(s) with encrypted values could not be searched.", nullptr,
                                      int(tally.encrypted));
     if (const qint64 count = tally.undecodable + tally.tooCostly; count > 0)
-        sentences += RequestText::tr(
-            "%Ln request(s) with damaged or very large values could not be searched.", nullptr, int(count));
+        sentences +=
+            RequestText::tr("The values of %Ln request(s) could not be decoded, or were too large to search.",
+                            nullptr, int(count));
     if (tally.lackingFacts > 0)
         sentences += RequestText::tr("For %Ln request(s), the log does not have what the query asks for.",
                                      nullptr, int(tally.lackingFacts));
