@@ -66,6 +66,9 @@ struct MemberFiles
     /// The database, as SnapshotFacts::choice has made it. Never null: without a database it begins empty.
     std::shared_ptr<const SnapshotContents> contents = {};
     std::shared_ptr<const LogReplay> replay = {}; ///< never null
+    /// Whether the database is damaged, and the log alone gives at least as much. Only then is
+    /// RecoveryChoice::ignoresDatabase followed: the faults stay, and all else is as without a database.
+    bool canBeRebuilt = false;
 
     qint64 databaseIndex = 0; ///< up to which the database on disk has applied the log; 0 = it does not say
     qint64 databaseBytes = 0;

@@ -226,6 +226,41 @@ private:
         return fault;
     }
 
+    [[nodiscard]] bool canBeRebuilt()
+    {
+        if (m_files->databaseName.isEmpty() || m_database.isReplaced || !m_files->log->rowOf(1))
+            return false;
+        const std::shared_ptr<SnapshotContents> empty = SnapshotContents::create();
+        empty->makeEmpty();
+        const std::shared_ptr<const LogReplay> replay =
+            LogReplay::run(*m_files->log, *empty, RecoveryChoice::Apply::None, m_ofReplay.progress);
+        if (!replay || replay->reachOf(RecoveryChoice::Apply::Agreed).requests == 0)
+            return false;
+        const LogReplay::Reach all = replay->reachOf(RecoveryChoice::Apply::All);
+        const SnapshotFacts &stored = m_contents->facts;
+        // The revision of a garbled database may be anything.
+        return stored.loss->isGarbled ? !all.isCutShort : all.revision >= stored.position.value;
+    }
+
+    /// False if it was cancelled.
+    [[nodiscard]] bool rebuild()
+    {
+        const qint64 modified = m_contents->facts.modified;
+        m_contents = SnapshotContents::create();
+        SnapshotFacts &facts = m_contents->facts = m_facts;
+        facts.modified = modified;
+        facts.loss.reset();
+        if (facts.choice.apply == RecoveryChoice::Apply::None)
+            facts.choice.apply = RecoveryChoice::Apply::Agreed;
+        m_contents->makeEmpty();
+        m_files->databaseName.clear();
+        m_files->databaseIndex = 0;
+        m_files->replay = LogReplay::run(*m_files->log, *m_contents, facts.choice.apply, m_ofReplay.progress);
+        m_files->contents = m_contents;
+        m_files->members = m_contents->members;
+        return m_files->replay != nullptr;
+    }
+
     [[nodiscard]] StoredFiles finish()
     {
         SnapshotFacts &facts = m_contents->facts;
@@ -238,6 +273,9 @@ private:
                     m_database.removedMembers.push_back(number);
             }
         }
+        m_files->canBeRebuilt = facts.loss && canBeRebuilt();
+        const bool rebuilds = facts.choice.ignoresDatabase && m_files->canBeRebuilt;
+        facts.choice.ignoresDatabase = rebuilds;
         m_files->replay = LogReplay::run(*m_files->log, *m_contents, facts.choice.apply, m_ofReplay.progress);
         if (!m_files->replay)
             return cancelledReading();
@@ -247,7 +285,8 @@ private:
                 DatabaseLoss{.gaps = {{2, 2}}, .isEndLost = true, .detail = u"no database was read"_s};
         m_files->contents = m_contents;
         if (!m_contents->keepChosenKeys(m_ofReplay.progress) ||
-            !diagnoseMember(*m_files, m_found.folder, m_database, m_ofReplay.progress.isCancelled))
+            !diagnoseMember(*m_files, m_found.folder, m_database, m_ofReplay.progress.isCancelled) ||
+            (rebuilds && !rebuild()))
             return cancelledReading();
         m_ofReplay.isFinished = true;
         return {.contents = m_contents, .member = m_files};

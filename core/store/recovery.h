@@ -31,6 +31,7 @@ struct RecoveryChoice
     bool readsLoosePages = false; ///< pages that nothing points to fill the gaps
     Apply apply = Apply::None;
     Keys keys = Keys::Best;
+    bool ignoresDatabase = false; ///< of a data directory, so that `apply` rebuilds the keys from its log
 
     friend bool operator==(const RecoveryChoice &, const RecoveryChoice &) = default;
 };

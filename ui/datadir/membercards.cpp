@@ -134,7 +134,8 @@ void MemberCards::fillChoices(QMenu &menu)
     };
     const qint64 agreed = m_files->replay->reachOf(Apply::Agreed).requests;
     const qint64 all = m_files->replay->reachOf(Apply::All).requests;
-    add(Apply::None, tr("The database alone"));
+    if (!chosen.ignoresDatabase)
+        add(Apply::None, tr("The database alone"));
     if (agreed > 0 || chosen.apply == Apply::Agreed)
         add(Apply::Agreed, tr("With %Ln agreed request(s)", nullptr, int(agreed)));
     if (all > agreed || chosen.apply == Apply::All)

@@ -123,7 +123,8 @@ void SaveSnapshotDialog::addRequestChoices(QWidget &choices)
         m_requests->addButton(button, int(apply));
         button->setChecked(apply != All || m_source.facts().choice.apply == All);
     };
-    add(None, tr("The &database alone"), u"saveSnapshotDatabase"_s);
+    if (!m_source.facts().choice.ignoresDatabase)
+        add(None, tr("The &database alone"), u"saveSnapshotDatabase"_s);
     const qint64 agreed = m_member->replay->reachOf(Agreed).requests;
     if (agreed > 0)
         add(Agreed, tr("With the &agreed requests that it lacks"), u"saveSnapshotAgreed"_s);

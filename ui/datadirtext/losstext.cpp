@@ -105,11 +105,14 @@ QString LossText::applied(const SnapshotFacts &facts)
 {
     if (facts.appliedRequests == 0)
         return {};
-    return (facts.choice.apply == RecoveryChoice::Apply::All
+    const QString origin =
+        facts.choice.ignoresDatabase ? tr("The damaged database is left out.") + u' ' : QString();
+    return origin +
+           (facts.choice.apply == RecoveryChoice::Apply::All
                 ? tr("Requests of the log that are applied in memory, agreed or not: %1. The files are "
                      "unchanged.")
                 : tr("Agreed requests of the log that are applied in memory: %1. The files are unchanged."))
-        .arg(formatNumber(facts.appliedRequests));
+               .arg(formatNumber(facts.appliedRequests));
 }
 
 QString LossText::summary(const SnapshotFacts &facts)

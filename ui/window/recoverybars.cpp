@@ -83,6 +83,12 @@ void RecoveryBars::addRequests(const SnapshotFacts &facts, const MemberFiles &me
 {
     using Apply = RecoveryChoice::Apply;
     const LogReplay::Reach agreed = member.replay->reachOf(Apply::Agreed);
+    if (member.canBeRebuilt && !facts.choice.ignoresDatabase)
+        offer(addBar("session.rebuildable", MessageBar::Severity::Information,
+                     tr("The write-ahead log begins with the first entry, so it can give back what the "
+                        "database has lost.")),
+              tr("Rebuild from the Log"), "session.rebuild",
+              {.apply = Apply::Agreed, .ignoresDatabase = true});
     RecoveryChoice other = facts.choice;
     if (facts.appliedRequests > 0) {
         const bool hasUnagreed = facts.appliedRequests > agreed.requests;
@@ -92,6 +98,7 @@ void RecoveryBars::addRequests(const SnapshotFacts &facts, const MemberFiles &me
                    LossText::applied(facts));
         bar.setClosable(false);
         other.apply = Apply::None;
+        other.ignoresDatabase = false;
         offer(bar, tr("Show the Database Alone"), "session.databaseAlone", other);
     } else if (agreed.revision > facts.position.value && member.faults.empty()) {
         // With a fault, the tab opens on Cluster, which says this.

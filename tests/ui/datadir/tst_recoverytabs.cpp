@@ -232,6 +232,20 @@ private slots:
         QCOMPARE(view()->currentWorkspace(), "keys");
     }
 
+    void aWholeLogRebuildsADamagedDatabase()
+    {
+        const CopiedMember copy(m_member->path());
+        QVERIFY(damage(copy.databasePath()));
+        start({copy.path()});
+        ETCDSCOPE_SOON(isLoaded(m_name) && part("session.salvaged"));
+        QVERIFY(click("session.rebuild"));
+        ETCDSCOPE_SOON(shows("The damaged database is left out.") && isLoaded(m_name) &&
+                       has("/only-in-the-log"));
+        QVERIFY(!part("session.salvaged") && !part("session.rebuild"));
+        QVERIFY(click("session.databaseAlone"));
+        ETCDSCOPE_SOON(part("session.salvaged") && part("session.rebuild"));
+    }
+
     void uncertainKeysGetATabOfTheirOwn()
     {
         start({m_hurt, u"--key"_s, u"/old/42"_s});
