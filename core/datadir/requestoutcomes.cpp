@@ -3,6 +3,7 @@
 
 #include "core/datadir/databasehistory.h"
 #include "core/datadir/memberfiles.h"
+#include "core/datadir/replay/firstrequests.h"
 #include "core/snapshot/snapshotcontents.h"
 
 #include <QHashFunctions>
@@ -44,6 +45,8 @@ public:
             m_outcomes.m_numbered.clear();
             m_outcomes.m_beginsEmpty = false;
         }
+        if (m_outcomes.m_beginsEmpty)
+            takeFirstRequests();
         takeOthers();
     }
 
@@ -341,6 +344,52 @@ private:
         rowAt(row).branch = quint8(one.isTransaction() && !isRefused ? taken : Branch::Unknown);
         if (revision > 0 && m_outcomes.boundsBefore(row).isExact())
             m_outcomes.m_numbered.push_back(quint32(row));
+    }
+
+    [[nodiscard]] bool isOpen(qsizetype row) const
+    {
+        const RequestOutcomes::Row &one = rowAt(row);
+        const auto effect = Effect(one.effect);
+        return effect == Effect::Unknown ||
+               (effect == Effect::Changed && !m_outcomes.boundsBefore(row).isExact()) ||
+               (one.isTransaction && effect != Effect::Refused && Branch(one.branch) == Branch::Unknown);
+    }
+
+    [[nodiscard]] bool fitsDatabase(const ReplayedRow &one) const
+    {
+        const RevisionBounds bounds = m_outcomes.boundsBefore(one.row);
+        const auto effect = Effect(rowAt(one.row).effect);
+        return bounds.low <= one.revisionBefore && one.revisionBefore <= bounds.high &&
+               (effect == Effect::Unknown || (effect == Effect::Changed) == (one.effect == Effect::Changed));
+    }
+
+    /// A compacted database does not tell which requests were refused. Applying them again does.
+    void takeFirstRequests()
+    {
+        qsizetype last = m_log.size() - 1;
+        while (last >= 0 && !(isApplied(m_log.at(last)) && isOpen(last)))
+            --last;
+        if (last < 0)
+            return;
+        // One entry more, so that the database can contradict the last outcome too.
+        const qint64 lastIndex = std::min(m_log.at(last).index + 1, m_files.databaseIndex);
+        const std::vector<ReplayedRow> rows = replayFirstRequests(m_log, lastIndex, m_isCancelled);
+        if (rows.empty() || !std::ranges::all_of(rows, [this](const auto &one) { return fitsDatabase(one); }))
+            return;
+        std::vector<quint32> numbered;
+        for (const ReplayedRow &one : rows) {
+            m_outcomes.setBoundsBefore(one.row, RevisionBounds::exactly(one.revisionBefore));
+            if (rowAt(one.row).neverWrites)
+                continue;
+            rowAt(one.row).effect = quint8(one.effect);
+            rowAt(one.row).branch = quint8(one.branch);
+            if (one.effect == Effect::Changed)
+                numbered.push_back(quint32(one.row));
+        }
+        const std::vector<quint32> &others = m_outcomes.m_numbered;
+        numbered.insert(numbered.end(), std::ranges::upper_bound(others, quint32(rows.back().row)),
+                        others.end());
+        m_outcomes.m_numbered = std::move(numbered);
     }
 
     /// The rows that the database has not applied.

@@ -228,7 +228,8 @@ private:
 
     [[nodiscard]] bool canBeRebuilt()
     {
-        if (m_files->databaseName.isEmpty() || m_database.isReplaced || !m_files->log->rowOf(1))
+        if (m_files->databaseName.isEmpty() || m_database.isReplaced || m_database.isArchiveDamaged ||
+            !m_files->log->rowOf(1))
             return false;
         const std::shared_ptr<SnapshotContents> empty = SnapshotContents::create();
         empty->makeEmpty();

@@ -200,12 +200,12 @@ private slots:
     {
         QTest::addColumn<QString>("story");
         QTest::addColumn<int>("minPercent");
-        QTest::newRow("whole") << u""_s << 90;
-        QTest::newRow("compacted") << u"compact"_s << 50;
-        QTest::newRow("users and an alarm") << u"compact auth alarm"_s << 25;
+        QTest::newRow("whole") << u""_s << 100;
+        QTest::newRow("compacted") << u"compact"_s << 100;
+        QTest::newRow("users and an alarm") << u"compact auth alarm"_s << 100;
         QTest::newRow("restored") << u"restore compact"_s << 50;
         QTest::newRow("restored, users and an alarm") << u"restore auth alarm"_s << 10;
-        QTest::newRow("database behind") << u"lag compact"_s << 50;
+        QTest::newRow("database behind") << u"lag compact"_s << 100;
         QTest::newRow("damaged") << u"damage"_s << 0;
     }
 
@@ -263,7 +263,13 @@ private slots:
             const MatchedMember damaged(dataDirectoryOf(server), {.keys = keys});
             QVERIFY(damaged.files && damaged.files->facts().loss);
             QVERIFY(checkedShare(damaged, client).revisions > 0);
+            QVERIFY(damaged.files->canBeRebuilt);
         }
+        const MatchedMember rebuilt(dataDirectoryOf(server), {.ignoresDatabase = true});
+        QVERIFY(!rebuilt.files->facts().loss && rebuilt.files->has(MemberFault::Kind::DatabaseDamaged));
+        QCOMPARE(checkedShare(rebuilt, client).revisions, share.writes);
+        QCOMPARE(rebuilt.files->replay->reachOf(RecoveryChoice::Apply::Agreed).keys,
+                 qint64(client.truths.back().after.size()));
     }
 
     void leavesOpenWhichOfTwoAlikeRequestsWrote()
@@ -271,6 +277,8 @@ private slots:
         ETCDSCOPE_NEEDS_ETCD();
         EtcdServer server(quickMember());
         QVERIFY(server.start());
+        // In a log that begins with an empty store, nothing stays open.
+        QVERIFY(server.saveBackup() && server.restoreBackup());
         TracingClient client(server);
         client.grant(8);
         client.put("/app/k0", "first");
