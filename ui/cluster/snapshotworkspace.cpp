@@ -147,6 +147,7 @@ void SnapshotWorkspace::showCommands()
 {
     if (!m_commands) {
         m_commands = new RestoreCommandsView(this);
+        m_commands->setContentsMargins(16, 12, 16, 12);
         m_pages->addWidget(withHead(ActionRegistry::plainTextOf(m_showCommands), m_commands));
     }
     const SnapshotFacts &facts = m_link.snapshot()->facts();
