@@ -8888,11 +8888,11 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <name>RestoreStepText</name>
     <message>
         <source>Etcdscope runs none of these commands. None of them deletes data: old data is moved aside.</source>
-        <translation>Etcdscope 不会运行这些命令。这些命令都不删除数据:旧数据只会被移到一旁。</translation>
+        <translation>Etcdscope 不会运行这些命令。这些命令都不删除数据：旧数据只会被移到一旁。</translation>
     </message>
     <message>
         <source>Run them as the user that etcd runs as. DATA_DIR is the member&apos;s --data-dir; copy or move a separate --wal-dir with it. etcdctl takes certificates and login from your ETCDCTL_ variables.</source>
-        <translation>请以运行 etcd 的用户执行。DATA_DIR 是该成员的 --data-dir;如有单独的 --wal-dir,请一并复制或移动。etcdctl 从 ETCDCTL_ 变量获取证书和登录信息。</translation>
+        <translation>请以运行 etcd 的用户执行。DATA_DIR 是该成员的 --data-dir；如有单独的 --wal-dir，请一并复制或移动。etcdctl 从 ETCDCTL_ 变量获取证书和登录信息。</translation>
     </message>
     <message>
         <source>Run them as root. They assume the default paths. etcdctl and etcdutl may have to be installed first.</source>
@@ -8900,15 +8900,15 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>The revision is raised, so that Kubernetes reads everything again. That needs the tools of etcd 3.4.28, 3.5.10 or newer. Use the same flags on every member.</source>
-        <translation>修订版本会被提高,使 Kubernetes 重新读取全部内容。这需要 etcd 3.4.28、3.5.10 或更新版本的工具。请在每个成员上使用相同的参数。</translation>
+        <translation>修订版本会被提高，使 Kubernetes 重新读取全部内容。这需要 etcd 3.4.28、3.5.10 或更新版本的工具。请在每个成员上使用相同的参数。</translation>
     </message>
     <message>
         <source>The file has no checksum, so etcd cannot tell whether it is complete.</source>
-        <translation>该文件没有校验和,因此 etcd 无法判断它是否完整。</translation>
+        <translation>该文件没有校验和，因此 etcd 无法判断它是否完整。</translation>
     </message>
     <message>
         <source>Set these shell variables first, or nothing runs: %1</source>
-        <translation>请先设置这些 shell 变量,否则不会执行任何命令:%1</translation>
+        <translation>请先设置这些 shell 变量，否则不会执行任何命令：%1</translation>
     </message>
     <message>
         <source>, </source>
@@ -8924,23 +8924,23 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>Stop it as you usually do, for example with “systemctl stop etcd”.</source>
-        <translation>按平常的方式停止,例如“systemctl stop etcd”。</translation>
+        <translation>按平常的方式停止，例如“systemctl stop etcd”。</translation>
     </message>
     <message>
         <source>The kubelet stops a pod whose manifest is moved away.</source>
-        <translation>清单被移走后,kubelet 会停止对应的 Pod。</translation>
+        <translation>清单被移走后，kubelet 会停止对应的 Pod。</translation>
     </message>
     <message>
         <source>This stops all pods of the node, because etcd is one of them.</source>
-        <translation>这会停止该节点的所有 Pod,因为 etcd 是其中之一。</translation>
+        <translation>这会停止该节点的所有 Pod，因为 etcd 是其中之一。</translation>
     </message>
     <message>
         <source>If the configuration has a “server” address, take it out for this step.</source>
-        <translation>如果配置中有“server”地址,请在此步骤中暂时去掉。</translation>
+        <translation>如果配置中有“server”地址，请在此步骤中暂时去掉。</translation>
     </message>
     <message>
         <source>Add the member&apos;s other flags, or put these flags into its service and start that.</source>
-        <translation>请补上该成员的其他参数,或把这些参数写入它的服务并启动服务。</translation>
+        <translation>请补上该成员的其他参数，或把这些参数写入它的服务并启动服务。</translation>
     </message>
     <message>
         <source>Stop etcd on every member</source>
@@ -8968,7 +8968,7 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>k3s and RKE2 refuse this file, because it has none. “Save as Snapshot…” writes a file that they take.</source>
-        <translation>该文件没有校验和,k3s 和 RKE2 会拒绝它。“另存为快照…”可写出它们接受的文件。</translation>
+        <translation>该文件没有校验和，k3s 和 RKE2 会拒绝它。“另存为快照…”可写出它们接受的文件。</translation>
     </message>
     <message>
         <source>Restore the snapshot on one server</source>
@@ -8976,7 +8976,7 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>Copy the file there first. On a new host, add --token with the token of the old cluster.</source>
-        <translation>请先把文件复制过去。在新主机上,请加上 --token 并给出旧集群的令牌。</translation>
+        <translation>请先把文件复制过去。在新主机上，请加上 --token 并给出旧集群的令牌。</translation>
     </message>
     <message>
         <source>Restore the snapshot on %1</source>
@@ -8996,7 +8996,7 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>Start it as you usually do. The cluster answers when a majority runs.</source>
-        <translation>按平常的方式启动。多数成员运行后,集群即可响应。</translation>
+        <translation>按平常的方式启动。多数成员运行后，集群即可响应。</translation>
     </message>
     <message>
         <source>Copy the data of %1</source>
@@ -9020,11 +9020,11 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>When it serves clients, stop it and start it as you usually do. With --force-new-cluster, each restart would drop the other members again.</source>
-        <translation>它开始为客户端服务后,请停止它,再按平常的方式启动。若保留 --force-new-cluster,每次重启都会再次移除其他成员。</translation>
+        <translation>它开始为客户端服务后，请停止它，再按平常的方式启动。若保留 --force-new-cluster，每次重启都会再次移除其他成员。</translation>
     </message>
     <message>
         <source>This fails until etcd serves clients. With --force-new-cluster, each restart would drop the other members again.</source>
-        <translation>在 etcd 开始为客户端服务之前,此步骤会失败。若保留 --force-new-cluster,每次重启都会再次移除其他成员。</translation>
+        <translation>在 etcd 开始为客户端服务之前，此步骤会失败。若保留 --force-new-cluster，每次重启都会再次移除其他成员。</translation>
     </message>
     <message>
         <source>Remove %1 from the cluster</source>
@@ -9040,7 +9040,7 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>Finish one member before you add the next. If etcd calls the cluster unhealthy, wait a few seconds and repeat.</source>
-        <translation>完成一个成员后再添加下一个。如果 etcd 报告集群不健康,请等待几秒后重试。</translation>
+        <translation>完成一个成员后再添加下一个。如果 etcd 报告集群不健康，请等待几秒后重试。</translation>
     </message>
     <message>
         <source>Start %1 without its old data</source>
@@ -9048,7 +9048,7 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>Take one server at a time. Its configuration needs the token and the “server” address of a running server, or it starts a cluster of its own.</source>
-        <translation>一次处理一台服务器。它的配置需要令牌和一台运行中服务器的“server”地址,否则它会启动自己的集群。</translation>
+        <translation>一次处理一台服务器。它的配置需要令牌和一台运行中服务器的“server”地址，否则它会启动自己的集群。</translation>
     </message>
     <message>
         <source>Run this on its host. --initial-cluster must list the members that the step before has printed.</source>
@@ -9060,7 +9060,7 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>etcd refuses this until the member has caught up. Then repeat.</source>
-        <translation>在该成员追上之前,etcd 会拒绝此操作。届时请重试。</translation>
+        <translation>在该成员追上之前，etcd 会拒绝此操作。届时请重试。</translation>
     </message>
     <message>
         <source>Start Kubernetes on every control plane node</source>
@@ -9072,7 +9072,7 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>Then restart clients that keep a cache, such as the API servers and controllers of Kubernetes. They may have seen newer revisions.</source>
-        <translation>然后重启带缓存的客户端,例如 Kubernetes 的 API 服务器和控制器。它们可能见过更新的修订版本。</translation>
+        <translation>然后重启带缓存的客户端，例如 Kubernetes 的 API 服务器和控制器。它们可能见过更新的修订版本。</translation>
     </message>
 </context>
 <context>
@@ -10053,11 +10053,11 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>These members went on separately, and have applied different requests. Choose by their keys.</source>
-        <translation>这些成员曾各自继续运行,应用了不同的请求。请根据它们的键来选择。</translation>
+        <translation>这些成员曾各自继续运行，应用了不同的请求。请根据它们的键来选择。</translation>
     </message>
     <message>
         <source>None of these can go on alone. Open the newest in a tab, and use “Save as Snapshot…”.</source>
-        <translation>它们都无法单独继续运行。请在标签页中打开最新的一个,并使用“另存为快照…”。</translation>
+        <translation>它们都无法单独继续运行。请在标签页中打开最新的一个，并使用“另存为快照…”。</translation>
     </message>
     <message>
         <source>%1 is the only survivor so far.</source>
@@ -10065,27 +10065,27 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>%1 has the newest data of these survivors.</source>
-        <translation>在这些幸存成员中,%1 的数据最新。</translation>
+        <translation>在这些幸存成员中，%1 的数据最新。</translation>
     </message>
     <message>
         <source>%1 keeps the most data of the survivors that can go on alone.</source>
-        <translation>在能单独继续运行的幸存成员中,%1 保留的数据最多。</translation>
+        <translation>在能单独继续运行的幸存成员中，%1 保留的数据最多。</translation>
     </message>
     <message>
         <source>These members are a majority. If they run and reach each other, the cluster recovers by itself and loses nothing.</source>
-        <translation>这些成员已构成多数。只要它们运行并能互相访问,集群就会自行恢复,不会丢失任何数据。</translation>
+        <translation>这些成员已构成多数。只要它们运行并能互相访问，集群就会自行恢复，不会丢失任何数据。</translation>
     </message>
     <message>
         <source>%1 has the newest log, but would drop its end when it goes on alone.</source>
-        <translation>%1 的日志最新,但单独继续运行时会丢弃日志的末尾。</translation>
+        <translation>%1 的日志最新，但单独继续运行时会丢弃日志的末尾。</translation>
     </message>
     <message>
         <source>%1 has the newest log, but cannot go on alone.</source>
-        <translation>%1 的日志最新,但无法单独继续运行。</translation>
+        <translation>%1 的日志最新，但无法单独继续运行。</translation>
     </message>
     <message>
         <source>Not compared, and possibly newer: %1.</source>
-        <translation>未参与比较,且可能更新:%1。</translation>
+        <translation>未参与比较，且可能更新：%1。</translation>
     </message>
     <message>
         <source>, </source>
@@ -10093,15 +10093,15 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>The other members are not known. One of them may be newer.</source>
-        <translation>其他成员未知,其中可能有更新的。</translation>
+        <translation>其他成员未知，其中可能有更新的。</translation>
     </message>
     <message>
         <source>A running member tells only what it knows to be agreed, and its term says nothing about its data. Its data directory shows the rest of its log.</source>
-        <translation>运行中的成员只报告它确知已达成共识的内容,其任期不能说明数据的新旧。它的数据目录可显示日志的其余部分。</translation>
+        <translation>运行中的成员只报告它确知已达成共识的内容，其任期不能说明数据的新旧。它的数据目录可显示日志的其余部分。</translation>
     </message>
     <message>
         <source>%1 was running while its files were read, so they may have changed.</source>
-        <translation>读取文件时 %1 正在运行,因此文件可能已经改变。</translation>
+        <translation>读取文件时 %1 正在运行，因此文件可能已经改变。</translation>
     </message>
     <message>
         <source>Damaged</source>
@@ -10133,7 +10133,7 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>Revisions behind: %1</source>
-        <translation>落后的修订版本数:%1</translation>
+        <translation>落后的修订版本数：%1</translation>
     </message>
     <message>
         <source>Behind</source>
@@ -10141,15 +10141,15 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>%1 is damaged, and may not start or may have wrong data. Open its data directory in a tab, and use “Save as Snapshot…” instead.</source>
-        <translation>%1 已损坏,可能无法启动或数据有误。请在标签页中打开它的数据目录,改用“另存为快照…”。</translation>
+        <translation>%1 已损坏，可能无法启动或数据有误。请在标签页中打开它的数据目录，改用“另存为快照…”。</translation>
     </message>
     <message>
         <source>%1 is not a voter, so it cannot go on alone. Open its data directory in a tab, and use “Save as Snapshot…” instead.</source>
-        <translation>%1 不是投票成员,无法单独继续运行。请在标签页中打开它的数据目录,改用“另存为快照…”。</translation>
+        <translation>%1 不是投票成员，无法单独继续运行。请在标签页中打开它的数据目录，改用“另存为快照…”。</translation>
     </message>
     <message>
         <source>%1 belongs to the cluster %2, and is not compared with the others.</source>
-        <translation>%1 属于集群 %2,不与其他成员比较。</translation>
+        <translation>%1 属于集群 %2，不与其他成员比较。</translation>
     </message>
     <message>
         <source>Going on from %1 loses agreed requests that another survivor has.</source>
@@ -10161,7 +10161,7 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>Agreed writes that %1 has: %2. Revisions: %3.</source>
-        <translation>%1 拥有的已达成共识的写入:%2。修订版本数:%3。</translation>
+        <translation>%1 拥有的已达成共识的写入：%2。修订版本数：%3。</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -10169,7 +10169,7 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>Writes at the end of the log of %1, not known to be agreed: %2.</source>
-        <translation>%1 日志末尾不确定是否已达成共识的写入:%2。</translation>
+        <translation>%1 日志末尾不确定是否已达成共识的写入：%2。</translation>
     </message>
     <message>
         <source>The chosen member has other requests in their place.</source>
@@ -10213,7 +10213,7 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>%1 is neither a data directory nor an archive of one.</source>
-        <translation>%1 既不是数据目录,也不是数据目录的归档。</translation>
+        <translation>%1 既不是数据目录，也不是数据目录的归档。</translation>
     </message>
     <message>
         <source>%1 has the files of several members. Add each by itself.</source>
@@ -20018,11 +20018,11 @@ Not available: %2</source>
     <name>etcdscope::LiveSurvivors</name>
     <message>
         <source>%1 is newer than these: it was last seen at index %2.</source>
-        <translation>%1 比这些成员更新:最后一次见到它时索引为 %2。</translation>
+        <translation>%1 比这些成员更新：最后一次见到它时索引为 %2。</translation>
     </message>
     <message>
         <source>Members tell their status and keys without a quorum, but nobody can sign in. If a member is missing here, add its data directory.</source>
-        <translation>没有法定人数时,成员仍会报告状态和键,但任何人都无法登录。如果这里缺少某个成员,请添加它的数据目录。</translation>
+        <translation>没有法定人数时，成员仍会报告状态和键，但任何人都无法登录。如果这里缺少某个成员，请添加它的数据目录。</translation>
     </message>
     <message>
         <source>Not every member told its keys. %1</source>
@@ -23978,19 +23978,19 @@ Not available: %2</source>
     </message>
     <message>
         <source>The safe way: bring the lost members back</source>
-        <translation>稳妥的办法:让丢失的成员恢复运行</translation>
+        <translation>稳妥的办法：让丢失的成员恢复运行</translation>
     </message>
     <message>
         <source>That loses nothing. When a majority runs with its data directories and reaches each other, the cluster recovers by itself. Look for a full disk, an expired certificate or a broken network. A data directory can also be moved to a new host with the same peer address.</source>
-        <translation>这样不会丢失任何数据。只要多数成员带着各自的数据目录运行并能互相访问,集群就会自行恢复。请检查磁盘是否已满、证书是否过期、网络是否中断。也可以把数据目录迁到使用相同对等地址的新主机上。</translation>
+        <translation>这样不会丢失任何数据。只要多数成员带着各自的数据目录运行并能互相访问，集群就会自行恢复。请检查磁盘是否已满、证书是否过期、网络是否中断。也可以把数据目录迁到使用相同对等地址的新主机上。</translation>
     </message>
     <message>
         <source>If they are gone for good: go on from one survivor</source>
-        <translation>如果它们再也回不来:从一个幸存成员继续</translation>
+        <translation>如果它们再也回不来：从一个幸存成员继续</translation>
     </message>
     <message>
         <source>One member becomes a cluster of its own, and the others join it without their data. Whatever that member lacks is lost, even if clients were told of success. So compare the survivors first.</source>
-        <translation>一个成员成为独立的集群,其他成员不带数据加入它。该成员缺少的内容都会丢失,即使客户端已被告知成功。因此请先比较幸存成员。</translation>
+        <translation>一个成员成为独立的集群，其他成员不带数据加入它。该成员缺少的内容都会丢失，即使客户端已被告知成功。因此请先比较幸存成员。</translation>
     </message>
     <message>
         <source>What the comparison needs</source>
@@ -23998,7 +23998,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>It takes members that still answer, data directories, and archives of them. A member that was restarted without a quorum may not answer, and signing in needs a quorum: use the data directory then. This guide only reads, and runs no command.</source>
-        <translation>可以比较仍在响应的成员、数据目录及其归档。在没有法定人数时重启过的成员可能不响应,而登录也需要法定人数:这时请使用数据目录。本向导只读取,不运行任何命令。</translation>
+        <translation>可以比较仍在响应的成员、数据目录及其归档。在没有法定人数时重启过的成员可能不响应，而登录也需要法定人数：这时请使用数据目录。本向导只读取，不运行任何命令。</translation>
     </message>
     <message>
         <source>Go on from %1</source>
@@ -24014,11 +24014,11 @@ Not available: %2</source>
     </message>
     <message>
         <source>The cluster has a leader, so it has a quorum. Do not force a new cluster now. A lost member can be removed and added again.</source>
-        <translation>集群有 Leader,因此具备法定人数。现在不要强制建立新集群。丢失的成员可以先移除再重新添加。</translation>
+        <translation>集群有 Leader，因此具备法定人数。现在不要强制建立新集群。丢失的成员可以先移除再重新添加。</translation>
     </message>
     <message>
         <source>Recover from Lost Quorum: %1</source>
-        <translation>从法定人数丢失中恢复:%1</translation>
+        <translation>从法定人数丢失中恢复：%1</translation>
     </message>
 </context>
 <context>
@@ -24784,7 +24784,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>Installation:</source>
-        <translation>安装方式:</translation>
+        <translation>安装方式：</translation>
     </message>
     <message>
         <source>%1. %2</source>
@@ -27205,7 +27205,7 @@ To restore it, stop all members. Run the command for each member on its host, an
     </message>
     <message>
         <source>Going on from %1 loses:</source>
-        <translation>从 %1 继续会丢失:</translation>
+        <translation>从 %1 继续会丢失：</translation>
     </message>
     <message>
         <source>Finding the keys reads all keys and values of each running member once.</source>
