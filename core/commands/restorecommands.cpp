@@ -125,7 +125,7 @@ private:
             cluster.push_back(member);
         }
         resumeKubernetes();
-        check({m_subject});
+        check(cluster);
     }
 
     void replaceMember()
@@ -135,7 +135,9 @@ private:
                               (m_subject.id ? QString::number(m_subject.id, 16) : variable("MEMBER_ID")));
         finish(Remove, m_subject);
         join(m_subject, m_others);
-        check(m_others);
+        std::vector<Member> cluster = m_others;
+        cluster.push_back(m_subject);
+        check(cluster);
     }
 
     // --- steps ---
@@ -254,7 +256,10 @@ private:
                 u"/var/lib/rancher/rke2/bin/kubectl --kubeconfig=/etc/rancher/rke2/rke2.yaml get nodes"_s;
         } else {
             etcdctl(members, u"member list"_s);
-            m_lines += u"etcdctl endpoint health"_s;
+            // With --cluster, a learner would be asked too, and refuse.
+            m_lines += std::ranges::any_of(members, &Member::isLearner)
+                           ? u"etcdctl endpoint health"_s
+                           : u"etcdctl endpoint health --cluster"_s;
         }
         finish(Check);
     }

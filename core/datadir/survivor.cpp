@@ -91,6 +91,7 @@ Survivor Survivor::of(const MemberFiles &files, const std::atomic<bool> &isCance
                       .lastIndex = log.lastIndex,
                       .appliedIndex = files.databaseIndex,
                       .keptIndex = std::max(log.commit, files.databaseIndex),
+                      .commit = log.commit,
                       .log = files.log};
     // A member that has caught up from a snapshot of the leader may have no entry after it.
     for (const RaftLog::SnapshotMark &mark : log.snapshots) {

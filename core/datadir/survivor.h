@@ -8,6 +8,7 @@
 
 #include <atomic>
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace etcdscope {
@@ -26,6 +27,8 @@ struct LostKey
     bool isDelete = false;
     bool isOnlyRequested = false; ///< it may have been refused, or stand in the other branch of a transaction
     qint64 revision = 0;          ///< of the last change; 0 = not known
+    /// The survivor whose log has the request, if that is not the source of the loss.
+    std::optional<size_t> foundOn = {};
 };
 
 /// A member that is left of a cluster without a quorum: one that answers, or the files of one. It has only
@@ -57,6 +60,7 @@ struct Survivor
     /// applied if that is more.
     qint64 keptIndex = 0;
     qint64 revision = 0; ///< at `keptIndex`
+    qint64 commit = 0;   ///< as its log stores it; more than `keptIndex` if it stands behind damage
 
     std::shared_ptr<const RaftLog> log = {};
     /// The last change of each key that has changed after `changesSince` and up to `revision`, newest first.

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <limits>
 #include <map>
 #include <tuple>
 #include <utility>
@@ -42,12 +43,12 @@ std::optional<qint64> forkOfLogs(const Survivor &one, const Survivor &other,
 class RequestedKeys
 {
 public:
-    void add(const LoggedRequest &request)
+    void add(const LoggedRequest &request, std::optional<size_t> foundOn)
     {
         using enum LoggedRequest::Kind;
         const LoggedRequest::Kind kind = request.kind;
         if (kind == Put || kind == Delete || kind == Txn) {
-            m_requests += add(request.step);
+            m_requests += add(request.step, foundOn);
         } else if (kind == RevokeLease || kind == Unknown || kind == V2) {
             ++m_requests;
             m_mayLackKeys = true;
@@ -61,59 +62,102 @@ public:
         if (hasAllEntries)
             loss.requests = m_requests;
         loss.mayLackKeys = m_mayLackKeys || !hasAllEntries;
-        for (const auto &[range, isDelete] : m_keys)
-            loss.keys.push_back({.key = range.first,
-                                 .rangeEnd = range.second,
-                                 .isDelete = isDelete,
-                                 .isOnlyRequested = true});
+        for (const auto &[range, key] : m_keys)
+            loss.keys.push_back(key);
     }
 
 private:
     /// Returns whether the step may write.
-    bool add(const LoggedRequest::Step &step)
+    bool add(const LoggedRequest::Step &step, std::optional<size_t> foundOn)
     {
         using enum LoggedRequest::Kind;
         bool writes = step.kind == Put || step.kind == Delete;
         if (writes && m_keys.size() < LostKey::maxKeys && m_bytes < maxBytes) {
-            if (m_keys.insert_or_assign({step.key, step.rangeEnd}, step.kind == Delete).second)
+            const LostKey key{.key = step.key,
+                              .rangeEnd = step.rangeEnd,
+                              .isDelete = step.kind == Delete,
+                              .isOnlyRequested = true,
+                              .foundOn = foundOn};
+            if (m_keys.insert_or_assign({step.key, step.rangeEnd}, key).second)
                 m_bytes += step.key.size() + step.rangeEnd.size();
         } else if (writes) {
             m_mayLackKeys = true;
         }
         for (const auto *branch : {&step.failure, &step.success}) {
             for (const LoggedRequest::Step &inner : *branch)
-                writes = add(inner) || writes;
+                writes = add(inner, foundOn) || writes;
         }
         return writes;
     }
 
     static constexpr qsizetype maxBytes = 16 * 1024 * 1024;
 
-    std::map<std::pair<QByteArray, QByteArray>, bool> m_keys;
+    std::map<std::pair<QByteArray, QByteArray>, LostKey> m_keys;
     qsizetype m_bytes = 0;
     qint64 m_requests = 0;
     bool m_mayLackKeys = false;
 };
 
-/// The entries after `after` and up to `last`.
-SurvivorLoss lossOfEntries(const Survivor &source, qint64 after, qint64 last,
-                           const std::atomic<bool> &isCancelled)
+using SurvivorForks = std::vector<std::vector<std::optional<qint64>>>;
+
+/// Walks through the entries that one survivor's log has of a loss. By rows, because a damaged file can name
+/// any index.
+struct LostEntries
 {
-    SurvivorLoss loss{.entries = last - after};
+    /// The index of the entry at `row`, after it has passed those up to `after`. Empty at the end.
+    std::optional<qint64> next(qint64 after)
+    {
+        for (; row < survivor->log->size(); ++row) {
+            const RaftLog::Entry entry = survivor->log->at(row);
+            if (!entry.isOverwritten && entry.index > after && entry.index <= last)
+                return entry.index;
+        }
+        return std::nullopt;
+    }
+
+    /// Whether the entry at `row` is the one that the cluster has agreed on.
+    [[nodiscard]] bool isAgreed() const
+    {
+        const RaftLog::Entry entry = survivor->log->at(row);
+        return !entry.mayBeOverwritten && entry.index <= std::max(survivor->keptIndex, survivor->commit);
+    }
+
+    const Survivor *survivor = nullptr;
+    std::optional<size_t> foundOn = {}; ///< empty for the source
+    qint64 last = 0;
+    qsizetype row = 0;
+};
+
+/// Reads the entries after `after`. The first of `logs` that has one as it is needed tells its request.
+void takeFromLogs(SurvivorLoss &loss, std::vector<LostEntries> logs, qint64 after,
+                  const std::atomic<bool> &isCancelled)
+{
     RequestedKeys requested;
-    qint64 read = 0;
-    // By rows, because a damaged file can name any index.
-    for (qsizetype row = 0; source.log && row < source.log->size() && !isCancelled; ++row) {
-        const RaftLog::Entry entry = source.log->at(row);
-        if (entry.isOverwritten || entry.index <= after || entry.index > last)
-            continue;
-        if (const std::optional<QByteArray> data = source.log->dataOf(row)) {
-            requested.add(decodeRequest(*data, entry.isConfChange));
-            ++read;
+    qint64 certain = 0;
+    while (!isCancelled) {
+        LostEntries *best = nullptr;
+        std::pair<qint64, bool> rank{std::numeric_limits<qint64>::max(), true}; // index, is in doubt
+        for (LostEntries &log : logs) {
+            const std::optional<qint64> index = log.next(after);
+            if (!index)
+                continue;
+            if (const std::pair own(*index, (loss.isAgreed || log.foundOn) && !log.isAgreed());
+                !best || own < rank) {
+                best = &log;
+                rank = own;
+            }
+        }
+        if (!best)
+            break;
+        const RaftLog &log = *best->survivor->log;
+        const qsizetype row = best->row++;
+        if (const std::optional<QByteArray> data = log.dataOf(row)) {
+            requested.add(decodeRequest(*data, log.at(row).isConfChange), best->foundOn);
+            certain += !rank.second;
+            after = rank.first;
         }
     }
-    requested.fill(loss, read == loss.entries);
-    return loss;
+    requested.fill(loss, certain == loss.entries);
 }
 
 /// The history knows outcomes, where the log has only requests.
@@ -141,8 +185,6 @@ void takeFromHistory(SurvivorLoss &loss, const Survivor &source, qint64 revision
         loss.keys.push_back(key);
 }
 
-using SurvivorForks = std::vector<std::vector<std::optional<qint64>>>;
-
 /// `order` are the survivors of the cluster, those that keep the most first.
 std::vector<SurvivorLoss> lossesOfChoosing(size_t chosen, const std::vector<Survivor> &survivors,
                                            const std::vector<size_t> &order, const SurvivorForks &forks,
@@ -151,7 +193,8 @@ std::vector<SurvivorLoss> lossesOfChoosing(size_t chosen, const std::vector<Surv
     std::vector<SurvivorLoss> losses;
     // For each survivor, up to which index its entries are kept or counted.
     std::map<size_t, qint64> covered{{chosen, survivors[chosen].keptIndex}};
-    for (const bool isAgreed : {true, false}) {
+    enum class Part { Kept, BehindDamage, End };
+    for (const Part part : {Part::Kept, Part::BehindDamage, Part::End}) {
         for (const size_t from : order) {
             const Survivor &source = survivors[from];
             qint64 after = 0;
@@ -163,16 +206,36 @@ std::vector<SurvivorLoss> lossesOfChoosing(size_t chosen, const std::vector<Surv
                     revision = shared == survivors[other].keptIndex ? survivors[other].revision : 0;
                 }
             }
-            const qint64 last = isAgreed ? source.keptIndex : source.lastIndex;
+            const qint64 last = part == Part::Kept  ? source.keptIndex
+                                : part == Part::End ? source.lastIndex
+                                                    : std::min(source.commit, source.lastIndex);
             covered[from] = std::max(covered[from], last);
             if (last <= after)
                 continue;
-            SurvivorLoss loss = lossOfEntries(source, after, last, isCancelled);
-            loss.source = from;
-            loss.isAgreed = isAgreed;
-            loss.isSplit = forks[from][chosen].value_or(last + 1) <= last;
-            if (isAgreed)
-                takeFromHistory(loss, source, revision);
+            SurvivorLoss loss{.source = from,
+                              .isAgreed = part != Part::End,
+                              .isSplit = forks[from][chosen].value_or(last + 1) <= last,
+                              .isBehindDamage = part == Part::BehindDamage,
+                              .entries = last - after};
+            std::vector<LostEntries> logs;
+            if (source.log)
+                logs.push_back({.survivor = &source, .last = last});
+            // Agreed entries are the same on all members, up to a fork. A running member tells no others.
+            const Survivor *history = &source;
+            for (const size_t other : order) {
+                const Survivor &witness = survivors[other];
+                if (other == from || (!loss.isAgreed && source.log))
+                    continue;
+                const qint64 shared = std::min(last, forks[from][other].value_or(last + 1) - 1);
+                if (witness.log)
+                    logs.push_back({.survivor = &witness, .foundOn = other, .last = shared});
+                if (!history->changes && witness.changes && shared == last && witness.keptIndex == last &&
+                    witness.revision == source.revision)
+                    history = &witness;
+            }
+            takeFromLogs(loss, std::move(logs), after, isCancelled);
+            if (part == Part::Kept)
+                takeFromHistory(loss, *history, revision);
             if (loss.requests != 0 || loss.revisions > 0)
                 losses.push_back(std::move(loss));
         }

@@ -12,9 +12,10 @@ namespace etcdscope {
 /// What one survivor has, and a cluster that goes on from the chosen one would not have.
 struct SurvivorLoss
 {
-    size_t source = 0;     ///< the survivor that has it; that may be the chosen one itself
-    bool isAgreed = false; ///< otherwise it is not known whether a client was told of success
-    bool isSplit = false;  ///< the chosen one has other entries in its place
+    size_t source = 0;           ///< the survivor that has it; that may be the chosen one itself
+    bool isAgreed = false;       ///< otherwise it is not known whether a client was told of success
+    bool isSplit = false;        ///< the chosen one has other entries in its place
+    bool isBehindDamage = false; ///< agreed, but the source cannot apply it either
 
     qint64 entries = 0; ///< of the log
     /// Those of the entries that may write keys, leases or users. Empty if no log has all the entries.

@@ -6,6 +6,9 @@
 #include "core/datadir/storedfiles.h"
 #include "core/snapshot/snapshotcontents.h"
 
+#include <QDir>
+#include <QFileInfo>
+
 #include <algorithm>
 #include <optional>
 #include <utility>
@@ -19,6 +22,7 @@ struct SurvivorReading
     std::optional<Survivor> survivor = {};
     SurvivorList::Refusal refusal = SurvivorList::Refusal::NoMember;
     QString detail = {};
+    QStringList inside = {}; ///< data directories to read in its place
 };
 
 SurvivorReading readSurvivor(const QString &path, SnapshotProgress &progress)
@@ -31,8 +35,16 @@ SurvivorReading readSurvivor(const QString &path, SnapshotProgress &progress)
     const SnapshotFault::Kind kind = files.fault ? files.fault->kind : NotAFile;
     if (kind == NotAFile || kind == NoDatabase || kind == NotOfEtcd || kind == NoneInside)
         return {};
-    if (kind == SeveralInside)
-        return {.refusal = SurvivorList::Refusal::SeveralMembers};
+    if (kind == SeveralInside && !QFileInfo(path).isDir())
+        return {.refusal = SurvivorList::Refusal::SeveralInArchive};
+    if (kind == SeveralInside) {
+        SurvivorReading several{.refusal = SurvivorList::Refusal::SeveralMembers};
+        if (files.fault->fileCount == files.fault->files.size()) {
+            for (const QString &member : files.fault->files)
+                several.inside += QFileInfo(QDir(path).filePath(member)).path();
+        }
+        return several;
+    }
     return {.refusal = SurvivorList::Refusal::Unreadable, .detail = files.fault->detail};
 }
 
@@ -104,11 +116,14 @@ void SurvivorList::readNext()
         this, [path = reading(), progress = m_progress] { return readSurvivor(path, *progress); },
         [this](const SurvivorReading &result) {
             const QString path = m_waiting.takeFirst();
+            m_waiting += result.inside;
+            m_waiting.removeDuplicates();
             if (!m_waiting.isEmpty())
                 readNext();
             if (result.survivor)
                 return add(*result.survivor);
-            emit refused(path, result.refusal, result.detail);
+            if (result.inside.isEmpty())
+                emit refused(path, result.refusal, result.detail);
             emit changed();
         });
 }

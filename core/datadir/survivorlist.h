@@ -23,14 +23,15 @@ class SurvivorList final : public QObject
     Q_DISABLE_COPY_MOVE(SurvivorList)
 
 public:
-    enum class Refusal { NoMember, SeveralMembers, Unreadable };
+    enum class Refusal { NoMember, SeveralMembers, SeveralInArchive, Unreadable };
 
     explicit SurvivorList(QObject *parent = nullptr);
     ~SurvivorList() override;
 
     /// Adds a survivor, or replaces the one with the same path and id.
     void add(const Survivor &survivor);
-    /// Reads a data directory or an archive of one, and adds it.
+    /// Reads a data directory or an archive of one, and adds it. Of a folder with up to five data
+    /// directories, adds all.
     void read(const QString &path);
     void remove(const Survivor &survivor);
     /// Drops the folders that are not read yet.

@@ -141,13 +141,15 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
             tr("Nobody can sign in, because the cluster has no leader."),
             tr("A member answers, but etcd needs a quorum to check a password. Start the missing members. "
                "Until then, a tab that is still signed in can read keys and save a snapshot. If the members "
-               "are lost, copy the file member/snap/db of a survivor: it opens here as a snapshot, and a new "
+               "are lost, compare the survivors first. The file member/snap/db of a survivor also opens here "
+               "as a snapshot, and a new "
                "cluster can be restored from it with --skip-hash-check."),
             Step::RecoverQuorum};
     case NoQuorum:
         return {tr("The cluster has no quorum."),
                 tr("%1 Nothing can be written, and keys that are read may be stale. Start the missing "
-                   "members. If their data is lost, restore a snapshot.")
+                   "members. If they are lost, compare the survivors, and go on from the one that keeps the "
+                   "most. Restore a snapshot only if none can go on.")
                     .arg(running),
                 Step::RecoverQuorum};
     case NoLeader:

@@ -128,6 +128,9 @@ void LiveSurvivors::addKeys(SurvivorLoss &loss, const Survivor &source, const Su
     loss.mayLackKeys = !found.isFinished || found.isLimitedByRights ||
                        found.count > qint64(found.keys.size()) || found.members[newer].error ||
                        found.members[older].error;
+    // What the members have tells more than the requests in another survivor's log.
+    if (!loss.mayLackKeys || !found.keys.empty())
+        loss.keys.clear();
     for (const DifferingKey &key : found.keys) {
         const KeyOnMember &has = key.members[newer];
         const KeyOnMember &lacks = key.members[older];

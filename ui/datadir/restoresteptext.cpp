@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/datadir/restoresteptext.h"
 
+#include "ui/datadir/sentences.h"
 #include "ui/workspace/keytext.h"
 
 #include <QStringList>
@@ -9,14 +10,14 @@ namespace etcdscope {
 
 QString RestoreStepText::note(Installation installation)
 {
-    return tr("Etcdscope runs none of these commands. None of them deletes data: old data is moved aside.") +
-           u' ' +
-           (installation == Installation::Plain
-                ? tr("Run them as the user that etcd runs as. DATA_DIR is the member's --data-dir; copy or "
-                     "move a separate --wal-dir with it. etcdctl takes certificates and login from your "
-                     "ETCDCTL_ variables.")
-                : tr("Run them as root. They assume the default paths. etcdctl and etcdutl may have to be "
-                     "installed first."));
+    return joinSentences(
+        {tr("Etcdscope runs none of these commands. None of them deletes data: old data is moved aside."),
+         installation == Installation::Plain
+             ? tr("Run them as the user that etcd runs as. DATA_DIR is the member's --data-dir; copy or "
+                  "move a separate --wal-dir with it. etcdctl takes certificates and login from your "
+                  "ETCDCTL_ variables.")
+             : tr("Run them as root. They assume the default paths. etcdctl and etcdutl may have to be "
+                  "installed first.")});
 }
 
 RestoreStepText RestoreStepText::of(const RestoreStep &step, const RestoreTask &task,
@@ -27,6 +28,16 @@ RestoreStepText RestoreStepText::of(const RestoreStep &step, const RestoreTask &
     if (step.commands.contains(u"--bump-revision")) {
         lines += tr("The revision is raised, so that Kubernetes reads everything again. That needs the tools "
                     "of etcd 3.4.28, 3.5.10 or newer. Use the same flags on every member.");
+    }
+    if (step.kind == RestoreStep::Kind::ForceNewCluster) {
+        const bool isEmbedded = installation == Installation::K3s || installation == Installation::Rke2;
+        lines += joinSentences(
+            {tr("This does not raise the revision. If Kubernetes has seen a newer one, its watchers miss "
+                "changes until they are restarted, on all nodes."),
+             isEmbedded ? QString()
+                        : tr("To avoid that, leave these steps here: open the member's data directory in a "
+                             "tab, use “Save as Snapshot…”, and restore that file with --bump-revision and "
+                             "--mark-compacted (etcd 3.4.28, 3.5.10 or newer).")});
     }
     if (step.kind == RestoreStep::Kind::Restore && !task.hasChecksum &&
         step.commands.contains(u"--skip-hash-check"))
@@ -59,12 +70,14 @@ RestoreStepText RestoreStepText::ofKind(const RestoreStep &step, const RestoreTa
         tr("If the configuration has a “server” address, take it out for this step.");
     const QString usualFlags =
         tr("Add the member's other flags, or put these flags into its service and start that.");
+    const QString there =
+        step.member.isEmpty() ? tr("Run this on its host.") : tr("Run this on the host of %1.").arg(name);
+    const QString onRunning = tr("Run this on the host of a running member.");
     switch (step.kind) {
     case StopAll:
-        return {
-            tr("Stop etcd on every member"),
-            (stopping + u' ' + tr("A member that cannot be reached must not come back with its old data."))
-                .trimmed()};
+        return {tr("Stop etcd on every member"),
+                joinSentences(
+                    {stopping, tr("A member that cannot be reached must not come back with its old data.")})};
     case Stop:
         return {tr("Stop etcd on %1").arg(name), stopping};
     case Unpack:
@@ -76,9 +89,10 @@ RestoreStepText RestoreStepText::ofKind(const RestoreStep &step, const RestoreTa
     case Restore:
         if (isEmbedded) {
             return {tr("Restore the snapshot on one server"),
-                    tr("Copy the file there first. On a new host, add --token with the token of the old "
-                       "cluster.") +
-                        u' ' + refusedReset};
+                    joinSentences(
+                        {tr("Copy the file there first. On a new host, add --token with the token of the old "
+                            "cluster."),
+                         refusedReset})};
         }
         return {tr("Restore the snapshot on %1").arg(name),
                 tr("Copy the file there first. Every member needs the same file.")};
@@ -89,44 +103,56 @@ RestoreStepText RestoreStepText::ofKind(const RestoreStep &step, const RestoreTa
                 isPlain ? tr("Start it as you usually do. The cluster answers when a majority runs.")
                         : QString()};
     case CopyData:
-        return {tr("Copy the data of %1").arg(name), tr("The next step changes it for good.")};
+        return {tr("Copy the data of %1").arg(name),
+                joinSentences({there, tr("The next step changes it for good.")})};
     case ForceNewCluster:
         return {tr("Make %1 a cluster of its own").arg(name),
-                isEmbedded ? refusedReset + u' ' + tr("Wait until it says that it can be restarted.")
-                : isPlain  ? usualFlags
-                           : QString()};
+                isEmbedded
+                    ? joinSentences({there, refusedReset, tr("Wait until it says that it can be restarted.")})
+                    : joinSentences({there, isPlain ? usualFlags : QString()})};
     case StartNormally:
         return {tr("Start %1 without that flag").arg(name),
-                isEmbedded ? QString()
-                : isPlain  ? tr("When it serves clients, stop it and start it as you usually do. With "
-                                 "--force-new-cluster, each restart would drop the other members again.")
-                          : tr("This fails until etcd serves clients. With --force-new-cluster, each restart "
-                               "would drop the other members again.")};
+                joinSentences(
+                    {there,
+                     isEmbedded ? QString()
+                     : isPlain
+                         ? tr("When it serves clients, stop it and start it as you usually do. With "
+                              "--force-new-cluster, each restart would drop the other members again.")
+                         : tr("This fails until etcd serves clients. With --force-new-cluster, each restart "
+                              "would drop the other members again.")})};
     case Remove:
         return {tr("Remove %1 from the cluster").arg(name),
                 tr("Run this on a healthy member. It needs a quorum.")};
     case Add:
-        return {tr("Add %1 to the cluster").arg(name),
-                tr("Finish one member before you add the next. If etcd calls the cluster unhealthy, wait a "
-                   "few seconds and repeat.")};
+        return {
+            tr("Add %1 to the cluster").arg(name),
+            joinSentences(
+                {onRunning,
+                 tr("Finish one member before you add the next. If etcd calls the cluster unhealthy, wait a "
+                    "few seconds and repeat.")})};
     case Join:
-        return {tr("Start %1 without its old data").arg(name),
-                isEmbedded ? tr("Take one server at a time. Its configuration needs the token and the "
-                                "“server” address of a running server, or it starts a cluster of its own.")
-                           : tr("Run this on its host. --initial-cluster must list the members that the step "
-                                "before has printed.") +
-                                 (isPlain ? u' ' + usualFlags : QString())};
+        return {
+            tr("Start %1 without its old data").arg(name),
+            joinSentences(
+                {there,
+                 isEmbedded ? tr("Take one server at a time. Its configuration needs the token and the "
+                                 "“server” address of a running server, or it starts a cluster of its own.")
+                            : tr("--initial-cluster must list the members that the step "
+                                 "before has printed."),
+                 isPlain ? usualFlags : QString()})};
     case Promote:
-        return {tr("Let %1 vote").arg(name),
-                tr("etcd refuses this until the member has caught up. Then repeat.")};
+        return {
+            tr("Let %1 vote").arg(name),
+            joinSentences({onRunning, tr("etcd refuses this until the member has caught up. Then repeat.")})};
     case ResumeKubernetes:
         return {tr("Start Kubernetes on every control plane node")};
     case Check:
         return {tr("Check the cluster"),
-                task.goal == RestoreTask::Goal::ReplaceMember
-                    ? QString()
-                    : tr("Then restart clients that keep a cache, such as the API servers and controllers of "
-                         "Kubernetes. They may have seen newer revisions.")};
+                joinSentences({onRunning, task.goal == RestoreTask::Goal::ReplaceMember
+                                              ? QString()
+                                              : tr("Then restart clients that keep a cache, such as the API "
+                                                   "servers and controllers of "
+                                                   "Kubernetes. They may have seen newer revisions.")})};
     }
     return {};
 }

@@ -5,6 +5,7 @@
 #include "core/datadir/memberfiles.h"
 #include "core/datadir/snapshotsaving.h"
 #include "ui/datadir/restorecommandsview.h"
+#include "ui/datadir/sentences.h"
 #include "ui/datadirtext/losstext.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/jobbar.h"
@@ -16,6 +17,7 @@
 #include <QCheckBox>
 #include <QDialogButtonBox>
 #include <QDir>
+#include <QEvent>
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QLabel>
@@ -78,6 +80,17 @@ SaveSnapshotDialog::SaveSnapshotDialog(const SnapshotInfo &source, QWidget *pare
 }
 
 SaveSnapshotDialog::~SaveSnapshotDialog() = default;
+
+/// A window does not grow by itself for text that wraps, and a new message would squeeze the rest.
+bool SaveSnapshotDialog::event(QEvent *event)
+{
+    if (event->type() == QEvent::LayoutRequest && m_commands->isHidden()) {
+        const int needed =
+            std::min(layout()->totalHeightForWidth(width()), screen()->availableSize().height() - 64);
+        resize(width(), std::max(height(), needed));
+    }
+    return QDialog::event(event);
+}
 
 QWidget *SaveSnapshotDialog::buildChoices()
 {
@@ -176,7 +189,7 @@ void SaveSnapshotDialog::showWarning()
     if (sentences.isEmpty() || m_commands->isVisible())
         m_warning->dismiss();
     else
-        m_warning->showMessage(MessageBar::Severity::Warning, sentences.join(u' '));
+        m_warning->showMessage(MessageBar::Severity::Warning, joinSentences(sentences));
     // A new checksum must not hide a wrong one, so the old one is known first.
     m_save->setEnabled(m_source.checksum() != Checking && m_choices->isEnabled());
     if (!m_saving)
@@ -299,7 +312,7 @@ void SaveSnapshotDialog::showSaved()
     if (written.droppedAlarms > 0)
         sentences += tr("The alarms are left out, so that the restored cluster takes requests.");
     if (!sentences.isEmpty())
-        m_message->showMessage(MessageBar::Severity::Warning, sentences.join(u' '));
+        m_message->showMessage(MessageBar::Severity::Warning, joinSentences(sentences));
 
     m_commands->setTask({.members = written.members,
                          .version = written.clusterVersion,

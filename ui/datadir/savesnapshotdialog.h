@@ -35,6 +35,9 @@ public:
 
     void reject() override;
 
+protected:
+    bool event(QEvent *event) override;
+
 private:
     [[nodiscard]] QWidget *buildChoices();
     void addRequestChoices(QWidget &choices);

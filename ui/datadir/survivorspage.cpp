@@ -269,12 +269,15 @@ void SurvivorsPage::showLoss()
             const Survivor &source = now.survivors[loss.source];
             if (m_live && loss.mayLackKeys && source.path.isEmpty() && selected.path.isEmpty()) {
                 m_live->addKeys(loss, source, selected);
-                canFindKeys |= loss.mayLackKeys && loss.keys.empty();
+                canFindKeys |= loss.mayLackKeys && std::ranges::all_of(loss.keys, [](const LostKey &key) {
+                                   return key.foundOn.has_value();
+                               });
             }
             sentences += SurvivorText::loss(loss, source);
             const QString name = SurvivorText::name(source);
             for (const LostKey &key : loss.keys)
-                m_lostKeys.emplace_back(key, name);
+                m_lostKeys.emplace_back(key,
+                                        key.foundOn ? SurvivorText::name(now.survivors[*key.foundOn]) : name);
         }
     }
     m_lossTitle->setText(title);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/datadir/survivortext.h"
 
+#include "ui/datadir/sentences.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/keytext.h"
 
@@ -119,9 +120,15 @@ QString SurvivorText::warning(const SurvivorComparison &comparison, size_t survi
     case Survivor::Flaw::None:
         break;
     }
-    return std::ranges::any_of(comparison.losses[survivor], &SurvivorLoss::isAgreed)
-               ? tr("Going on from %1 loses agreed requests that another survivor has.").arg(name(chosen))
-               : QString();
+    const std::vector<SurvivorLoss> &losses = comparison.losses[survivor];
+    if (std::ranges::none_of(losses, &SurvivorLoss::isAgreed))
+        return {};
+    const bool goesBack =
+        std::ranges::any_of(losses, [](const SurvivorLoss &loss) { return loss.revisions > 0; });
+    return joinSentences(
+        {tr("Going on from %1 loses agreed requests that another survivor has.").arg(name(chosen)),
+         goesBack ? tr("The revision goes back. If Kubernetes uses this cluster, read step 3 first.")
+                  : QString()});
 }
 
 QString SurvivorText::loss(const SurvivorLoss &loss, const Survivor &source)
@@ -129,7 +136,9 @@ QString SurvivorText::loss(const SurvivorLoss &loss, const Survivor &source)
     const QString requests =
         loss.requests ? formatNumber(*loss.requests) : tr("at most %1").arg(formatNumber(loss.entries));
     QStringList sentences;
-    if (loss.isAgreed) {
+    if (loss.isBehindDamage) {
+        sentences += tr("Agreed writes behind the damage in the log of %1: %2.").arg(name(source), requests);
+    } else if (loss.isAgreed) {
         sentences +=
             tr("Agreed writes that %1 has: %2. Revisions: %3.")
                 .arg(name(source), requests, loss.revisions ? formatNumber(*loss.revisions) : tr("unknown"));
@@ -147,7 +156,7 @@ QString SurvivorText::loss(const SurvivorLoss &loss, const Survivor &source)
     if (loss.mayLackKeys)
         sentences += loss.keys.empty() ? tr("Their keys are not known.")
                                        : tr("They may change more keys than are listed.");
-    return sentences.join(u' ');
+    return joinSentences(sentences);
 }
 
 QString SurvivorText::change(const LostKey &key)
@@ -170,10 +179,14 @@ QString SurvivorText::refusal(const QString &path, SurvivorList::Refusal why, co
         return tr("%1 is neither a data directory nor an archive of one.").arg(path);
     case SurvivorList::Refusal::SeveralMembers:
         return tr("%1 has the files of several members. Add each by itself.").arg(path);
+    case SurvivorList::Refusal::SeveralInArchive:
+        return tr("%1 has the files of several members. Unpack it, and use “Add Folder…” on the folder that "
+                  "has their data directories, or on each of them.")
+            .arg(path);
     case SurvivorList::Refusal::Unreadable:
         break;
     }
-    return (tr("%1 cannot be read. Opening it in a tab tells why.").arg(path) + u' ' + detail).trimmed();
+    return joinSentences({tr("%1 cannot be read. Opening it in a tab tells why.").arg(path), detail});
 }
 
 } // namespace etcdscope

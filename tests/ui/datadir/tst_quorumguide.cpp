@@ -9,6 +9,7 @@
 
 #include <QClipboard>
 #include <QFileDialog>
+#include <QLabel>
 #include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -82,6 +83,7 @@ private slots:
 
         cluster.killMember(2);
         ETCDSCOPE_SOON(w->says("findings", "The cluster has no quorum."));
+        QVERIFY(w->says("findings", "If they are lost, compare the survivors"));
         QVERIFY(w->click("findingStep"));
         QVERIFY(w->says("quorumSafeWay", "That loses nothing.") && !w->part("quorumHasLeader"));
         audit("quorum-safe-way");
@@ -95,6 +97,7 @@ private slots:
         QVERIFY(w->row("survivors", "m1").contains("Revisions behind: 3"));
         QVERIFY(w->select("survivors", "m1") && w->click("quorumNext"));
         QVERIFY(w->says("quorumWarning", "Going on from m1 loses agreed requests"));
+        QVERIFY(w->says("quorumWarning", "The revision goes back."));
         QVERIFY(w->click("quorumBack") && w->select("survivors", "Recommended"));
         QVERIFY(w->click("quorumNext") && w->says("quorumChosen", "m2") && !w->part("quorumWarning"));
         QVERIFY(w->says("restoreNote", "runs none of these commands"));
@@ -132,7 +135,18 @@ private slots:
 
         QVERIFY(w->choose("restoreInstallation", "k3s"));
         QVERIFY(w->part("restoreSteps")->findChild<QPlainTextEdit *>()->toPlainText().contains(u"stop k3s"));
+        const auto advice = [&](int step) {
+            return w->part("restoreSteps")
+                ->findChildren<QLabel *>(u"restoreStepAdvice"_s)
+                .at(step - 1)
+                ->text();
+        };
+        QVERIFY(advice(5).startsWith(u"Run this on the host of m") && !advice(5).contains(u"m2"));
+        QVERIFY(advice(3).contains(u"does not raise the revision") && !advice(3).contains(u"--bump"));
         QVERIFY(w->choose("restoreInstallation", "kubeadm"));
+        for (const int step : {2, 3, 4})
+            QVERIFY(advice(step).startsWith(u"Run this on the host of m2."));
+        QVERIFY(advice(3).contains(u"--bump-revision and --mark-compacted"));
         audit("quorum-commands");
     }
 

@@ -160,6 +160,18 @@ private slots:
         }
     }
 
+    void theLastStepAsksEveryVoter()
+    {
+        for (const Goal goal : {Goal::RestoreSnapshot, Goal::KeepSurvivor, Goal::ReplaceMember})
+            QVERIFY(commandsOf({goal, threeMembers(), 0xa1}, Installation::Plain, Kind::Check)
+                        .contains(u"endpoint health --cluster"));
+        RestoreTask task{Goal::KeepSurvivor, threeMembers(), 0xa1};
+        task.members[2].isLearner = true;
+        const QString check = commandsOf(task, Installation::Kubeadm, Kind::Check);
+        QVERIFY(check.contains(u"m2.invalid") && !check.contains(u"m3.invalid") &&
+                !check.contains(u"--cluster"));
+    }
+
     void namesStayText()
     {
         const QTemporaryDir folder;
@@ -287,7 +299,7 @@ private slots:
             if (step.kind == Kind::Join)
                 shell.start(step.commands);
             else
-                QVERIFY(shell.run(step.commands, step.kind == Kind::Promote));
+                QVERIFY(shell.run(step.commands, step.kind == Kind::Promote || step.kind == Kind::Check));
         }
         QTRY_COMPARE(keysOfMember(cluster.at(0)), keysAfterFalling);
         QVERIFY(membersOf(cluster.at(1))[0].id != members[0].id);

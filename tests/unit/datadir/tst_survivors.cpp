@@ -5,6 +5,7 @@
 
 #include <QSignalSpy>
 
+#include <algorithm>
 #include <memory>
 
 using namespace etcdscope;
@@ -142,6 +143,43 @@ private slots:
                  u"1 agreed requests=3 revisions=3 +/changed? -/gone? +/new?"_s);
     }
 
+    void anotherFolderNamesTheKeysOfARunningMember()
+    {
+        std::vector<Survivor> survivors = compared({m_behind->path(), m_follower->path()}).survivors;
+        QCOMPARE(survivors.size(), 2U);
+        survivors[1].lastIndex = survivors[1].keptIndex;
+        survivors.insert(survivors.begin() + 1, answering(9, 3, survivors[1].keptIndex, 7));
+        const auto lost = [&] { return lossesOf(SurvivorComparison::of(survivors, m_never), 0); };
+        QCOMPARE(lost(), u"1 agreed requests=3 revisions=3 +/changed -/gone +/new"_s);
+        survivors[2].changes.reset();
+        QCOMPARE(lost(), u"1 agreed requests=3 revisions=3 +/changed? -/gone? +/new?"_s);
+        QVERIFY(SurvivorComparison::of(survivors, m_never).losses[0][0].keys[0].foundOn == 2U);
+        // The end of that log may have been overwritten on the running member.
+        survivors[2].commit = --survivors[2].keptIndex;
+        QCOMPARE(lost(), u"1 agreed requests=-1 revisions=3 +/changed? -/gone? +/new? …"_s);
+    }
+
+    void aFolderOfMembersAddsAllAndTheirArchiveIsRefused()
+    {
+        const QTemporaryDir folder;
+        QCOMPARE(
+            QProcess::execute(
+                u"sh"_s,
+                {u"-c"_s,
+                 uR"(cd "$0" && cp -r "$1" a && cp -r "$2" b && tar cf all.tar a/member/snap b/member/snap)"_s,
+                 folder.path(), m_behind->path(), m_follower->path()}),
+            0);
+        SurvivorList list;
+        const QSignalSpy refused(&list, &SurvivorList::refused);
+        list.read(folder.path());
+        list.read(folder.filePath(u"all.tar"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(!list.isBusy(), 30'000);
+        QCOMPARE(list.comparison().survivors.size(), 2U);
+        QCOMPARE(list.comparison().survivors[1].path, folder.filePath(u"b"_s));
+        QCOMPARE(refused.size(), 1);
+        QCOMPARE(refused[0][1].value<SurvivorList::Refusal>(), SurvivorList::Refusal::SeveralInArchive);
+    }
+
     void aDamagedMemberIsNotRecommended()
     {
         const CopiedMember damaged(m_follower->path());
@@ -165,6 +203,16 @@ private slots:
         QCOMPARE(two.survivors[1].flaw, Survivor::Flaw::Damaged);
         QVERIFY(two.survivors[1].keptIndex < two.survivors[0].keptIndex);
         QVERIFY2(lossesOf(two, 1).contains(u"+/new"), qPrintable(lossesOf(two, 1)));
+        QVERIFY2(!lossesOf(two, 1).contains(u"open"), qPrintable(lossesOf(two, 1)));
+        QCOMPARE(lossesOf(two, 0), QString());
+
+        // The commit behind the damage is proof enough, whoever goes on.
+        const SurvivorComparison behind = compared({m_behind->path(), damaged.path()});
+        for (const size_t chosen : {0U, 1U}) {
+            QVERIFY2(lossesOf(behind, chosen).contains(u"1 agreed requests=-1 revisions=-1 +/changed?"),
+                     qPrintable(lossesOf(behind, chosen)));
+            QVERIFY(std::ranges::any_of(behind.losses[chosen], &SurvivorLoss::isBehindDamage));
+        }
     }
 
     void aMemberOfAnotherClusterIsNotCompared()

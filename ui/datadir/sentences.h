@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QCoreApplication>
+#include <QString>
+#include <QStringList>
+
+namespace etcdscope {
+
+/// Makes one paragraph of the sentences that are not empty. Chinese has no blank between them.
+[[nodiscard]] inline QString joinSentences(const QStringList &sentences)
+{
+    QString text;
+    for (const QString &next : sentences) {
+        text = text.isEmpty() || next.isEmpty()
+                   ? text + next
+                   : QCoreApplication::translate("Sentences", "%1 %2", "two sentences").arg(text, next);
+    }
+    return text;
+}
+
+} // namespace etcdscope
