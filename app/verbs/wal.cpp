@@ -141,12 +141,11 @@ private:
         } else if (m_found.rows.empty()) {
             m_console.say(tr("Nothing found in the entries %1 to %2.")
                               .arg(formatNumber(facts.firstIndex), formatNumber(facts.lastIndex)));
-            if (query.kind() != Query::Kind::Empty)
-                m_console.say(tr("A key may also have ended with its lease. Those requests name no keys."));
+            m_console.say(unfoundLeasesText(*m_files->log, m_filter));
             if (facts.firstIndex > 1)
                 m_console.say(tr("Older entries are not in the log."));
             if (query.kind() != Query::Kind::Empty)
-                m_console.say(tr("The query means: %1.").arg(queryMeaning(query)));
+                m_console.say(tr("The query means: %1.").arg(requestQueryMeaning(query)));
             for (const QString &advice : adviceSentences(query))
                 m_console.say(advice);
         } else if (!m_isJson) {

@@ -193,7 +193,8 @@ QByteArray walTableLine(const WalRow &row)
                                                     : u"-"_s;
     return walColumns({QString::number(row.entry.index), QString::number(row.entry.term), revision,
                        walStatusText(row), row.request.user.isEmpty() ? u"-"_s : printable(row.request.user),
-                       requestKindText(row.request), QString::number(row.request.size),
+                       requestKindText(row.request),
+                       row.request.size ? QString::number(*row.request.size) : u"-"_s,
                        requestSubjectText(row.request).joined()});
 }
 
@@ -205,7 +206,8 @@ QByteArray walJsonLine(const WalRow &row)
     json.bytes("user", row.request.user);
     json.bytes("request", row.request.name);
     json.body(row.request);
-    json.number("size", row.request.size);
+    if (row.request.size)
+        json.number("size", *row.request.size);
     json.bytes("status", std::array{"applied", "agreed", "unknown", "overwritten"}[size_t(row.status)]);
     json.flag("afterFault", row.entry.isAfterFault);
     if (row.status != RequestStatus::Overwritten) {

@@ -183,6 +183,11 @@ const char *nameOfV2Method(QByteArrayView method)
 }
 
 /// The v2 store has the cluster below /0, the keys below /1, and users with their passwords below /2.
+bool isV2Key(const QByteArray &path)
+{
+    return path.startsWith("/1/") && !path.contains("/../");
+}
+
 bool readV2Request(QByteArrayView bytes, LoggedRequest &request)
 {
     const LoggedMessage message(bytes);
@@ -201,7 +206,7 @@ bool readV2Request(QByteArrayView bytes, LoggedRequest &request)
     } else {
         nameRequest(request, LoggedRequest::Kind::V2, name);
         request.subject = path;
-        if (path.startsWith("/1/") && !path.contains("/../"))
+        if (isV2Key(path))
             request.detail = message.bytes(4);
     }
     return message.isValid();
@@ -358,6 +363,15 @@ bool readNormalEntry(QByteArrayView data, LoggedRequest &request)
     return true;
 }
 
+/// etcd 3.4 logs passwords in clear. Its entries cannot be told from those of later releases by their kind.
+bool mayHavePassword(const LoggedRequest &request)
+{
+    using enum LoggedRequest::Kind;
+    return request.kind == Unknown || request.kind == SignIn || request.name == "user-add" ||
+           request.name == "user-passwd" ||
+           (request.kind == V2 && !request.subject.isEmpty() && !isV2Key(request.subject));
+}
+
 void collectKeySteps(const LoggedRequest::Step &step, std::vector<const LoggedRequest::Step *> &steps)
 {
     if (step.kind != LoggedRequest::Kind::Txn)
@@ -385,7 +399,8 @@ LoggedRequest decodeRequest(QByteArrayView data, bool isConfChange)
         request = {};
         nameRequest(request, LoggedRequest::Kind::Unknown, "unknown");
     }
-    request.size = data.size();
+    if (!mayHavePassword(request))
+        request.size = data.size();
     return request;
 }
 

@@ -4,6 +4,7 @@
 #include <QByteArray>
 #include <QByteArrayView>
 
+#include <optional>
 #include <vector>
 
 namespace etcdscope {
@@ -70,7 +71,8 @@ struct LoggedRequest
     QByteArray name = {};
     QByteArray user = {}; ///< empty = authentication was off, or etcd itself asked
     qint64 authRevision = 0;
-    qint64 size = 0; ///< bytes of the entry
+    /// Bytes of the entry. Empty if it may have a password, whose length they would tell.
+    std::optional<qint64> size = {};
 
     Step step = {};          ///< for Range, Put, Delete and Txn
     qint64 lease = 0;        ///< its id

@@ -58,8 +58,7 @@ struct RaftLogFault
     /// with "max entry size limit exceeded".
     bool passesFileEnd = false;
 
-    // Damaged bytes may be those of a password, so only their outline can be shown.
-    QByteArray head = {};         ///< the record's length, type and checksum, as far as they have etcd's form
+    // Damaged bytes may be those of a password, and a record's head has its length. Neither is kept.
     std::vector<Span> zeros = {}; ///< the first stretches of the damaged bytes that are wiped sectors
 };
 

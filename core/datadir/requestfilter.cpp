@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <set>
+#include <unordered_map>
 #include <utility>
 
 namespace etcdscope {
@@ -69,6 +70,31 @@ public:
             if (step->kind == LoggedRequest::Kind::Put)
                 learnName(step->key);
         }
+    }
+
+    /// Takes note of the leases that matching names are put with. Call it for requests of other groups too.
+    void learnLeases(const LoggedRequest &request)
+    {
+        using enum LoggedRequest::Kind;
+        if (m_filter.query.kind() == Query::Kind::Empty)
+            return;
+        if (const auto known = m_leases.find(request.lease); known != m_leases.end()) {
+            if (request.kind == RevokeLease)
+                known->second = true;
+            else if (known->second) // a client may choose the id of a lease that has ended
+                m_leases.erase(known);
+        }
+        for (const LoggedRequest::Step *step : request.keySteps()) {
+            if (step->lease != 0 && !m_leases.contains(step->lease) &&
+                m_matcher.peek({.key = step->key, .lease = step->lease, .isValueLost = true}) ==
+                    QueryVerdict::Yes)
+                m_leases.emplace(step->lease, false);
+        }
+    }
+
+    [[nodiscard]] bool endsMatchingKey(const LoggedRequest &request) const
+    {
+        return request.kind == LoggedRequest::Kind::RevokeLease && m_leases.contains(request.lease);
     }
 
     QueryVerdict judge(const LoggedRequest &request)
@@ -178,6 +204,7 @@ private:
     const bool m_usesLease;
     std::set<QByteArray> m_names; // that match without a value
     qsizetype m_nameBytes = 0;
+    std::unordered_map<qint64, bool> m_leases; // of matching names; true = it was revoked
 };
 
 } // namespace
@@ -190,12 +217,17 @@ std::optional<FilteredRequests> filterRequests(const RaftLog &log, const Request
     RaftLog::Reader reader(log);
     const bool takesAll = filter.takesAll();
     const bool hasDeletes = filter.group == RequestGroup::All || filter.group == RequestGroup::Deletes;
+    const bool hasRevocations = hasDeletes || filter.group == RequestGroup::Leases;
     const auto judge = [&](qsizetype row) -> std::optional<QueryVerdict> {
         const std::optional<QByteArrayView> data = reader.dataOf(row);
         const LoggedRequest request = data ? decodeRequest(*data, log.at(row).isConfChange) : LoggedRequest();
         found.unreadable += int(request.kind == LoggedRequest::Kind::Unknown);
         if (hasDeletes)
             matcher.learnNames(request);
+        if (hasRevocations && !log.at(row).isOverwritten)
+            matcher.learnLeases(request);
+        if (matcher.endsMatchingKey(request))
+            return QueryVerdict::Yes;
         if (request.kind == LoggedRequest::Kind::Unknown || !isInRequestGroup(request, filter.group))
             return std::nullopt;
         return matcher.judge(request);
@@ -212,6 +244,19 @@ std::optional<FilteredRequests> filterRequests(const RaftLog &log, const Request
     if (progress->isCancelled)
         return std::nullopt;
     return found;
+}
+
+std::optional<qsizetype> firstMatchingName(const QByteArrayList &names, const RequestFilter &filter,
+                                           const std::shared_ptr<std::atomic<bool>> &isCancelled)
+{
+    if (filter.query.kind() == Query::Kind::Empty)
+        return std::nullopt;
+    QueryMatcher matcher(filter.query, filter.rules, isCancelled);
+    for (qsizetype i = 0; i < names.size() && !*isCancelled; ++i) {
+        if (matcher.peek({.key = names[i], .isValueLost = true}) == QueryVerdict::Yes)
+            return i;
+    }
+    return std::nullopt;
 }
 
 } // namespace etcdscope

@@ -5,6 +5,7 @@
 #include "core/query/query.h"
 #include "core/query/querytally.h"
 
+#include <QByteArrayList>
 #include <QtGlobal>
 
 #include <atomic>
@@ -29,6 +30,8 @@ enum class RequestGroup {
 /// - A request matches if one of its keys does, with the value if it puts one.
 /// - The delete of a range also matches for a key inside it: one that the query spells out, or a matching
 ///   name that was put earlier in the log.
+/// - The revocation of a lease matches if a matching name was put with that lease earlier in the log. It then
+///   counts as a delete too.
 /// - Plain text is also searched in the user, and in the name or id of what else the request is about.
 struct RequestFilter
 {
@@ -61,5 +64,10 @@ struct RequestFilterProgress
 [[nodiscard]] std::optional<FilteredRequests>
 filterRequests(const RaftLog &log, const RequestFilter &filter,
                const std::shared_ptr<RequestFilterProgress> &progress);
+
+/// The place of the first of `names` that the query matches without a value. Blocks.
+[[nodiscard]] std::optional<qsizetype>
+firstMatchingName(const QByteArrayList &names, const RequestFilter &filter,
+                  const std::shared_ptr<std::atomic<bool>> &isCancelled);
 
 } // namespace etcdscope

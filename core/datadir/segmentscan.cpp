@@ -6,8 +6,6 @@
 #include "core/snapshot/rawfile.h"
 #include "core/snapshot/snapshotcontents.h"
 
-#include <QtEndian>
-
 #include <algorithm>
 #include <cstring>
 
@@ -261,23 +259,10 @@ private:
         return std::nullopt;
     }
 
-    /// Other bytes than a frame and a head of etcd's form may be data, and so may be a password.
-    QByteArray headOf(const LogRecord &record)
-    {
-        const bool hasHead = record.status == LogRecord::Status::Ok;
-        const auto bytes =
-            m_probe.bytes(m_offset, hasHead ? record.dataOffset - m_offset : LogRecord::frameBytes);
-        if (!bytes)
-            return {};
-        const auto frame = qFromLittleEndian<quint64>(bytes->data());
-        const bool isFrame = (frame >> 24 & 0xffffffff) == 0 && ((frame >> 56 & 7) + frame) % 8 == 0;
-        return hasHead || isFrame ? bytes->toByteArray() : QByteArray();
-    }
-
     RaftLogFault faultOf(const LogRecord &record, Problem problem, const std::optional<Resumption> &next)
     {
         using enum RaftLogFault::Kind;
-        RaftLogFault fault{.offset = m_offset, .head = headOf(record)};
+        RaftLogFault fault{.offset = m_offset};
         fault.bytes = std::max<qint64>(std::max(writtenEnd(), next ? next->offset : 0) - m_offset, 0);
         fault.damagedBytes = next ? next->offset - m_offset : fault.bytes;
         fault.zeros = zeroSectors(m_offset, m_offset + fault.damagedBytes, 16);

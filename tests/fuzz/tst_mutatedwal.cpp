@@ -36,8 +36,7 @@ class TestMutatedWal : public QObject
                 QVERIFY(entry.isOverwritten || std::exchange(previous, entry.index) < entry.index);
             }
             for (const RaftLogFault &fault : log->facts().faults)
-                QVERIFY(fault.row <= log->size() && fault.damagedBytes <= fault.bytes &&
-                        fault.head.size() <= 32);
+                QVERIFY(fault.row <= log->size() && fault.damagedBytes <= fault.bytes);
         }();
         for (const QString &path : std::as_const(paths))
             QFile::remove(path); // some file systems wait for the disk when a file is overwritten

@@ -89,6 +89,7 @@ MemberFilesPage::MemberFilesPage(Session &session, ActionRegistry &registry, con
         m_list->focusFilter();
     });
     connect(m_cards, &MemberCards::revisionRequested, this, &MemberFilesPage::showRevision);
+    connect(m_list, &RequestList::filtered, m_pane, &RequestPane::setFilter);
     connect(m_list, &RequestList::chosen, m_pane,
             [this](int position) { m_pane->showPosition(m_list->rows(), position); });
     connect(m_list, &RequestList::messageRequested, this, &MemberFilesPage::messageRequested);

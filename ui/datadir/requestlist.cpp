@@ -9,6 +9,7 @@
 #include "ui/datadir/requesttable.h"
 #include "ui/query/queryfield.h"
 #include "ui/query/queryline.h"
+#include "ui/query/querysentences.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
@@ -231,14 +232,16 @@ void RequestList::search(const RequestFilter &filter)
             auto rows = std::make_shared<RequestRows>(*files, std::exchange(found->rows, {}));
             return {std::move(rows), std::move(*found), matches};
         },
-        [this, query = filter.query, takesAll](const Searched &searched) {
+        [this, filter, takesAll](const Searched &searched) {
             m_clock.stop();
             m_bar->hide();
             m_stop->hide();
-            if (searched.rows)
-                showRows(searched.rows);
-            if (searched.rows && !takesAll)
-                showFound(query, searched.found, searched.matches);
+            if (!searched.rows)
+                return;
+            emit filtered(takesAll ? RequestFilter() : filter);
+            showRows(searched.rows);
+            if (!takesAll)
+                showFound(filter, searched.found, searched.matches);
         });
 }
 
@@ -268,12 +271,15 @@ void RequestList::stop()
                        "field to search again.")});
 }
 
-void RequestList::showFound(const Query &query, const FilteredRequests &found, qint64 matches)
+void RequestList::showFound(const RequestFilter &filter, const FilteredRequests &found, qint64 matches)
 {
+    const Query &query = filter.query;
     QStringList warnings{
         skippedRequestsText({.unreadable = found.unreadable})}; // the line tells of the tally
     if (!m_files->log->facts().faults.empty())
         warnings += tr("What is damaged or missing could not be searched.");
+    if (matches == 0)
+        warnings += unfoundLeasesText(*m_files->log, filter);
     m_line->setFacts({.query = query,
                       .tally = found.tally,
                       .count = tr("%Ln request(s)", nullptr, int(matches)),
@@ -281,7 +287,8 @@ void RequestList::showFound(const Query &query, const FilteredRequests &found, q
                                    .arg(formatNumber(m_files->log->facts().firstIndex),
                                         formatNumber(m_files->log->facts().lastIndex)),
                       .asText = query.couldBeText() ? tr("Search as text") : QString(),
-                      .warning = warnings.join(u' ').trimmed()});
+                      .warning = warnings.join(u' ').trimmed(),
+                      .meaning = requestQueryMeaning(query)});
     if (found.tally.seen.sampled() > 0)
         m_field->setCatalog(found.tally.seen);
 }

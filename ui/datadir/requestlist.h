@@ -51,6 +51,8 @@ public:
     [[nodiscard]] const RequestRows &rows() const;
 
 signals:
+    /// rows() are about to be those of this filter.
+    void filtered(const etcdscope::RequestFilter &filter);
     /// Another position of rows() is the current one; -1 = none.
     void chosen(int position);
     void messageRequested(const QString &text);
@@ -67,7 +69,7 @@ private:
     void stop();
     void showProgress();
     void showRows(const std::shared_ptr<const RequestRows> &rows);
-    void showFound(const Query &query, const FilteredRequests &found, qint64 matches);
+    void showFound(const RequestFilter &filter, const FilteredRequests &found, qint64 matches);
     void choose(int position);
     void copy();
 

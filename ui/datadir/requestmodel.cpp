@@ -80,6 +80,10 @@ void RequestModel::readWanted()
         },
         [this](const QHash<qsizetype, Line> &lines) {
             m_lines.insert(lines);
+            for (const Line &line : lines) {
+                if (line.user.size() > m_longestUser.size())
+                    m_longestUser = line.user;
+            }
             if (!lines.isEmpty())
                 showAgain();
             m_gathering->start();
@@ -136,8 +140,11 @@ ListCell RequestModel::cell(int position, int column) const
     case Key:
         return {.text = line->subject.key, .second = line->subject.note, .isFixed = true};
     default:
-        return {.text = formatSize(line->size), .toolTip = formatExactSize(line->size), .tone = Tone::Muted};
+        break;
     }
+    if (const std::optional<qint64> size = line->size)
+        return {.text = formatSize(*size), .toolTip = formatExactSize(*size), .tone = Tone::Muted};
+    return {.toolTip = tr("The size is not shown, because it could tell the length of a password.")};
 }
 
 qint64 RequestModel::linkedRevision(int position) const
@@ -166,7 +173,7 @@ Call<QString> RequestModel::textOf(std::vector<int> positions)
                                         line.user,
                                         line.request,
                                         line.subject.joined(),
-                                        QString::number(line.size)};
+                                        line.size ? QString::number(*line.size) : QString()};
                 } else if (const RequestRows::Mark *const mark = rows->markAt(position)) {
                     const ListCell shown = RequestPaneText::markCell(*files, *mark);
                     cells = QStringList{shown.text, shown.second};

@@ -42,6 +42,8 @@ public:
     [[nodiscard]] ListCell cell(int position, int column) const;
     /// The revision that this request made, if the tab can show it; else 0.
     [[nodiscard]] qint64 linkedRevision(int position) const;
+    /// Of the rows that were read so far.
+    [[nodiscard]] const QString &longestUser() const { return m_longestUser; }
     /// One line for each of these positions, with tabs between the columns and numbers without separators.
     [[nodiscard]] Call<QString> textOf(std::vector<int> positions);
 
@@ -58,7 +60,7 @@ private:
         QString user = {};
         QString request = {};
         RequestSubjectText subject = {};
-        qint64 size = 0;
+        std::optional<qint64> size = {};
     };
 
     [[nodiscard]] static Line lineOf(const MemberFiles &files, qsizetype row,
@@ -73,6 +75,7 @@ private:
     std::shared_ptr<const RequestOutcomes> m_outcomes;
     QHash<qsizetype, Line> m_lines;      // by row
     mutable std::optional<int> m_wanted; // the position that was missed last
+    QString m_longestUser;
     QTimer *m_gathering;
     Call<void> m_reading;
 };

@@ -25,15 +25,37 @@
 
 #include <QAction>
 #include <QButtonGroup>
+#include <QByteArrayList>
 #include <QHeaderView>
 #include <QScrollArea>
 #include <QToolButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <numeric>
 #include <utility>
+#include <vector>
 
 namespace etcdscope {
+
+namespace {
+
+/// The key that was searched for, else the first. One that the request may have changed goes before others.
+int placeOfWantedKey(const RowKeys &found, const RequestFilter &filter,
+                     const std::shared_ptr<std::atomic<bool>> &isCancelled)
+{
+    std::vector<size_t> places(found.keys.size());
+    std::iota(places.begin(), places.end(), size_t(0));
+    std::stable_partition(places.begin(), places.end(),
+                          [&found](size_t place) { return found.keys[place].touch.isPossible(); });
+    QByteArrayList names;
+    for (const size_t place : places)
+        names += found.keys[place].touch.key;
+    return places.empty() ? 0
+                          : int(places[size_t(firstMatchingName(names, filter, isCancelled).value_or(0))]);
+}
+
+} // namespace
 
 RequestPane::RequestPane(std::shared_ptr<const MemberFiles> files, Preferences &preferences,
                          ActionRegistry &registry, QWidget *parent)
@@ -189,6 +211,17 @@ void RequestPane::setOutcomes(std::shared_ptr<const RequestOutcomes> outcomes)
         readRequest();
 }
 
+void RequestPane::setFilter(const RequestFilter &filter)
+{
+    m_filter = filter;
+    // The request may stay selected through the search.
+    if (m_row && filter.query.kind() != Query::Kind::Empty &&
+        (m_keys->rowCount() > 1 || m_readingKeys.isActive())) {
+        clear();
+        readRequest();
+    }
+}
+
 void RequestPane::setAlone(bool isAlone)
 {
     m_back->setVisible(isAlone);
@@ -238,7 +271,7 @@ void RequestPane::showPosition(const RequestRows &rows, int position)
     if (!mark)
         showMessage(tr("No request selected"));
     else if (mark->head)
-        showMessage(cell.text, RequestPaneText::markDetails(*m_files, *mark));
+        showMessage({}, RequestPaneText::markDetails(*m_files, *mark));
     else
         showMessage(cell.second, RequestPaneText::markDetails(*m_files, *mark), tr("What to Do"));
 }
@@ -290,8 +323,10 @@ void RequestPane::showRequest(const LoggedRequest &request)
     m_banner->setVisible(hasKeys);
     m_bar->setVisible(hasKeys);
     setKey(listsKeys ? std::nullopt : std::optional(request.step.key));
-    if (!hasKeys)
-        return showMessage(requestKindText(request), requestSubjectText(request).joined());
+    if (!hasKeys) {
+        const QString subject = requestSubjectText(request).joined();
+        return showMessage({}, subject.isEmpty() ? tr("No details") : subject);
+    }
 
     m_banner->setContent({.glyph = Glyph::Hourglass, .title = tr("Reading the log and the database…")});
     if (request.kind == Kind::Put && !request.step.keepsValue && m_side->checkedId() == 0)
@@ -302,16 +337,19 @@ void RequestPane::showRequest(const LoggedRequest &request)
         return;
     m_readingKeys = onWorker(
         this,
-        [files = m_files, outcomes = m_outcomes, row = *m_row, isCancelled = m_isCancelled] {
+        [files = m_files, outcomes = m_outcomes, row = *m_row, filter = m_filter,
+         isCancelled = m_isCancelled] {
             const LongWork reading;
-            return keysOfRow(*files, *outcomes, row, *isCancelled);
+            RowKeys found = keysOfRow(*files, *outcomes, row, *isCancelled).value_or(RowKeys());
+            const int current = placeOfWantedKey(found, filter, isCancelled);
+            return std::pair(std::move(found), current);
         },
-        [this, listsKeys](std::optional<RowKeys> found) {
-            showKeys(std::move(found).value_or(RowKeys()), listsKeys);
+        [this, listsKeys](std::pair<RowKeys, int> found) {
+            showKeys(std::move(found.first), found.second, listsKeys);
         });
 }
 
-void RequestPane::showKeys(RowKeys found, bool listsKeys)
+void RequestPane::showKeys(RowKeys found, int current, bool listsKeys)
 {
     constexpr int maxVisibleRows = 6;
     QStringList lacks;
@@ -327,8 +365,6 @@ void RequestPane::showKeys(RowKeys found, bool listsKeys)
     m_lack->setText(lacks.join(u' '));
 
     const auto isPut = [](const RowKeys::Key &key) { return !key.touch.isDelete; };
-    const auto isPossible = [](const RowKeys::Key &key) { return key.touch.isPossible(); };
-    const auto first = size_t(std::ranges::find_if(found.keys, isPossible) - found.keys.begin());
     m_tools->setVisible(std::ranges::any_of(found.keys, isPut));
     m_keys->setKeys(*m_row, std::move(found.keys));
     const int count = m_keys->rowCount();
@@ -341,7 +377,7 @@ void RequestPane::showKeys(RowKeys found, bool listsKeys)
         ActionRegistry::setUnavailableIf(action, {{!showsTable, tr("There is no list of keys.")}});
     m_bar->setKeys(m_keys->recovered(showsTable));
     if (count > 0)
-        return m_table->setCurrentIndex(m_keys->index(int(first) % count, 0));
+        return m_table->setCurrentIndex(m_keys->index(current, 0));
     m_banner->hide();
     showMessage(tr("No keys"), tr("These files know no key that this request writes or deletes."));
 }
@@ -354,7 +390,12 @@ void RequestPane::showCurrentKey()
     const RowKeys::Key &key = m_keys->keys()[size_t(current)];
     const FoundValue found = m_keys->valueAt(current);
     setKey(key.touch.key);
-    m_banner->setContent(RequestPaneText::banner(key, found));
+    StatusPanel::Content banner = RequestPaneText::banner(key, found);
+    const bool isOfBranch =
+        key.touch.fate == KeyTouch::Fate::BranchUnknown || key.touch.fate == KeyTouch::Fate::OtherBranch;
+    if (!found.isFormer && !key.touch.keepsValue && !isOfBranch && !m_doubt->isHidden())
+        banner.note.clear(); // the line above says why
+    m_banner->setContent(banner);
     if (found.value)
         return showValue(key.touch.key, *found.value);
     showMessage(found.isUnread ? tr("Reading the log and the database…") : tr("No value"));

@@ -3,6 +3,7 @@
 
 #include "core/base/call.h"
 #include "core/datadir/keytrail.h"
+#include "core/datadir/requestfilter.h"
 #include "ui/datadir/requestrows.h"
 
 #include <QWidget>
@@ -49,6 +50,8 @@ public:
 
     /// Until then, the pane says of no request what became of it.
     void setOutcomes(std::shared_ptr<const RequestOutcomes> outcomes);
+    /// Of the keys of a request, the first that the filter finds is selected.
+    void setFilter(const RequestFilter &filter);
     /// Shows what stands at this position; -1 = nothing.
     void showPosition(const RequestRows &rows, int position);
     /// Whether it stands in the place of the list, and needs a button that leads back.
@@ -69,7 +72,7 @@ private:
     void showMessage(const QString &title, const QString &explanation = {}, const QString &button = {});
     void readRequest();
     void showRequest(const LoggedRequest &request);
-    void showKeys(RowKeys found, bool listsKeys);
+    void showKeys(RowKeys found, int current, bool listsKeys);
     void showCurrentKey();
     void readFormer(int key);
     void showValue(const QByteArray &key, const QByteArray &value);
@@ -78,6 +81,7 @@ private:
     const std::shared_ptr<const MemberFiles> m_files;
     Preferences &m_preferences;
     std::shared_ptr<const RequestOutcomes> m_outcomes;
+    RequestFilter m_filter;
     TouchedKeys *m_keys;
     QToolButton *m_back;
     CutLabel *m_title;

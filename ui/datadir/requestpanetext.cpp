@@ -121,8 +121,6 @@ QString RequestPaneText::markDetails(const MemberFiles &files, const RequestRows
 
     const RaftLogFault &fault = files.log->facts().faults[mark.fault];
     QStringList lines{MemberFaultText::of({.log = fault}, files).detail};
-    if (!fault.head.isEmpty())
-        lines += tr("The record begins with the bytes %1.").arg(QLatin1String(fault.head.toHex(' ')));
     for (size_t i = 0; i < std::min<size_t>(fault.zeros.size(), 5); ++i)
         lines += tr("There are %1 of zeros at offset %2.")
                      .arg(formatSize(fault.zeros[i].bytes), formatNumber(fault.zeros[i].offset));

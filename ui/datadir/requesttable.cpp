@@ -11,6 +11,7 @@
 #include <QStyledItemDelegate>
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
@@ -90,6 +91,7 @@ RequestTable::RequestTable(RequestModel &model, QWidget *parent)
             bar->setValue(end);
     });
     connect(&model, &QAbstractItemModel::modelReset, this, &RequestTable::spanMarks);
+    connect(&model, &QAbstractItemModel::dataChanged, this, &RequestTable::arrangeColumns);
     connect(this, &QAbstractItemView::doubleClicked, this, &RequestTable::opened);
 }
 
@@ -108,8 +110,13 @@ void RequestTable::setShowsUsers(bool showsUsers)
 
 void RequestTable::arrangeColumns()
 {
-    const int digits = width() / fontMetrics().horizontalAdvance(u'0') - (m_showsUsers ? 11 : 0);
+    const int digit = fontMetrics().horizontalAdvance(u'0');
+    const int wanted = fontMetrics().horizontalAdvance(m_model.longestUser()) + 2 * digit;
+    const int userWidth = std::max(std::min(wanted, width() / 4), 11 * digit);
     setColumnHidden(RequestModel::User, !m_showsUsers);
+    if (m_showsUsers && std::exchange(m_userWidth, userWidth) != userWidth)
+        setColumnWidth(RequestModel::User, userWidth);
+    const int digits = (width() - (m_showsUsers ? userWidth : 0)) / digit;
     setColumnHidden(RequestModel::Term, digits < 76);
     setColumnHidden(RequestModel::Size, digits < 66);
 }

@@ -40,6 +40,7 @@ private:
     void arrangeColumns();
 
     RequestModel &m_model;
+    int m_userWidth = 0; // that the names were given last
     bool m_showsUsers = false;
     bool m_isAtEnd = true;
 };

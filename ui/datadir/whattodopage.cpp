@@ -9,16 +9,19 @@
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/itempage.h"
 
+#include <QHBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
+#include <QStringList>
 #include <QVBoxLayout>
 
 namespace etcdscope {
 
 namespace {
 
-void addFaultWithSteps(QVBoxLayout &column, const MemberFaultText &fault)
+/// Leaves out the steps that are in `said`, and adds the others to it.
+void addFaultWithSteps(QVBoxLayout &column, const MemberFaultText &fault, QStringList &said)
 {
     QWidget *const parent = column.parentWidget();
     auto *const panel = new StatusPanel(QStringLiteral("memberFault"), StatusPanel::Form::Banner, parent);
@@ -30,11 +33,23 @@ void addFaultWithSteps(QVBoxLayout &column, const MemberFaultText &fault)
                        .note = fault.detail});
     column.addWidget(panel);
     for (const QString &step : fault.steps) {
+        if (said.contains(step))
+            continue;
+        said += step;
+        const qsizetype number = fault.numbered.indexOf(step) + 1;
+        QLabel *const sign = plainLabel(number > 0 ? QStringLiteral("%1.").arg(number) : QString(), parent);
+        sign->setObjectName(QStringLiteral("memberFaultNumber"));
+        sign->setFixedWidth(24);
         QLabel *const label = makeSentences(QStringLiteral("memberFaultStep"), parent);
         label->setText(step);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
-        label->setContentsMargins(40, 8, 16, 0);
-        column.addWidget(label);
+        label->setAlignment(Qt::AlignLeading | Qt::AlignTop);
+        sign->setAlignment(label->alignment());
+        auto *const row = new QHBoxLayout;
+        row->setContentsMargins(16, 8, 16, 0);
+        row->addWidget(sign);
+        row->addWidget(label, 1);
+        column.addLayout(row);
     }
     column.addSpacing(16);
 }
@@ -51,10 +66,11 @@ QWidget *newWhatToDo(const MemberFiles &files, const QList<QAction *> &actions, 
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     const std::vector<MemberFaultText> faults = MemberFilesText::faults(files);
+    QStringList said;
     if (faults.empty())
-        addFaultWithSteps(*column, MemberFilesText::verdict(files));
+        addFaultWithSteps(*column, MemberFilesText::verdict(files), said);
     for (const MemberFaultText &fault : faults)
-        addFaultWithSteps(*column, fault);
+        addFaultWithSteps(*column, fault, said);
     column->addStretch(1);
 
     QScrollArea *const area = inScrollArea(content, page);

@@ -104,20 +104,19 @@ private:
 
     void addReplacement()
     {
-        if (m_files.isOnlyVoter()) {
-            m_text.steps +=
-                tr("This is the only voter. Restore it from a backup, or from a snapshot that you "
-                   "save from these files.");
-        } else {
-            m_text.steps += tr("While the other members have a quorum, remove this member, move its data "
-                               "directory away, and add the member again. It gets all data from the leader.");
+        const bool isAlone = m_files.isOnlyVoter();
+        m_text.numbered = QStringList{
+            tr("Keep a copy of the data directory before you start etcd on it again. etcd changes "
+               "the files even when it fails."),
+            isAlone ? tr("This is the only voter. Restore it from a backup, or from a snapshot that you "
+                         "save from these files.")
+                    : tr("While the other members have a quorum, remove this member, move its data "
+                         "directory away, and add the member again. It gets all data from the leader.")};
+        m_text.steps += m_text.numbered;
+        if (!isAlone)
             m_text.steps +=
                 tr("Without a quorum, restore the cluster from the newest data: another member, a "
                    "backup, or a snapshot that you save from these files.");
-        }
-        m_text.steps +=
-            tr("Keep a copy of the data directory before you start etcd on it again. etcd changes "
-               "the files even when it fails.");
     }
 
     void sayLog(const RaftLogFault &fault)
@@ -224,7 +223,9 @@ private:
                 ? tr("The database of %1 may be damaged, but that does not stop etcd.")
                 : tr("%1 may not start because its database is damaged."));
         const std::optional<DatabaseLoss> &loss = m_files.facts().loss;
-        m_text.detail = loss && !m_files.databaseName.isEmpty()
+        m_text.detail = m_files.facts().choice.ignoresDatabase
+                            ? tr("This tab leaves it out, and shows the keys that the log gives.")
+                        : loss && !m_files.databaseName.isEmpty()
                             ? LossText::details(*loss).join(u' ')
                             : tr("The file snap/db is no database of etcd.");
         addReplacement();

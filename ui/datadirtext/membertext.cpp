@@ -106,7 +106,9 @@ MemberFilesText::Card MemberFilesText::databaseCard(const MemberFiles &files)
     if (files.databaseName.isEmpty()) {
         const bool isThere = fault && fault->kind != MemberFault::Kind::NoDatabase;
         return {.mark = CardMark::Critical,
-                .title = isThere ? tr("The database cannot be read") : tr("There is no database"),
+                .title = files.facts().choice.ignoresDatabase ? tr("The database is damaged")
+                         : isThere                            ? tr("The database cannot be read")
+                                                              : tr("There is no database"),
                 .line = fault ? fault->words : QString(),
                 .note = u"snap/db"_s};
     }
@@ -158,8 +160,11 @@ MemberFilesText::Card MemberFilesText::logCard(const MemberFiles &files)
                          ? tr("The last record is torn")
                          : tr("The log breaks at entry %1").arg(formatNumber(found.lastIndex + 1));
         card.line = tr("All entries before it can be read");
-        last = found.damagedBytes > 0 ? tr("%1 damaged", "a size").arg(formatSize(found.damagedBytes))
-                                      : QString();
+        constexpr qint64 leastShown = 1'024; // the size of one short record may tell that of a password
+        last = found.damagedBytes >= leastShown
+                   ? tr("%1 damaged", "a size").arg(formatSize(found.damagedBytes))
+               : found.damagedBytes > 0 ? tr("under %1 damaged", "a size").arg(formatSize(leastShown))
+                                        : QString();
     } else if (fault && fault->kind == MemberFault::Kind::ArchiveDamaged) {
         card.title = tr("The log may be incomplete");
         last.clear();
@@ -183,15 +188,28 @@ MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
     card.note = !hasDatabase   ? tr("From the log alone")
                 : entries == 0 ? tr("The database")
                                : tr("The database and %n newer entry(s)", nullptr, entries);
-    if (const std::optional<DatabaseLoss> &loss = files.facts().loss; loss && hasDatabase) {
-        card.mark = CardMark::Warning;
-        card.note = dottedParts(
-            {card.note, loss->uncertainKeys > 0 ? tr("with uncertain keys") : tr("keys may be missing")});
-        if (loss->isEndLost) {
-            card.line = keysText(agreed.keys);
-            card.revision = 0;
-        }
+    const std::optional<DatabaseLoss> &loss = files.facts().loss;
+    if (!loss || !hasDatabase)
+        return card;
+    // The two kinds of keys are counted only for the requests that the tab has applied.
+    const LogReplay::Reach shown = files.replay->reachOf(files.facts().choice.apply);
+    QString keys = keysText(agreed.keys);
+    if (loss->uncertainKeys > 0 || shown.requests > agreed.requests) {
+        keys = tr("%Ln certain key(s)", nullptr, int(loss->certainKeys));
+        card.revision = shown.revision;
+        const int left = int(agreed.requests - shown.requests);
+        card.note = dottedParts({loss->uncertainKeys > 0
+                                     ? tr("Also %Ln uncertain key(s)", nullptr, int(loss->uncertainKeys))
+                                     : tr("keys may be missing"),
+                                 left > 0 ? tr("%Ln newer entry(s) not counted", nullptr, left) : QString()});
+    } else {
+        card.note = dottedParts({card.note, tr("keys may be missing")});
     }
+    card.mark = CardMark::Warning;
+    if (loss->isEndLost)
+        card.revision = 0;
+    card.line =
+        loss->isEndLost ? keys : tr("%1 at r %2", "keys, a revision").arg(keys, formatNumber(card.revision));
     return card;
 }
 

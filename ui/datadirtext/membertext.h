@@ -23,7 +23,9 @@ struct MemberFaultText
     QString headline = {};  ///< "etcd-3 does not start because its write-ahead log is damaged."
     QString etcdWords = {}; ///< "etcd stops with “crc mismatch”."; empty = it starts, or that is not known
     QString detail = {};    ///< where the fault is
-    QStringList steps = {}; ///< what to do, the safe way first
+    QStringList steps = {}; ///< what to do: the most urgent first, and the safe way before others
+    QStringList numbered =
+        {}; ///< those of `steps` that follow each other; the rest are remarks or other ways
 };
 
 /// What the window, the verbs and the report say about a data directory. All texts are plain.
@@ -64,7 +66,8 @@ public:
 
     [[nodiscard]] static Card databaseCard(const MemberFiles &files);
     [[nodiscard]] static Card logCard(const MemberFiles &files);
-    /// The database with the agreed requests.
+    /// The database with the agreed requests. If it has uncertain keys: what the tab has, each kind by
+    /// itself.
     [[nodiscard]] static Card savedCard(const MemberFiles &files);
 };
 

@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/datadir/loggedrequest.h"
+#include "core/datadir/raftlog.h"
 #include "core/datadir/requestfilter.h"
 #include "core/store/keyrange.h"
 #include "ui/widgets/format.h"
@@ -101,18 +102,24 @@ RequestSubjectText loggedRangeText(const QByteArray &key, const QByteArray &end)
     return {loggedNameText(key), RequestText::tr("up to %1").arg(loggedNameText(end))};
 }
 
-/// The first key that it may change stands for a transaction.
+/// A transaction is about the keys that it may change. Only if it has none, those that it reads count.
 RequestSubjectText loggedKeysText(const LoggedRequest &request)
 {
     std::vector<const LoggedRequest::Step *> steps = request.keySteps();
-    std::stable_partition(steps.begin(), steps.end(),
-                          [](auto *step) { return step->kind != LoggedRequest::Kind::Range; });
+    const auto isRead = [](const LoggedRequest::Step *step) {
+        return step->kind == LoggedRequest::Kind::Range;
+    };
+    const bool onlyReads = std::ranges::all_of(steps, isRead);
+    if (!onlyReads)
+        std::erase_if(steps, isRead);
     std::vector<std::pair<QByteArray, QByteArray>> ranges;
     ranges.reserve(steps.size() + request.step.comparisons.size());
     for (const LoggedRequest::Step *step : steps)
         ranges.emplace_back(step->key, step->rangeEnd);
-    for (const LoggedRequest::Comparison &comparison : request.step.comparisons)
-        ranges.emplace_back(comparison.key, comparison.rangeEnd);
+    for (const LoggedRequest::Comparison &comparison : request.step.comparisons) {
+        if (onlyReads)
+            ranges.emplace_back(comparison.key, comparison.rangeEnd);
+    }
     if (ranges.empty())
         return {};
     RequestSubjectText text = loggedRangeText(ranges.front().first, ranges.front().second);
@@ -206,6 +213,18 @@ QString skippedRequestsText(const FilteredRequests &found)
     if (found.unreadable > 0)
         sentences += RequestText::tr("%Ln request(s) could not be read.", nullptr, int(found.unreadable));
     return sentences.join(u' ');
+}
+
+QString unfoundLeasesText(const RaftLog &log, const RequestFilter &filter)
+{
+    using enum RequestGroup;
+    const bool hasAllPuts =
+        log.facts().firstIndex <= 1 && log.facts().faults.empty() && log.size() >= log.facts().lastIndex;
+    if (hasAllPuts || filter.query.kind() == Query::Kind::Empty ||
+        (filter.group != All && filter.group != Deletes && filter.group != Leases))
+        return {};
+    return RequestText::tr("A key may also have ended with its lease. That is found only if the log has "
+                           "the put of the key.");
 }
 
 } // namespace etcdscope

@@ -5,8 +5,10 @@
 
 namespace etcdscope {
 
+class RaftLog;
 struct FilteredRequests;
 struct LoggedRequest;
+struct RequestFilter;
 enum class RequestGroup;
 
 /// What a request is about, in one line. Neither part has a control character or a value.
@@ -25,5 +27,7 @@ struct RequestSubjectText
 [[nodiscard]] QString requestGroupText(RequestGroup group);
 /// Sentences about the requests that a filter could not judge. Empty if it judged all.
 [[nodiscard]] QString skippedRequestsText(const FilteredRequests &found);
+/// For a search that found nothing: that the end of a lease may have escaped it. Empty if it cannot have.
+[[nodiscard]] QString unfoundLeasesText(const RaftLog &log, const RequestFilter &filter);
 
 } // namespace etcdscope

@@ -141,7 +141,8 @@ QString QueryLine::openingMarkup() const
     if (query.kind() == Query::Kind::Mistaken)
         return isUnfinished(query) ? queryMistakeSentence(query).toHtmlEscaped()
                                    : markupInTone(*this, Tone::Error, queryMistakeSentence(query));
-    const QString meaning = queryMeaning(query).toHtmlEscaped();
+    const QString meaning =
+        (m_facts.meaning.isEmpty() ? queryMeaning(query) : m_facts.meaning).toHtmlEscaped();
     const QString count = QStringLiteral("<b>%1</b>").arg(m_facts.count.toHtmlEscaped());
     QString opening;
     if (!m_facts.count.isEmpty())

@@ -35,6 +35,7 @@ public:
         QString warning = {}; ///< sentences of the caller on what could not be searched, and why
         /// `scope` tells of encrypted values. The line offers to decrypt them, as it does for a tally.
         bool skipsEncrypted = false;
+        QString meaning = {}; ///< for a caller that searches more than keys; empty = queryMeaning()
     };
 
     explicit QueryLine(QWidget *parent = nullptr);

@@ -352,6 +352,21 @@ QString queryMeaning(const Query &query)
     return query.text().pattern.matchCase ? QueryWords::tr("%1, matching case").arg(meaning) : meaning;
 }
 
+QString requestQueryMeaning(const Query &query)
+{
+    if (query.kind() != Query::Kind::Plain)
+        return queryMeaning(query);
+    const KeyPattern &pattern = query.text().pattern;
+    const QString place = query.text().inValues ? QueryWords::tr("a key, value, user or other name")
+                                                : QueryWords::tr("a key, user or other name");
+    const QString meaning = (pattern.kind == KeyPattern::Kind::Substring ? QueryWords::tr("%1 contains %2")
+                             : pattern.kind == KeyPattern::Kind::RegularExpression
+                                 ? QueryWords::tr("%1 matches the expression %2")
+                                 : QueryWords::tr("%1 has the letters %2 in this order"))
+                                .arg(place, inQuotes(pattern.text));
+    return pattern.matchCase ? QueryWords::tr("%1, matching case").arg(meaning) : meaning;
+}
+
 QString querySkippedSentence(const QueryTally &tally)
 {
     QStringList sentences;

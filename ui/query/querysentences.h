@@ -17,6 +17,8 @@ namespace etcdscope {
 [[nodiscard]] QString queryMistakeSentence(const Query &query);
 /// How it was understood, as a clause without a full stop: "kind is “Pod” and last is above 9,000".
 [[nodiscard]] QString queryMeaning(const Query &query);
+/// The same for the requests of a write-ahead log, where plain text also finds users, roles and ids.
+[[nodiscard]] QString requestQueryMeaning(const Query &query);
 /// "25 values are encrypted and were skipped." Also names the values that an order could not compare.
 [[nodiscard]] QString querySkippedSentence(const QueryTally &tally);
 

@@ -233,6 +233,7 @@ private slots:
         QVERIFY(run.select("Damaged. The checksum"));
         QVERIFY(run.part<QLabel>("memberHeadline")->text().contains(u"damaged") && run.shows("crc mismatch"));
         QVERIFY(run.shows("could be those of a password") && !run.shows("be-damaged"));
+        QVERIFY(!run.shows("begins with the bytes") && !run.shows(" B damaged"));
         run.part<QAbstractButton>("emptyButton")->click();
         ETCDSCOPE_SOON(run.part("memberFaultStep") && run.part("datadir.recoverQuorumButton"));
         QCOMPARE(namelessWidgets(run.window()) + misnamedButtons(run.window()), QString());

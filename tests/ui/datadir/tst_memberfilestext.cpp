@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+#include <memory>
+
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
 
@@ -38,6 +40,17 @@ private slots:
         QCOMPARE(MemberFilesText::savedCard(m_files).revision, 2);
     }
 
+    void uncertainKeysAreCountedApart()
+    {
+        SnapshotFacts &facts = std::const_pointer_cast<SnapshotContents>(m_files.contents)->facts;
+        facts.loss = {.certainKeys = 7, .uncertainKeys = 3};
+        const MemberFilesText::Card card = MemberFilesText::savedCard(m_files);
+        facts.loss.reset();
+        QVERIFY2(card.line.startsWith(u"7 certain key") && card.line.endsWith(u" at r 2"),
+                 qPrintable(card.line));
+        QVERIFY2(card.note.startsWith(u"Also 3 uncertain key"), qPrintable(card.note));
+    }
+
     void onlyACertainStopIsCalledOne()
     {
         using enum MemberFault::Kind;
@@ -55,12 +68,14 @@ private slots:
     {
         MemberFiles files = m_files;
         const MemberFault fault{.kind = MemberFault::Kind::DatabaseBehind};
-        QVERIFY(MemberFaultText::of(fault, files).steps.first().startsWith(u"This is the only voter."));
+        const QStringList alone = MemberFaultText::of(fault, files).steps;
+        QVERIFY(alone.first().startsWith(u"Keep a copy") &&
+                alone.last().startsWith(u"This is the only voter."));
         files.members.push_back(files.members.front());
         ++files.members.back().id;
-        QVERIFY(MemberFaultText::of(fault, files)
-                    .steps.first()
-                    .startsWith(u"While the other members have a quorum"));
+        const MemberFaultText text = MemberFaultText::of(fault, files);
+        QVERIFY(text.steps.at(1).startsWith(u"While the other members have a quorum"));
+        QCOMPARE(text.numbered, text.steps.first(2));
     }
 
     void lossSaysWhatIsShownAndLeftOut()

@@ -67,6 +67,49 @@ private slots:
         QVERIFY(!run.part("requestSave")->isEnabled());
     }
 
+    void aSearchLeadsToTheKeyThatWasMeant()
+    {
+        using made::bytes, made::number, made::request;
+        const auto leased = [](const char *key) { return request(4, bytes(1, key) + number(3, 0xabc)); };
+        const QByteArray putOfT = bytes(2, bytes(1, "/t"));
+        const QByteArrayList requests{
+            request(1100, bytes(1, "ann") + bytes(2, "hunter2")),
+            request(6, bytes(1, bytes(3, "/guard")) + bytes(2, putOfT) + bytes(3, putOfT)),
+            leased("/lock/a"),
+            leased("/lock/b"),
+            request(9, number(1, 0xabc)),
+            made::put("/r/1", "1"),
+            made::put("/r/2", "2"),
+            made::deletion("/r/", "/r0", "kube-apiserver-etcd")};
+        made::Log log;
+        log.snapshot(100, 2);
+        for (qsizetype i = 0; i < requests.size(); ++i)
+            log.entry(101 + i, 2, requests[i]);
+        log.state(2, 100 + requests.size());
+        const QTemporaryDir folder;
+        QVERIFY(writeMember(log, folder));
+        const FilesPageRun run(folder.path());
+        const auto currentKey = [&run] {
+            const auto *const keys = run.part<QTableView>("requestKeys");
+            return keys ? keys->currentIndex().data().toString() : QString();
+        };
+        ETCDSCOPE_SOON(currentKey() == u"/r/1" && run.rowWith("|Transaction|/t|") >= 0);
+        QVERIFY(run.rows("requestTable").value(run.rowWith("Add user")).endsWith(u"|ann|"));
+        const auto *const table = run.part<QTableView>("requestTable");
+        ETCDSCOPE_SOON(table->columnWidth(RequestModel::User) >
+                       table->fontMetrics().horizontalAdvance(u"kube-apiserver-etcd"_s));
+
+        auto *const field = run.part<QLineEdit>("requestFilter");
+        field->setText(u"/r/2"_s);
+        ETCDSCOPE_SOON(currentKey() == u"/r/2");
+        field->setText(u"/lock/b"_s);
+        ETCDSCOPE_SOON(currentKey() == u"/lock/b" && run.rowWith("Revoke lease") >= 0);
+        field->setText(u"kube"_s);
+        ETCDSCOPE_SOON(run.shows("a key, user or other name contains “kube”"));
+        field->setText(u"/older"_s);
+        ETCDSCOPE_SOON(run.shows("may also have ended with its lease"));
+    }
+
     /// ETCDSCOPE_LOG_ROWS=3000000 shows the longest gap with five full segments.
     void aLongLogOpensAtItsEndAndCanBeSearched()
     {

@@ -37,7 +37,11 @@ class TestLoggedRequest : public QObject
             request(1012, bytes(1, "alice") + bytes(2, "hunter2")),
             put("/registry/secrets/a/b", "k8s:enc:aescbc:v1:key1:" + QByteArray(32, 'x')),
             {},
-            request(77, {})};
+            request(77, {}),
+            request(9, number(1, 0xdef)),
+            request(9, number(1, 0xabc)),
+            request(8, number(1, 60) + number(2, 0xabc)),
+            request(9, number(1, 0xabc))};
         Log log;
         for (qsizetype i = 0; i < requests.size(); ++i)
             log.entry(i + 1, 1, requests[i]);
@@ -93,7 +97,8 @@ private slots:
         QFETCH(bool, isConfChange);
         const LoggedRequest request = decodeRequest(data, isConfChange);
         QCOMPARE(wordsOf(request), QTest::currentDataTag());
-        QCOMPARE(request.size, data.size());
+        const bool mayHavePassword = data.contains("hunter2");
+        QCOMPARE(request.size.value_or(-1), mayHavePassword ? -1 : data.size());
     }
 
     void transactionKeepsItsShape()
@@ -137,10 +142,10 @@ private slots:
             QTest::addRow("%s in %d", query, int(group))
                 << QString::fromUtf8(query) << int(group) << QByteArray(indexes);
         };
-        row("", "1 2 3 4 5 6 7 8 9 10");
+        row("", "1 2 3 4 5 6 7 8 9 10 11 12 13 14");
         row("", "4 5 6", RequestGroup::Deletes);
         row("", "1 2 4 8", RequestGroup::Writes);
-        row("", "3", RequestGroup::Leases);
+        row("", "3 11 12 13 14", RequestGroup::Leases);
         row("", "9", RequestGroup::Members);
         row("", "7", RequestGroup::Access);
         row("limits", "1 5");
@@ -150,9 +155,13 @@ private slots:
         row("ALICE", "2 5 7");
         row("hunter2", "");
         row("/guard", "4");
-        row("/job", "", RequestGroup::Deletes);
+        row("/job", "4 12");
+        row("/job", "12", RequestGroup::Deletes);
+        row("/job", "12", RequestGroup::Leases);
+        row("/job", "4", RequestGroup::Writes);
+        row("@size > 0", "", RequestGroup::Access);
         row("perDay > 50", "1");
-        row("@lease = abc", "3 4");
+        row("@lease = abc", "3 4 12 13 14");
         row("@kind = Secret", "8");
     }
 
@@ -178,7 +187,7 @@ private slots:
         const FilteredRequests found = search("perDay > 50").value();
         QCOMPARE(QList<qint64>(
                      {found.tally.encrypted, found.tally.lackingFacts, found.unreadable, progress->rows}),
-                 QList<qint64>({1, 0, 1, 10}));
+                 QList<qint64>({1, 0, 1, 14}));
         QCOMPARE(search("@version > 1").value().tally.lackingFacts, 6);
         progress->isCancelled = true;
         QVERIFY(!search("a"));

@@ -217,11 +217,7 @@ private slots:
         QVERIFY(fault && fault->kind == Kind::WrongChecksum && !fault->looksTorn);
         QCOMPARE(rowsOf(*log), "1/1 2/1 3/1? 4/2+ 5/2+");
         QCOMPARE(fault->commit, 2);
-        QVERIFY(fault->head.size() > 8 && fault->head.size() <= 18);
-        QVERIFY(made.segments[0].mid(offset).startsWith(fault->head));
-
-        made.segments[0].replace(offset, 16, "hunter2 hunter2 ");
-        QCOMPARE(onlyFault(*made.read()).value().head, QByteArray());
+        QCOMPARE(fault->offset, offset);
     }
 
     void faultsBetweenSegments()
