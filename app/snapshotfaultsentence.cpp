@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/snapshotfaultsentence.h"
 
+#include "app/filekind.h"
 #include "app/fileopener.h"
 #include "core/base/printable.h"
 #include "core/snapshot/scratchfile.h"
@@ -92,6 +93,22 @@ QString faultSentence(const SnapshotFault &fault, const QString &name)
         break;
     }
     return FileOpener::tr("%1 is damaged and cannot be opened.").arg(name);
+}
+
+QString verbFaultSentence(const SnapshotFault &fault, const QString &path)
+{
+    using enum RecognisedFile::Kind;
+    // The only files that are recognised as a data directory are its segments.
+    const RecognisedFile file =
+        fault.kind == SnapshotFault::Kind::NoDatabase ? recogniseFile(path) : RecognisedFile();
+    if (file.kind == DataDirectory)
+        return FileOpener::tr("%1 is a segment of a write-ahead log. Give the data directory instead: %2")
+            .arg(path, file.path);
+    if (file.kind == WriteAheadLog)
+        return FileOpener::tr("%1 is a segment of a write-ahead log. Give the data directory instead, which "
+                              "has all segments in member/wal.")
+            .arg(path);
+    return faultSentence(fault, path);
 }
 
 } // namespace etcdscope

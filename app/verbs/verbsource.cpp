@@ -7,6 +7,7 @@
 #include "app/workshelf.h"
 #include "core/base/printable.h"
 #include "core/base/result.h"
+#include "core/datadir/lonefile.h"
 #include "core/datadir/memberfiles.h"
 #include "core/datadir/snapshotopening.h"
 #include "core/net/tlsfiles.h"
@@ -96,21 +97,38 @@ void VerbSource::openSnapshot()
 void VerbSource::takeSnapshot()
 {
     if (const std::optional<SnapshotFault> &fault = m_snapshot->fault()) {
-        QString sentences = faultSentence(*fault, m_request.snapshot);
-        if (!m_request.choice.salvages &&
-            (fault->kind == SnapshotFault::Kind::Truncated || fault->kind == SnapshotFault::Kind::Damaged))
+        QString sentences = verbFaultSentence(*fault, m_request.snapshot);
+        const bool isDamage =
+            fault->kind == SnapshotFault::Kind::Truncated || fault->kind == SnapshotFault::Kind::Damaged;
+        if (isDamage && fault->isBeyondSalvage)
+            sentences +=
+                u' ' + tr("It cannot be salvaged while it is packed. If another program unpacks a part "
+                          "of it, give that part.");
+        else if (isDamage && !m_request.choice.salvages)
             sentences += u' ' + tr("To read what is left of it, add --salvage.");
         return m_console.fail(sentences);
     }
-    if (!m_snapshot->member() && m_request.choice.apply != RecoveryChoice::Apply::None)
+    const MemberFiles *const member = m_snapshot->member().get();
+    if (const QString folder = member ? QString() : dataDirectoryOfDatabase(m_request.snapshot);
+        !folder.isEmpty())
+        m_console.say(LossText::logBeside() + u' ' +
+                      tr("To read it too, give the data directory: %1").arg(folder));
+    if (!member && m_request.choice.apply != RecoveryChoice::Apply::None)
         return m_console.fail(
             tr("--apply needs a data directory. %1 has no write-ahead log.").arg(m_request.snapshot));
     m_settings.loadsKeys = false;
     m_session = std::make_unique<Session>(m_settings, m_snapshot->services());
     const std::optional<DatabaseLoss> &loss = m_session->snapshot()->facts().loss;
-    if (loss && !m_request.choice.salvages) // such as a data directory without a database
-        return m_console.fail(LossText::headline(*loss) + u' ' +
-                              tr("To read what is left of it, add --salvage."));
+    if (loss && !m_request.choice.salvages) {
+        QString sentences = LossText::headline(*loss, member);
+        if (!member || !member->databaseName.isEmpty())
+            sentences += u' ' + tr("To read what is left of it, add --salvage.");
+        else if (member->replay->reachOf(RecoveryChoice::Apply::Agreed).requests > 0)
+            sentences += u' ' + tr("To make the keys from the write-ahead log, add --apply agreed.");
+        else
+            sentences += u' ' + tr("etcdscope wal prints the requests in the write-ahead log.");
+        return m_console.fail(sentences);
+    }
     if (!loss && m_request.choice.keys == RecoveryChoice::Keys::Uncertain)
         return m_console.fail(tr("The database is intact, so it has no uncertain keys."));
     for (const QString &note : m_request.tellsOfRecovery ? recoveryNotes() : QStringList())
@@ -123,13 +141,15 @@ QStringList VerbSource::recoveryNotes() const
 {
     using Apply = RecoveryChoice::Apply;
     const SnapshotFacts &facts = m_session->snapshot()->facts();
-    QStringList notes{LossText::summary(facts)};
-    if (facts.loss) {
+    const std::shared_ptr<const MemberFiles> &member = m_snapshot->member();
+    QStringList notes{LossText::summary(facts, member.get())};
+    if (hasCutChecksum(*m_session->snapshot()))
+        notes += LossText::cutChecksum();
+    if (facts.loss && (!member || !member->databaseName.isEmpty())) {
         notes << LossText::details(*facts.loss) << LossText::meaning(*facts.loss);
         if (facts.choice.keys == RecoveryChoice::Keys::Certain && facts.loss->uncertainKeys > 0)
             notes += tr("To read the uncertain keys instead, use --salvage=uncertain.");
     }
-    const std::shared_ptr<const MemberFiles> &member = m_snapshot->member();
     if (!member)
         return notes;
     notes += MemberFilesText::inUse(*member);
@@ -332,6 +352,13 @@ QStringList VerbSource::omissions() const
     if (const QString absence = absenceText(link().keys().store().features().completeness);
         !absence.isEmpty())
         sentences += absence;
+    if (const SnapshotInfo *const files = m_session->snapshot(); files && !m_request.choice.readsLoosePages) {
+        const std::optional<DatabaseLoss> &loss = files->facts().loss;
+        const MemberFiles *const member = m_snapshot->member().get();
+        if (loss && (loss->isEndLost || !loss->gaps.empty()) && (!member || !member->databaseName.isEmpty()))
+            sentences += tr("Pages that nothing points to may have more keys. To search them, use "
+                            "--salvage=uncertain --unused-pages.");
+    }
     if (!m_settings.prefixes.isEmpty() && m_request.prefixes.isEmpty())
         sentences += tr("This connection is limited to %1.")
                          .arg(describeRanges(KeyRanges::prefixes(m_settings.prefixes)));

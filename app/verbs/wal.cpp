@@ -66,7 +66,7 @@ private:
     void search()
     {
         if (m_opening.fault())
-            return m_console.fail(faultSentence(*m_opening.fault(), m_path));
+            return m_console.fail(verbFaultSentence(*m_opening.fault(), m_path));
         m_files = m_opening.member();
         if (!m_files || m_files->log->facts().segments == 0)
             return m_console.fail(

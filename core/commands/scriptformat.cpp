@@ -35,7 +35,9 @@ class ScriptExport final : public ExportFormat
         const QByteArrayView value = part.keys.value(i);
         const qint64 seconds = part.seconds[size_t(i)];
         if (seconds == SourcePart::ended || part.keys.at(i).kind == Entry::Kind::Directory) {
-            text += (seconds == SourcePart::ended ? "# Its lease has ended: " : "# An empty directory: ") +
+            text += (part.isTtlUnknown(i)           ? "# The TTL of its lease is unknown: "
+                     : seconds == SourcePart::ended ? "# Its lease has ended: "
+                                                    : "# An empty directory: ") +
                     goLiteral(key).toUtf8() + '\n';
             return;
         }

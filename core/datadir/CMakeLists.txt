@@ -13,6 +13,8 @@ etcdscope_room(
   logrecord.h
   logreplay.cpp
   logreplay.h
+  lonefile.cpp
+  lonefile.h
   memberdiagnosis.cpp
   memberdiagnosis.h
   memberfiles.cpp
@@ -27,6 +29,8 @@ etcdscope_room(
   raftlog.h
   raftlogbuilder.cpp
   raftlogbuilder.h
+  replay/firstrequests.cpp
+  replay/firstrequests.h
   replay/replayedaccounts.cpp
   replay/replayedaccounts.h
   replay/replayedcluster.cpp

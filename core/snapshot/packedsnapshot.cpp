@@ -86,9 +86,11 @@ std::optional<SnapshotFault> copyOnlyDatabase(PackedReader &reader, RawFile &fil
         if (auto fault = copyEntry(reader, head, scratch, progress))
             return fault;
     }
-    if (auto fault = reader.fault();
-        fault && !((isClaimed || databases == 1) && salvagePacking(*fault, facts)))
-        return fault;
+    if (auto fault = reader.fault()) {
+        fault->isBeyondSalvage = !isClaimed && databases != 1;
+        if (fault->isBeyondSalvage || !salvagePacking(*fault, facts))
+            return fault;
+    }
     if (isClaimed)
         facts.nameInArchive.clear();
     else if (databases != 1)

@@ -36,6 +36,7 @@ struct SnapshotFault
     qint64 fileCount = 0;
     qint64 neededBytes = -1; ///< for NoSpace; -1 = only known to be more than there is room for
     qint64 freeBytes = 0;
+    bool isBeyondSalvage = false; ///< a packed file that is Truncated or Damaged before anything of use
 };
 
 } // namespace etcdscope

@@ -5,6 +5,7 @@
 #include "core/snapshot/checkedsnapshot.h"
 #include "core/snapshot/snapshotreader.h"
 #include "core/snapshot/snapshotstreams.h"
+#include "core/store/salvagedstore.h"
 
 #include <QTimer>
 
@@ -23,7 +24,7 @@ struct OverContents
     const std::shared_ptr<const SnapshotContents> m_contents;
 };
 
-class SnapshotKeyStore final : public KeyStore, private OverContents
+class SnapshotKeyStore final : public KeyStore, public SalvagedStore, private OverContents
 {
 public:
     explicit SnapshotKeyStore(const OverContents &contents)
@@ -35,6 +36,11 @@ public:
     [[nodiscard]] StoreFeatures features() const override
     {
         return {.changes = false, .completeness = m_contents->facts.completeness()};
+    }
+    [[nodiscard]] bool knowsPosition(Position at) const override
+    {
+        const SnapshotFacts &facts = m_contents->facts;
+        return !facts.loss || !facts.loss->isEndLost || (at.isValid() && at < facts.position);
     }
     [[nodiscard]] int pageLimit() const override { return 100'000; }
 

@@ -26,6 +26,7 @@ etcdscope_room(
   readsteps.cpp
   readsteps.h
   recovery.h
+  salvagedstore.h
   services.h
   snapshotinfo.h
   snapshotreceiver.cpp

@@ -49,6 +49,8 @@ protected:
     /// Empty for a key that does not expire.
     [[nodiscard]] static QByteArray ttlOf(const SourcePart &part, qsizetype i)
     {
+        if (part.isTtlUnknown(i))
+            return unknownTtlName;
         const qint64 seconds = part.seconds[size_t(i)];
         return seconds == 0 ? QByteArray() : QByteArray::number(std::max<qint64>(seconds, 0));
     }

@@ -17,10 +17,11 @@ QByteArray hexId(quint64 id)
 
 QByteArray startOfHead(const SourceFacts &facts)
 {
-    QByteArray text = R"({"format":"etcdscope-export","version":1,"api":")" +
-                      QByteArray(facts.api == Api::V2 ? "v2" : "v3") + R"(","cluster":)" +
-                      hexId(facts.clusterId) + R"(,"revision":)" + QByteArray::number(facts.position.value) +
-                      ',';
+    QByteArray text =
+        R"({"format":"etcdscope-export","version":1,"api":")" +
+        QByteArray(facts.api == Api::V2 ? "v2" : "v3") + R"(","cluster":)" + hexId(facts.clusterId) +
+        R"(,"revision":)" +
+        (facts.isPositionKnown ? QByteArray::number(facts.position.value) : QByteArray("null")) + ',';
     if (facts.completeness != Completeness::Complete)
         text.append(R"("salvaged":")").append(salvageMark(facts.completeness)).append("\",");
     appendExportedBytes(text, "prefix", facts.prefix);
@@ -63,7 +64,7 @@ void appendKeyLine(QByteArray &text, const SourcePart &part, qsizetype i)
         appendExportedBytes(text.append(','), "value", part.keys.value(i));
     if (item.lease != 0)
         text.append(R"(,"lease":)").append(hexId(item.lease.stored()));
-    if (const qint64 seconds = part.seconds[size_t(i)]; seconds != 0)
+    if (const qint64 seconds = part.seconds[size_t(i)]; seconds != 0 && !part.isTtlUnknown(i))
         text.append(R"(,"ttl":)").append(QByteArray::number(std::max<qint64>(seconds, 0)));
     text.append("}\n");
 }

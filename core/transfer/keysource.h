@@ -66,7 +66,13 @@ struct SourceFacts
     /// Of a source that isFiltered(): a bit for each key that was looked at, set if it is wanted.
     std::optional<QBitArray> picks = {};
     Completeness completeness = Completeness::Complete; ///< of the store, or as the head of a file says
+    bool isPositionKnown = true; ///< if not, `position` only serves to read the same keys again
 
+    /// Whether SourcePart::ended may stand for a time to live that is not known.
+    [[nodiscard]] bool mayLackTtls() const
+    {
+        return import.unknownTtls > 0 || completeness != Completeness::Complete;
+    }
     /// For a progress bar: the keys that were looked at, when `given` were handed out.
     [[nodiscard]] qint64 lookedAt(qint64 given) const { return picks ? picks->size() : given; }
 };
@@ -83,6 +89,13 @@ struct SourcePart
     /// The places of the keys whose values the source does not know, ascending. Their values are empty.
     std::vector<qsizetype> withoutValue = {};
     QByteArrayList leftOut = {}; ///< with SourceChoice::listsLeftOut: keys that exist, but do not match
+    bool mayLackLeases = false;  ///< of a damaged database, where `ended` may be a lease that is lost
+
+    /// Whether the key has a lease of which the source knows nothing, not even that it has ended.
+    [[nodiscard]] bool isTtlUnknown(qsizetype i) const
+    {
+        return mayLackLeases && seconds[size_t(i)] == ended;
+    }
 };
 
 using SharedPart = std::shared_ptr<const SourcePart>;

@@ -223,6 +223,7 @@ SharedPart MatchingSource::wantedOf(const Waiting &one) const
     if (m_pass != Pass::Names && std::ranges::count(verdicts, QueryVerdict::Yes) == all.keys.size())
         return one.part;
     const auto wanted = std::make_shared<SourcePart>();
+    wanted->mayLackLeases = all.mayLackLeases;
     for (qsizetype i = 0; i < all.keys.size(); ++i) {
         if (verdicts[std::size_t(i)] != QueryVerdict::Yes) {
             if (m_choice.listsLeftOut && m_pass != Pass::Values)

@@ -120,8 +120,13 @@ bool isDecodedFormat(QByteArrayView format)
            });
 }
 
-bool restoreTtl(ImportedKey &key, QByteArrayView seconds)
+bool restoreTtl(ImportedKey &key, QByteArrayView seconds, qint64 &unknownTtls)
 {
+    if (seconds == QByteArrayView(unknownTtlName)) {
+        key.seconds = SourcePart::ended;
+        ++unknownTtls;
+        return true;
+    }
     constexpr qint64 maxSeconds = 9'000'000'000; // etcd grants no longer lease
     bool isNumber = false;
     const qint64 number = seconds.toByteArray().toLongLong(&isNumber);
@@ -160,7 +165,7 @@ QByteArray YamlNote::toLine() const
     if (!format.isEmpty())
         members += R"("format":)" + jsonQuoted(format);
     if (!ttl.isEmpty())
-        members += R"("ttl":)" + ttl;
+        members += R"("ttl":)" + (ttl == unknownTtlName ? jsonQuoted(ttl) : ttl);
     if (indent >= 0)
         members += R"("indent":)" + QByteArray::number(indent);
     if (!end.isEmpty())

@@ -29,8 +29,10 @@ inline constexpr char yamlNotesLine[] =
 [[nodiscard]] bool restoreExported(ImportedKey &key, QByteArrayView format);
 /// Whether an export names a decoded value like this.
 [[nodiscard]] bool isDecodedFormat(QByteArrayView format);
-/// False unless `seconds` is a TTL as an export writes it.
-[[nodiscard]] bool restoreTtl(ImportedKey &key, QByteArrayView seconds);
+/// In place of the seconds of a lease that a damaged database has lost.
+inline constexpr const char *unknownTtlName = "unknown";
+/// False unless `seconds` is a TTL as an export writes it. Counts an unknown one in `unknownTtls`.
+[[nodiscard]] bool restoreTtl(ImportedKey &key, QByteArrayView seconds, qint64 &unknownTtls);
 
 /// The comment above a key of a YAML export.
 struct YamlNote

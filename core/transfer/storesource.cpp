@@ -7,6 +7,7 @@
 #include "core/edit/keyspace.h"
 #include "core/query/query.h"
 #include "core/store/leases.h"
+#include "core/store/salvagedstore.h"
 
 #include <QCryptographicHash>
 
@@ -90,6 +91,8 @@ StoreSource::StoreSource(const SourceChoice &choice, KeySpace *keys)
     connect(keys, &KeySpace::closing, this, close);
     m_facts = {.api = keys->store().api(), .clusterId = keys->feed().clusterId(), .notFound = choice.hidden};
     m_facts.completeness = keys->store().features().completeness;
+    if (const auto *const salvaged = dynamic_cast<const SalvagedStore *>(&keys->store()))
+        m_facts.isPositionKnown = salvaged->knowsPosition(choice.at);
     m_readsValues = !choice.namesOnly || readsValues(Query(choice.query), keys->store().features());
     const KeyRanges ranges = choice.ranges.within(keys->feed().ranges());
     if (!keys->store().features().pages) {
@@ -203,6 +206,7 @@ void StoreSource::answer()
 
     const std::shared_ptr<SourcePart> part = m_ready.front();
     std::vector<qint64> unknown;
+    part->mayLackLeases = m_facts.completeness != Completeness::Complete;
     part->seconds.resize(size_t(part->keys.size()));
     for (qsizetype i = 0; m_asksLeases && i < part->keys.size(); ++i) {
         const qint64 lease = part->keys.at(i).lease.stored();

@@ -2,6 +2,7 @@
 #include "ui/cluster/snapshotworkspace.h"
 
 #include "core/base/printable.h"
+#include "core/datadir/lonefile.h"
 #include "core/datadir/memberfiles.h"
 #include "core/objects/apiserverprefixes.h"
 #include "core/session/link.h"
@@ -196,21 +197,22 @@ QWidget *SnapshotWorkspace::buildLoss(QWidget *parent)
     const auto update = [this, panel] {
         const std::optional<DatabaseLoss> &loss = m_link.snapshot()->facts().loss;
         const SnapshotInfo::Checksum checksum = m_link.snapshot()->checksum();
-        const bool isDamaged = loss || checksum == SnapshotInfo::Checksum::Differs;
+        const bool isCut = hasCutChecksum(*m_link.snapshot());
+        const bool isDamaged = loss || isCut || checksum == SnapshotInfo::Checksum::Differs;
         if (loss)
             panel->setContent(
                 {.glyph = Glyph::Warning,
                  .tone = Tone::Warning,
-                 .title = LossText::headline(*loss),
+                 .title = LossText::headline(*loss, m_files.get()),
                  .sentence = LossText::shownKeys(*loss),
                  .note = LossText::meaning(*loss) + u'\n' + LossText::details(*loss).join(u' ')});
         else if (isDamaged)
-            panel->setContent(
-                {.glyph = Glyph::Warning,
-                 .tone = Tone::Warning,
-                 .title = tr("etcd will not restore this file."),
-                 .sentence =
-                     tr("A new snapshot would have its keys as they are here, and some may be wrong.")});
+            panel->setContent({.glyph = Glyph::Warning,
+                               .tone = Tone::Warning,
+                               .title = tr("etcd will not restore this file."),
+                               .sentence = isCut ? LossText::cutChecksum()
+                                                 : tr("A new snapshot would have its keys as they are here, "
+                                                      "and some may be wrong.")});
         else
             panel->setContent({.title = tr("This is a database, not a snapshot."),
                                .sentence = tr("Save it as a snapshot to get a file with a checksum.")});
@@ -313,6 +315,8 @@ QWidget *SnapshotWorkspace::buildFacts(QWidget *parent)
 
 QString SnapshotWorkspace::checksumText() const
 {
+    if (hasCutChecksum(*m_link.snapshot()))
+        return tr("The SHA-256 is cut short, so it could not be checked.");
     switch (m_link.snapshot()->checksum()) {
     case SnapshotInfo::Checksum::Absent:
         return tr("The file has none. That is usual for the database of a member.");

@@ -2,6 +2,7 @@
 #include "ui/datadir/savesnapshotdialog.h"
 
 #include "core/commands/restorecommands.h"
+#include "core/datadir/lonefile.h"
 #include "core/datadir/memberfiles.h"
 #include "core/datadir/snapshotsaving.h"
 #include "ui/datadir/restorecommandsview.h"
@@ -164,13 +165,17 @@ void SaveSnapshotDialog::showWarning()
     const bool hasUncertain = chosen.keys == RecoveryChoice::Keys::Both;
     QStringList sentences;
     if (facts.loss) {
-        sentences += LossText::headline(*facts.loss);
+        sentences += LossText::headline(*facts.loss, m_member.get());
         sentences += tr("Keys may be missing from the snapshot, and it has no history.");
         if (hasUncertain)
             sentences +=
                 tr("An uncertain key may be outdated or deleted. The snapshot cannot mark these keys.");
         else if (m_uncertain)
             sentences += tr("It gets only the certain keys (%1).").arg(formatNumber(facts.loss->certainKeys));
+    } else if (hasCutChecksum(m_source)) {
+        sentences +=
+            tr("The checksum of this file is cut short, so its values could not be verified. The new "
+               "snapshot gets a new checksum, which hides that.");
     } else if (m_source.checksum() == Differs) {
         sentences +=
             tr("This file does not fit its checksum, so any value in it may be wrong. The new snapshot "

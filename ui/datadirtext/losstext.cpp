@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/datadirtext/losstext.h"
 
+#include "core/datadir/memberfiles.h"
 #include "core/store/snapshotinfo.h"
 #include "ui/widgets/format.h"
 
 namespace etcdscope {
 
-QString LossText::headline(const DatabaseLoss &loss)
+QString LossText::headline(const DatabaseLoss &loss, const MemberFiles *member)
 {
+    if (member && member->databaseName.isEmpty() && member->has(MemberFault::Kind::NoDatabase))
+        return tr("The database is missing or empty.");
     if (loss.missingBytes == 0 && loss.isEndLost && loss.certainKeys == 0 && loss.uncertainKeys == 0)
         return tr("The database is missing, or none of its keys can be read.");
     if (loss.missingBytes > 0)
@@ -16,6 +19,17 @@ QString LossText::headline(const DatabaseLoss &loss)
                           !loss.damagedBuckets.isEmpty();
     return !isProven && loss.zeroedValues > 0 ? tr("The database may be damaged.")
                                               : tr("The database is damaged.");
+}
+
+QString LossText::cutChecksum()
+{
+    return tr("The checksum at the end of this snapshot is cut short, so the file could not be verified, and "
+              "etcdutl snapshot restore would refuse it.");
+}
+
+QString LossText::logBeside()
+{
+    return tr("This is only the database of a member. The write-ahead log beside it may have newer changes.");
 }
 
 QString LossText::shownKeys(const DatabaseLoss &loss)
@@ -115,11 +129,11 @@ QString LossText::applied(const SnapshotFacts &facts)
                .arg(formatNumber(facts.appliedRequests));
 }
 
-QString LossText::summary(const SnapshotFacts &facts)
+QString LossText::summary(const SnapshotFacts &facts, const MemberFiles *member)
 {
     QStringList sentences;
     if (facts.loss)
-        sentences << headline(*facts.loss) << shownKeys(*facts.loss);
+        sentences << headline(*facts.loss, member) << shownKeys(*facts.loss);
     if (facts.appliedRequests > 0)
         sentences += applied(facts);
     return sentences.join(u' ');

@@ -9,6 +9,7 @@
 
 namespace etcdscope {
 
+struct MemberFiles;
 struct SnapshotFacts;
 
 /// Plain sentences about a database that was salvaged, or on which requests of the log were applied.
@@ -17,8 +18,13 @@ class LossText final
     Q_DECLARE_TR_FUNCTIONS(LossText)
 
 public:
-    /// "The database is damaged." or "The database was cut short."
-    [[nodiscard]] static QString headline(const DatabaseLoss &loss);
+    /// "The database is damaged." or "The database was cut short." Only `member`, which is null for a
+    /// snapshot, can tell that the database is missing.
+    [[nodiscard]] static QString headline(const DatabaseLoss &loss, const MemberFiles *member = nullptr);
+    /// For a file that hasCutChecksum().
+    [[nodiscard]] static QString cutChecksum();
+    /// For a database that was opened without the log beside it.
+    [[nodiscard]] static QString logBeside();
     /// Which kind of keys the store has, how many, and how many of the other kind are left out.
     [[nodiscard]] static QString shownKeys(const DatabaseLoss &loss);
     /// "Certain keys", "Uncertain keys" or "Certain and uncertain keys", for a title.
@@ -32,7 +38,7 @@ public:
 
     /// headline(), shownKeys() and applied(), as far as they apply: what a bar says, or a verb on stderr.
     /// Empty for an intact database as it is stored.
-    [[nodiscard]] static QString summary(const SnapshotFacts &facts);
+    [[nodiscard]] static QString summary(const SnapshotFacts &facts, const MemberFiles *member = nullptr);
 };
 
 } // namespace etcdscope

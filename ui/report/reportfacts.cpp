@@ -4,6 +4,7 @@
 #include "core/base/error.h"
 #include "core/cluster/clustermonitor.h"
 #include "core/cluster/memberdiff.h"
+#include "core/datadir/lonefile.h"
 #include "core/datadir/memberfiles.h"
 #include "core/net/unixendpoint.h"
 #include "core/session/link.h"
@@ -60,7 +61,7 @@ void ReportFacts::takeSession(Session &session)
     keyLevel.separator = session.firstLink()->keys().index().separator();
     isV3 = session.firstLink()->api() == Api::V3;
     if (const SnapshotInfo *file = session.snapshot())
-        snapshot = Snapshot{file->facts(), file->checksum(), memberFilesOf(file)};
+        snapshot = Snapshot{file->facts(), file->checksum(), memberFilesOf(file), hasCutChecksum(*file)};
     const ClusterMonitor *const monitor = session.monitor();
     if (!monitor)
         return;

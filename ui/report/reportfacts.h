@@ -36,6 +36,7 @@ struct ReportFacts
         SnapshotFacts facts = {};
         SnapshotInfo::Checksum checksum = SnapshotInfo::Checksum::Absent;
         std::shared_ptr<const MemberFiles> member = {}; ///< null unless it is a data directory
+        bool isChecksumCut = false;
     };
 
     /// The name of the connection, and its cluster or snapshot as it is now. Requires an open session.

@@ -33,7 +33,7 @@ std::vector<ReportFinding> storedFileFindings(const ReportFacts &facts)
     using enum ClusterFinding::Severity;
     if (!facts.snapshot)
         return {};
-    const auto &[file, checksum, member] = *facts.snapshot;
+    const auto &[file, checksum, member, isChecksumCut] = *facts.snapshot;
     std::vector<ReportFinding> findings;
     if (member) {
         for (const MemberFaultText &one : MemberFilesText::faults(*member))
@@ -46,8 +46,10 @@ std::vector<ReportFinding> storedFileFindings(const ReportFacts &facts)
     if (checksum == SnapshotInfo::Checksum::Differs)
         findings.push_back({u"snapshot-checksum"_s, Critical,
                             ReportFilesText::tr("The SHA-256 does not match. The file is damaged.")});
+    if (isChecksumCut)
+        findings.push_back({u"snapshot-checksum"_s, Critical, LossText::cutChecksum()});
     if (file.loss) {
-        QStringList sentences{LossText::headline(*file.loss), LossText::shownKeys(*file.loss),
+        QStringList sentences{LossText::headline(*file.loss, member.get()), LossText::shownKeys(*file.loss),
                               LossText::meaning(*file.loss)};
         if (!member) // or its fault has said that
             sentences += LossText::details(*file.loss);

@@ -4,6 +4,7 @@
 #include "core/usage/usageculprit.h"
 #include "core/usage/usagereport.h"
 #include "ui/clustertext/membertext.h"
+#include "ui/datadirtext/losstext.h"
 #include "ui/report/reportdocument.h"
 #include "ui/report/reportfacts.h"
 #include "ui/report/reportsections.h"
@@ -131,7 +132,9 @@ void addSnapshotSection(ReportDocument &document, const ReportFacts &facts)
     table.rows = {
         {ReportUsageText::tr("Size"), formatSize(file.fileSize)},
         {ReportUsageText::tr("Last written"), facts.timeText(file.modified)},
-        {ReportUsageText::tr("Checksum"), ReportUsageText::checksum(facts.snapshot->checksum)},
+        {ReportUsageText::tr("Checksum"), facts.snapshot->isChecksumCut
+                                              ? LossText::cutChecksum()
+                                              : ReportUsageText::checksum(facts.snapshot->checksum)},
         {ReportUsageText::tr("Oldest revision"), formatNumber(std::max<qint64>(file.compacted.value, 1))},
         {ReportUsageText::tr("Newest revision"), formatNumber(file.position.value)},
         {ReportUsageText::tr("Puts and deletions"), formatNumber(file.versions)},

@@ -360,7 +360,6 @@ void ExportPage::start(const QString &path)
 
 void ExportPage::finish(const ExportRun &run, const ExportFormat &format)
 {
-    const Position position = run.facts().position;
     const QString path = QDir::toNativeSeparators(m_path);
     QString exported = keysText(run.counts().keys);
     QString missing = TransferText::leftOut(run.facts());
@@ -383,8 +382,8 @@ void ExportPage::finish(const ExportRun &run, const ExportFormat &format)
         message().showMessage(
             missing.isEmpty() ? MessageBar::Severity::Information : MessageBar::Severity::Warning,
             tr("Exported %1 at %2 to %3 (%4). %5")
-                .arg(exported, positionText(m_source->keys()->store().features(), position.value), path,
-                     formatSize(QFileInfo(m_path).size()), QString(missing + u' ' + use).trimmed())
+                .arg(exported, TransferText::position(m_source->keys()->store().features(), run.facts()),
+                     path, formatSize(QFileInfo(m_path).size()), QString(missing + u' ' + use).trimmed())
                 .trimmed());
     endWork();
 }

@@ -95,7 +95,7 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
             missing.isEmpty() ? Severity::Information : Severity::Warning,
             tr("Exported %1 at %2 to %3. %4 %5")
                 .arg(keysText(plan.keys - plan.writes() + plan.written),
-                     positionText(m_source->keys()->store().features(), m_compared.position.value), path,
+                     TransferText::position(m_source->keys()->store().features(), m_compared), path,
                      FolderPlanView::outcome(plan), missing)
                 .trimmed());
     }

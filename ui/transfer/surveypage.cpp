@@ -111,7 +111,7 @@ void SurveyPage::takeSurvey()
     m_isSurveyed = !failure;
     (m_destination->isFolder() ? m_destination : m_source)->takeSurvey(*m_survey);
     m_source->queryRows()->showTally(failure ? std::nullopt : std::optional(m_survey->tally()));
-    m_list->setLeasesUnknown(m_survey->sourceFacts().import.unknownTtls > 0);
+    m_list->setLeasesUnknown(m_survey->sourceFacts().mayLackTtls());
     if (failure && message().isHidden()) // the outcome of a copy matters more
         message().showMessage(MessageBar::Severity::Error, TransferText::failure(*failure));
     endWork();

@@ -104,7 +104,7 @@ QString TransferText::effect(const Survey &survey, const CopyChoices &choices,
         sentences += destination.leases
                          ? tr("%Ln key(s) will get a new lease with the same TTL.", nullptr, int(expiring))
                          : tr("%Ln key(s) will get the same TTL.", nullptr, int(expiring));
-    if (choices.expiring == Expiring::SameTime && ended > 0 && survey.sourceFacts().import.unknownTtls == 0)
+    if (choices.expiring == Expiring::SameTime && ended > 0 && !survey.sourceFacts().mayLackTtls())
         sentences += tr("%Ln key(s) whose lease has ended will be skipped.", nullptr, int(ended));
     if (choices.expiring != Expiring::SameTime && expiring + ended > 0)
         sentences +=
@@ -134,7 +134,8 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
         sentences.prepend(salvaged);
     if (const qint64 unknown =
             counts.taken({choices.existing, CopyChoices::Expiring::Forever}, KeyPair::Sort::Ended);
-        unknown > 0 && file.unknownTtls > 0 && choices.expiring == CopyChoices::Expiring::SameTime)
+        unknown > 0 && survey.sourceFacts().mayLackTtls() &&
+        choices.expiring == CopyChoices::Expiring::SameTime)
         sentences += tr("%Ln key(s) will be skipped, because the TTL of the lease is not in the file. To "
                         "import such keys, choose “Copy without a TTL”.",
                         nullptr, int(unknown));
@@ -208,6 +209,12 @@ QString TransferText::leftOut(const SourceFacts &facts)
     QStringList sentences{salvagedText(facts.completeness), ofQuery, notFound(facts)};
     sentences.removeAll(QString());
     return sentences.join(u' ');
+}
+
+QString TransferText::position(const StoreFeatures &features, const SourceFacts &facts)
+{
+    return facts.isPositionKnown ? positionText(features, facts.position.value)
+                                 : tr("an unknown revision", "exported at");
 }
 
 QString TransferText::notFound(const SourceFacts &facts)

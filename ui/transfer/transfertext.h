@@ -38,6 +38,8 @@ public:
     /// That the keys were salvaged, the keys that the query has skipped, and the hidden paths that do not
     /// exist. Empty if nothing of that applies.
     [[nodiscard]] static QString leftOut(const SourceFacts &facts);
+    /// "revision 5", or that it is not known.
+    [[nodiscard]] static QString position(const StoreFeatures &features, const SourceFacts &facts);
 
 private:
     /// Empty if all hidden paths were found.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/recoverybars.h"
 
+#include "core/base/background.h"
+#include "core/datadir/lonefile.h"
 #include "core/datadir/memberfiles.h"
 #include "core/store/snapshotinfo.h"
 #include "ui/datadirtext/losstext.h"
@@ -23,11 +25,22 @@ Alert alertOfFiles(const SnapshotInfo &files)
     const MemberFaultText verdict = member ? MemberFilesText::verdict(*member) : MemberFaultText();
     const std::optional<DatabaseLoss> &loss = files.facts().loss;
     const bool isCritical = verdict.severity == ClusterFinding::Severity::Critical;
+    if (loss && !isCritical && member && member->databaseName.isEmpty() &&
+        member->has(MemberFault::Kind::NoDatabase))
+        return {.severity = Alert::Severity::Critical,
+                .word = RecoveryBars::tr("No database"),
+                .summary = RecoveryBars::tr("No database"),
+                .detail = LossText::headline(*loss, member.get())};
     if (loss && !isCritical)
         return {.severity = Alert::Severity::Critical,
                 .word = RecoveryBars::tr("Damaged"),
                 .summary = RecoveryBars::tr("Damaged database"),
                 .detail = LossText::headline(*loss)};
+    if (hasCutChecksum(files))
+        return {.severity = Alert::Severity::Warning,
+                .word = RecoveryBars::tr("Not verified"),
+                .summary = RecoveryBars::tr("Not verified"),
+                .detail = LossText::cutChecksum()};
     if (!member || verdict.severity == ClusterFinding::Severity::Note)
         return {};
     const MemberFault::Kind worst = member->faults.front().kind;
@@ -48,24 +61,47 @@ RecoveryBars::RecoveryBars(const SnapshotInfo &files, QWidget *parent)
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     const SnapshotFacts &facts = files.facts();
+    const std::shared_ptr<const MemberFiles> member = memberFilesOf(&files);
     if (facts.loss)
-        addLoss(facts);
-    if (const std::shared_ptr<const MemberFiles> member = memberFilesOf(&files)) {
+        addLoss(facts, member.get());
+    if (hasCutChecksum(files))
+        addBar("session.cutChecksum", MessageBar::Severity::Warning, LossText::cutChecksum());
+    if (member) {
         addRequests(facts, *member);
         if (member->isInUse)
             offer(addBar("session.inUse", MessageBar::Severity::Warning, MemberFilesText::inUse(*member)),
                   tr("Read Again"), "session.readAgain", facts.choice);
+    } else {
+        lookForLog(facts.path);
     }
     addProgress();
 }
 
-void RecoveryBars::addLoss(const SnapshotFacts &facts)
+void RecoveryBars::lookForLog(const QString &database)
+{
+    inBackground(
+        this, [database] { return dataDirectoryOfDatabase(database); },
+        [this](const QString &folder) {
+            if (folder.isEmpty())
+                return;
+            MessageBar &bar =
+                addBar("session.logBeside", MessageBar::Severity::Information, LossText::logBeside());
+            connect(bar.addButton(tr("Open the Data Directory"), QStringLiteral("session.openDataDirectory")),
+                    &QPushButton::clicked, this, [this, folder] { openAsTab(*this, folder); });
+        });
+}
+
+void RecoveryBars::addLoss(const SnapshotFacts &facts, const MemberFiles *member)
 {
     const DatabaseLoss &loss = *facts.loss;
-    MessageBar &bar = addBar("session.salvaged", MessageBar::Severity::Warning,
-                             LossText::headline(loss) + u' ' + LossText::shownKeys(loss),
-                             LossText::meaning(loss) + u'\n' + LossText::details(loss).join(u'\n'));
+    const bool hasPages = !member || !member->databaseName.isEmpty();
+    MessageBar &bar =
+        addBar("session.salvaged", MessageBar::Severity::Warning,
+               LossText::headline(loss, member) + u' ' + LossText::shownKeys(loss),
+               hasPages ? LossText::meaning(loss) + u'\n' + LossText::details(loss).join(u'\n') : QString());
     bar.setClosable(false);
+    if (!hasPages)
+        return;
     const bool isUncertain = facts.completeness() == Completeness::Uncertain;
     if ((isUncertain ? loss.certainKeys : loss.uncertainKeys) > 0) {
         RecoveryChoice other = facts.choice;

@@ -21,7 +21,8 @@ struct SnapshotFacts;
 [[nodiscard]] Alert alertOfFiles(const SnapshotInfo &files);
 
 /// The bars above all workspaces of a tab that shows files: which keys were salvaged, which requests were
-/// applied, and that a member is running. The first two cannot be closed, because they say what the keys are.
+/// applied, that a member is running, that a checksum is cut, and that a log lies beside a database. The
+/// first two cannot be closed, because they say what the keys are.
 class RecoveryBars final : public QWidget
 {
     Q_OBJECT
@@ -37,7 +38,8 @@ signals:
     void cancelRequested();
 
 private:
-    void addLoss(const SnapshotFacts &facts);
+    void addLoss(const SnapshotFacts &facts, const MemberFiles *member);
+    void lookForLog(const QString &database);
     void addRequests(const SnapshotFacts &facts, const MemberFiles &member);
     void addProgress();
     MessageBar &addBar(const char *name, MessageBar::Severity severity, const QString &text,

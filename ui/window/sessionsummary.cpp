@@ -101,6 +101,9 @@ void describeSnapshot(SpaceWords &words, const SnapshotInfo &snapshot)
         words.detail = SessionWords::tr("This tab shows the data directory %1. Nothing is written there.")
                            .arg(QDir::toNativeSeparators(snapshot.facts().path));
     }
+    if (const std::optional<DatabaseLoss> &loss = snapshot.facts().loss; loss && loss->isEndLost)
+        words.state = snapshot.facts().isDataDirectory ? SessionWords::tr("data directory, revision unknown")
+                                                       : SessionWords::tr("snapshot, revision unknown");
 }
 
 QString memberFilesLine(const MemberFiles &member)

@@ -60,8 +60,8 @@ QString absenceText(Completeness completeness)
     if (completeness == Completeness::Complete)
         return {};
     return completeness == Completeness::Incomplete
-               ? StoreWords::tr("The database is damaged. A key that is not here may be among the uncertain "
-                                "keys, or lost.")
+               ? StoreWords::tr("The database is damaged or missing. A key that is not here may be among the "
+                                "uncertain keys, or lost.")
                : StoreWords::tr("The database is damaged. A key that is not here may be among the certain "
                                 "keys, or lost.");
 }

@@ -209,7 +209,7 @@ private:
                 return fail({Cause::DecodedValue, line, QString::fromUtf8(format).left(80)});
         }
         if (const QByteArrayView ttl = m_ttlColumn < 0 ? QByteArrayView() : m_row.cell(m_ttlColumn).trimmed();
-            !ttl.isEmpty() && !restoreTtl(key, ttl))
+            !ttl.isEmpty() && !restoreTtl(key, ttl, m_facts.unknownTtls))
             return fail({Cause::BadTtl, line, m_header[m_ttlColumn]});
         return key;
     }

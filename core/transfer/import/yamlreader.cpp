@@ -268,7 +268,7 @@ private:
             fail({Cause::ComplexName, key.line});
         else if (!isJson && (value.type != Type::Scalar || !restoreExported(key, note.format)))
             fail({Cause::DecodedValue, key.line, QString::fromUtf8(note.format).left(80)});
-        else if (!note.ttl.isEmpty() && !restoreTtl(key, note.ttl))
+        else if (!note.ttl.isEmpty() && !restoreTtl(key, note.ttl, m_facts.unknownTtls))
             fail({Cause::BadTtl, key.line, QStringLiteral("ttl")});
         else
             give(std::move(key));

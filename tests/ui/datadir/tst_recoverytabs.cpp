@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/commands/scriptformat.h"
 #include "core/objects/objectcheck.h"
 #include "core/session/session.h"
+#include "core/transfer/exportformat.h"
 #include "core/transfer/folderexport.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
@@ -209,6 +211,95 @@ private slots:
         ETCDSCOPE_SOON(isLoaded(u"gone.db"_s));
         QVERIFY(QFile::remove(path) && click("session.unusedPages"));
         ETCDSCOPE_SOON(shows("The file gone.db does not exist.") && has("/new/42"));
+    }
+
+    void aDatabaseLeadsToItsDataDirectory()
+    {
+        start({m_member->databasePath()});
+        ETCDSCOPE_SOON(part("session.logBeside") && shows("may have newer changes"));
+        QVERIFY(click("session.openDataDirectory"));
+        ETCDSCOPE_SOON(isLoaded(m_name) && !part("session.logBeside"));
+    }
+
+    void aMissingDatabaseIsNotCalledDamaged()
+    {
+        const QString archive = m_files.filePath(u"log.tar"_s);
+        QCOMPARE(QProcess::execute(u"tar"_s, {u"--exclude=*.tmp"_s, u"-cf"_s, archive, u"-C"_s,
+                                              m_member->path(), u"member/wal"_s}),
+                 0);
+        start({archive});
+        ETCDSCOPE_SOON(shows("The database is missing or empty.") &&
+                       view()->summary().alert.word == u"No database" &&
+                       view()->summary().state == u"data directory, revision unknown");
+        QVERIFY(!part("session.unusedPages"));
+    }
+
+    void aCutChecksumIsNamed()
+    {
+        const QString path = m_files.filePath(u"cut.db"_s);
+        m_server.etcdctl({"snapshot", "save", path.toUtf8()});
+        QVERIFY(QFile::resize(path, QFileInfo(path).size() - 20));
+        start({path, u"--workspace"_s, u"cluster"_s});
+        ETCDSCOPE_SOON(isLoaded(u"cut.db"_s) && part("session.cutChecksum") &&
+                       shows("etcd will not restore this file."));
+        QVERIFY(!shows("The file has none") && !part("session.logBeside"));
+    }
+
+    void aLostLeaseHasAnUnknownTtl()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        const QByteArray id = server.etcdctl({"lease", "grant", "3600"}).split(' ').value(1);
+        server.etcdctl({"put", "--lease=" + id, "/leased", "1"});
+        QByteArray steps = "\n";
+        for (int i = 0; i < 20; ++i)
+            steps += "put /fill/" + QByteArray::number(i) + ' ' + QByteArray(100, 'x') + '\n';
+        server.etcdctl({"txn"}, steps + "\n\n");
+        const QString path = m_files.filePath(u"leased.db"_s);
+        server.etcdctl({"snapshot", "save", path.toUtf8()});
+        // The root page has the small buckets inside, so it takes the lease with it.
+        QByteArray bytes = contentOf(path);
+        const qint64 page = ::sysconf(_SC_PAGESIZE);
+        for (qsizetype at = 0; (at = bytes.indexOf("authUsers", at)) > 0;)
+            bytes.replace(at / page * page, page, QByteArray(page, '\0'));
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.flush());
+
+        start({path});
+        QVERIFY(click("session.unusedPages") && QTest::qWaitFor([this] { return shows("Leave Out"); }));
+        if (part("session.otherKeys") && !has("/leased"))
+            QVERIFY(click("session.otherKeys"));
+        ETCDSCOPE_SOON(view()->workspace("transfer") && keys().feed().isComplete() && has("/leased"));
+        const auto partOf = [this](KeySource &source) {
+            std::optional<SharedPart> read;
+            Call<SharedPart> call = source.next();
+            call.then(this, [&read](const Result<SharedPart> &one) { read = one ? *one : nullptr; });
+            return QTest::qWaitFor([&read] { return read.has_value(); }) ? *read : nullptr;
+        };
+        const auto source = KeySource::open({.ranges = KeyRange::prefix("/leased")}, &keys());
+        const SharedPart leased = partOf(*source);
+        QVERIFY(leased && leased->keys.size() == 1);
+        const auto textOf = [&](const std::unique_ptr<ExportFormat> &format) {
+            QByteArray text = format->head(source->facts(), {.keys = 1, .expiring = 1, .bytes = 1});
+            format->append(text, *leased, 0);
+            return text;
+        };
+        const QByteArray lines = textOf(jsonLinesFormat());
+        QVERIFY2(lines.contains("\"revision\":null") && lines.contains(id) && !lines.contains("\"ttl\""),
+                 lines.constData());
+        QVERIFY(textOf(scriptFormat()).contains("# The TTL of its lease is unknown"));
+        for (const auto &[name, text] : {std::pair(u"a.jsonl"_s, lines),
+                                         {u"a.csv"_s, textOf(csvFormat({}))},
+                                         {u"a.yaml"_s, textOf(yamlFormat({}))}}) {
+            QFile exported(m_files.filePath(name));
+            QVERIFY(exported.open(QIODevice::WriteOnly) && exported.write(text) > 0 && exported.flush());
+            const auto imported = KeySource::open({.file = exported.fileName()}, nullptr);
+            QVERIFY2(partOf(*imported), text.constData()); // a file's first part has only its facts
+            const SharedPart again = partOf(*imported);
+            QVERIFY2(again && again->seconds == std::vector<qint64>{SourcePart::ended}, text.constData());
+            QVERIFY2(imported->facts().import.unknownTtls == 1 && !imported->facts().position.isValid(),
+                     text.constData());
+        }
     }
 
     void aRunningMemberIsNamed()
