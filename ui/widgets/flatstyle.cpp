@@ -74,6 +74,29 @@ void strengthenOutline(QPainter &painter, const QStyleOption &option)
         flat::drawBox(painter, option.rect, Qt::transparent, option.palette.color(QPalette::Mid));
 }
 
+/// Fusion's ring is darker than the window, which leaves nothing of it on a dark ground.
+void drawRadioButton(QPainter &painter, const QStyleOption &option)
+{
+    const QPalette &palette = option.palette;
+    const bool isEnabled = option.state & QStyle::State_Enabled;
+    const QColor ring = !isEnabled                              ? palette.color(QPalette::Mid)
+                        : option.state & QStyle::State_HasFocus ? flat::focusColour(palette)
+                                                                : toneText(palette, Tone::Muted);
+    const QPointF centre = QRectF(option.rect).center();
+    const double radius = (std::min(option.rect.width(), option.rect.height()) - 1) / 2.0;
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(QPen(ring, 1));
+    painter.setBrush(flat::touched(palette.color(isEnabled ? QPalette::Base : QPalette::Window), option));
+    painter.drawEllipse(centre, radius, radius);
+    if (option.state & QStyle::State_On) {
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(palette.color(QPalette::Text));
+        painter.drawEllipse(centre, radius / 2, radius / 2);
+    }
+    painter.restore();
+}
+
 } // namespace
 
 void setButtonRole(QAbstractButton &button, ButtonRole role)
@@ -132,6 +155,9 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
     case PE_IndicatorCheckBox:
         QProxyStyle::drawPrimitive(element, option, painter, widget);
         strengthenOutline(*painter, *option);
+        return;
+    case PE_IndicatorRadioButton:
+        drawRadioButton(*painter, *option);
         return;
     case PE_FrameFocusRect:
         if (qobject_cast<const QAbstractButton *>(widget) && widget->inherits("QPushButton"))

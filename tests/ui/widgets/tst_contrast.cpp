@@ -12,6 +12,7 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPushButton>
+#include <QRadioButton>
 #include <QTest>
 
 #include <algorithm>
@@ -106,6 +107,23 @@ private slots:
         widget->resize(widget->sizeHint().expandedTo(QSize(120, 60)));
         const double contrast = paintedContrast(*widget);
         QVERIFY2(contrast >= least, qPrintable(QString::number(contrast)));
+    }
+
+    void radioButtonAndItsDotCanBeSeen()
+    {
+        constexpr double leastOfControls = 3; // WCAG 2, for what is not text
+        for (const QPalette &palette : {lightPalette(), darkPalette()}) {
+            QApplication::setPalette(palette);
+            QWidget ground;
+            ground.resize(60, 60);
+            QRadioButton radio(&ground);
+            radio.move(20, 20);
+            radio.setFocusPolicy(Qt::NoFocus);
+            const double ring = paintedContrast(ground);
+            QVERIFY2(ring >= leastOfControls, qPrintable(QString::number(ring)));
+            radio.setChecked(true);
+            QVERIFY(paintedContrast(ground) > std::max(ring, least));
+        }
     }
 
     void unreadableTextIsFound()
