@@ -126,7 +126,13 @@ void Application::buildStartList()
     connect(m_tabs.get(), &TabConnections::addressSaved, m_startList.get(),
             [this](SessionView *view) { m_startList->forgetAddress(view->session()); });
     StartList *const list = m_startList.get();
-    connect(m_files.get(), &FileOpener::opened, list, &StartList::rememberFile);
+    connect(m_files.get(), &FileOpener::opened, list,
+            [this, list](const QString &path, const RecognisedFile &file) {
+                // The files of the playground end with it.
+                const QString playground = m_playground ? m_playground->playground().folder() : QString();
+                if (playground.isEmpty() || !path.startsWith(playground + u'/'))
+                    list->rememberFile(path, file);
+            });
     connect(list, &StartList::fileRequested, m_files.get(), &FileOpener::open);
     connect(list, &StartList::connectionRequested, this, &Application::showConnection);
     connect(list, &StartList::addressRequested, this, [this](const Profile &way) { openUnsaved(way, {}); });

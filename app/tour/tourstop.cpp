@@ -131,7 +131,7 @@ TourStop clusterStop()
             .title = Tour::tr("Cluster"),
             .hint = Tour::tr("Click Cause Trouble at the top right. Stop the leader or\n"
                              "fill the quota, then practise the recovery.") +
-                    u'\n' +
+                    u'\n' + Tour::tr("Open a stopped member's data directory, and read its log.") + u'\n' +
                     Tour::tr("Timeline shows what has happened, and when. Somebody\n"
                              "empties /price-cache/ just after the start: find it there.") +
                     u'\n' + Tour::tr("Check Objects finds a broken Pod and a stuck namespace."),

@@ -68,6 +68,11 @@ TroubleMenu::TroubleMenu(MainWindow &window, SessionView &view, Playground &play
         add("playground.stopLeader", tr("Stop the &Leader"), Effect::Writes, &TroubleMenu::stopLeader);
     m_startMembers = add("playground.startMembers", tr("&Start Stopped Members"), Effect::Local,
                          &TroubleMenu::startMembers);
+    m_openFiles =
+        add("playground.openFiles", tr("Open the Stopped Member's &Data Directory"), Effect::Local, [this] {
+            if (m_lastEnded)
+                emit m_view.snapshotRequested(m_lastEnded->dataFolder());
+        });
     m_fillQuota = add("playground.fillQuota", tr("Fill the &Quota"), Effect::Writes, &TroubleMenu::fillQuota);
     m_startRunaway = add("playground.startRunaway", tr("Start a &Runaway Writer"), Effect::Writes,
                          &TroubleMenu::startRunaway);
@@ -109,7 +114,7 @@ void TroubleMenu::addButton(MainWindow &window)
     auto *const menu = new QMenu(m_button);
     menu->setAccessibleName(m_button->text());
     menu->setToolTipsVisible(true); // they say why something is not available
-    menu->addActions({m_stopLeader, m_startMembers, m_fillQuota, m_startRunaway, m_stopRunaway});
+    menu->addActions({m_stopLeader, m_startMembers, m_openFiles, m_fillQuota, m_startRunaway, m_stopRunaway});
     m_button->setMenu(menu);
     window.addCornerButton(*m_button, m_view);
 }
@@ -147,6 +152,7 @@ void TroubleMenu::stopLeader()
 
 void TroubleMenu::showEnded(const PlaygroundMember &member)
 {
+    m_lastEnded = &member;
     QStringList stopped;
     for (const PlaygroundMember *one : m_playground.members()) {
         if (!one->isRunning())
@@ -163,7 +169,9 @@ void TroubleMenu::showEnded(const PlaygroundMember &member)
                                         : tr("These members are stopped: %1.").arg(stopped.join(u", ")),
                             .details = member.wasKilled() ? QString() : member.lastWords(),
                             .buttons = {{tr("Start Again"), QStringLiteral("playground.startAgain"),
-                                         [action = m_startMembers] { action->trigger(); }}}});
+                                         [action = m_startMembers] { action->trigger(); }},
+                                        {tr("Open Data Directory"), QStringLiteral("playground.showFiles"),
+                                         [action = m_openFiles] { action->trigger(); }}}});
 }
 
 void TroubleMenu::startMembers()
@@ -272,6 +280,8 @@ void TroubleMenu::updateActions()
         {isGone, hasNoQuorum, isFilling, {m_findingLeader.isActive(), tr("Looking for the leader…")}});
     ActionRegistry::setUnavailableIf(m_startMembers,
                                      {isGone, {running == members.size(), tr("All members are running.")}});
+    ActionRegistry::setUnavailableIf(
+        m_openFiles, {isGone, {!m_lastEnded || m_lastEnded->isRunning(), tr("Stop the leader first.")}});
     const std::pair isFull{m_isFull, tr("The quota is full already.")};
     ActionRegistry::setUnavailableIf(m_fillQuota, {isGone, hasNoQuorum, isFilling, isFull});
     ActionRegistry::setUnavailableIf(m_startRunaway,

@@ -48,10 +48,12 @@ private:
     SampleWriter &m_writer;
     QAction *m_stopLeader = nullptr;
     QAction *m_startMembers = nullptr;
+    QAction *m_openFiles = nullptr;
     QAction *m_fillQuota = nullptr;
     QAction *m_startRunaway = nullptr;
     QAction *m_stopRunaway = nullptr;
     QPointer<QToolButton> m_button;
+    QPointer<const PlaygroundMember> m_lastEnded;
     Call<void> m_findingLeader;
     Call<void> m_filling;
     QTimer m_runaway;

@@ -29,6 +29,7 @@ public:
     void kill();
 
     [[nodiscard]] const QString &name() const { return m_name; }
+    [[nodiscard]] const QString &dataFolder() const { return m_dataFolder; }
     [[nodiscard]] const QUrl &endpoint() const { return m_endpoint; }
     [[nodiscard]] const QUrl &peerUrl() const { return m_peerUrl; }
     /// True from start() until the process has ended.

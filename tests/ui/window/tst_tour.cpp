@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "app/recentfiles.h"
 #include "app/tour/tourstop.h"
 #include "core/base/steadytime.h"
+#include "core/datadir/memberfiles.h"
 #include "core/preferences/preferences.h"
 #include "core/query/querymatcher.h"
 #include "core/session/session.h"
@@ -203,13 +205,29 @@ private slots:
     void leaderStopsAndComesBack()
     {
         QVERIFY(!action("playground.startMembers")->isEnabled());
+        QVERIFY(!action("playground.openFiles")->isEnabled());
         QTRY_VERIFY_WITH_TIMEOUT(leader() != 0, patience);
         const quint64 former = leader();
         action("playground.stopLeader")->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(m_run->said().contains(u"You have stopped the leader"), patience);
         QTRY_VERIFY_WITH_TIMEOUT(leader() != 0 && leader() != former, patience);
         QCOMPARE(answering(), 2);
+
+        QVERIFY(click("playground.showFiles"));
+        QTRY_VERIFY_WITH_TIMEOUT(m_run->window->currentSession() && m_run->window->currentSession() != m_view,
+                                 patience);
+        const QPointer<SessionView> files = m_run->window->currentSession();
+        QVERIFY(memberFilesOf(files->session().snapshot()));
+        QTRY_VERIFY_WITH_TIMEOUT(files->session().firstLink() &&
+                                     files->session().firstLink()->keys().index().find(welcomeKey),
+                                 patience);
+        QVERIFY(recentFiles(m_run->settings).isEmpty());
+        m_run->window->findChild<QAction *>(u"file.closeTab"_s)->trigger();
+        QTRY_VERIFY_WITH_TIMEOUT(!files, patience);
+        m_run->window->bringToFront(m_view);
+
         QVERIFY(click("playground.startAgain"));
+        QVERIFY(!action("playground.openFiles")->isEnabled());
         QTRY_COMPARE_WITH_TIMEOUT(answering(), 3, patience);
         QVERIFY(!m_run->said().contains(u"stopped the leader"));
     }
