@@ -74,7 +74,7 @@ private:
 } // namespace
 
 RequestTable::RequestTable(RequestModel &model, QWidget *parent)
-    : RowTable(model, {8, 6, 10, 11, 14, 0, 7}, parent)
+    : RowTable(model, {8, 6, 10, 11, 19, 0, 7}, parent)
     , m_model(model)
 {
     setObjectName(QStringLiteral("requestTable"));
