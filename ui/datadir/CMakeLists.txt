@@ -32,6 +32,7 @@ etcdscope_room(
   savesnapshot.h
   savesnapshotdialog.cpp
   savesnapshotdialog.h
+  sentences.h
   statuspanel.cpp
   statuspanel.h
   survivorspage.cpp

@@ -272,13 +272,11 @@ private slots:
                  qint64(client.truths.back().after.size()));
     }
 
-    void leavesOpenWhichOfTwoAlikeRequestsWrote()
+    void aWholeLogTellsWhichOfTwoAlikeRequestsWrote()
     {
         ETCDSCOPE_NEEDS_ETCD();
         EtcdServer server(quickMember());
         QVERIFY(server.start());
-        // In a log that begins with an empty store, nothing stays open.
-        QVERIFY(server.saveBackup() && server.restoreBackup());
         TracingClient client(server);
         client.grant(8);
         client.put("/app/k0", "first");
@@ -295,21 +293,21 @@ private slots:
         QList<qint64> revisions;
         for (const qsizetype row : member.rows)
             revisions += member.outcomes->at(row).revision;
-        QCOMPARE(revisions, (QList<qint64>{2, 0, 0, 4, 5, 0}));
-        const RequestOutcome open = member.outcomes->at(member.rows[2]);
-        QCOMPARE(open.effect, RequestOutcome::Effect::Unknown);
-        QCOMPARE(open.revisionBefore, 2);
-        QCOMPARE(open.revisionAfter, 4);
+        QCOMPARE(revisions, (QList<qint64>{2, 0, 3, 4, 5, 0}));
+        const RequestOutcome refused = member.outcomes->at(member.rows[1]);
+        QCOMPARE(refused.effect, RequestOutcome::Effect::Refused);
+        QCOMPARE(refused.revisionBefore, 2);
+        QCOMPARE(refused.revisionAfter, 3);
 
         const RowKeys revoked = member.keysOf(4);
         QCOMPARE(revoked.keys.size(), 2U);
         QVERIFY(!revoked.mayLackKeys);
         QCOMPARE(revoked.keys[0].former.source, FormerValue::Source::Database);
-        QVERIFY(!revoked.keys[0].former.row);
+        QCOMPARE(revoked.keys[0].former.row.value_or(0), member.rows[2]);
         QCOMPARE(revoked.keys[1].former.row.value_or(0), member.rows[3]);
         const KeyTrail trail = member.trail("/app/k0");
         QCOMPARE(trail.steps.size(), 4U);
-        QCOMPARE(trail.steps[1].touch.fate, KeyTouch::Fate::MayBeRefused);
+        QCOMPARE(trail.steps[1].touch.fate, KeyTouch::Fate::Refused);
         QCOMPARE(trail.steps[3].request, LoggedRequest::Kind::RevokeLease);
         QCOMPARE(trail.steps[3].touch.fate, KeyTouch::Fate::Done);
 
