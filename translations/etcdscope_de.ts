@@ -3186,6 +3186,10 @@ Hilfe: &apos;%1 --help&apos;
         <source>The members&apos; data differed. Find the member that is wrong, remove it and add it again, and only then disarm the alarm.</source>
         <translation>Die Daten der Member waren verschieden. Finden Sie den fehlerhaften Member, entfernen Sie ihn, fügen Sie ihn wieder hinzu und heben Sie erst dann den Alarm auf.</translation>
     </message>
+    <message>
+        <source>This tab leaves it out, and shows the keys that the log gives.</source>
+        <translation>Dieser Tab lässt sie aus und zeigt die Schlüssel, die sich aus dem Log ergeben.</translation>
+    </message>
 </context>
 <context>
     <name>FilterFacts</name>
@@ -3389,10 +3393,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>The cluster has no quorum.</source>
         <translation>Der Cluster hat kein Quorum.</translation>
-    </message>
-    <message>
-        <source>%1 Nothing can be written, and keys that are read may be stale. Start the missing members. If their data is lost, restore a snapshot.</source>
-        <translation>%1 Nichts lässt sich schreiben, und gelesene Schlüssel können veraltet sein. Starten Sie die fehlenden Member. Sind deren Daten verloren, stellen Sie einen Snapshot wieder her.</translation>
     </message>
     <message>
         <source>The cluster has no leader.</source>
@@ -3673,10 +3673,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>The cluster refuses writes. A user with the role root can see which member has to be replaced.</source>
         <translation>Der Cluster lehnt Schreibvorgänge ab. Ein Benutzer mit der Rolle root sieht, welcher Member ersetzt werden muss.</translation>
-    </message>
-    <message>
-        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. Until then, a tab that is still signed in can read keys and save a snapshot. If the members are lost, copy the file member/snap/db of a survivor: it opens here as a snapshot, and a new cluster can be restored from it with --skip-hash-check.</source>
-        <translation>Ein Member antwortet, aber etcd braucht ein Quorum, um ein Passwort zu prüfen. Starten Sie die fehlenden Member. Bis dahin kann ein Tab, der noch angemeldet ist, Schlüssel lesen und einen Snapshot speichern. Sind die Member verloren, kopieren Sie die Datei member/snap/db eines verbliebenen: Sie lässt sich hier als Snapshot öffnen, und aus ihr lässt sich mit --skip-hash-check ein neuer Cluster wiederherstellen.</translation>
     </message>
     <message>
         <source>Only %1 of the quota of %2 is in use, so nothing has to be compacted or deleted.</source>
@@ -4003,6 +3999,14 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>Recover from Lost Quorum…</source>
         <translation>Nach Quorumverlust wiederherstellen…</translation>
+    </message>
+    <message>
+        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. Until then, a tab that is still signed in can read keys and save a snapshot. If the members are lost, compare the survivors first. The file member/snap/db of a survivor also opens here as a snapshot, and a new cluster can be restored from it with --skip-hash-check.</source>
+        <translation>Ein Member antwortet, aber etcd braucht ein Quorum, um ein Passwort zu prüfen. Starten Sie die fehlenden Member. Bis dahin kann ein Tab, der noch angemeldet ist, Schlüssel lesen und einen Snapshot speichern. Sind die Member verloren, vergleichen Sie zuerst die verbliebenen. Die Datei member/snap/db eines verbliebenen lässt sich hier auch als Snapshot öffnen, und aus ihr lässt sich mit --skip-hash-check ein neuer Cluster wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>%1 Nothing can be written, and keys that are read may be stale. Start the missing members. If they are lost, compare the survivors, and go on from the one that keeps the most. Restore a snapshot only if none can go on.</source>
+        <translation>%1 Nichts lässt sich schreiben, und gelesene Schlüssel können veraltet sein. Starten Sie die fehlenden Member. Sind sie verloren, vergleichen Sie die verbliebenen, und machen Sie mit dem weiter, der am meisten erhält. Stellen Sie einen Snapshot nur wieder her, wenn keiner weitermachen kann.</translation>
     </message>
 </context>
 <context>
@@ -5337,6 +5341,22 @@ Lease %2, dezimal %3</translation>
         <source>The last commit is damaged or may be lost, so this may be the state before it.</source>
         <translation>Der letzte Commit ist beschädigt oder vielleicht verloren, daher kann dies der Stand davor sein.</translation>
     </message>
+    <message>
+        <source>The database is missing or empty.</source>
+        <translation>Die Datenbank fehlt oder ist leer.</translation>
+    </message>
+    <message>
+        <source>The checksum at the end of this snapshot is cut short, so the file could not be verified, and etcdutl snapshot restore would refuse it.</source>
+        <translation>Die Prüfsumme am Ende dieses Snapshots ist abgeschnitten. Die Datei ließ sich daher nicht prüfen, und etcdutl snapshot restore würde sie ablehnen.</translation>
+    </message>
+    <message>
+        <source>This is only the database of a member. The write-ahead log beside it may have newer changes.</source>
+        <translation>Dies ist nur die Datenbank eines Members. Das Write-Ahead-Log daneben kann neuere Änderungen haben.</translation>
+    </message>
+    <message>
+        <source>The damaged database is left out.</source>
+        <translation>Die beschädigte Datenbank bleibt außen vor.</translation>
+    </message>
 </context>
 <context>
     <name>MainWindow</name>
@@ -5783,10 +5803,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         </translation>
     </message>
     <message>
-        <source>with uncertain keys</source>
-        <translation>mit unsicheren Schlüsseln</translation>
-    </message>
-    <message>
         <source>keys may be missing</source>
         <translation>Schlüssel können fehlen</translation>
     </message>
@@ -5794,6 +5810,32 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>%1, not all certain</source>
         <comment>keys</comment>
         <translation>%1, nicht alle sicher</translation>
+    </message>
+    <message>
+        <source>under %1 damaged</source>
+        <comment>a size</comment>
+        <translation>unter %1 beschädigt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln certain key(s)</source>
+        <translation>
+            <numerusform>%Ln sicherer Schlüssel</numerusform>
+            <numerusform>%Ln sichere Schlüssel</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Also %Ln uncertain key(s)</source>
+        <translation>
+            <numerusform>Dazu %Ln unsicherer Schlüssel</numerusform>
+            <numerusform>Dazu %Ln unsichere Schlüssel</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln newer entry(s) not counted</source>
+        <translation>
+            <numerusform>%Ln neuerer Eintrag nicht mitgezählt</numerusform>
+            <numerusform>%Ln neuere Einträge nicht mitgezählt</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7160,6 +7202,18 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>the object&apos;s last writer</source>
         <translation>der letzte Schreiber des Objekts</translation>
     </message>
+    <message>
+        <source>a key, value, user or other name</source>
+        <translation>ein Schlüssel, Wert, Benutzer oder anderer Name</translation>
+    </message>
+    <message>
+        <source>a key, user or other name</source>
+        <translation>ein Schlüssel, Benutzer oder anderer Name</translation>
+    </message>
+    <message>
+        <source>%1 has the letters %2 in this order</source>
+        <translation>%1 hat die Buchstaben %2 in dieser Reihenfolge</translation>
+    </message>
 </context>
 <context>
     <name>RecentFile</name>
@@ -8360,10 +8414,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Diese Dateien sagen nicht, ob der Cluster die Anfragen unter dieser Zeile beschlossen hat. Ihren Clients wurde vielleicht Erfolg gemeldet. Sie entscheiden, ob sie im Speicher angewendet werden.</translation>
     </message>
     <message>
-        <source>The record begins with the bytes %1.</source>
-        <translation>Der Datensatz beginnt mit den Bytes %1.</translation>
-    </message>
-    <message>
         <source>There are %1 of zeros at offset %2.</source>
         <translation>Bei Offset %2 stehen %1 Nullen.</translation>
     </message>
@@ -8944,6 +8994,10 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
             <numerusform>Die Werte von %Ln Anfragen ließen sich nicht dekodieren oder waren zu groß für die Suche.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>A key may also have ended with its lease. That is found only if the log has the put of the key.</source>
+        <translation>Ein Schlüssel kann auch mit seiner Lease geendet haben. Das wird nur gefunden, wenn das Log das Schreiben des Schlüssels enthält.</translation>
+    </message>
 </context>
 <context>
     <name>RestoreStepText</name>
@@ -9112,10 +9166,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Nehmen Sie einen Server nach dem anderen. Seine Konfiguration braucht das Token und die „server“-Adresse eines laufenden Servers, sonst startet er einen eigenen Cluster.</translation>
     </message>
     <message>
-        <source>Run this on its host. --initial-cluster must list the members that the step before has printed.</source>
-        <translation>Führen Sie das auf seinem Host aus. --initial-cluster muss die Member nennen, die der vorige Schritt ausgegeben hat.</translation>
-    </message>
-    <message>
         <source>Let %1 vote</source>
         <translation>%1 zum Voter hochstufen</translation>
     </message>
@@ -9134,6 +9184,30 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>Then restart clients that keep a cache, such as the API servers and controllers of Kubernetes. They may have seen newer revisions.</source>
         <translation>Starten Sie danach Clients mit Cache neu, etwa die API-Server und Controller von Kubernetes. Sie haben eventuell neuere Revisionen gesehen.</translation>
+    </message>
+    <message>
+        <source>This does not raise the revision. If Kubernetes has seen a newer one, its watchers miss changes until they are restarted, on all nodes.</source>
+        <translation>Das erhöht die Revision nicht. Hat Kubernetes eine neuere gesehen, verpassen seine Watches Änderungen, bis sie auf allen Nodes neu gestartet sind.</translation>
+    </message>
+    <message>
+        <source>To avoid that, leave these steps here: open the member&apos;s data directory in a tab, use “Save as Snapshot…”, and restore that file with --bump-revision and --mark-compacted (etcd 3.4.28, 3.5.10 or newer).</source>
+        <translation>Um das zu vermeiden, verlassen Sie diese Schritte hier: Öffnen Sie das Datenverzeichnis des Members in einem Tab, wählen Sie „Als Snapshot speichern…“, und stellen Sie diese Datei mit --bump-revision und --mark-compacted wieder her (etcd 3.4.28, 3.5.10 oder neuer).</translation>
+    </message>
+    <message>
+        <source>Run this on its host.</source>
+        <translation>Führen Sie das auf seinem Host aus.</translation>
+    </message>
+    <message>
+        <source>Run this on the host of %1.</source>
+        <translation>Führen Sie das auf dem Host von %1 aus.</translation>
+    </message>
+    <message>
+        <source>Run this on the host of a running member.</source>
+        <translation>Führen Sie das auf dem Host eines laufenden Members aus.</translation>
+    </message>
+    <message>
+        <source>--initial-cluster must list the members that the step before has printed.</source>
+        <translation>--initial-cluster muss die Member nennen, die der vorige Schritt ausgegeben hat.</translation>
     </message>
 </context>
 <context>
@@ -9501,6 +9575,14 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     </message>
 </context>
 <context>
+    <name>Sentences</name>
+    <message>
+        <source>%1 %2</source>
+        <comment>two sentences</comment>
+        <translation>%1 %2</translation>
+    </message>
+</context>
+<context>
     <name>SessionSummary</name>
     <message>
         <source>%1 of %2</source>
@@ -9745,6 +9827,14 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
             <numerusform>%Ln sicherer Schlüssel</numerusform>
             <numerusform>%Ln sichere Schlüssel</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>data directory, revision unknown</source>
+        <translation>Datenverzeichnis, Revision unbekannt</translation>
+    </message>
+    <message>
+        <source>snapshot, revision unknown</source>
+        <translation>Snapshot, Revision unbekannt</translation>
     </message>
 </context>
 <context>
@@ -10113,12 +10203,12 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Diese Schlüssel sind unsicher: Sie hatten vielleicht andere Werte oder waren gelöscht. Andere Schlüssel fehlen.</translation>
     </message>
     <message>
-        <source>The database is damaged. A key that is not here may be among the uncertain keys, or lost.</source>
-        <translation>Die Datenbank ist beschädigt. Ein Schlüssel, der hier fehlt, kann unter den unsicheren Schlüsseln oder verloren sein.</translation>
-    </message>
-    <message>
         <source>The database is damaged. A key that is not here may be among the certain keys, or lost.</source>
         <translation>Die Datenbank ist beschädigt. Ein Schlüssel, der hier fehlt, kann unter den sicheren Schlüsseln oder verloren sein.</translation>
+    </message>
+    <message>
+        <source>The database is damaged or missing. A key that is not here may be among the uncertain keys, or lost.</source>
+        <translation>Die Datenbank ist beschädigt oder fehlt. Ein Schlüssel, der hier fehlt, kann unter den unsicheren Schlüsseln oder verloren sein.</translation>
     </message>
 </context>
 <context>
@@ -10253,7 +10343,7 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     </message>
     <message>
         <source>Clients may have been told of success. “Save as Snapshot…” in its tab can keep them.</source>
-        <translation>Clients kann Erfolg gemeldet worden sein. „Als Snapshot speichern…“ in seinem Tab kann sie erhalten.</translation>
+        <translation>Clients haben dafür möglicherweise eine Bestätigung bekommen. Mit „Als Snapshot speichern…“ in seinem Tab lassen sich diese Schreibvorgänge retten.</translation>
     </message>
     <message>
         <source>Their keys are not known.</source>
@@ -10302,6 +10392,18 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>Clients may have been told of success. Its tab shows how many can be saved.</source>
         <translation>Clients kann Erfolg gemeldet worden sein. Sein Tab zeigt, wie viele sich retten lassen.</translation>
+    </message>
+    <message>
+        <source>The revision goes back. If Kubernetes uses this cluster, read step 3 first.</source>
+        <translation>Die Revision geht zurück. Nutzt Kubernetes diesen Cluster, lesen Sie zuerst Schritt 3.</translation>
+    </message>
+    <message>
+        <source>Agreed writes behind the damage in the log of %1: %2.</source>
+        <translation>Beschlossene Schreibvorgänge hinter dem Schaden im Log von %1: %2.</translation>
+    </message>
+    <message>
+        <source>%1 has the files of several members. Unpack it, and use “Add Folder…” on the folder that has their data directories, or on each of them.</source>
+        <translation>%1 enthält die Dateien mehrerer Member. Entpacken Sie es, und wählen Sie mit „Ordner hinzufügen…“ den Ordner mit ihren Datenverzeichnissen oder jedes einzeln.</translation>
     </message>
 </context>
 <context>
@@ -10791,6 +10893,11 @@ empties /price-cache/ just after the start: find it there.</source>
         <translation>Die Zeitleiste zeigt, was wann geschah. Kurz nach dem
 Start leert jemand /price-cache/: Finden Sie es dort.</translation>
     </message>
+    <message>
+        <source>Open a stopped member&apos;s data directory, and read its log.</source>
+        <translation>Öffnen Sie das Datenverzeichnis eines gestoppten
+Members, und lesen Sie sein Log.</translation>
+    </message>
 </context>
 <context>
     <name>TransferText</name>
@@ -11140,6 +11247,11 @@ Start leert jemand /price-cache/: Finden Sie es dort.</translation>
     <message>
         <source>%1 and %2 more</source>
         <translation>%1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>an unknown revision</source>
+        <comment>exported at</comment>
+        <translation>unbekannter Revision</translation>
     </message>
 </context>
 <context>
@@ -12358,10 +12470,6 @@ Exit-Status: 0, wenn eine Anfrage gefunden wurde, 1, wenn keine, 2 nach einem Fe
     <message>
         <source>Prints one JSON object a line, with the values.</source>
         <translation>Gibt je Zeile ein JSON-Objekt aus, mit den Werten.</translation>
-    </message>
-    <message>
-        <source>A key may also have ended with its lease. Those requests name no keys.</source>
-        <translation>Ein Schlüssel kann auch mit seiner Lease geendet haben. Diese Anfragen nennen keine Schlüssel.</translation>
     </message>
 </context>
 <context>
@@ -17097,6 +17205,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 contains several databases: %2. Open one of them. If it is in an archive, unpack it first.</source>
         <translation>%1 enthält mehrere Datenbanken: %2. Öffnen Sie eine davon. Liegt sie in einem Archiv, entpacken Sie sie zuerst.</translation>
+    </message>
+    <message>
+        <source>%1 is a segment of a write-ahead log. Give the data directory instead: %2</source>
+        <translation>%1 ist ein Segment eines Write-Ahead-Logs. Geben Sie stattdessen das Datenverzeichnis an: %2</translation>
+    </message>
+    <message>
+        <source>%1 is a segment of a write-ahead log. Give the data directory instead, which has all segments in member/wal.</source>
+        <translation>%1 ist ein Segment eines Write-Ahead-Logs. Geben Sie stattdessen das Datenverzeichnis an, das alle Segmente in member/wal hat.</translation>
     </message>
 </context>
 <context>
@@ -21848,6 +21964,10 @@ Nicht verfügbar: %2</translation>
         <source>The entries after %1 cannot be applied</source>
         <translation>Die Einträge nach %1 lassen sich nicht anwenden</translation>
     </message>
+    <message>
+        <source>%1, counting uncertain keys</source>
+        <translation>%1, unsichere Schlüssel mitgezählt</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::MemberFilesPage</name>
@@ -24472,6 +24592,26 @@ Nicht verfügbar: %2</translation>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
+    <message>
+        <source>No database</source>
+        <translation>Keine Datenbank</translation>
+    </message>
+    <message>
+        <source>Not verified</source>
+        <translation>Nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Open the Data Directory</source>
+        <translation>Datenverzeichnis öffnen</translation>
+    </message>
+    <message>
+        <source>The write-ahead log begins with the first entry, so it can give back what the database has lost.</source>
+        <translation>Das Write-Ahead-Log beginnt mit dem ersten Eintrag und kann daher zurückgeben, was die Datenbank verloren hat.</translation>
+    </message>
+    <message>
+        <source>Rebuild from the Log</source>
+        <translation>Aus dem Log neu aufbauen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RenameSheet</name>
@@ -24746,11 +24886,11 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>in order; etcd keeps no times</source>
-        <translation>der Reihe nach; etcd speichert keine Zeiten</translation>
+        <translation>der Reihe nach, ohne Zeiten</translation>
     </message>
     <message>
         <source>Find a key or user</source>
-        <translation>Schlüssel oder Benutzer suchen</translation>
+        <translation>Schlüssel oder Benutzer</translation>
     </message>
     <message>
         <source>Kind of request</source>
@@ -24770,7 +24910,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>no times, and no users without authentication</source>
-        <translation>keine Zeiten, und ohne Authentifizierung keine Benutzer</translation>
+        <translation>ohne Zeiten und Benutzer</translation>
     </message>
     <message>
         <source>etcd keeps no times in its log. It keeps the names of users only while authentication is on, and no request here has one.</source>
@@ -24878,6 +25018,10 @@ Nicht verfügbar: %2</translation>
         <source>Size</source>
         <translation>Größe</translation>
     </message>
+    <message>
+        <source>The size is not shown, because it could tell the length of a password.</source>
+        <translation>Die Größe wird nicht gezeigt, weil sie die Länge eines Passworts verraten könnte.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RequestPane</name>
@@ -24975,6 +25119,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Select a request with a key first.</source>
         <translation>Wählen Sie zuerst eine Anfrage mit einem Schlüssel aus.</translation>
+    </message>
+    <message>
+        <source>No details</source>
+        <translation>Keine Einzelheiten</translation>
     </message>
 </context>
 <context>
@@ -25848,6 +25996,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Keys, with any uncertain ones: %1. Revision: %2. Entries from the log: %3.</source>
         <translation>Schlüssel, samt unsicheren: %1. Revision: %2. Einträge aus dem Log: %3.</translation>
+    </message>
+    <message>
+        <source>No key is certain. Without the uncertain keys, there is nothing to save.</source>
+        <translation>Kein Schlüssel ist sicher. Ohne die unsicheren Schlüssel gibt es nichts zu speichern.</translation>
+    </message>
+    <message>
+        <source>No key could be read, so there is nothing to save.</source>
+        <translation>Kein Schlüssel ließ sich lesen, also gibt es nichts zu speichern.</translation>
+    </message>
+    <message>
+        <source>The checksum of this file is cut short, so its values could not be verified. The new snapshot gets a new checksum, which hides that.</source>
+        <translation>Die Prüfsumme dieser Datei ist abgeschnitten, daher ließen sich ihre Werte nicht prüfen. Der neue Snapshot erhält eine neue Prüfsumme, die das verdeckt.</translation>
     </message>
 </context>
 <context>
@@ -26936,6 +27096,10 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
     <message>
         <source>This file is damaged. Save it as a new snapshot first.</source>
         <translation>Diese Datei ist beschädigt. Speichern Sie sie zuerst als neuen Snapshot.</translation>
+    </message>
+    <message>
+        <source>The SHA-256 is cut short, so it could not be checked.</source>
+        <translation>Die SHA-256-Prüfsumme ist abgeschnitten und ließ sich daher nicht prüfen.</translation>
     </message>
 </context>
 <context>
@@ -28959,6 +29123,18 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>No runaway writer is running.</source>
         <translation>Es läuft kein Dauerschreiber.</translation>
     </message>
+    <message>
+        <source>Open the Stopped Member&apos;s &amp;Data Directory</source>
+        <translation>Datenver&amp;zeichnis des gestoppten Members öffnen</translation>
+    </message>
+    <message>
+        <source>Open Data Directory</source>
+        <translation>Datenverzeichnis öffnen</translation>
+    </message>
+    <message>
+        <source>Stop the leader first.</source>
+        <translation>Stoppen Sie zuerst den Leader.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TunnelGroup</name>
@@ -30117,6 +30293,26 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Requests after entry %1 of the log cannot be applied, so newer changes may be missing.</source>
         <translation>Anfragen nach Eintrag %1 des Logs lassen sich nicht anwenden, daher können neuere Änderungen fehlen.</translation>
+    </message>
+    <message>
+        <source>It cannot be salvaged while it is packed. If another program unpacks a part of it, give that part.</source>
+        <translation>Gepackt lässt sich nichts daraus retten. Wenn ein anderes Programm einen Teil davon entpackt, geben Sie diesen Teil an.</translation>
+    </message>
+    <message>
+        <source>To read it too, give the data directory: %1</source>
+        <translation>Um es mitzulesen, geben Sie das Datenverzeichnis an: %1</translation>
+    </message>
+    <message>
+        <source>To make the keys from the write-ahead log, add --apply agreed.</source>
+        <translation>Um die Schlüssel aus dem Write-Ahead-Log aufzubauen, ergänzen Sie --apply agreed.</translation>
+    </message>
+    <message>
+        <source>etcdscope wal prints the requests in the write-ahead log.</source>
+        <translation>etcdscope wal gibt die Anfragen im Write-Ahead-Log aus.</translation>
+    </message>
+    <message>
+        <source>Pages that nothing points to may have more keys. To search them, use --salvage=uncertain --unused-pages.</source>
+        <translation>Seiten, auf die nichts verweist, können weitere Schlüssel haben. Um sie zu durchsuchen, verwenden Sie --salvage=uncertain --unused-pages.</translation>
     </message>
 </context>
 <context>

@@ -343,6 +343,27 @@
             <numerusform>The database and %n newer entries</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln certain key(s)</source>
+        <translation>
+            <numerusform>%Ln certain key</numerusform>
+            <numerusform>%Ln certain keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Also %Ln uncertain key(s)</source>
+        <translation>
+            <numerusform>Also %Ln uncertain key</numerusform>
+            <numerusform>Also %Ln uncertain keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln newer entry(s) not counted</source>
+        <translation>
+            <numerusform>%Ln newer entry not counted</numerusform>
+            <numerusform>%Ln newer entries not counted</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>MemberText</name>

@@ -3171,6 +3171,10 @@ Try &apos;%1 --help&apos;.
         <source>The members&apos; data differed. Find the member that is wrong, remove it and add it again, and only then disarm the alarm.</source>
         <translation>各成员的数据不一致。请找出有误的成员，将其移除后重新添加，之后再解除告警。</translation>
     </message>
+    <message>
+        <source>This tab leaves it out, and shows the keys that the log gives.</source>
+        <translation>此标签页略过该数据库，显示由日志得出的键。</translation>
+    </message>
 </context>
 <context>
     <name>FilterFacts</name>
@@ -3370,10 +3374,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>The cluster has no quorum.</source>
         <translation>集群未达到法定人数。</translation>
-    </message>
-    <message>
-        <source>%1 Nothing can be written, and keys that are read may be stale. Start the missing members. If their data is lost, restore a snapshot.</source>
-        <translation>%1无法写入，读到的键可能已过时。请启动缺失的成员。如果其数据已丢失，请从快照恢复。</translation>
     </message>
     <message>
         <source>The cluster has no leader.</source>
@@ -3654,10 +3654,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>The cluster refuses writes. A user with the role root can see which member has to be replaced.</source>
         <translation>集群拒绝写入。具有 root 角色的用户可以看到需要替换哪个成员。</translation>
-    </message>
-    <message>
-        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. Until then, a tab that is still signed in can read keys and save a snapshot. If the members are lost, copy the file member/snap/db of a survivor: it opens here as a snapshot, and a new cluster can be restored from it with --skip-hash-check.</source>
-        <translation>有成员应答，但 etcd 需要法定人数才能验证密码。请启动缺失的成员。在此之前，仍处于登录状态的标签页可以读取键并保存快照。如果这些成员已丢失，请复制幸存成员的 member/snap/db 文件：它可以在此作为快照打开，也可加上 --skip-hash-check 恢复出新集群。</translation>
     </message>
     <message>
         <source>Only %1 of the quota of %2 is in use, so nothing has to be compacted or deleted.</source>
@@ -3984,6 +3980,14 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>Recover from Lost Quorum…</source>
         <translation>从法定人数丢失中恢复…</translation>
+    </message>
+    <message>
+        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. Until then, a tab that is still signed in can read keys and save a snapshot. If the members are lost, compare the survivors first. The file member/snap/db of a survivor also opens here as a snapshot, and a new cluster can be restored from it with --skip-hash-check.</source>
+        <translation>有成员应答，但 etcd 需要法定人数才能验证密码。请启动缺失的成员。在此之前，仍处于登录状态的标签页可以读取键并保存快照。如果这些成员已丢失，请先比较幸存成员。幸存成员的 member/snap/db 文件也可以在此作为快照打开，并可加上 --skip-hash-check 恢复出新集群。</translation>
+    </message>
+    <message>
+        <source>%1 Nothing can be written, and keys that are read may be stale. Start the missing members. If they are lost, compare the survivors, and go on from the one that keeps the most. Restore a snapshot only if none can go on.</source>
+        <translation>%1无法写入，读到的键可能已过时。请启动缺失的成员。如果它们已丢失，请比较幸存成员，并从保留数据最多的成员继续。只有在没有成员能继续时，才从快照恢复。</translation>
     </message>
 </context>
 <context>
@@ -5308,6 +5312,22 @@ Lease %2, in decimal %3</source>
         <source>The last commit is damaged or may be lost, so this may be the state before it.</source>
         <translation>最后一次提交已损坏或可能丢失，因此这可能是它之前的状态。</translation>
     </message>
+    <message>
+        <source>The database is missing or empty.</source>
+        <translation>数据库缺失或为空。</translation>
+    </message>
+    <message>
+        <source>The checksum at the end of this snapshot is cut short, so the file could not be verified, and etcdutl snapshot restore would refuse it.</source>
+        <translation>此快照末尾的校验和被截断，因此无法验证该文件，etcdutl snapshot restore 也会拒绝它。</translation>
+    </message>
+    <message>
+        <source>This is only the database of a member. The write-ahead log beside it may have newer changes.</source>
+        <translation>这只是成员的数据库。它旁边的预写日志可能有更新的更改。</translation>
+    </message>
+    <message>
+        <source>The damaged database is left out.</source>
+        <translation>已略过损坏的数据库。</translation>
+    </message>
 </context>
 <context>
     <name>MainWindow</name>
@@ -5741,10 +5761,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         </translation>
     </message>
     <message>
-        <source>with uncertain keys</source>
-        <translation>含不确定的键</translation>
-    </message>
-    <message>
         <source>keys may be missing</source>
         <translation>可能缺少键</translation>
     </message>
@@ -5752,6 +5768,29 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>%1, not all certain</source>
         <comment>keys</comment>
         <translation>%1，并非全部确定</translation>
+    </message>
+    <message>
+        <source>under %1 damaged</source>
+        <comment>a size</comment>
+        <translation>损坏不足 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln certain key(s)</source>
+        <translation>
+            <numerusform>%Ln 个确定的键</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Also %Ln uncertain key(s)</source>
+        <translation>
+            <numerusform>另有 %Ln 个不确定的键</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln newer entry(s) not counted</source>
+        <translation>
+            <numerusform>未计入 %Ln 个较新的条目</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -7107,6 +7146,18 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>the object&apos;s last writer</source>
         <translation>对象的最后写入者</translation>
     </message>
+    <message>
+        <source>a key, value, user or other name</source>
+        <translation>键、值、用户或其他名称</translation>
+    </message>
+    <message>
+        <source>a key, user or other name</source>
+        <translation>键、用户或其他名称</translation>
+    </message>
+    <message>
+        <source>%1 has the letters %2 in this order</source>
+        <translation>%1 按此顺序包含字母 %2</translation>
+    </message>
 </context>
 <context>
     <name>RecentFile</name>
@@ -8306,10 +8357,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>这些文件无法说明集群是否就此行以下的请求达成共识。客户端可能已被告知请求成功。是否在内存中应用由你决定。</translation>
     </message>
     <message>
-        <source>The record begins with the bytes %1.</source>
-        <translation>该记录以字节 %1 开头。</translation>
-    </message>
-    <message>
         <source>There are %1 of zeros at offset %2.</source>
         <translation>偏移量 %2 处有 %1 的零。</translation>
     </message>
@@ -8883,6 +8930,10 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
             <numerusform>%Ln 个请求的值无法解码，或因过大而无法搜索。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>A key may also have ended with its lease. That is found only if the log has the put of the key.</source>
+        <translation>键也可能随其租约一起结束。只有日志中有该键的写入时才能找到这种情况。</translation>
+    </message>
 </context>
 <context>
     <name>RestoreStepText</name>
@@ -9051,10 +9102,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>一次处理一台服务器。它的配置需要令牌和一台运行中服务器的“server”地址，否则它会启动自己的集群。</translation>
     </message>
     <message>
-        <source>Run this on its host. --initial-cluster must list the members that the step before has printed.</source>
-        <translation>请在它的主机上执行。--initial-cluster 必须列出上一步输出的成员。</translation>
-    </message>
-    <message>
         <source>Let %1 vote</source>
         <translation>让 %1 参与投票</translation>
     </message>
@@ -9073,6 +9120,30 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Then restart clients that keep a cache, such as the API servers and controllers of Kubernetes. They may have seen newer revisions.</source>
         <translation>然后重启带缓存的客户端，例如 Kubernetes 的 API 服务器和控制器。它们可能见过更新的修订版本。</translation>
+    </message>
+    <message>
+        <source>This does not raise the revision. If Kubernetes has seen a newer one, its watchers miss changes until they are restarted, on all nodes.</source>
+        <translation>这不会提高修订版本。如果 Kubernetes 见过更新的修订版本，它的监听方会漏掉更改，直到在所有节点上重启它们。</translation>
+    </message>
+    <message>
+        <source>To avoid that, leave these steps here: open the member&apos;s data directory in a tab, use “Save as Snapshot…”, and restore that file with --bump-revision and --mark-compacted (etcd 3.4.28, 3.5.10 or newer).</source>
+        <translation>要避免这一点，请不要继续这些步骤：在标签页中打开该成员的数据目录，使用“另存为快照…”，再加上 --bump-revision 和 --mark-compacted 恢复该文件（etcd 3.4.28、3.5.10 或更新版本）。</translation>
+    </message>
+    <message>
+        <source>Run this on its host.</source>
+        <translation>请在它的主机上执行。</translation>
+    </message>
+    <message>
+        <source>Run this on the host of %1.</source>
+        <translation>请在 %1 的主机上执行。</translation>
+    </message>
+    <message>
+        <source>Run this on the host of a running member.</source>
+        <translation>请在某个运行中成员的主机上执行。</translation>
+    </message>
+    <message>
+        <source>--initial-cluster must list the members that the step before has printed.</source>
+        <translation>--initial-cluster 必须列出上一步输出的成员。</translation>
     </message>
 </context>
 <context>
@@ -9433,6 +9504,14 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
 </context>
 <context>
+    <name>Sentences</name>
+    <message>
+        <source>%1 %2</source>
+        <comment>two sentences</comment>
+        <translation>%1%2</translation>
+    </message>
+</context>
+<context>
     <name>SessionSummary</name>
     <message>
         <source>%1 of %2</source>
@@ -9672,6 +9751,14 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>
             <numerusform>%Ln 个确定的键</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>data directory, revision unknown</source>
+        <translation>数据目录，修订版本未知</translation>
+    </message>
+    <message>
+        <source>snapshot, revision unknown</source>
+        <translation>快照，修订版本未知</translation>
     </message>
 </context>
 <context>
@@ -10037,12 +10124,12 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>这些键不确定：它们可能有其他值，也可能已被删除。其他键不在其中。</translation>
     </message>
     <message>
-        <source>The database is damaged. A key that is not here may be among the uncertain keys, or lost.</source>
-        <translation>数据库已损坏。此处没有的键可能在不确定的键中，也可能已丢失。</translation>
-    </message>
-    <message>
         <source>The database is damaged. A key that is not here may be among the certain keys, or lost.</source>
         <translation>数据库已损坏。此处没有的键可能在确定的键中，也可能已丢失。</translation>
+    </message>
+    <message>
+        <source>The database is damaged or missing. A key that is not here may be among the uncertain keys, or lost.</source>
+        <translation>数据库已损坏或缺失。此处没有的键可能在不确定的键中，也可能已丢失。</translation>
     </message>
 </context>
 <context>
@@ -10226,6 +10313,18 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Clients may have been told of success. Its tab shows how many can be saved.</source>
         <translation>客户端可能已收到成功的答复。它的标签页会显示其中有多少可以挽救。</translation>
+    </message>
+    <message>
+        <source>The revision goes back. If Kubernetes uses this cluster, read step 3 first.</source>
+        <translation>修订版本会倒退。如果 Kubernetes 使用此集群，请先阅读第 3 步。</translation>
+    </message>
+    <message>
+        <source>Agreed writes behind the damage in the log of %1: %2.</source>
+        <translation>%1 日志中损坏处之后已达成共识的写入：%2。</translation>
+    </message>
+    <message>
+        <source>%1 has the files of several members. Unpack it, and use “Add Folder…” on the folder that has their data directories, or on each of them.</source>
+        <translation>%1 包含多个成员的文件。请先解压，再用“添加文件夹…”选择包含这些数据目录的文件夹，或逐个选择。</translation>
     </message>
 </context>
 <context>
@@ -10708,6 +10807,10 @@ empties /price-cache/ just after the start: find it there.</source>
         <translation>时间线显示何时发生了什么。启动后不久
 有人清空了 /price-cache/，请在那里找到它。</translation>
     </message>
+    <message>
+        <source>Open a stopped member&apos;s data directory, and read its log.</source>
+        <translation>打开已停止成员的数据目录，查看它的日志。</translation>
+    </message>
 </context>
 <context>
     <name>TransferText</name>
@@ -11032,6 +11135,11 @@ empties /price-cache/ just after the start: find it there.</source>
     <message>
         <source>%1 and %2 more</source>
         <translation>%1 及另外 %2 个</translation>
+    </message>
+    <message>
+        <source>an unknown revision</source>
+        <comment>exported at</comment>
+        <translation>未知修订版本</translation>
     </message>
 </context>
 <context>
@@ -12244,10 +12352,6 @@ Exit status: 0 if a request was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>Prints one JSON object a line, with the values.</source>
         <translation>每行输出一个 JSON 对象，包含值。</translation>
-    </message>
-    <message>
-        <source>A key may also have ended with its lease. Those requests name no keys.</source>
-        <translation>键也可能随其租约一起结束。这类请求不包含键名。</translation>
     </message>
 </context>
 <context>
@@ -16943,6 +17047,14 @@ Not available: %2</source>
     <message>
         <source>%1 contains several databases: %2. Open one of them. If it is in an archive, unpack it first.</source>
         <translation>%1 包含多个数据库：%2。请打开其中一个。如果它在归档中，请先解压。</translation>
+    </message>
+    <message>
+        <source>%1 is a segment of a write-ahead log. Give the data directory instead: %2</source>
+        <translation>%1 是预写日志的一个段。请改为指定数据目录：%2</translation>
+    </message>
+    <message>
+        <source>%1 is a segment of a write-ahead log. Give the data directory instead, which has all segments in member/wal.</source>
+        <translation>%1 是预写日志的一个段。请改为指定数据目录，其 member/wal 中有所有的段。</translation>
     </message>
 </context>
 <context>
@@ -21661,6 +21773,10 @@ Not available: %2</source>
         <source>The entries after %1 cannot be applied</source>
         <translation>无法应用 %1 之后的条目</translation>
     </message>
+    <message>
+        <source>%1, counting uncertain keys</source>
+        <translation>%1，含不确定的键</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::MemberFilesPage</name>
@@ -24265,6 +24381,26 @@ Not available: %2</source>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
+    <message>
+        <source>No database</source>
+        <translation>没有数据库</translation>
+    </message>
+    <message>
+        <source>Not verified</source>
+        <translation>未验证</translation>
+    </message>
+    <message>
+        <source>Open the Data Directory</source>
+        <translation>打开数据目录</translation>
+    </message>
+    <message>
+        <source>The write-ahead log begins with the first entry, so it can give back what the database has lost.</source>
+        <translation>预写日志从第一个条目开始，因此可以找回数据库丢失的内容。</translation>
+    </message>
+    <message>
+        <source>Rebuild from the Log</source>
+        <translation>从日志重建</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RenameSheet</name>
@@ -24667,6 +24803,10 @@ Not available: %2</source>
         <source>Size</source>
         <translation>大小</translation>
     </message>
+    <message>
+        <source>The size is not shown, because it could tell the length of a password.</source>
+        <translation>不显示大小，因为它可能泄露密码的长度。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RequestPane</name>
@@ -24763,6 +24903,10 @@ Not available: %2</source>
     <message>
         <source>Select a request with a key first.</source>
         <translation>请先选择带有键的请求。</translation>
+    </message>
+    <message>
+        <source>No details</source>
+        <translation>没有详细信息</translation>
     </message>
 </context>
 <context>
@@ -25632,6 +25776,18 @@ Not available: %2</source>
     <message>
         <source>Keys, with any uncertain ones: %1. Revision: %2. Entries from the log: %3.</source>
         <translation>键（含不确定的键）：%1。修订版本：%2。来自日志的条目：%3。</translation>
+    </message>
+    <message>
+        <source>No key is certain. Without the uncertain keys, there is nothing to save.</source>
+        <translation>没有确定的键。不包含不确定的键，就没有可保存的内容。</translation>
+    </message>
+    <message>
+        <source>No key could be read, so there is nothing to save.</source>
+        <translation>未能读取任何键，因此没有可保存的内容。</translation>
+    </message>
+    <message>
+        <source>The checksum of this file is cut short, so its values could not be verified. The new snapshot gets a new checksum, which hides that.</source>
+        <translation>此文件的校验和被截断，因此无法验证其中的值。新快照会得到新的校验和，从而掩盖这一点。</translation>
     </message>
 </context>
 <context>
@@ -26719,6 +26875,10 @@ To restore it, stop all members. Run the command for each member on its host, an
     <message>
         <source>This file is damaged. Save it as a new snapshot first.</source>
         <translation>此文件已损坏。请先将其另存为新快照。</translation>
+    </message>
+    <message>
+        <source>The SHA-256 is cut short, so it could not be checked.</source>
+        <translation>SHA-256 被截断，因此无法检查。</translation>
     </message>
 </context>
 <context>
@@ -28729,6 +28889,18 @@ The certificate claims, without proof: %3</source>
         <source>No runaway writer is running.</source>
         <translation>没有失控的写入方在运行。</translation>
     </message>
+    <message>
+        <source>Open the Stopped Member&apos;s &amp;Data Directory</source>
+        <translation>打开已停止成员的数据目录(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Open Data Directory</source>
+        <translation>打开数据目录</translation>
+    </message>
+    <message>
+        <source>Stop the leader first.</source>
+        <translation>请先停止 Leader。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TunnelGroup</name>
@@ -29881,6 +30053,26 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Requests after entry %1 of the log cannot be applied, so newer changes may be missing.</source>
         <translation>无法应用日志条目 %1 之后的请求，因此可能缺少较新的更改。</translation>
+    </message>
+    <message>
+        <source>It cannot be salvaged while it is packed. If another program unpacks a part of it, give that part.</source>
+        <translation>处于打包状态时无法抢救。如果其他程序能解出其中一部分，请指定该部分。</translation>
+    </message>
+    <message>
+        <source>To read it too, give the data directory: %1</source>
+        <translation>要同时读取它，请指定数据目录：%1</translation>
+    </message>
+    <message>
+        <source>To make the keys from the write-ahead log, add --apply agreed.</source>
+        <translation>要根据预写日志生成键，请加上 --apply agreed。</translation>
+    </message>
+    <message>
+        <source>etcdscope wal prints the requests in the write-ahead log.</source>
+        <translation>etcdscope wal 可输出预写日志中的请求。</translation>
+    </message>
+    <message>
+        <source>Pages that nothing points to may have more keys. To search them, use --salvage=uncertain --unused-pages.</source>
+        <translation>没有被引用的页中可能还有键。要搜索它们，请使用 --salvage=uncertain --unused-pages。</translation>
     </message>
 </context>
 <context>

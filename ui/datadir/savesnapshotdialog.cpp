@@ -163,8 +163,16 @@ void SaveSnapshotDialog::showWarning()
     const SnapshotFacts &facts = m_source.facts();
     const RecoveryChoice chosen = choice();
     const bool hasUncertain = chosen.keys == RecoveryChoice::Keys::Both;
+    // Restoring it would replace a cluster's keys with nothing. Requests of the log may still bring some.
+    const bool hasNoKeys = facts.loss && chosen.apply == None &&
+                           facts.loss->certainKeys + (hasUncertain ? facts.loss->uncertainKeys : 0) == 0;
     QStringList sentences;
-    if (facts.loss) {
+    if (hasNoKeys) {
+        sentences += LossText::headline(*facts.loss, m_member.get());
+        sentences += facts.loss->uncertainKeys > 0
+                         ? tr("No key is certain. Without the uncertain keys, there is nothing to save.")
+                         : tr("No key could be read, so there is nothing to save.");
+    } else if (facts.loss) {
         sentences += LossText::headline(*facts.loss, m_member.get());
         sentences += tr("Keys may be missing from the snapshot, and it has no history.");
         if (hasUncertain)
@@ -196,7 +204,7 @@ void SaveSnapshotDialog::showWarning()
     else
         m_warning->showMessage(MessageBar::Severity::Warning, joinSentences(sentences));
     // A new checksum must not hide a wrong one, so the old one is known first.
-    m_save->setEnabled(m_source.checksum() != Checking && m_choices->isEnabled());
+    m_save->setEnabled(m_source.checksum() != Checking && m_choices->isEnabled() && !hasNoKeys);
     if (!m_saving)
         m_status->setText(m_source.checksum() == Checking ? tr("Comparing the file with its checksum…")
                                                           : QString());

@@ -150,6 +150,32 @@ private Q_SLOTS:
         const QByteArray keys = server.etcdctl({"get", "key", "--prefix", "--keys-only"});
         QVERIFY(keys.contains("key10") && keys.contains("key29") && !keys.contains("key20"));
     }
+
+    void savesNoSnapshotWithoutKeys()
+    {
+        EtcdServer server(quickMember());
+        QVERIFY(server.start());
+        for (int i = 10; i < 30; ++i)
+            server.etcdctl({"put", "key" + QByteArray::number(i), QByteArray(1'000, char('A' + i))});
+        const QTemporaryDir state;
+        QFile file(state.filePath(u"damaged.db"_s));
+        server.etcdctl({"defrag"});
+        server.etcdctl({"snapshot", "save", QFile::encodeName(file.fileName())});
+        QVERIFY(file.open(QIODevice::ReadWrite));
+        // Without the newest change, no key is certain.
+        QVERIFY(file.seek(file.readAll().indexOf(QByteArray(1'000, 'A' + 29)) / 4096 * 4096));
+        file.write(QByteArray(4096, '\0'));
+        file.close();
+
+        const ProgramRun run(state, opening(file.fileName()));
+        QDialog *const dialog = dialogOf(run);
+        QVERIFY(dialog);
+        const auto *const save = dialog->findChild<QWidget *>(u"saveSnapshotSave"_s);
+        QTRY_VERIFY(barText(*dialog, u"saveSnapshotWarning"_s).contains(u"No key is certain."));
+        QVERIFY(!save->isEnabled());
+        dialog->findChild<QCheckBox *>(u"saveSnapshotUncertain"_s)->click();
+        QTRY_VERIFY(save->isEnabled());
+    }
 };
 
 ETCDSCOPE_ETCD_TEST_MAIN(SaveSnapshotTest, QApplication)
