@@ -5357,6 +5357,10 @@ Lease %2, dezimal %3</translation>
         <source>The damaged database is left out.</source>
         <translation>Die beschädigte Datenbank bleibt außen vor.</translation>
     </message>
+    <message>
+        <source>The file is cut short. If it had a checksum, that is lost.</source>
+        <translation>Die Datei ist abgeschnitten. Falls sie eine Prüfsumme hatte, ist diese verloren.</translation>
+    </message>
 </context>
 <context>
     <name>MainWindow</name>
@@ -5830,12 +5834,17 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
             <numerusform>Dazu %Ln unsichere Schlüssel</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln newer entry(s) not counted</source>
-        <translation>
-            <numerusform>%Ln neuerer Eintrag nicht mitgezählt</numerusform>
-            <numerusform>%Ln neuere Einträge nicht mitgezählt</numerusform>
-        </translation>
+    <message>
+        <source>It is left out</source>
+        <translation>Sie bleibt außen vor</translation>
+    </message>
+    <message>
+        <source>without the newer entries</source>
+        <translation>ohne die neueren Einträge</translation>
+    </message>
+    <message>
+        <source>the log can give back the rest</source>
+        <translation>das Log kann den Rest zurückgeben</translation>
     </message>
 </context>
 <context>
@@ -10402,8 +10411,8 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Beschlossene Schreibvorgänge hinter dem Schaden im Log von %1: %2.</translation>
     </message>
     <message>
-        <source>%1 has the files of several members. Unpack it, and use “Add Folder…” on the folder that has their data directories, or on each of them.</source>
-        <translation>%1 enthält die Dateien mehrerer Member. Entpacken Sie es, und wählen Sie mit „Ordner hinzufügen…“ den Ordner mit ihren Datenverzeichnissen oder jedes einzeln.</translation>
+        <source>%1 has the files of several members. Unpack it, and use “Add Folder…” on the folder that has them all, or on each data directory.</source>
+        <translation>%1 enthält die Dateien mehrerer Member. Entpacken Sie es, und wählen Sie mit „Ordner hinzufügen…“ den Ordner, der alle enthält, oder jedes Datenverzeichnis einzeln.</translation>
     </message>
 </context>
 <context>
@@ -26009,6 +26018,10 @@ Nicht verfügbar: %2</translation>
         <source>The checksum of this file is cut short, so its values could not be verified. The new snapshot gets a new checksum, which hides that.</source>
         <translation>Die Prüfsumme dieser Datei ist abgeschnitten, daher ließen sich ihre Werte nicht prüfen. Der neue Snapshot erhält eine neue Prüfsumme, die das verdeckt.</translation>
     </message>
+    <message>
+        <source>What the &amp;agreed requests of the log give</source>
+        <translation>Was die &amp;beschlossenen Anfragen des Logs ergeben</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SearchBar</name>
@@ -27100,6 +27113,10 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
     <message>
         <source>The SHA-256 is cut short, so it could not be checked.</source>
         <translation>Die SHA-256-Prüfsumme ist abgeschnitten und ließ sich daher nicht prüfen.</translation>
+    </message>
+    <message>
+        <source>The newest that could be read is %1. The history may be incomplete.</source>
+        <translation>Die neueste lesbare ist %1. Der Verlauf kann unvollständig sein.</translation>
     </message>
 </context>
 <context>

@@ -357,13 +357,6 @@
             <numerusform>Also %Ln uncertain keys</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln newer entry(s) not counted</source>
-        <translation>
-            <numerusform>%Ln newer entry not counted</numerusform>
-            <numerusform>%Ln newer entries not counted</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>MemberText</name>

@@ -5328,6 +5328,10 @@ Lease %2, in decimal %3</source>
         <source>The damaged database is left out.</source>
         <translation>已略过损坏的数据库。</translation>
     </message>
+    <message>
+        <source>The file is cut short. If it had a checksum, that is lost.</source>
+        <translation>文件被截断。如果它原有校验和，该校验和已丢失。</translation>
+    </message>
 </context>
 <context>
     <name>MainWindow</name>
@@ -5786,11 +5790,17 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
             <numerusform>另有 %Ln 个不确定的键</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln newer entry(s) not counted</source>
-        <translation>
-            <numerusform>未计入 %Ln 个较新的条目</numerusform>
-        </translation>
+    <message>
+        <source>It is left out</source>
+        <translation>已略过</translation>
+    </message>
+    <message>
+        <source>without the newer entries</source>
+        <translation>不含较新的条目</translation>
+    </message>
+    <message>
+        <source>the log can give back the rest</source>
+        <translation>日志可以找回其余部分</translation>
     </message>
 </context>
 <context>
@@ -10323,8 +10333,8 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>%1 日志中损坏处之后已达成共识的写入：%2。</translation>
     </message>
     <message>
-        <source>%1 has the files of several members. Unpack it, and use “Add Folder…” on the folder that has their data directories, or on each of them.</source>
-        <translation>%1 包含多个成员的文件。请先解压，再用“添加文件夹…”选择包含这些数据目录的文件夹，或逐个选择。</translation>
+        <source>%1 has the files of several members. Unpack it, and use “Add Folder…” on the folder that has them all, or on each data directory.</source>
+        <translation>%1 包含多个成员的文件。请先解压，再用“添加文件夹…”选择包含全部成员的文件夹，或逐个选择数据目录。</translation>
     </message>
 </context>
 <context>
@@ -25789,6 +25799,10 @@ Not available: %2</source>
         <source>The checksum of this file is cut short, so its values could not be verified. The new snapshot gets a new checksum, which hides that.</source>
         <translation>此文件的校验和被截断，因此无法验证其中的值。新快照会得到新的校验和，从而掩盖这一点。</translation>
     </message>
+    <message>
+        <source>What the &amp;agreed requests of the log give</source>
+        <translation>日志中已达成共识的请求的结果(&amp;A)</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SearchBar</name>
@@ -26879,6 +26893,10 @@ To restore it, stop all members. Run the command for each member on its host, an
     <message>
         <source>The SHA-256 is cut short, so it could not be checked.</source>
         <translation>SHA-256 被截断，因此无法检查。</translation>
+    </message>
+    <message>
+        <source>The newest that could be read is %1. The history may be incomplete.</source>
+        <translation>能读取的最新修订版本是 %1。历史可能不完整。</translation>
     </message>
 </context>
 <context>

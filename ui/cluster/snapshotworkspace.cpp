@@ -296,7 +296,8 @@ QWidget *SnapshotWorkspace::buildFacts(QWidget *parent)
             [this, checksum] { checksum->setText(checksumText()); });
     const QString newest = formatNumber(facts.position.value);
     add(tr("Revisions"), "snapshotRevisions",
-        facts.compacted.isValid()
+        facts.loss ? tr("The newest that could be read is %1. The history may be incomplete.").arg(newest)
+        : facts.compacted.isValid()
             ? tr("%1 to %2. Older ones are compacted.").arg(formatNumber(facts.compacted.value), newest)
             : tr("1 to %1. Nothing is compacted.").arg(newest));
     add(tr("Puts and deletions"), "snapshotVersions", formatNumber(facts.versions));
@@ -317,8 +318,11 @@ QString SnapshotWorkspace::checksumText() const
 {
     if (hasCutChecksum(*m_link.snapshot()))
         return tr("The SHA-256 is cut short, so it could not be checked.");
+    const SnapshotFacts &facts = m_link.snapshot()->facts();
     switch (m_link.snapshot()->checksum()) {
     case SnapshotInfo::Checksum::Absent:
+        if (facts.loss && facts.loss->missingBytes > 0 && !facts.isDataDirectory)
+            return LossText::lostChecksum();
         return tr("The file has none. That is usual for the database of a member.");
     case SnapshotInfo::Checksum::Checking:
         return tr("The SHA-256 is being checked…");

@@ -141,7 +141,10 @@ void SaveSnapshotDialog::addRequestChoices(QWidget &choices)
         add(None, tr("The &database alone"), u"saveSnapshotDatabase"_s);
     const qint64 agreed = m_member->replay->reachOf(Agreed).requests;
     if (agreed > 0)
-        add(Agreed, tr("With the &agreed requests that it lacks"), u"saveSnapshotAgreed"_s);
+        add(Agreed,
+            m_source.facts().choice.ignoresDatabase ? tr("What the &agreed requests of the log give")
+                                                    : tr("With the &agreed requests that it lacks"),
+            u"saveSnapshotAgreed"_s);
     if (m_member->replay->reachOf(All).requests > agreed)
         add(All, tr("Also with the requests that are &not known to be agreed"), u"saveSnapshotAll"_s);
     connect(m_requests, &QButtonGroup::idClicked, this, &SaveSnapshotDialog::showWarning);

@@ -181,7 +181,7 @@ QString SurvivorText::refusal(const QString &path, SurvivorList::Refusal why, co
         return tr("%1 has the files of several members. Add each by itself.").arg(path);
     case SurvivorList::Refusal::SeveralInArchive:
         return tr("%1 has the files of several members. Unpack it, and use “Add Folder…” on the folder that "
-                  "has their data directories, or on each of them.")
+                  "has them all, or on each data directory.")
             .arg(path);
     case SurvivorList::Refusal::Unreadable:
         break;

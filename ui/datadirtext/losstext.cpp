@@ -115,6 +115,11 @@ QStringList LossText::details(const DatabaseLoss &loss)
     return sentences;
 }
 
+QString LossText::lostChecksum()
+{
+    return tr("The file is cut short. If it had a checksum, that is lost.");
+}
+
 QString LossText::applied(const SnapshotFacts &facts)
 {
     if (facts.appliedRequests == 0)

@@ -21,6 +21,8 @@ public:
     /// "The database is damaged." or "The database was cut short." Only `member`, which is null for a
     /// snapshot, can tell that the database is missing.
     [[nodiscard]] static QString headline(const DatabaseLoss &loss, const MemberFiles *member = nullptr);
+    /// For a file that ends before its last page.
+    [[nodiscard]] static QString lostChecksum();
     /// For a file that hasCutChecksum().
     [[nodiscard]] static QString cutChecksum();
     /// For a database that was opened without the log beside it.

@@ -109,7 +109,9 @@ MemberFilesText::Card MemberFilesText::databaseCard(const MemberFiles &files)
                 .title = files.facts().choice.ignoresDatabase ? tr("The database is damaged")
                          : isThere                            ? tr("The database cannot be read")
                                                               : tr("There is no database"),
-                .line = fault ? fault->words : QString(),
+                .line = files.facts().choice.ignoresDatabase ? tr("It is left out")
+                        : fault                              ? fault->words
+                                                             : QString(),
                 .note = u"snap/db"_s};
     }
     const LogReplay::Reach stored = files.replay->reachOf(RecoveryChoice::Apply::None);
@@ -197,14 +199,15 @@ MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
     if (loss->uncertainKeys > 0 || shown.requests > agreed.requests) {
         keys = tr("%Ln certain key(s)", nullptr, int(loss->certainKeys));
         card.revision = shown.revision;
-        const int left = int(agreed.requests - shown.requests);
-        card.note = dottedParts({loss->uncertainKeys > 0
-                                     ? tr("Also %Ln uncertain key(s)", nullptr, int(loss->uncertainKeys))
+        card.note = dottedParts(
+            {loss->uncertainKeys > 0 ? tr("Also %Ln uncertain key(s)", nullptr, int(loss->uncertainKeys))
                                      : tr("keys may be missing"),
-                                 left > 0 ? tr("%Ln newer entry(s) not counted", nullptr, left) : QString()});
+             agreed.requests > shown.requests ? tr("without the newer entries") : QString()});
     } else {
         card.note = dottedParts({card.note, tr("keys may be missing")});
     }
+    if (files.canBeRebuilt)
+        card.note = dottedParts({card.note, tr("the log can give back the rest")});
     card.mark = CardMark::Warning;
     if (loss->isEndLost)
         card.revision = 0;

@@ -127,19 +127,24 @@ void addSnapshotSection(ReportDocument &document, const ReportFacts &facts)
     if (!facts.snapshot || facts.snapshot->member)
         return;
     const SnapshotFacts &file = facts.snapshot->facts;
+    const bool isCut = file.loss && file.loss->missingBytes > 0 &&
+                       facts.snapshot->checksum == SnapshotInfo::Checksum::Absent;
+    const QString unknown = ReportUsageText::tr("unknown");
     ReportDocument::Table table{
         {{ReportUsageText::tr("File")}, {printable(QFileInfo(file.path).fileName().toUtf8())}}};
     table.rows = {
         {ReportUsageText::tr("Size"), formatSize(file.fileSize)},
         {ReportUsageText::tr("Last written"), facts.timeText(file.modified)},
-        {ReportUsageText::tr("Checksum"), facts.snapshot->isChecksumCut
-                                              ? LossText::cutChecksum()
-                                              : ReportUsageText::checksum(facts.snapshot->checksum)},
-        {ReportUsageText::tr("Oldest revision"), formatNumber(std::max<qint64>(file.compacted.value, 1))},
-        {ReportUsageText::tr("Newest revision"), formatNumber(file.position.value)},
+        {ReportUsageText::tr("Checksum"), facts.snapshot->isChecksumCut ? LossText::cutChecksum()
+                                          : isCut                       ? LossText::lostChecksum()
+                                                  : ReportUsageText::checksum(facts.snapshot->checksum)},
+        {ReportUsageText::tr("Oldest revision"),
+         file.loss ? unknown : formatNumber(std::max<qint64>(file.compacted.value, 1))},
+        {ReportUsageText::tr("Newest revision"),
+         file.loss && file.loss->isEndLost ? unknown : formatNumber(file.position.value)},
         {ReportUsageText::tr("Puts and deletions"), formatNumber(file.versions)},
         {ReportUsageText::tr("Cluster version"),
-         file.clusterVersion.isEmpty() ? ReportUsageText::tr("unknown") : shortName(file.clusterVersion)}};
+         file.clusterVersion.isEmpty() ? unknown : shortName(file.clusterVersion)}};
     for (const Alarm &alarm : file.alarms)
         table.rows += {ReportUsageText::tr("Alarm"),
                        ReportUsageText::tr("%1 of the member %2")

@@ -245,6 +245,17 @@ private slots:
         QVERIFY(!shows("The file has none") && !part("session.logBeside"));
     }
 
+    void aCutSnapshotClaimsNoWholeHistory()
+    {
+        const QString path = m_files.filePath(u"half.db"_s);
+        m_server.etcdctl({"snapshot", "save", path.toUtf8()});
+        QVERIFY(QFile::resize(path, QFileInfo(path).size() / 2));
+        start({path, u"--workspace"_s, u"cluster"_s});
+        ETCDSCOPE_SOON(shows("The history may be incomplete.") &&
+                       shows("If it had a checksum, that is lost."));
+        QVERIFY(!shows("Nothing is compacted") && !shows("The file has none"));
+    }
+
     void aLostLeaseHasAnUnknownTtl()
     {
         EtcdServer server;
