@@ -27118,6 +27118,10 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
         <source>The newest that could be read is %1. The history may be incomplete.</source>
         <translation>Die neueste lesbare ist %1. Der Verlauf kann unvollständig sein.</translation>
     </message>
+    <message>
+        <source>None could be read.</source>
+        <translation>Keine ließ sich lesen.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SpanChooser</name>

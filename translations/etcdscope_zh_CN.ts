@@ -26898,6 +26898,10 @@ To restore it, stop all members. Run the command for each member on its host, an
         <source>The newest that could be read is %1. The history may be incomplete.</source>
         <translation>能读取的最新修订版本是 %1。历史可能不完整。</translation>
     </message>
+    <message>
+        <source>None could be read.</source>
+        <translation>均无法读取。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SpanChooser</name>

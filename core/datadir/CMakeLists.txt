@@ -53,6 +53,8 @@ etcdscope_room(
   rowkeys.cpp
   segmentscan.cpp
   segmentscan.h
+  snapfile.cpp
+  snapfile.h
   snapshotopening.cpp
   snapshotopening.h
   snapshotsaving.cpp

@@ -20,7 +20,7 @@ etcdscope_sanitized_sources(base crc32c error printable steadytime threadclock u
 etcdscope_sanitized_sources(cluster metrics)
 etcdscope_sanitized_sources(commands quoting txnsource)
 etcdscope_sanitized_sources(
-  datadir loggedrequest logrecord raftlog raftlogbuilder segmentscan logreplay replay/replayedaccounts
+  datadir loggedrequest logrecord raftlog raftlogbuilder segmentscan snapfile logreplay replay/replayedaccounts
   replay/replayedcluster replay/replayedkeys replay/requestapplier replay/solevoter)
 etcdscope_sanitized_sources(edit journal savedwork secretfilter stage/stagedchange write writeaheadfile)
 etcdscope_sanitized_sources(keys decodedkey fuzzypattern indexfile indexwalk keyblock keychanges keycursor keyindex

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/crc32c.h"
 #include "core/datadir/loggedrequest.h"
 #include "core/datadir/raftlog.h"
+#include "core/datadir/snapfile.h"
+#include "core/snapshot/rawfile.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/madelog.h"
 #include "tests/support/testclass.h"
@@ -8,6 +11,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <atomic>
 #include <utility>
 #include <vector>
 
@@ -89,6 +93,31 @@ private slots:
                     made.segments.last().append(8 * (index % 4), char(term));
             }
             return readLog(made);
+        });
+    }
+
+    void snapFiles()
+    {
+        const QByteArray data = QByteArray("members and their addresses;").repeated(6);
+        const auto sealed = [](const QByteArray &bytes) {
+            return testing::made::number(1, crc32c(bytes)) + testing::made::bytes(2, bytes);
+        };
+        const auto fits = [&](const QByteArray &bytes) {
+            QFile written(m_folder.filePath(QStringLiteral("one.snap")));
+            RawFile file;
+            const std::atomic<bool> isCancelled = false;
+            const bool isFitting = written.open(QIODevice::WriteOnly) &&
+                                   written.write(bytes) == bytes.size() && written.flush() &&
+                                   !file.open(written.fileName()) && snapFileFits(file, isCancelled);
+            written.remove();
+            return isFitting;
+        };
+        parseMutations(sealed(data), [&](const QByteArray &bytes) {
+            // Hardly any mutation keeps the checksum, so some get a new one.
+            const bool isSealed = bytes.size() % 4 == 1;
+            const bool isFitting = fits(isSealed ? sealed(bytes) : bytes);
+            [&] { QVERIFY(isSealed ? isFitting : !isFitting || bytes.endsWith(data)); }();
+            return isFitting;
         });
     }
 

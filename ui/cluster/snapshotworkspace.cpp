@@ -296,7 +296,8 @@ QWidget *SnapshotWorkspace::buildFacts(QWidget *parent)
             [this, checksum] { checksum->setText(checksumText()); });
     const QString newest = formatNumber(facts.position.value);
     add(tr("Revisions"), "snapshotRevisions",
-        facts.loss ? tr("The newest that could be read is %1. The history may be incomplete.").arg(newest)
+        facts.loss && facts.versions == 0 ? tr("None could be read.")
+        : facts.loss ? tr("The newest that could be read is %1. The history may be incomplete.").arg(newest)
         : facts.compacted.isValid()
             ? tr("%1 to %2. Older ones are compacted.").arg(formatNumber(facts.compacted.value), newest)
             : tr("1 to %1. Nothing is compacted.").arg(newest));

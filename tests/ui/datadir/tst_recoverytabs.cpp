@@ -251,7 +251,7 @@ private slots:
         m_server.etcdctl({"snapshot", "save", path.toUtf8()});
         QVERIFY(QFile::resize(path, QFileInfo(path).size() / 2));
         start({path, u"--workspace"_s, u"cluster"_s});
-        ETCDSCOPE_SOON(shows("The history may be incomplete.") &&
+        ETCDSCOPE_SOON((shows("The history may be incomplete.") || shows("None could be read.")) &&
                        shows("If it had a checksum, that is lost."));
         QVERIFY(!shows("Nothing is compacted") && !shows("The file has none"));
     }

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/snapfile.h"
+
+#include "core/base/crc32c.h"
+#include "core/base/wire.h"
+#include "core/snapshot/rawfile.h"
+
+#include <algorithm>
+
+namespace etcdscope {
+
+/// A .snap file is protobuf: the checksum (1) of the data (2) that follows it.
+bool snapFileFits(const RawFile &file, const std::atomic<bool> &isCancelled)
+{
+    constexpr qint64 pieceSize = qint64(1024) * 1024;
+    FileWindow window(file);
+    const QByteArrayView head =
+        window.bytes(0, std::min<qint64>(file.size(), 2 * wire::maximumHead)).value_or(QByteArrayView());
+    const char *at = head.data();
+    wire::Head stored;
+    wire::Head data;
+    if (wire::readHead(at, head.end(), stored) != wire::Outcome::Ok ||
+        wire::readHead(at, head.end(), data) != wire::Outcome::Ok || stored.field != 1 || data.field != 2)
+        return false;
+    qint64 offset = at - head.data();
+    if (data.value == 0 || data.value != quint64(file.size() - offset))
+        return false;
+    quint32 checksum = 0;
+    for (; offset < file.size() && !isCancelled; offset += pieceSize) {
+        const auto piece = window.bytes(offset, std::min(pieceSize, file.size() - offset));
+        if (!piece)
+            return false;
+        checksum = crc32c(*piece, checksum);
+    }
+    return checksum == stored.value;
+}
+
+} // namespace etcdscope
