@@ -115,7 +115,7 @@ private slots:
         QCOMPARE(view()->currentWorkspace(), "cluster");
     }
 
-    void saysWhatIsNotKnown()
+    void tellsWhatDidNotHappen()
     {
         ETCDSCOPE_NEEDS_ETCD();
         EtcdServer server(laggingMember());
@@ -136,17 +136,17 @@ private slots:
         showHistory("/k");
         QVERIFY(!QTest::currentTestFailed());
         QVERIFY(textOf("historyNote").contains(u"names only while authentication is on"));
-        const QString unknown =
-            u"a request to write it. It stands in a transaction whose branch is not known."_s;
+        const QString compacted =
+            u"it was written. It is only in the log: the database was compacted since."_s;
         const QString lacked = u" The entry was agreed, but the database on disk lacks it."_s;
         QCOMPARE(story(),
-                 (QStringList{QString(), // one version is gone: which transaction made it?
-                              u"it was written. It is only in the log: the database was compacted since."_s,
-                              unknown, unknown, u"it was written."_s,
-                              u"a request to write it. It was refused."_s + lacked,
-                              u"it was written."_s + lacked}));
+                 (QStringList{
+                     compacted, compacted,
+                     u"a request to write it. It did not happen: the transaction took its other branch."_s,
+                     u"it was written."_s, u"a request to write it. It was refused."_s + lacked,
+                     u"it was written."_s + lacked}));
         QCOMPARE(copiedValue(), u"four"_s);
-        part<QAbstractSlider>("versionSlider")->setValue(2);
+        part<QAbstractSlider>("versionSlider")->setValue(1);
         QCOMPARE(copiedValue(), u"two"_s);
         QCOMPARE(part<QComboBox>("historyOther")->count(), 2 + 6);
     }
