@@ -5843,8 +5843,8 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>ohne die neueren Einträge</translation>
     </message>
     <message>
-        <source>the log can give back the rest</source>
-        <translation>das Log kann den Rest zurückgeben</translation>
+        <source>the log may give more</source>
+        <translation>das Log kann mehr ergeben</translation>
     </message>
 </context>
 <context>
@@ -24614,12 +24614,12 @@ Nicht verfügbar: %2</translation>
         <translation>Datenverzeichnis öffnen</translation>
     </message>
     <message>
-        <source>The write-ahead log begins with the first entry, so it can give back what the database has lost.</source>
-        <translation>Das Write-Ahead-Log beginnt mit dem ersten Eintrag und kann daher zurückgeben, was die Datenbank verloren hat.</translation>
-    </message>
-    <message>
         <source>Rebuild from the Log</source>
         <translation>Aus dem Log neu aufbauen</translation>
+    </message>
+    <message>
+        <source>The write-ahead log begins with the first entry, so the keys can be rebuilt from it, as far as it can be applied.</source>
+        <translation>Das Write-Ahead-Log beginnt mit dem ersten Eintrag. Soweit es sich anwenden lässt, lassen sich die Schlüssel daraus neu aufbauen.</translation>
     </message>
 </context>
 <context>

@@ -5799,8 +5799,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>不含较新的条目</translation>
     </message>
     <message>
-        <source>the log can give back the rest</source>
-        <translation>日志可以找回其余部分</translation>
+        <source>the log may give more</source>
+        <translation>日志可能提供更多</translation>
     </message>
 </context>
 <context>
@@ -24404,12 +24404,12 @@ Not available: %2</source>
         <translation>打开数据目录</translation>
     </message>
     <message>
-        <source>The write-ahead log begins with the first entry, so it can give back what the database has lost.</source>
-        <translation>预写日志从第一个条目开始，因此可以找回数据库丢失的内容。</translation>
-    </message>
-    <message>
         <source>Rebuild from the Log</source>
         <translation>从日志重建</translation>
+    </message>
+    <message>
+        <source>The write-ahead log begins with the first entry, so the keys can be rebuilt from it, as far as it can be applied.</source>
+        <translation>预写日志从第一个条目开始，因此可以在其能够应用的范围内重建键。</translation>
     </message>
 </context>
 <context>

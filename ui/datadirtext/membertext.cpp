@@ -207,7 +207,7 @@ MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
         card.note = dottedParts({card.note, tr("keys may be missing")});
     }
     if (files.canBeRebuilt)
-        card.note = dottedParts({card.note, tr("the log can give back the rest")});
+        card.note = dottedParts({card.note, tr("the log may give more")});
     card.mark = CardMark::Warning;
     if (loss->isEndLost)
         card.revision = 0;

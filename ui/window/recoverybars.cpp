@@ -121,8 +121,8 @@ void RecoveryBars::addRequests(const SnapshotFacts &facts, const MemberFiles &me
     const LogReplay::Reach agreed = member.replay->reachOf(Apply::Agreed);
     if (member.canBeRebuilt && !facts.choice.ignoresDatabase)
         offer(addBar("session.rebuildable", MessageBar::Severity::Information,
-                     tr("The write-ahead log begins with the first entry, so it can give back what the "
-                        "database has lost.")),
+                     tr("The write-ahead log begins with the first entry, so the keys can be rebuilt from "
+                        "it, as far as it can be applied.")),
               tr("Rebuild from the Log"), "session.rebuild",
               {.apply = Apply::Agreed, .ignoresDatabase = true});
     RecoveryChoice other = facts.choice;
