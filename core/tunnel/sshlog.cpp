@@ -27,6 +27,7 @@ bool isVerboseLine(const QByteArray &line)
 QByteArray SshLog::take(const QByteArray &bytes)
 {
     static const QRegularExpression debug(QStringLiteral("debug[123]: "));
+    static const QRegularExpression taken(QStringLiteral(R"(cannot listen to port: (\d{1,5}))"));
     QList<QByteArray> lines = QByteArray(m_unfinished + bytes).split('\n');
     m_unfinished = lines.takeLast().right(maxLogLineSize);
     QByteArray plain;
@@ -35,6 +36,8 @@ QByteArray SshLog::take(const QByteArray &bytes)
         const auto match = debug.match(QString::fromLatin1(line));
         if (match.hasMatch())
             note(line.mid(match.capturedEnd()));
+        else if (const auto port = taken.match(QString::fromLatin1(line)); port.hasMatch())
+            m_takenPorts.insert(port.captured(1).toInt());
         if (match.capturedStart() != 0 && !isVerboseLine(line))
             plain += (match.hasMatch() ? line.left(match.capturedStart()) : line) + '\n';
     }
@@ -53,6 +56,8 @@ void SshLog::note(const QByteArray &message)
         m_isLoggedIn = true;
     } else if (m_isLoggedIn && !m_isForwarding) {
         m_isForwarding = confirmed.match(QString::fromLatin1(message)).hasMatch();
+    } else if (m_isForwarding && message.contains(": output drain -> closed")) {
+        m_isDrained = true;
     }
 }
 

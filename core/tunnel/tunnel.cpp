@@ -204,7 +204,7 @@ QStringList Tunnel::sshArguments(const QStringList &exit) const
                                "ForkAfterAuthentication=no",
 #endif
                                // Other forwards in the user's configuration may be taken already.
-                               isSocket ? "ExitOnForwardFailure=no" : "ExitOnForwardFailure=yes"})
+                               "ExitOnForwardFailure=no"})
         arguments << QLatin1String("-o") + QLatin1String(option);
     if (!m_settings.identityFile.isEmpty())
         arguments << QStringLiteral("-i") << m_settings.identityFile;
@@ -262,7 +262,9 @@ void Tunnel::takeComplaint()
         m_causeAtLimit = ChangedHostKey;
         return m_limit.start(500);
     }
-    if (failure.cause == ChangedHostKey)
+    // Whoever has taken the port meanwhile must not get the connections.
+    if (failure.cause == ChangedHostKey ||
+        (m_process->log() && m_process->log()->couldNotListenOn(m_exit.port)))
         return goDown(failure);
     if (m_state != State::Up)
         return;

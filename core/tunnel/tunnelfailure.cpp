@@ -61,11 +61,30 @@ QString factsOfChangedKey(const QStringList &lines)
     return lines.filter(last).isEmpty() ? QString() : lines.filter(fact).join(u' ').left(600);
 }
 
+/// ssh doubles each backslash of a path, and writes the bytes of other scripts as octal numbers.
+QByteArray withoutEscapesOfSsh(const QByteArray &output)
+{
+    QByteArray plain;
+    for (qsizetype at = 0; at < output.size(); ++at) {
+        char byte = output[at];
+        if (byte == '\\' && output.mid(at + 1, 1) == "\\") {
+            ++at;
+        } else if (const int code = byte == '\\' ? output.mid(at + 1, 3).toInt(nullptr, 8) : 0;
+                   code >= 0x80 && code <= 0xff) {
+            byte = char(code);
+            at += 3;
+        }
+        plain += byte;
+    }
+    return plain;
+}
+
 } // namespace
 
 TunnelFailure TunnelFailure::of(TunnelSettings::Kind kind, const QByteArray &output)
 {
-    QString text = QString::fromUtf8(output);
+    QString text =
+        QString::fromUtf8(kind == TunnelSettings::Kind::Ssh ? withoutEscapesOfSsh(output) : output);
     text.removeIf([](QChar c) { return !c.isPrint() && c != u'\n'; }); // a server's banner is among it
     const QStringList lines = text.split(u'\n', Qt::SkipEmptyParts);
     TunnelFailure failure{.kind = kind,

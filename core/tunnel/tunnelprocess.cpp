@@ -97,6 +97,9 @@ void TunnelProcess::readComplaints()
         emit complained();
     if (!wasReady && isReady())
         emit ready();
+    // Unless its server closes both directions, ssh runs on until its input ends too.
+    if (m_mode == Mode::Carrier && m_log->isDrained())
+        closeWriteChannel();
 }
 
 bool TunnelProcess::isReady() const

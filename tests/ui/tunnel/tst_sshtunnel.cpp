@@ -63,6 +63,7 @@ void TestSshTunnel::initTestCase()
         m_folder.filePath(QStringLiteral("config")),
         QStringLiteral("Host lax\n HostKeyAlias changed\n StrictHostKeyChecking no\n"
                        "Host changed\n HostKeyAlias changed\nHost unknown\n HostKeyAlias unknown\n"
+                       "Host busy\n LocalForward /nowhere/socket 127.0.0.1:1\n"
                        "Host !stranger *\n IdentityFile %1/user\n"
                        "Host *\n HostName 127.0.0.1\n HostKeyAlias known\n UserKnownHostsFile %1/known\n"
                        " IdentityFile %1/other\n IdentitiesOnly yes\n KexAlgorithms curve25519-sha256\n"
@@ -114,7 +115,7 @@ void TestSshTunnel::worksWithoutSocketsAsOnWindows()
     for (const bool logsInOnce : {false, true}) {
         SshServer server(m_folder.path(), "PermitOpen 127.0.0.1:*");
         Tunnel tunnel({.kind = TunnelSettings::Kind::Ssh,
-                       .host = server.at("node"),
+                       .host = server.at("busy"), // whose own forward cannot listen
                        .jumpHosts = {jump.at("bastion")},
                        .logsInOnce = logsInOnce},
                       m_etcd.url(), 10'000);

@@ -81,8 +81,10 @@ int beSsh(const QStringList &arguments)
     }
     const QString exit = arguments.value(1);
     QTcpServer server;
-    if (exit.startsWith(u"-D") && !server.listen(QHostAddress::LocalHost, exit.section(u':', 1).toUShort()))
-        return 255;
+    const QString port = exit.section(u':', 1);
+    if (exit.startsWith(u"-D") &&
+        (arguments.last() == u"ops@taken" || !server.listen(QHostAddress::LocalHost, port.toUShort())))
+        print(stderr, "channel_setup_fwd_listener_tcpip: cannot listen to port: " + port.toLatin1() + "\r\n");
     print(stderr, "debug1: Entering interactive session.\r\n");
     if (server.isListening())
         return serveEcho(server, true);
@@ -97,8 +99,11 @@ int beSsh(const QStringList &arguments)
     }
     print(stderr, "debug2: channel 0: open confirm rwindow 2097152 rmax 32768\r\n");
     std::array<char, 16'384> part{};
-    for (qsizetype size = 0; (size = ::read(0, part.data(), unsigned(part.size()))) > 0;)
+    for (qsizetype size = 0; (size = ::read(0, part.data(), unsigned(part.size()))) > 0;) {
         print(stdout, QByteArray(part.data(), size));
+        if (exit.contains(u"brief"))
+            print(stderr, "debug2: channel 0: output drain -> closed\r\n");
+    }
     return 0;
 }
 

@@ -186,6 +186,29 @@ private slots:
         QVERIFY(!m_tunnel->failure());
     }
 
+    void aHangUpArrivesAlthoughSshWaitsForItsInput()
+    {
+        QVERIFY(sshComesUp());
+        QTcpSocket socket;
+        socket.setProxy(m_tunnel->proxy());
+        socket.connectToHost(u"brief.test"_s, 2379);
+        socket.write("last");
+        QTRY_COMPARE_WITH_TIMEOUT(socket.state(), QAbstractSocket::UnconnectedState, 30'000);
+        QCOMPARE(socket.readAll(), "last");
+    }
+
+    void aPortThatAnotherProgramHasTakenIsNotUsed()
+    {
+        QVERIFY(!comesUp({.kind = Kind::Ssh, .host = u"ops@taken"_s, .logsInOnce = true}));
+        QVERIFY(m_tunnel->failure() && m_tunnel->failure()->words.contains(u"cannot listen"));
+    }
+
+    void aPathInTheWordsOfSshIsShownAsItIs()
+    {
+        QCOMPARE(TunnelFailure::of(Kind::Ssh, R"(in C:\\250\\J\303\274rgen\033\)").words,
+                 u"in C:\\250\\Jürgen\\033\\"_s);
+    }
+
     void aPasswordIsAskedOnceAndAWrongOneEndsTheTunnel()
     {
         setVariable("STAND_IN_PROMPT", u"jürgen@node's password: "_s);
