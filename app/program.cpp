@@ -9,6 +9,7 @@
 #include "app/verbs/streams.h"
 #include "app/verbs/verbs.h"
 #include "core/base/owneronly.h"
+#include "core/net/tlsidentity.h"
 #include "core/tunnel/askpass.h"
 #include "ui/settings/programsettings.h"
 
@@ -131,6 +132,7 @@ int runAsAsked(int argc, char **argv)
     if (saved.scale != 100)
         qputenv("QT_SCALE_FACTOR", QByteArray::number(saved.scale / 100.0));
     QApplication application(argc, argv);
+    prepareTls();
     QApplication::setApplicationDisplayName(QStringLiteral("Etcdscope"));
     QApplication::setApplicationVersion(QStringLiteral(ETCDSCOPE_VERSION));
     QApplication::setDesktopFileName(QStringLiteral("io.github.etcdscope.Etcdscope"));

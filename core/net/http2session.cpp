@@ -57,11 +57,11 @@ QString otherCertificateText(const QSslCertificate &certificate)
 
 } // namespace
 
-Http2Session::Http2Session(const QUrl &origin, const TlsIdentity &tls, const ConnectionTiming &timing,
+Http2Session::Http2Session(const QUrl &origin, std::optional<TlsIdentity> tls, const ConnectionTiming &timing,
                            const QNetworkProxy &proxy, QObject *parent)
     : QObject(parent)
     , m_origin(origin)
-    , m_tls(tls)
+    , m_tls(std::move(tls))
     , m_timing(timing)
     , m_connector(origin.host(), quint16(origin.port(isSecure() ? 443 : 80)), proxy,
                   [this] { return makeSocket(); })
@@ -137,21 +137,21 @@ void Http2Session::use(const HostConnector::Socket &socket)
 
 void Http2Session::shakeHands(QSslSocket *socket)
 {
-    QSslConfiguration configuration = m_tls.configuration;
+    QSslConfiguration configuration = m_tls->configuration;
     configuration.setAllowedNextProtocols({QByteArrayLiteral("h2")});
     socket->setSslConfiguration(configuration);
     // Certificates are checked against the host name, not against the address that was chosen.
-    socket->setPeerVerifyName(m_tls.serverName.isEmpty() ? certificateHostOf(m_origin) : m_tls.serverName);
+    socket->setPeerVerifyName(m_tls->serverName.isEmpty() ? certificateHostOf(m_origin) : m_tls->serverName);
     connect(socket, &QSslSocket::sslErrors, this, [this, socket](const QList<QSslError> &errors) {
-        if (m_tls.accepts(socket->peerCertificate(), false)) {
+        if (m_tls->accepts(socket->peerCertificate(), false)) {
             socket->ignoreSslErrors();
             return;
         }
         m_certificateProblems = textOf(errors);
-        m_tlsCause = m_tls.acceptedFingerprints.isEmpty() ? causeOf(errors) : TlsCause::NotAccepted;
+        m_tlsCause = m_tls->acceptedFingerprints.isEmpty() ? causeOf(errors) : TlsCause::NotAccepted;
     });
     connect(socket, &QSslSocket::encrypted, this, [this, socket] {
-        if (!m_tls.accepts(socket->peerCertificate(), true)) {
+        if (!m_tls->accepts(socket->peerCertificate(), true)) {
             m_tlsCause = TlsCause::NotAccepted;
             end(Failure::TlsFailed, otherCertificateText(socket->peerCertificate()));
         } else if (socket->sslConfiguration().nextNegotiatedProtocol() == "h2") {
@@ -409,7 +409,8 @@ void Http2Session::socketFailed(QAbstractSocket::SocketError error)
         end(Failure::NoHttp2, QStringLiteral("the server does not offer HTTP/2: %1").arg(m_closeText));
     } else {
         if (m_certificateProblems.isEmpty())
-            m_tlsCause = causeOfHandshake(m_closeText, !m_tls.configuration.localCertificate().isNull());
+            m_tlsCause =
+                causeOfHandshake(m_closeText, m_tls && !m_tls->configuration.localCertificate().isNull());
         end(Failure::TlsFailed, m_certificateProblems.isEmpty() ? m_closeText : m_certificateProblems);
     }
 }

@@ -14,6 +14,7 @@
 #include <QUrl>
 
 #include <memory>
+#include <optional>
 
 class QSslSocket;
 
@@ -28,7 +29,8 @@ class Http2Session final : public QObject
     Q_DISABLE_COPY_MOVE(Http2Session)
 
 public:
-    Http2Session(const QUrl &origin, const TlsIdentity &tls, const ConnectionTiming &timing,
+    /// `tls` is empty for a connection without TLS.
+    Http2Session(const QUrl &origin, std::optional<TlsIdentity> tls, const ConnectionTiming &timing,
                  const QNetworkProxy &proxy, QObject *parent);
     ~Http2Session() override;
 
@@ -55,7 +57,7 @@ signals:
 private:
     [[nodiscard]] bool hasRequests() const { return m_framing.openStreams() > 0 || !m_held.empty(); }
     [[nodiscard]] std::vector<Http2Stream *> takeRequests();
-    [[nodiscard]] bool isSecure() const { return m_origin.scheme() == QLatin1String("https"); }
+    [[nodiscard]] bool isSecure() const { return m_tls.has_value(); }
     [[nodiscard]] std::unique_ptr<QTcpSocket> makeSocket() const;
     void use(const HostConnector::Socket &socket);
     void shakeHands(QSslSocket *socket);
@@ -75,7 +77,7 @@ private:
              QNetworkReply::NetworkError error = QNetworkReply::NoError, int silence = 0);
 
     QUrl m_origin;
-    TlsIdentity m_tls;
+    std::optional<TlsIdentity> m_tls;
     ConnectionTiming m_timing;
     Http2Framing m_framing;
     std::vector<Http2Stream *> m_held; // wait for the peer's SETTINGS

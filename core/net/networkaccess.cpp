@@ -56,6 +56,32 @@ void endAfterLostConnections(QNetworkReply *reply)
     });
 }
 
+/// Both signals come before a byte of the request is sent on the connection.
+void verifyPeer(QNetworkReply *reply, const TlsIdentity &identity)
+{
+    QObject::connect(
+        reply, &QNetworkReply::sslErrors, reply, [reply, identity](const QList<QSslError> &errors) {
+            if (identity.accepts(reply->sslConfiguration().peerCertificate(), false)) {
+                // Of this certificate alone: without a list Qt ignores those of all connections to the
+                // host.
+                reply->ignoreSslErrors(errors);
+                return;
+            }
+            const TlsCause cause =
+                identity.acceptedFingerprints.isEmpty() ? causeOf(errors) : TlsCause::NotAccepted;
+            reply->setProperty(NetworkAccess::TlsCauseProperty, int(cause));
+            reply->setProperty(CertificateErrorsProperty, textOf(errors));
+        });
+    if (identity.acceptedFingerprints.isEmpty())
+        return;
+    QObject::connect(reply, &QNetworkReply::encrypted, reply, [reply, identity] {
+        if (identity.accepts(reply->sslConfiguration().peerCertificate(), true))
+            return;
+        reply->setProperty(NetworkAccess::TlsCauseProperty, int(TlsCause::NotAccepted));
+        reply->abort();
+    });
+}
+
 /// Qt's HTTP has one proxy for all hosts, unless a factory chooses.
 class ProxyChoice final : public QNetworkProxyFactory
 {
@@ -162,7 +188,7 @@ NetworkAccess &NetworkAccess::lane()
     if (!lane) {
         lane = m_lanes.emplace_back(std::make_unique<NetworkAccess>()).get();
         lane->setCallPolicy(m_policy);
-        lane->setTlsIdentity(m_tls);
+        lane->m_tls = m_tls;
         lane->setConnectionTiming(m_timing);
         connect(lane, &NetworkAccess::operationStarted, this, &NetworkAccess::operationStarted);
         connect(lane, &NetworkAccess::operationFinished, this, &NetworkAccess::operationFinished);
@@ -221,7 +247,7 @@ Http2Session *NetworkAccess::sessionFor(const QUrl &url, ConnectionKind kind)
     else if (kind == ConnectionKind::Patient)
         timing.pingAnswer = 7 * 24 * 3'600'000; // TCP still notices a host that is gone
     // One that takes no more lives on until its last stream has ended.
-    session = new Http2Session(url, m_tls, timing, proxyFor(url), this);
+    session = new Http2Session(url, tlsFor(url), timing, proxyFor(url), this);
     m_sessions.insert(origin, session);
     connect(session, &Http2Session::ended, this, [this, session, origin] {
         if (m_sessions.value(origin) == session)
@@ -231,30 +257,13 @@ Http2Session *NetworkAccess::sessionFor(const QUrl &url, ConnectionKind kind)
     return session;
 }
 
-/// Both signals come before a byte of the request is sent on the connection.
-void NetworkAccess::verifyPeer(QNetworkReply *reply) const
+std::optional<TlsIdentity> NetworkAccess::tlsFor(const QUrl &url)
 {
-    connect(reply, &QNetworkReply::sslErrors, reply,
-            [reply, identity = m_tls](const QList<QSslError> &errors) {
-                if (identity.accepts(reply->sslConfiguration().peerCertificate(), false)) {
-                    // Of this certificate alone: without a list Qt ignores those of all connections to the
-                    // host.
-                    reply->ignoreSslErrors(errors);
-                    return;
-                }
-                const TlsCause cause =
-                    identity.acceptedFingerprints.isEmpty() ? causeOf(errors) : TlsCause::NotAccepted;
-                reply->setProperty(TlsCauseProperty, int(cause));
-                reply->setProperty(CertificateErrorsProperty, textOf(errors));
-            });
-    if (m_tls.acceptedFingerprints.isEmpty())
-        return;
-    connect(reply, &QNetworkReply::encrypted, reply, [reply, identity = m_tls] {
-        if (identity.accepts(reply->sslConfiguration().peerCertificate(), true))
-            return;
-        reply->setProperty(TlsCauseProperty, int(TlsCause::NotAccepted));
-        reply->abort();
-    });
+    if (url.scheme() != QLatin1String("https"))
+        return std::nullopt;
+    if (!m_tls)
+        m_tls = TlsIdentity();
+    return m_tls;
 }
 
 QNetworkReply *NetworkAccess::viaQt(Operation operation, QNetworkRequest request, QIODevice *outgoingData,
@@ -263,13 +272,15 @@ QNetworkReply *NetworkAccess::viaQt(Operation operation, QNetworkRequest request
     request.setAttribute(QNetworkRequest::RedirectPolicyAttribute, QNetworkRequest::ManualRedirectPolicy);
     // Qt 6.4 writes an HTTP/2 request in three segments without TCP_NODELAY: 44 ms a call.
     request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
-    request.setSslConfiguration(m_tls.configuration);
+    const std::optional<TlsIdentity> tls = tlsFor(request.url());
+    if (tls)
+        request.setSslConfiguration(tls->configuration);
     if (isSocket(request.url())) {
         request.setRawHeader("Host", "localhost");
         request.setPeerVerifyName(certificateHostOf(request.url()));
     }
-    if (!m_tls.serverName.isEmpty())
-        request.setPeerVerifyName(m_tls.serverName);
+    if (tls && !tls->serverName.isEmpty())
+        request.setPeerVerifyName(tls->serverName);
 
     // Not only when the proxy asks for it: then Qt would have to send the body a second time.
     if (const QNetworkProxy by = proxyFor(request.url()); request.url().scheme() == QLatin1String("http") &&
@@ -295,8 +306,8 @@ QNetworkReply *NetworkAccess::viaQt(Operation operation, QNetworkRequest request
     QNetworkReply *reply = QNetworkAccessManager::createRequest(operation, request, outgoingData);
     if (body)
         body->setParent(reply);
-    if (request.url().scheme() == QLatin1String("https"))
-        verifyPeer(reply);
+    if (tls)
+        verifyPeer(reply, *tls);
     if (call.deadline > 0)
         endAfter(reply, call.deadline);
     endAfterLostConnections(reply);

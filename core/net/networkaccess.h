@@ -11,6 +11,7 @@
 #include <QNetworkProxy>
 
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace etcdscope {
@@ -92,14 +93,15 @@ private:
     QNetworkReply *openStream(const QNetworkRequest &request, QIODevice *outgoingData);
     QNetworkReply *viaQt(Operation operation, QNetworkRequest request, QIODevice *outgoingData,
                          const CallInfo &call);
-    void verifyPeer(QNetworkReply *reply) const;
+    /// Empty for an address without TLS.
+    [[nodiscard]] std::optional<TlsIdentity> tlsFor(const QUrl &url);
     Http2Session *sessionFor(const QUrl &url, ConnectionKind kind);
     [[nodiscard]] bool hasRoom() const;
     [[nodiscard]] QNetworkProxy proxyFor(const QUrl &url) const;
 
     const CallPolicy *m_policy = nullptr;
-    TlsIdentity m_tls;
-    QNetworkProxy m_usualProxy; // both count only while there is a proxyFactory()
+    std::optional<TlsIdentity> m_tls; // empty until it is needed; see prepareTls()
+    QNetworkProxy m_usualProxy;       // both count only while there is a proxyFactory()
     QNetworkProxy m_socketGate;
     ConnectionTiming m_timing;
     std::unique_ptr<OperationTap> m_tap;

@@ -8,6 +8,7 @@
 #include <QDir>
 #include <QSslCertificate>
 #include <QSslKey>
+#include <QThreadPool>
 
 namespace etcdscope {
 
@@ -55,6 +56,13 @@ QSslConfiguration systemTlsConfiguration()
     return *untouched; // never freed, because the plugin that holds its certificates is unloaded first
 #else
     return QSslConfiguration::defaultConfiguration();
+#endif
+}
+
+void prepareTls()
+{
+#ifdef Q_OS_WIN
+    QThreadPool::globalInstance()->start([] { (void)systemTlsConfiguration(); });
 #endif
 }
 

@@ -15,6 +15,10 @@ namespace etcdscope {
 /// The configuration of a connection that trusts the system's authorities.
 [[nodiscard]] QSslConfiguration systemTlsConfiguration();
 
+/// On Windows, the first configuration or certificate makes Qt read all of the system's authorities, which
+/// can take half a second. This does it on another thread, so that the window need not wait.
+void prepareTls();
+
 /// TlsSettings with the contents of their files, ready to make connections.
 struct TlsIdentity
 {

@@ -23,6 +23,7 @@ private slots:
     void theActsInADirectoryAreMeasuredAndLeaveNothing();
     void whatCannotBeDoneIsSaid_data();
     void whatCannotBeDoneIsSaid();
+    void aPlainConnectionDoesNotStartTls();
 
 private:
     int measure(const QStringList &arguments);
@@ -129,6 +130,24 @@ void TestMeasurement::whatCannotBeDoneIsSaid()
     QCOMPARE(measure({option, value}), 1);
     const QString said = last().value(QLatin1String("error")).toString();
     QVERIFY2(said.startsWith(error), qPrintable(said));
+}
+
+/// On Windows that takes longer than all the rest of the start.
+void TestMeasurement::aPlainConnectionDoesNotStartTls()
+{
+    QProcess process;
+    QProcessEnvironment variables = QProcessEnvironment::systemEnvironment();
+    variables.insert(QStringLiteral("QT_DEBUG_PLUGINS"), QStringLiteral("1"));
+    process.setProcessEnvironment(variables);
+    for (const char *transport : {"grpc", "gateway"}) {
+        process.start(QStringLiteral(ETCDSCOPE_PROGRAM),
+                      {QStringLiteral("--endpoint"), m_server.url().toString(), QStringLiteral("--transport"),
+                       QLatin1String(transport), QStringLiteral("--screenshot"),
+                       m_folder.filePath(QStringLiteral("plain.png"))});
+        QVERIFY(process.waitForFinished(100'000) && process.exitCode() == 0);
+        const QByteArray plugins = process.readAllStandardError();
+        QVERIFY(plugins.contains("/platforms/") && !plugins.contains("/tls/"));
+    }
 }
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestMeasurement, QCoreApplication)
