@@ -141,6 +141,20 @@ bool RawFile::read(qint64 offset, char *into, qint64 size) const
                     : readOwnFile(offset, into, size);
 }
 
+/// A segment begins with the length of its first record, in eight bytes of which the last tells the padding.
+/// That record has the type 4 and a checksum, and so has at most eight bytes.
+std::optional<char> firstByteOfSegment(QByteArrayView next)
+{
+    if (next.size() < bytesThatTellTheFirst || !next.startsWith(QByteArrayView("\0\0\0\0\0\0", 6)) ||
+        !next.sliced(7).startsWith("\x08\x04\x10"))
+        return std::nullopt;
+    int length = 4;
+    while (length < 8 && (next[6 + length] & 0x80) != 0) // the checksum is a varint
+        ++length;
+    const int padding = 8 - length;
+    return uchar(next[6]) == (padding == 0 ? 0 : 0x80 | padding) ? std::optional(char(length)) : std::nullopt;
+}
+
 std::optional<QByteArrayView> FileWindow::bytes(qint64 offset, qint64 size)
 {
     const qint64 end = m_file.endAt(offset);

@@ -69,6 +69,12 @@ private:
     qint64 m_modified = 0;
 };
 
+inline constexpr qsizetype bytesThatTellTheFirst = 15;
+
+/// The first byte of a segment of etcd's log, which follows from the `next` ones. Empty if they are not those
+/// of a segment.
+[[nodiscard]] std::optional<char> firstByteOfSegment(QByteArrayView next);
+
 /// Reads pieces of a RawFile for one thread. While the pieces follow each other closely, it reads ahead.
 class FileWindow final
 {

@@ -8,6 +8,7 @@
 #include <QFileInfo>
 
 #include <algorithm>
+#include <array>
 #include <string>
 
 #include <fcntl.h>
@@ -33,22 +34,6 @@ qint64 modifiedOf(const BY_HANDLE_FILE_INFORMATION &status)
     constexpr quint64 ticksUntil1970 = 116'444'736'000'000'000; // Windows counts steps of 100 ns since 1601
     const FILETIME &time = status.ftLastWriteTime;
     return qint64(((quint64(time.dwHighDateTime) << 32 | time.dwLowDateTime) - ticksUntil1970) * 100);
-}
-
-/// A running etcd locks the first byte of each segment of its log. On Windows that keeps others from reading
-/// the byte, except through a mapping. The mapping ends at once, because etcd cannot cut a mapped file.
-bool readLockedFirstByte(HANDLE file, char *into)
-{
-    const HANDLE mapping = ::CreateFileMappingW(file, nullptr, PAGE_READONLY, 0, 1, nullptr);
-    if (!mapping)
-        return false;
-    const void *const view = ::MapViewOfFile(mapping, FILE_MAP_READ, 0, 0, 1);
-    // If the disk fails, this returns an error where plain reading would end the program.
-    const bool isRead = view && ::ReadProcessMemory(::GetCurrentProcess(), view, into, 1, nullptr);
-    if (view)
-        ::UnmapViewOfFile(view);
-    ::CloseHandle(mapping);
-    return isRead;
 }
 
 } // namespace
@@ -115,9 +100,17 @@ bool RawFile::readOwnFile(qint64 offset, char *into, qint64 size) const
         place.Offset = DWORD(offset);
         place.OffsetHigh = DWORD(offset >> 32);
         DWORD count = 0;
-        if (!::ReadFile(file, into, DWORD(std::min(size, maxBytesPerCall)), &count, &place))
-            count =
-                offset == 0 && ::GetLastError() == ERROR_LOCK_VIOLATION && readLockedFirstByte(file, into);
+        if (!::ReadFile(file, into, DWORD(std::min(size, maxBytesPerCall)), &count, &place)) {
+            // A running etcd locks the first byte of each segment of its log. A mapping could read it, but
+            // etcd would end if it cut the segment meanwhile.
+            std::array<char, bytesThatTellTheFirst> next = {};
+            if (offset != 0 || ::GetLastError() != ERROR_LOCK_VIOLATION ||
+                !readOwnFile(1, next.data(), qint64(next.size())))
+                return false;
+            const std::optional<char> first = firstByteOfSegment(QByteArrayView(next.data(), next.size()));
+            *into = first.value_or(0);
+            count = first ? 1 : 0;
+        }
         if (count == 0)
             return false;
         into += count;

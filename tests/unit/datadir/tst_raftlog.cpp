@@ -10,6 +10,7 @@
 #include <QTest>
 
 #include <map>
+#include <set>
 
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
@@ -100,6 +101,25 @@ private slots:
         QVERIFY(!log->rowOf(0) && !log->rowOf(5));
         const RaftLog::Place place = log->placeOf(3);
         QCOMPARE(made.segments[0].mid(place.offset, 6), "change");
+    }
+
+    void firstByteFollowsFromTheNext()
+    {
+        Log made;
+        std::set<char> lengths;
+        for (qint64 index = 1; index <= 2'000; ++index) { // until checksums of several lengths have come
+            const QByteArray segment = made.segments.last();
+            QCOMPARE(firstByteOfSegment(segment.sliced(1)), segment[0]);
+            lengths.insert(segment[0]);
+            made.entry(index, 1, dataFor(index, 1));
+            made.cut();
+        }
+        QVERIFY(lengths.size() >= 3);
+        QByteArray next = made.segments.last().sliced(1);
+        QVERIFY(!firstByteOfSegment(next.first(bytesThatTellTheFirst - 1)));
+        next[6] = char(next[6] ^ 1);
+        QVERIFY(!firstByteOfSegment(next));
+        QVERIFY(!firstByteOfSegment(QByteArray(100, '\0')));
     }
 
     void laterLeaderOverwrites()
@@ -324,6 +344,10 @@ private slots:
         const auto log = Log::readFiles(testing::segmentsIn(testing::dataDirectoryOf(server)));
         QVERIFY(log->facts().faults.empty() && log->facts().memberId != 0);
         QCOMPARE(log->facts().lastIndex, log->size());
+        QFile segment(testing::segmentsIn(testing::dataDirectoryOf(server)).constFirst());
+        QVERIFY(segment.open(QIODevice::ReadOnly));
+        const QByteArray start = segment.read(1 + bytesThatTellTheFirst);
+        QCOMPARE(firstByteOfSegment(start.sliced(1)), start[0]);
         QByteArray all;
         RaftLog::Reader reader(*log);
         for (qsizetype row = 0; row < log->size(); ++row) {

@@ -102,7 +102,8 @@ private slots:
     void theLocksOfARunningEtcdKeepNoByteBack()
     {
         QFile etcd(m_folder.filePath(u"running"_s));
-        QVERIFY(etcd.open(QIODevice::ReadWrite | QIODevice::Unbuffered) && etcd.write("abc") == 3);
+        const QByteArray start = QByteArray::fromHex("0400000000000084 0804100000000000 20");
+        QVERIFY(etcd.open(QIODevice::ReadWrite | QIODevice::Unbuffered) && etcd.write(start) == start.size());
         for (const DWORD half : {DWORD(0), DWORD(MAXDWORD)}) { // as for a segment, and for the database
             OVERLAPPED place = {};
             place.Offset = place.OffsetHigh = half;
@@ -112,7 +113,7 @@ private slots:
         RawFile file;
         QVERIFY(!file.open(etcd.fileName(), RawFile::IfLocked::Open));
         QVERIFY(file.wasLocked());
-        QCOMPARE(bytesAt(file, 0, 3), "abc");
+        QCOMPARE(bytesAt(file, 0, start.size()), start);
         QVERIFY(etcd.resize(2));
     }
 
