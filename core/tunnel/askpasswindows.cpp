@@ -28,6 +28,19 @@ bool writeToPipe(HANDLE pipe, const QByteArray &bytes)
     return written == DWORD(bytes.size());
 }
 
+/// Microsoft's ssh takes an empty answer if it notices this program's end before its read has returned. Once
+/// it reads the line feed, it has the rest.
+bool answerSsh(const QByteArray &line)
+{
+    const HANDLE output = ::GetStdHandle(STD_OUTPUT_HANDLE);
+    for (const QByteArray &piece : {line.chopped(1), line.last(1)}) {
+        if (!piece.isEmpty() && !writeToPipe(output, piece))
+            return false;
+        ::FlushFileBuffers(output); // waits until the pipe is empty
+    }
+    return true;
+}
+
 } // namespace
 
 std::optional<int> runAsAskpass(int, char **)
@@ -54,7 +67,7 @@ std::optional<int> runAsAskpass(int, char **)
         reply.append(part.data(), size);
     }
     ::CloseHandle(channel);
-    return isOpen && writeToPipe(::GetStdHandle(STD_OUTPUT_HANDLE), reply) ? 0 : 1;
+    return isOpen && answerSsh(reply) ? 0 : 1;
 }
 
 } // namespace etcdscope
