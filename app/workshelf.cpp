@@ -225,12 +225,18 @@ void WorkShelf::keep(KeySpace &space, const QString &path)
                 m_view.showInformation(tr("Unsaved edits in this tab are now kept on disk."));
         });
     });
-    connect(&keeper, &WorkKeeper::restored, this, [this](const QByteArrayList &keys) {
-        if (keys.isEmpty())
-            return;
-        m_view.showInformation(
-            tr("%n unsaved edit(s) from last time: %1", nullptr, int(keys.size())).arg(namesOf(keys)));
-    });
+    connect(
+        &keeper, &WorkKeeper::restored, this, [this, &drafts = space.drafts()](const QByteArrayList &keys) {
+            if (keys.isEmpty())
+                return;
+            const QString text =
+                tr("%n unsaved edit(s) from last time: %1", nullptr, int(keys.size())).arg(namesOf(keys));
+            m_view.showInformation(text);
+            connect(&drafts, &DraftStore::changed, this, [this, &drafts, keys, text](const QByteArray &key) {
+                if (!drafts.contains(key) && keys.contains(key)) // it is saved or discarded
+                    m_view.messages().withdraw(text);
+            });
+        });
     connect(&keeper, &WorkKeeper::failed, this, [this](const QString &detail) {
         m_view.showProblem(tr("Unsaved edits cannot be kept on disk or read from there. Save them to the "
                               "cluster before you close this window."),

@@ -38,6 +38,14 @@ void MessageStack::dismiss(const QByteArray &topic)
         showFirst();
 }
 
+void MessageStack::withdraw(const QString &text)
+{
+    const auto entry =
+        std::ranges::find_if(m_entries, [&text](const Entry &one) { return one.message.text == text; });
+    if (entry != m_entries.end())
+        dismiss(QByteArray(entry->topic));
+}
+
 void MessageStack::remove(const QByteArray &topic)
 {
     std::erase_if(m_entries, [&topic](const Entry &entry) { return entry.topic == topic; });

@@ -42,6 +42,8 @@ public:
     void show(const QByteArray &topic, const Message &message);
     /// Removes the message about this topic, if there is one.
     void dismiss(const QByteArray &topic);
+    /// Removes the message with this text, unless another has replaced it.
+    void withdraw(const QString &text);
 
 private:
     struct Entry

@@ -167,6 +167,9 @@ void TestSeveralTabs::twoTabsOfOneConnectionLoseNothing()
     QTRY_VERIFY(drafts.contains("/a") && drafts.contains("/b"));
     QCOMPARE(drafts.find("/a")->value, QByteArray("edited in the first"));
     QCOMPARE(drafts.find("/b")->value, QByteArray("edited in the second"));
+    QVERIFY(saidIn(view).contains(u"from last time"));
+    drafts.remove("/b");
+    QCOMPARE(saidIn(view), QString());
 }
 
 void TestSeveralTabs::theStatusLineSaysWhichEditsAreKept()
