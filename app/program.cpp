@@ -80,9 +80,9 @@ ProgramSettings savedSettings(const CommandLine &commandLine)
 int run(QApplication &application, const CommandLine &commandLine)
 {
     // An errand neither depends on what a person has arranged nor changes it.
-    const QTemporaryDir scratch;
+    std::optional<QTemporaryDir> scratch;
     const QString folder = commandLine.runsAnErrand()
-                               ? scratch.path()
+                               ? scratch.emplace().path()
                                : QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation);
 #ifdef Q_OS_WIN
     // The state lies in this folder too, and all that is created in it inherits its rights.

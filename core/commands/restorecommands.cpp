@@ -421,6 +421,11 @@ std::vector<RestoreStep> restoreSteps(const RestoreTask &task, Installation inst
     return RestorePlan(task, installation).steps();
 }
 
+QString pathOnMember(const QString &path, PathRules rules)
+{
+    return rules == PathRules::Posix || path.isEmpty() ? path : "./"_L1 + path.section(u'/', -1);
+}
+
 bool canBumpRevision(const QVersionNumber &version)
 {
     return version >= (version >= QVersionNumber(3, 5) ? QVersionNumber(3, 5, 10) : QVersionNumber(3, 4, 28));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/filepaths.h"
 #include "core/store/members.h"
 
 #include <QByteArray>
@@ -71,6 +72,9 @@ struct RestoreStep
 /// Returns the steps in their order. Runs nothing.
 [[nodiscard]] std::vector<RestoreStep> restoreSteps(const RestoreTask &task, Installation installation);
 
+/// What commands for a member's host call a file of this computer. A POSIX host has no path of Windows, so
+/// the file is then taken from the current folder.
+[[nodiscard]] QString pathOnMember(const QString &path, PathRules rules = systemPathRules);
 /// Whether the tools of this version have --bump-revision and --mark-compacted.
 [[nodiscard]] bool canBumpRevision(const QVersionNumber &version);
 /// Returns the value for --listen-peer-urls or --listen-client-urls. etcd cannot listen on a host name.

@@ -159,7 +159,7 @@ void SnapshotWorkspace::showCommands()
         task.goal = RestoreTask::Goal::ReplaceMember;
         task.memberId = m_files->memberId;
     } else {
-        task.snapshotPath = facts.path;
+        task.snapshotPath = pathOnMember(facts.path);
         task.hasChecksum = m_link.snapshot()->checksum() != SnapshotInfo::Checksum::Absent;
         task.packing = facts.packing;
         task.nameInArchive = facts.nameInArchive;

@@ -365,7 +365,7 @@ QString MemberText::restoreCommands(const ClusterState &state, const QVersionNum
 {
     const bool hasEtcdutl = version >= QVersionNumber(3, 5);
     QString command = QLatin1String(hasEtcdutl ? "etcdutl" : "ETCDCTL_API=3 etcdctl") +
-                      QLatin1String(" snapshot restore ") + shellWord(path);
+                      QLatin1String(" snapshot restore ") + shellWord(pathOnMember(path));
     // Clients then read everything again, instead of seeing revisions go back.
     if (canBumpRevision(version))
         command += QLatin1String(" --bump-revision 1000000000 --mark-compacted");

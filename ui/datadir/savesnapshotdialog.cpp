@@ -336,7 +336,7 @@ void SaveSnapshotDialog::showSaved()
     m_commands->setTask({.members = written.members,
                          .version = written.clusterVersion,
                          .isKubernetes = written.isKubernetes,
-                         .snapshotPath = m_path});
+                         .snapshotPath = pathOnMember(m_path)});
     m_choices->hide();
     m_warning->dismiss();
     m_save->hide();

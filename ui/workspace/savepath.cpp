@@ -80,6 +80,10 @@ QString savePathRefusal(const QWidget &part, const QString &path)
 
 void onSavePathChosen(QFileDialog &dialog, QObject *context, std::function<void(const QString &path)> chosen)
 {
+#ifdef Q_OS_WIN // there a file without an ending opens with no program
+    if (dialog.acceptMode() == QFileDialog::AcceptSave && dialog.defaultSuffix().isEmpty())
+        dialog.setDefaultSuffix(QFileInfo(dialog.selectedFiles().value(0)).suffix());
+#endif
     QObject::connect(&dialog, &QFileDialog::fileSelected, context,
                      [&dialog, chosen = std::move(chosen)](const QString &path) {
                          if (const QString refusal = savePathRefusal(dialog, path); refusal.isEmpty())

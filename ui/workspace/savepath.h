@@ -21,7 +21,7 @@ struct SnapshotFacts;
 [[nodiscard]] QString savePathRefusal(const QWidget &part, const QString &path);
 
 /// Calls `chosen` with the path that the user chooses in `dialog`, unless savePathRefusal() objects. Then the
-/// tab in front says why.
+/// tab in front says why. On Windows, a name without an ending gets that of the name that `dialog` proposes.
 void onSavePathChosen(QFileDialog &dialog, QObject *context, std::function<void(const QString &path)> chosen);
 
 /// Asks with the dialog of the platform for a file to read, or, with a `suggestedName`, for a file to write.

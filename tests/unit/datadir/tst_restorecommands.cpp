@@ -113,6 +113,13 @@ private slots:
         QCOMPARE(plain.count(u"--skip-hash-check"), 3);
     }
 
+    void aPathOfWindowsIsNotHandedToAMember()
+    {
+        QCOMPARE(pathOnMember(u"C:/My Files/-a.db"_s, PathRules::Windows), u"./-a.db"_s);
+        QCOMPARE(pathOnMember(u"//server/share/a.db"_s, PathRules::Windows), u"./a.db"_s);
+        QCOMPARE(pathOnMember(u"/backup/a.db"_s, PathRules::Posix), u"/backup/a.db"_s);
+    }
+
     void k3sAndRke2ResetOneServer()
     {
         RestoreTask task{.members = threeMembers(), .memberId = 0xa2, .snapshotPath = u"/a b.db"_s};
