@@ -186,6 +186,8 @@ private:
 
     void startCarrier(const Exit &exit)
     {
+        if (!m_gate.m_pauses.value(m_request).end.hasExpired())
+            return answer(Refused);
         if (m_request[1] == 1)
             m_carrier =
                 exit.carrierTo(hostIn(m_request), qFromBigEndian<quint16>(m_request.last(2).constData()));
@@ -232,6 +234,10 @@ private:
                 m_caller.write(m_far->readAll());
             hangUp();
         } else if (m_step != Step::Over) {
+            if (m_carrier && m_gate.m_exit) {
+                Pause &pause = m_gate.m_pauses[m_request];
+                pause.end.setRemainingTime(pause.lengths.next());
+            }
             answer(Refused);
         }
     }
@@ -243,6 +249,7 @@ private:
         if (reply != Granted)
             return hangUp();
         m_step = Step::Through;
+        m_gate.m_pauses.remove(m_request);
         emit m_gate.passed();
     }
 
@@ -282,6 +289,7 @@ QNetworkProxy TunnelGate::proxy() const
 void TunnelGate::shut()
 {
     m_exit.reset();
+    m_pauses.clear();
     for (QObject *passage : children())
         passage->deleteLater();
 }

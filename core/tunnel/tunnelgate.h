@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/backoff.h"
 #include "core/tunnel/tunnelprocess.h"
 
+#include <QDeadlineTimer>
+#include <QHash>
 #include <QNetworkProxy>
 #include <QTcpServer>
 
@@ -32,7 +35,8 @@ public:
         /// refuses the host.
         std::function<QString(const QString &host)> socketOf = {};
         /// If set, nothing listens: each connection goes through the Carrier that this starts for it. The
-        /// host is a name or an IP address, as the caller has sent it. Null refuses the address.
+        /// host is a name or an IP address, as the caller has sent it. Null refuses the address. So does
+        /// the gate for up to five seconds after a Carrier has failed to reach it, because each one logs in.
         std::function<TunnelProcess::Pointer(const QString &host, quint16 port)> carrierTo = {};
     };
 
@@ -52,9 +56,16 @@ signals:
 private:
     class Passage;
 
+    struct Pause
+    {
+        Backoff lengths{500, 5'000};
+        QDeadlineTimer end;
+    };
+
     QTcpServer m_server;
     const QByteArray m_password;
     std::optional<Exit> m_exit;
+    QHash<QByteArray, Pause> m_pauses; // by the request of SOCKS
 };
 
 } // namespace etcdscope

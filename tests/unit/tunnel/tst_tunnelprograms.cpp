@@ -186,6 +186,18 @@ private slots:
         QVERIFY(!m_tunnel->failure());
     }
 
+    void anAddressThatIsDownCostsFewLogins()
+    {
+        QVERIFY(sshComesUp());
+        constexpr int tries = 20;
+        for (int i = 0; i < tries; ++i)
+            QVERIFY(!echoes(u"down.test"_s));
+        QVERIFY(starts().size() < tries / 2);
+        QVERIFY(echoes(u"etcd.test"_s));
+        const qsizetype before = starts().size();
+        QTRY_VERIFY_WITH_TIMEOUT(!echoes(u"down.test"_s) && starts().size() > before, 30'000);
+    }
+
     void aHangUpArrivesAlthoughSshWaitsForItsInput()
     {
         QVERIFY(sshComesUp());
