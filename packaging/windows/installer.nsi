@@ -26,6 +26,7 @@ InstallDirRegKey HKCU "${UNINSTALL_KEY}" InstallLocation
 
 !include LogicLib.nsh
 !include MUI2.nsh
+!include WordFunc.nsh
 !include "${LISTS}"
 !define MUI_ICON "${ICON}"
 !define MUI_UNICON "${ICON}"
@@ -104,6 +105,21 @@ VIAddVersionKey /LANG=0 LegalCopyright "Apache License 2.0"
         DeleteRegKey HKCU "Software\Classes\${scheme}"
     ${EndIf}
 !macroend
+
+; NSIS takes the usual folder in place of one that /D= names wrongly, such as on a missing drive or in quotes.
+Function .onInit
+    System::Call "kernel32::GetCommandLineW() w .r0"
+    ClearErrors
+    ${WordFind} $0 "/D=" "E+1}" $0
+    ${IfNot} ${Errors}
+    ${AndIf} ${Silent}
+        StrCpy $0 $0 2
+        StrCpy $1 $INSTDIR 2
+        ${If} $0 != $1
+            !insertmacro Refuse
+        ${EndIf}
+    ${EndIf}
+FunctionEnd
 
 Section
     !insertmacro WaitUntilClosed

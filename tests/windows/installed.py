@@ -87,6 +87,13 @@ class Installed:
         assert [file.read_text() for file in self.home.iterdir()] == ["mine"]
         (self.home / "README.txt").unlink()
 
+    def it_installs_into_the_named_folder_or_nowhere(self):
+        self.wine.run(self.installer, "/S", "/D=Q:\\Etcdscope", status=2)
+        assert not list(self.home.iterdir())
+        self.wine.run(self.installer, "/S", "/D=C:\\My", "Tools")  # without quotes
+        self.wine.run(self.wine.drive / "My Tools/uninstall.exe", "/S")
+        wait_until(lambda: not (self.wine.drive / "My Tools").exists() and not self.wine.registry(), "the folder stays")
+
     def it_installs_silently(self):
         assert self.installer.stat().st_size <= 40e6
         for _ in ("first", "over itself"):
@@ -181,6 +188,7 @@ class Installed:
         left = self.wine.files() - self.before - {self.home.parent}
         assert left == mine, left ^ mine
 
-    STEPS = (the_installer_overwrites_nothing, it_installs_silently, a_verb_prints, a_digit_is_changed_saved_and_undone,
-             setup_leaves_a_running_program_alone, the_password_is_kept_but_in_no_file, a_snapshot_opens, a_link_opens,
+    STEPS = (the_installer_overwrites_nothing, it_installs_into_the_named_folder_or_nowhere, it_installs_silently,
+             a_verb_prints, a_digit_is_changed_saved_and_undone, setup_leaves_a_running_program_alone,
+             the_password_is_kept_but_in_no_file, a_snapshot_opens, a_link_opens,
              every_workspace_is_shown, the_playground_ends_with_a_killed_program, the_uninstaller_leaves_only_the_users_files)
