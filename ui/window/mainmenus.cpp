@@ -82,6 +82,9 @@ void MainWindow::addFileActions()
         add("file.openFile", tr("Open a &File…"), MenuSection::Open, Qt::CTRL | Qt::SHIFT | Qt::Key_O);
     QAction *playground = add("file.playground", tr("Open &Playground"), MenuSection::Open);
     QAction *closeTab = add("file.closeTab", tr("&Close Tab"), MenuSection::Tabs, Qt::CTRL | Qt::Key_W);
+#ifdef Q_OS_WIN
+    closeTab->setShortcuts({closeTab->shortcut(), Qt::CTRL | Qt::Key_F4});
+#endif
     m_restores = add("file.restoreSessions", tr("&Restore Sessions at Start"), MenuSection::Tabs);
     m_restores->setCheckable(true);
     m_restores->setChecked(m_settings.value(restoreSetting, true).toBool());
