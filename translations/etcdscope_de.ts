@@ -13617,8 +13617,8 @@ Nicht verfügbar: %2</translation>
         <translation>Gilt nur für den Test.</translation>
     </message>
     <message>
-        <source>Also applies to the key&apos;s passphrase and the proxy password. They are never written to a file.</source>
-        <translation>Die Auswahl gilt auch für die Passphrase des privaten Schlüssels und das Proxy-Passwort. Beide werden nie in eine Datei geschrieben.</translation>
+        <source>Also applies to the key&apos;s passphrase, the proxy password and the SSH login. They are never written to a file.</source>
+        <translation>Die Auswahl gilt auch für die Passphrase des privaten Schlüssels, das Proxy-Passwort und die SSH-Anmeldung. Sie werden nie in eine Datei geschrieben.</translation>
     </message>
     <message>
         <source>The keychain is not available (%1). Choose another option.</source>

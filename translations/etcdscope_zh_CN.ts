@@ -13490,8 +13490,8 @@ Not available: %2</source>
         <translation>仅用于测试。</translation>
     </message>
     <message>
-        <source>Also applies to the key&apos;s passphrase and the proxy password. They are never written to a file.</source>
-        <translation>也适用于私钥口令和代理密码。它们绝不会写入文件。</translation>
+        <source>Also applies to the key&apos;s passphrase, the proxy password and the SSH login. They are never written to a file.</source>
+        <translation>也适用于私钥口令、代理密码和 SSH 登录。它们绝不会写入文件。</translation>
     </message>
     <message>
         <source>The keychain is not available (%1). Choose another option.</source>

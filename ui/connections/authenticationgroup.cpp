@@ -146,8 +146,8 @@ void AuthenticationGroup::check()
     m_token->setPlaceholderText(m_password->placeholderText());
     const bool idle = !usesToken() && keeping() == Keeping::AskEachTime && !m_password->text().isEmpty();
     m_passwordNote->explain(idle ? tr("Only used for the test.") : QString());
-    const QString all =
-        tr("Also applies to the key's passphrase and the proxy password. They are never written to a file.");
+    const QString all = tr("Also applies to the key's passphrase, the proxy password and the SSH login. They "
+                           "are never written to a file.");
     if (m_keychainProblem.isEmpty())
         m_keepingNote->explain(all);
     else if (keeping() == Keeping::Keychain)
