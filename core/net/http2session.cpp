@@ -57,11 +57,12 @@ QString otherCertificateText(const QSslCertificate &certificate)
 
 } // namespace
 
-Http2Session::Http2Session(const QUrl &origin, std::optional<TlsIdentity> tls, const ConnectionTiming &timing,
-                           const QNetworkProxy &proxy, QObject *parent)
+Http2Session::Http2Session(const QUrl &origin, const std::optional<TlsIdentity> &tls,
+                           const ConnectionTiming &timing, const QNetworkProxy &proxy, QObject *parent)
     : QObject(parent)
     , m_origin(origin)
-    , m_tls(std::move(tls))
+    , m_tls(origin.scheme() == QLatin1String("https") ? std::optional(tls.value_or(TlsIdentity()))
+                                                      : std::nullopt)
     , m_timing(timing)
     , m_connector(origin.host(), quint16(origin.port(isSecure() ? 443 : 80)), proxy,
                   [this] { return makeSocket(); })

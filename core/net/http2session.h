@@ -29,8 +29,8 @@ class Http2Session final : public QObject
     Q_DISABLE_COPY_MOVE(Http2Session)
 
 public:
-    /// `tls` is empty for a connection without TLS.
-    Http2Session(const QUrl &origin, std::optional<TlsIdentity> tls, const ConnectionTiming &timing,
+    /// The scheme of `origin` decides about TLS. Without it, an empty `tls` spares its start.
+    Http2Session(const QUrl &origin, const std::optional<TlsIdentity> &tls, const ConnectionTiming &timing,
                  const QNetworkProxy &proxy, QObject *parent);
     ~Http2Session() override;
 
