@@ -336,8 +336,8 @@ void ExportPage::askForFile()
         dialog->setAcceptMode(QFileDialog::AcceptSave);
         const QString stem = prefix.size() < 2 ? QStringLiteral("keys")
                                                : safeFileName(prefix, m_source->keys()->index().separator());
-        dialog->selectFile(
-            salvagedFileName(stem + u'.' + ending, m_source->keys()->store().features().completeness));
+        proposeFileName(*dialog, salvagedFileName(stem + u'.' + ending,
+                                                  m_source->keys()->store().features().completeness));
     }
     onSavePathChosen(*dialog, this, [this](const QString &path) { start(path); });
     dialog->open();

@@ -220,8 +220,8 @@ void WatchWorkspace::askForFile(bool records)
     dialog->setAcceptMode(records ? QFileDialog::AcceptSave : QFileDialog::AcceptOpen);
     dialog->setFileMode(records ? QFileDialog::AnyFile : QFileDialog::ExistingFile);
     if (records)
-        dialog->selectFile(
-            QDateTime::currentDateTime().toString(QStringLiteral("'events-'yyyyMMdd-HHmmss'.jsonl'")));
+        proposeFileName(*dialog, QDateTime::currentDateTime().toString(
+                                     QStringLiteral("'events-'yyyyMMdd-HHmmss'.jsonl'")));
     if (records)
         onSavePathChosen(*dialog, this, [this](const QString &path) { record(path); });
     else

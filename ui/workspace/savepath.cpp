@@ -78,12 +78,16 @@ QString savePathRefusal(const QWidget &part, const QString &path)
     return {};
 }
 
+void proposeFileName(QFileDialog &dialog, const QString &name)
+{
+    dialog.selectFile(name);
+#ifdef Q_OS_WIN // there a file without an ending opens with no program
+    dialog.setDefaultSuffix(QFileInfo(name).suffix());
+#endif
+}
+
 void onSavePathChosen(QFileDialog &dialog, QObject *context, std::function<void(const QString &path)> chosen)
 {
-#ifdef Q_OS_WIN // there a file without an ending opens with no program
-    if (dialog.acceptMode() == QFileDialog::AcceptSave && dialog.defaultSuffix().isEmpty())
-        dialog.setDefaultSuffix(QFileInfo(dialog.selectedFiles().value(0)).suffix());
-#endif
     QObject::connect(&dialog, &QFileDialog::fileSelected, context,
                      [&dialog, chosen = std::move(chosen)](const QString &path) {
                          if (const QString refusal = savePathRefusal(dialog, path); refusal.isEmpty())
@@ -103,7 +107,7 @@ void askForFile(QWidget *parent, const QString &title, const QString &suggestedN
     dialog->setAcceptMode(saving ? QFileDialog::AcceptSave : QFileDialog::AcceptOpen);
     dialog->setFileMode(saving ? QFileDialog::AnyFile : QFileDialog::ExistingFile);
     if (saving) {
-        dialog->selectFile(suggestedName);
+        proposeFileName(*dialog, suggestedName);
         onSavePathChosen(*dialog, parent, chosen);
     } else {
         QObject::connect(dialog, &QFileDialog::fileSelected, parent, chosen);

@@ -20,8 +20,11 @@ struct SnapshotFacts;
 /// The same for all tabs of the window that `part` belongs to.
 [[nodiscard]] QString savePathRefusal(const QWidget &part, const QString &path);
 
+/// On Windows, another name that is typed without an ending gets that of `name`.
+void proposeFileName(QFileDialog &dialog, const QString &name);
+
 /// Calls `chosen` with the path that the user chooses in `dialog`, unless savePathRefusal() objects. Then the
-/// tab in front says why. On Windows, a name without an ending gets that of the name that `dialog` proposes.
+/// tab in front says why.
 void onSavePathChosen(QFileDialog &dialog, QObject *context, std::function<void(const QString &path)> chosen);
 
 /// Asks with the dialog of the platform for a file to read, or, with a `suggestedName`, for a file to write.

@@ -165,7 +165,7 @@ void ManifestSaveBar::askForFile()
     auto *const dialog = new QFileDialog(this, tr("Save Manifests"), m_folder);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
-    dialog->selectFile(proposedName());
+    proposeFileName(*dialog, proposedName());
     onSavePathChosen(*dialog, this,
                      [this, plan = m_plan, ticked = m_ticked, missing = m_missing](const QString &path) {
                          save(path, plan, ticked, missing);
