@@ -9450,6 +9450,14 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
 <context>
     <name>SavePath</name>
     <message>
+        <source>%1 already exists.</source>
+        <translation>%1 gibt es schon.</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>Ersetzen</translation>
+    </message>
+    <message>
         <source>Nothing was saved at %1, because that could change %2. Etcdscope never writes into files that it recovers from. Choose another place.</source>
         <translation>Unter %1 wurde nichts gespeichert, weil das %2 ändern könnte. Etcdscope schreibt nie in Dateien, aus denen es Daten rettet. Wählen Sie einen anderen Ort.</translation>
     </message>

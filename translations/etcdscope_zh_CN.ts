@@ -9380,6 +9380,14 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
 <context>
     <name>SavePath</name>
     <message>
+        <source>%1 already exists.</source>
+        <translation>%1 已存在。</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>替换</translation>
+    </message>
+    <message>
         <source>Nothing was saved at %1, because that could change %2. Etcdscope never writes into files that it recovers from. Choose another place.</source>
         <translation>未保存到 %1，因为这可能会更改 %2。Etcdscope 从不写入用于恢复数据的文件。请选择其他位置。</translation>
     </message>

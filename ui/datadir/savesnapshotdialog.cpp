@@ -228,7 +228,7 @@ void SaveSnapshotDialog::chooseFile()
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setDefaultSuffix(u"db"_s);
     dialog->selectFile(u"%1-r%2.db"_s.arg(kind).arg(revision));
-    connect(dialog, &QFileDialog::fileSelected, this, &SaveSnapshotDialog::save);
+    onFileNameChosen(*dialog, this, [this](const QString &path) { save(path); });
     dialog->open();
 }
 

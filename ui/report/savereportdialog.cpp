@@ -174,7 +174,7 @@ void SaveReportDialog::chooseFile()
     dialog->setDefaultSuffix(ending);
     dialog->selectFile(
         u"etcd-report-%1.%2"_s.arg(m_facts.time.toLocalTime().toString(u"yyyy-MM-dd-HHmm"), ending));
-    connect(dialog, &QFileDialog::fileSelected, this, &SaveReportDialog::save);
+    onFileNameChosen(*dialog, this, [this](const QString &path) { save(path); });
     dialog->open();
 }
 

@@ -4,12 +4,15 @@
 #include "core/base/filepaths.h"
 #include "core/session/session.h"
 #include "core/store/snapshotinfo.h"
+#include "ui/widgets/plaintext.h"
 #include "ui/workspace/opentabs.h"
 
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QMessageBox>
+#include <QPushButton>
 #include <QStringList>
 
 #include <utility>
@@ -52,6 +55,21 @@ QStringList protectedPaths(const SnapshotFacts &opened)
     return paths;
 }
 
+/// Returns the button that says yes.
+QPushButton *askToReplace(const QFileDialog &dialog, const QString &path)
+{
+    auto *const question = new QMessageBox(dialog.parentWidget());
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    question->setIcon(QMessageBox::Warning);
+    question->setWindowTitle(dialog.windowTitle());
+    setPlainText(*question, SavePathText::tr("%1 already exists.").arg(QDir::toNativeSeparators(path)));
+    QPushButton *const replace = question->addButton(SavePathText::tr("Replace"), QMessageBox::AcceptRole);
+    replace->setObjectName(QStringLiteral("savePath.replace"));
+    question->setDefaultButton(question->addButton(QMessageBox::Cancel));
+    question->open();
+    return replace;
+}
+
 } // namespace
 
 QString savePathRefusal(const SnapshotFacts &opened, const QString &path)
@@ -86,14 +104,32 @@ void proposeFileName(QFileDialog &dialog, const QString &name)
 #endif
 }
 
+void onFileNameChosen(QFileDialog &dialog, QObject *context, std::function<void(const QString &path)> chosen)
+{
+    // Qt would add it after the system's dialog has asked about replacing another file, or none.
+    const QString ending = dialog.defaultSuffix();
+    dialog.setDefaultSuffix({});
+    QObject::connect(&dialog, &QFileDialog::fileSelected, context,
+                     [&dialog, context, ending, chosen = std::move(chosen)](const QString &typed) {
+                         if (ending.isEmpty() || QFileInfo(typed).fileName().contains(u'.') ||
+                             QFileInfo::exists(typed))
+                             return chosen(typed);
+                         const QString path = typed + u'.' + ending;
+                         if (!QFileInfo::exists(path))
+                             return chosen(path);
+                         QObject::connect(askToReplace(dialog, path), &QPushButton::clicked, context,
+                                          [chosen, path] { chosen(path); });
+                     });
+}
+
 void onSavePathChosen(QFileDialog &dialog, QObject *context, std::function<void(const QString &path)> chosen)
 {
-    QObject::connect(&dialog, &QFileDialog::fileSelected, context,
-                     [&dialog, chosen = std::move(chosen)](const QString &path) {
-                         if (const QString refusal = savePathRefusal(dialog, path); refusal.isEmpty())
+    onFileNameChosen(dialog, context,
+                     [owner = dialog.parentWidget(), chosen = std::move(chosen)](const QString &path) {
+                         if (const QString refusal = savePathRefusal(*owner, path); refusal.isEmpty())
                              chosen(path);
                          else
-                             emit OpenTabs::of(dialog)->problemFound(refusal);
+                             emit OpenTabs::of(*owner)->problemFound(refusal);
                      });
 }
 

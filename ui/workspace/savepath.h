@@ -23,8 +23,10 @@ struct SnapshotFacts;
 /// On Windows, another name that is typed without an ending gets that of `name`.
 void proposeFileName(QFileDialog &dialog, const QString &name);
 
-/// Calls `chosen` with the path that the user chooses in `dialog`, unless savePathRefusal() objects. Then the
-/// tab in front says why.
+/// Calls `chosen` with the path that the user chooses in `dialog`, which must have a parent. A new name
+/// without an ending gets the dialog's defaultSuffix(), and the user is asked if that file exists.
+void onFileNameChosen(QFileDialog &dialog, QObject *context, std::function<void(const QString &path)> chosen);
+/// The same, unless savePathRefusal() objects. Then the tab in front says why.
 void onSavePathChosen(QFileDialog &dialog, QObject *context, std::function<void(const QString &path)> chosen);
 
 /// Asks with the dialog of the platform for a file to read, or, with a `suggestedName`, for a file to write.

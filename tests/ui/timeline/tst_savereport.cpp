@@ -16,6 +16,7 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
+#include "ui/workspace/savepath.h"
 
 #include <QComboBox>
 #include <QCryptographicHash>
@@ -169,6 +170,27 @@ class SaveReportTest final : public QObject, ClusterFixture
     QTemporaryDir m_folder;
 
 private slots:
+    /// The system's dialog knows only the name that was typed.
+    void anAddedEndingReplacesNoFileUnasked()
+    {
+        const QTemporaryDir folder;
+        QWidget owner;
+        QFileDialog dialog(&owner);
+        dialog.setDefaultSuffix(u"md"_s);
+        QStringList chosen;
+        onFileNameChosen(dialog, &owner, [&](const QString &path) {
+            chosen += path.section(u'/', -1);
+            QVERIFY(QFile(path).open(QIODevice::WriteOnly));
+        });
+        QVERIFY(dialog.defaultSuffix().isEmpty() &&
+                QFile(folder.filePath(u"bare"_s)).open(QIODevice::WriteOnly));
+        for (const QString &typed : {u"bare"_s, u"a.txt"_s, u"a"_s, u"a"_s})
+            emit dialog.fileSelected(folder.filePath(typed));
+        QCOMPARE(chosen.join(u' '), u"bare a.txt a.md"_s);
+        owner.findChild<QPushButton *>(u"savePath.replace"_s)->click();
+        QCOMPARE(chosen.join(u' '), u"bare a.txt a.md a.md"_s);
+    }
+
     void unknownQuotasAreOneSentence()
     {
         const QString text = markdownOf(documentOf(badHour("/a/b", '/', u"etcd-3"_s)));
