@@ -97,9 +97,10 @@ void TunnelProcess::readComplaints()
         emit complained();
     if (!wasReady && isReady())
         emit ready();
-    // Unless its server closes both directions, ssh runs on until its input ends too.
+    // ssh runs on until its server closes the channel, which not all do. Its output is still read before
+    // ended().
     if (m_mode == Mode::Carrier && m_log->isDrained())
-        closeWriteChannel();
+        kill();
 }
 
 bool TunnelProcess::isReady() const

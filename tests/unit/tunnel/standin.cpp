@@ -101,8 +101,10 @@ int beSsh(const QStringList &arguments)
     std::array<char, 16'384> part{};
     for (qsizetype size = 0; (size = ::read(0, part.data(), unsigned(part.size()))) > 0;) {
         print(stdout, QByteArray(part.data(), size));
-        if (exit.contains(u"brief"))
+        if (exit.contains(u"brief")) {
             print(stderr, "debug2: channel 0: output drain -> closed\r\n");
+            return QCoreApplication::exec();
+        }
     }
     return 0;
 }

@@ -198,7 +198,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(!echoes(u"down.test"_s) && starts().size() > before, 30'000);
     }
 
-    void aHangUpArrivesAlthoughSshWaitsForItsInput()
+    void aHangUpArrivesAlthoughSshRunsOn()
     {
         QVERIFY(sshComesUp());
         QTcpSocket socket;
