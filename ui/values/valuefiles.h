@@ -58,7 +58,7 @@ private:
 
     ValueEditor &m_editor;
     MessageBar &m_bar;
-    FileQuestion m_question = askForFile;
+    FileQuestion m_question = askForValueFile;
     std::shared_ptr<FileWork> m_reading;
     QString m_readingPath;
     QTimer m_progress;

@@ -228,9 +228,10 @@ void RecoveredKeysBar::askToSave()
 void RecoveredKeysBar::askForPath(const QList<RecoveredKey> &keys, bool isExport)
 {
     const QString name = isExport ? QStringLiteral("recovered.jsonl") : safeFileName(keys.first().key, '/');
-    askForFile(this, isExport ? tr("Export Keys") : tr("Save Value to File"),
-               salvagedFileName(name, certaintyOf(keys)),
-               [this, keys, isExport](const QString &path) { write(keys, isExport, path); });
+    const auto ask = isExport ? askForFile : askForValueFile;
+    ask(this, isExport ? tr("Export Keys") : tr("Save Value to File"),
+        salvagedFileName(name, certaintyOf(keys)),
+        [this, keys, isExport](const QString &path) { write(keys, isExport, path); });
 }
 
 void RecoveredKeysBar::write(const QList<RecoveredKey> &keys, bool isExport, const QString &path)

@@ -55,6 +55,15 @@ QStringList protectedPaths(const SnapshotFacts &opened)
     return paths;
 }
 
+QFileDialog &newFileDialog(QWidget *parent, const QString &title)
+{
+    auto *const dialog = new QFileDialog(parent, title);
+    dialog->setObjectName(QStringLiteral("fileDialog"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setAcceptMode(QFileDialog::AcceptSave);
+    return *dialog;
+}
+
 /// Returns the button that says yes.
 QPushButton *askToReplace(const QFileDialog &dialog, const QString &path)
 {
@@ -136,19 +145,25 @@ void onSavePathChosen(QFileDialog &dialog, QObject *context, std::function<void(
 void askForFile(QWidget *parent, const QString &title, const QString &suggestedName,
                 const std::function<void(const QString &path)> &chosen)
 {
-    auto *const dialog = new QFileDialog(parent, title);
-    dialog->setObjectName(QStringLiteral("fileDialog"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    const bool saving = !suggestedName.isEmpty();
-    dialog->setAcceptMode(saving ? QFileDialog::AcceptSave : QFileDialog::AcceptOpen);
-    dialog->setFileMode(saving ? QFileDialog::AnyFile : QFileDialog::ExistingFile);
-    if (saving) {
-        proposeFileName(*dialog, suggestedName);
-        onSavePathChosen(*dialog, parent, chosen);
+    QFileDialog &dialog = newFileDialog(parent, title);
+    proposeFileName(dialog, suggestedName);
+    onSavePathChosen(dialog, parent, chosen);
+    dialog.open();
+}
+
+void askForValueFile(QWidget *parent, const QString &title, const QString &suggestedName,
+                     const std::function<void(const QString &path)> &chosen)
+{
+    QFileDialog &dialog = newFileDialog(parent, title);
+    if (suggestedName.isEmpty()) {
+        dialog.setAcceptMode(QFileDialog::AcceptOpen);
+        dialog.setFileMode(QFileDialog::ExistingFile);
+        QObject::connect(&dialog, &QFileDialog::fileSelected, parent, chosen);
     } else {
-        QObject::connect(dialog, &QFileDialog::fileSelected, parent, chosen);
+        dialog.selectFile(suggestedName);
+        onSavePathChosen(dialog, parent, chosen);
     }
-    dialog->open();
+    dialog.open();
 }
 
 } // namespace etcdscope

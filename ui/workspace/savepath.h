@@ -29,9 +29,13 @@ void onFileNameChosen(QFileDialog &dialog, QObject *context, std::function<void(
 /// The same, unless savePathRefusal() objects. Then the tab in front says why.
 void onSavePathChosen(QFileDialog &dialog, QObject *context, std::function<void(const QString &path)> chosen);
 
-/// Asks with the dialog of the platform for a file to read, or, with a `suggestedName`, for a file to write.
+/// Asks with the dialog of the platform for a file to write.
 /// Returns at once. Calls `chosen` when the user has chosen a file; see onSavePathChosen().
 void askForFile(QWidget *parent, const QString &title, const QString &suggestedName,
                 const std::function<void(const QString &path)> &chosen);
+/// The same for a name that comes from a key, whose ending, such as ".com", is added to no other name.
+/// Without a `suggestedName` it asks for a file to read.
+void askForValueFile(QWidget *parent, const QString &title, const QString &suggestedName,
+                     const std::function<void(const QString &path)> &chosen);
 
 } // namespace etcdscope
