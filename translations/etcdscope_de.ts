@@ -27020,10 +27020,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords, so only you may read it.
 
-To restore it, stop all members. Run the command for each member on its host, and start it with the new data directory.</source>
+To restore it, stop all members. Copy the file to the host of each member, run its command there, and start it with the new data directory.</source>
         <translation>%2 mit %3/s in %1 gespeichert. Die SHA-256-Prüfsumme stimmt. Die Datei enthält alle v3-Schlüssel und die Hashes aller Passwörter, daher dürfen nur Sie sie lesen.
 
-Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den Befehl auf seinem Host aus und starten Sie ihn mit dem neuen Datenverzeichnis.</translation>
+Stoppen Sie zum Wiederherstellen alle Member. Kopieren Sie die Datei auf den Host jedes Members, führen Sie dort seinen Befehl aus und starten Sie ihn mit dem neuen Datenverzeichnis.</translation>
     </message>
     <message>
         <source>It arrived damaged: its SHA-256 checksum is missing or does not match.</source>
@@ -27036,10 +27036,10 @@ Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den 
     <message>
         <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords. %4
 
-To restore it, stop all members. Run the command for each member on its host, and start it with the new data directory.</source>
+To restore it, stop all members. Copy the file to the host of each member, run its command there, and start it with the new data directory.</source>
         <translation>%2 mit %3/s in %1 gespeichert. Die SHA-256-Prüfsumme stimmt. Die Datei enthält alle v3-Schlüssel und die Hashes aller Passwörter. %4
 
-Stoppen Sie zum Wiederherstellen alle Member. Führen Sie für jeden Member den Befehl auf seinem Host aus und starten Sie ihn mit dem neuen Datenverzeichnis.</translation>
+Stoppen Sie zum Wiederherstellen alle Member. Kopieren Sie die Datei auf den Host jedes Members, führen Sie dort seinen Befehl aus und starten Sie ihn mit dem neuen Datenverzeichnis.</translation>
     </message>
 </context>
 <context>

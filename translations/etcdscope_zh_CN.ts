@@ -26799,10 +26799,10 @@ Not available: %2</source>
     <message>
         <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords, so only you may read it.
 
-To restore it, stop all members. Run the command for each member on its host, and start it with the new data directory.</source>
+To restore it, stop all members. Copy the file to the host of each member, run its command there, and start it with the new data directory.</source>
         <translation>已将 %2 保存到 %1，速度 %3/s。SHA-256 校验和匹配。该文件包含所有 v3 键和所有密码的哈希，因此只有你可以读取。
 
-要恢复快照，请先停止所有成员。在每个成员的主机上运行对应的命令，再用新的数据目录启动它。</translation>
+要恢复快照，请先停止所有成员。将文件复制到每个成员的主机，在那里运行对应的命令，再用新的数据目录启动它。</translation>
     </message>
     <message>
         <source>It arrived damaged: its SHA-256 checksum is missing or does not match.</source>
@@ -26815,10 +26815,10 @@ To restore it, stop all members. Run the command for each member on its host, an
     <message>
         <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords. %4
 
-To restore it, stop all members. Run the command for each member on its host, and start it with the new data directory.</source>
+To restore it, stop all members. Copy the file to the host of each member, run its command there, and start it with the new data directory.</source>
         <translation>已将 %2 保存到 %1，速度 %3/s。SHA-256 校验和匹配。该文件包含所有 v3 键和所有密码的哈希。%4
 
-要恢复快照，请先停止所有成员。在每个成员的主机上运行对应的命令，再用新的数据目录启动它。</translation>
+要恢复快照，请先停止所有成员。将文件复制到每个成员的主机，在那里运行对应的命令，再用新的数据目录启动它。</translation>
     </message>
 </context>
 <context>

@@ -61,7 +61,7 @@ Http2Session::Http2Session(const QUrl &origin, const std::optional<TlsIdentity> 
                            const ConnectionTiming &timing, const QNetworkProxy &proxy, QObject *parent)
     : QObject(parent)
     , m_origin(origin)
-    , m_tls(origin.scheme() == QLatin1String("https") ? std::optional(tls.value_or(TlsIdentity()))
+    , m_tls(origin.scheme() == QLatin1String("https") ? std::optional(tls ? *tls : TlsIdentity())
                                                       : std::nullopt)
     , m_timing(timing)
     , m_connector(origin.host(), quint16(origin.port(isSecure() ? 443 : 80)), proxy,

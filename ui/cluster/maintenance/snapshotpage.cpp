@@ -81,12 +81,14 @@ QString SnapshotPage::explanation() const
     if (!exposed.isEmpty())
         return tr("Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and "
                   "the hashes of all passwords. %4\n\nTo restore it, stop all members. "
-                  "Run the command for each member on its host, and start it with the new data directory.")
+                  "Copy the file to the host of each member, run its command there, and start it with the "
+                  "new data directory.")
             .arg(QDir::toNativeSeparators(m_save->path()), total, rate, exposed);
     if (m_save->state() == Job::State::Finished)
         return tr("Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and "
                   "the hashes of all passwords, so only you may read it.\n\nTo restore it, stop all members. "
-                  "Run the command for each member on its host, and start it with the new data directory.")
+                  "Copy the file to the host of each member, run its command there, and start it with the "
+                  "new data directory.")
             .arg(QDir::toNativeSeparators(m_save->path()), total, rate);
     if (m_save->state() == Job::State::Stopped)
         return tr("You cancelled it.");
