@@ -5,6 +5,18 @@
 
 namespace etcdscope {
 
+Write Draft::write() const
+{
+    if (!isNew && base.modRevision != 0)
+        return Write::save(base, value);
+    Write creation = Write::create(key, value);
+    if (lease.kind != LeaseChoice().kind)
+        creation.lease = lease;
+    if (timeToLive.kind != TimeToLive().kind)
+        creation.timeToLive = timeToLive;
+    return creation;
+}
+
 DraftStore::DraftStore(QObject *parent)
     : QObject(parent)
 {
@@ -43,6 +55,54 @@ void DraftStore::remove(const QByteArray &removed)
     const QByteArray key = removed; // the reference may be into the draft that goes
     if (m_drafts.remove(key) > 0)
         emit changed(key);
+}
+
+void DraftStore::replace(const Draft &draft)
+{
+    const QByteArray key = draft.key;
+    put(draft);
+    emit replaced(key);
+}
+
+void DraftStore::discard(const QByteArray &discardedKey)
+{
+    const QByteArray key = discardedKey;
+    collect(key);
+    if (!contains(key))
+        return;
+    m_discarded[key].append(*find(key));
+    remove(key);
+    emit discarded(key);
+}
+
+void DraftStore::undoDiscard(const QByteArray &key)
+{
+    if (!canUndoDiscard(key))
+        return;
+    QList<Draft> &drafts = m_discarded[key];
+    const Draft back = drafts.takeLast();
+    if (const Draft *present = find(key); present && present->value != back.value)
+        drafts.prepend(*present); // so that repeating this reaches every one
+    if (drafts.isEmpty())
+        m_discarded.remove(key);
+    replace(back);
+}
+
+void DraftStore::setNewKey(const NewKeyDraft &draft)
+{
+    if (std::exchange(m_newKey, draft) != draft)
+        emit newKeyChanged();
+}
+
+bool DraftStore::restoreNewKey(const NewKeyDraft &draft)
+{
+    if (draft.isEmpty() || draft == m_newKey)
+        return true;
+    if (!m_newKey.isEmpty())
+        return false;
+    setNewKey(draft);
+    emit newKeyRestored();
+    return true;
 }
 
 } // namespace etcdscope

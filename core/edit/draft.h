@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/edit/write.h"
 #include "core/store/entry.h"
 
 #include <QHash>
@@ -17,6 +18,25 @@ struct Draft
     Entry base;         ///< the key as it was when the edit began; saving compares the key with it
     bool isNew = false; ///< the key did not exist; `base` is empty
     QByteArray value;
+    /// For a new key that was unstaged: how it was to expire.
+    LeaseChoice lease = {};
+    TimeToLive timeToLive = {};
+
+    /// The write that saves the edit.
+    [[nodiscard]] Write write() const;
+};
+
+/// The fields of the New Key form, as typed. They need not be valid.
+struct NewKeyDraft
+{
+    QString name = {};
+    QByteArray value = {};
+    QString timeToLive = {};
+    QString lease = {};
+    qint32 kind = 0; ///< key, in-order key or directory
+
+    [[nodiscard]] bool isEmpty() const { return name.isEmpty() && value.isEmpty(); }
+    bool operator==(const NewKeyDraft &) const = default;
 };
 
 /// The unsaved edits of one key space, at most one for each key. Only the user removes a draft. Changes in
@@ -40,6 +60,21 @@ public:
     /// already has a draft.
     bool restore(const Draft &draft);
     void remove(const QByteArray &key);
+    /// As put(), for an edit that was made outside of the key's editor. The editor shows it as one undo step.
+    void replace(const Draft &draft);
+    /// Asks all editors for the text that they still hold back. Call it before saving, staging or discarding.
+    void collect(const QByteArray &key) { emit collecting(key); }
+
+    /// Removes the draft, and remembers it in memory for undoDiscard().
+    void discard(const QByteArray &key);
+    [[nodiscard]] bool canUndoDiscard(const QByteArray &key) const { return m_discarded.contains(key); }
+    /// Brings back the draft of this key that was discarded last. A present draft counts as discarded then.
+    void undoDiscard(const QByteArray &key);
+
+    [[nodiscard]] const NewKeyDraft &newKey() const { return m_newKey; }
+    void setNewKey(const NewKeyDraft &draft);
+    /// As restore(). Returns false if the form has other text already.
+    bool restoreNewKey(const NewKeyDraft &draft);
 
     /// Sets whether the drafts are saved in a file and so survive the end of the program.
     void setKept(bool kept);
@@ -51,9 +86,19 @@ signals:
     /// A draft from an earlier run of the program was added.
     void restored(const QByteArray &key);
     void keptChanged();
+    /// After changed(), if replace() or undoDiscard() was the reason.
+    void replaced(const QByteArray &key);
+    /// After changed(), if discard() was the reason.
+    void discarded(const QByteArray &key);
+    /// See collect(). Receivers update the draft before they return.
+    void collecting(const QByteArray &key);
+    void newKeyChanged();
+    void newKeyRestored();
 
 private:
     QHash<QByteArray, Draft> m_drafts;
+    QHash<QByteArray, QList<Draft>> m_discarded; // the latest last
+    NewKeyDraft m_newKey;
     bool m_kept = false;
 };
 

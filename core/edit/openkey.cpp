@@ -60,6 +60,14 @@ OpenKey::OpenKey(KeySpace &keys, QObject *parent)
         followSameValue();
         emit opened();
     });
+    connect(&keys.drafts(), &DraftStore::replaced, this, [this](const QByteArray &replaced) {
+        if (m_state == State::Nothing || replaced != m_key)
+            return;
+        followSameValue();
+        emit draftReplaced();
+        emit valueReplaced();
+        emit factsChanged();
+    });
     connect(&keys.stage(), &Stage::changed, this, [this] {
         const SharedChange before = m_staged;
         findStaged();
@@ -382,24 +390,22 @@ void OpenKey::edit(const QByteArray &value)
 
 void OpenKey::discard()
 {
-    const Draft *edited = draft();
-    if (!edited)
+    if (!draft())
         return;
-    m_discarded = *edited;
-    m_keys.drafts().remove(m_key);
+    m_keys.drafts().discard(m_key);
     m_troubles.remove(m_key);
     emit valueReplaced();
     emit factsChanged();
 }
 
+bool OpenKey::canBringBack() const
+{
+    return m_keys.drafts().canUndoDiscard(m_key);
+}
+
 void OpenKey::bringBack()
 {
-    if (!canBringBack())
-        return;
-    m_keys.drafts().put(*m_discarded);
-    m_discarded.reset();
-    emit valueReplaced();
-    emit factsChanged();
+    m_keys.drafts().undoDiscard(m_key);
 }
 
 void OpenKey::rebase()

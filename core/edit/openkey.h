@@ -96,9 +96,9 @@ public:
     void startEdit();
     /// Puts a new value into the draft. If the value equals that of the cluster, the draft is removed.
     void edit(const QByteArray &value);
-    /// Removes the draft. bringBack() restores it, until another draft is discarded.
+    /// Removes the draft. bringBack() restores it, also after other keys were open.
     void discard();
-    [[nodiscard]] bool canBringBack() const { return m_discarded && m_discarded->key == m_key; }
+    [[nodiscard]] bool canBringBack() const;
     void bringBack();
     /// Accepts the present key of the cluster as the base of the draft. The next save() overwrites that key.
     void rebase();
@@ -118,6 +118,8 @@ signals:
     void opened();
     /// value() has changed, and edit() was not the reason.
     void valueReplaced();
+    /// The draft was edited outside of the editor; see DraftStore::replace().
+    void draftReplaced();
     /// Anything but value() has changed, such as current(), draft(), isOvertaken() or isWriting().
     void factsChanged();
     /// Somebody else has changed the key, and value() now has the new value, as there was no draft.
@@ -156,7 +158,6 @@ private:
     std::optional<Entry> m_current;
     std::optional<Error> m_error;
     SharedChange m_staged;
-    std::optional<Draft> m_discarded;
     Position m_readAt;
     qint64 m_readTime = 0;
     bool m_wasDeleted = false;

@@ -56,6 +56,7 @@ etcdscope_room(
   key/keymessages.h
   key/keypage.cpp
   key/keypage.h
+  key/keypageconflict.cpp
   key/leasenote.cpp
   key/leasenote.h
   key/leasepanel.cpp

@@ -349,6 +349,14 @@ void KeyPanel::showRun()
     m_run->focusFirst();
 }
 
+void KeyPanel::showPage(QWidget *page)
+{
+    m_page->flush();
+    if (m_stack->indexOf(page) < 0)
+        m_stack->addWidget(page);
+    show(page);
+}
+
 void KeyPanel::show(QWidget *page)
 {
     if (page == m_newKey || page == m_rename)

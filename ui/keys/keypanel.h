@@ -82,6 +82,9 @@ public:
     void showDelete(const SelectedKeys &selection, const QueryText &query = {});
     /// The same for renaming or duplicating them.
     void showRename(const SelectedKeys &selection, BulkKind kind);
+    /// Shows a page of another feature, and owns it from the first call on. leavePage() goes back.
+    void showPage(QWidget *page);
+    void leavePage() { emit sheetLeft(); }
     void focusValue();
     [[nodiscard]] KeyPage &page() { return *m_page; }
     /// Whether the user has begun a new key.

@@ -66,6 +66,11 @@ public:
     [[nodiscard]] KeyBrowser &browser() const { return *m_browser; }
     [[nodiscard]] const OpenKey &current() const { return *m_openKey; }
     [[nodiscard]] KeyTarget currentTarget() const;
+    [[nodiscard]] SelectedKeys selection() const;
+    [[nodiscard]] KeyPanel &panel() const { return *m_panel; }
+    [[nodiscard]] KeyActions &keyActions() const { return *m_actions; }
+    [[nodiscard]] WriteTarget &writeTarget() const { return *m_target; }
+    [[nodiscard]] ListAndPage &parts() const { return *m_parts; }
     [[nodiscard]] KeyTreeView &tree() const;
     [[nodiscard]] Finder &finder() const { return *m_finder; }
     /// Opens the directory with this prefix and all above it; with `children`, also the directories directly
@@ -93,7 +98,6 @@ private:
     [[nodiscard]] StoreFeatures features() const;
     [[nodiscard]] bool isDirectory(const QByteArray &key) const;
     void rightsChanged();
-    [[nodiscard]] SelectedKeys selection() const;
     void selectionSettled();
     void targetChanged(const KeyTarget &target);
     void openKey(const QByteArray &key);

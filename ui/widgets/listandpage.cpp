@@ -4,6 +4,9 @@
 #include <QEvent>
 #include <QSplitter>
 
+#include <algorithm>
+#include <utility>
+
 namespace etcdscope {
 
 namespace {
@@ -58,6 +61,10 @@ void ListAndPage::resizeEvent(QResizeEvent *event)
 
 void ListAndPage::turnTo(bool page)
 {
+    if (!page && std::exchange(m_isFullWidth, false)) { // the user asks for the list
+        arrange();
+        emit fullWidthChanged();
+    }
     if (m_showsPage == page)
         return;
     m_showsPage = page;
@@ -77,13 +84,46 @@ void ListAndPage::setListAlone(bool isAlone)
     emit coversListChanged();
 }
 
+void ListAndPage::setFullWidth(QWidget &part, bool isFullWidth)
+{
+    ListAndPage *parts = nullptr;
+    for (QWidget *above = &part; above && !parts; above = above->parentWidget())
+        parts = qobject_cast<ListAndPage *>(above);
+    if (!parts)
+        return;
+    parts->m_wideParts.removeIf([&part](const QWidget *wide) { return !wide || wide == &part; });
+    if (isFullWidth) {
+        parts->m_wideParts.append(&part);
+        part.installEventFilter(parts);
+    }
+    parts->updateFullWidth();
+}
+
+bool ListAndPage::eventFilter(QObject *watched, QEvent *event)
+{
+    const QEvent::Type type = event->type();
+    if (type == QEvent::Show || type == QEvent::Hide || type == QEvent::HideToParent)
+        updateFullWidth();
+    return QWidget::eventFilter(watched, event);
+}
+
+void ListAndPage::updateFullWidth()
+{
+    const bool isFullWidth = std::ranges::any_of(
+        std::as_const(m_wideParts), [this](const QWidget *wide) { return wide && wide->isVisibleTo(this); });
+    if (std::exchange(m_isFullWidth, isFullWidth) == isFullWidth)
+        return;
+    arrange();
+    emit fullWidthChanged();
+}
+
 void ListAndPage::arrange()
 {
     m_list->setMinimumWidth(m_isNarrow ? 0 : m_leastList);
     m_page->setMinimumWidth(m_isNarrow ? 0 : m_leastPage);
     const bool showsBoth = !m_isNarrow && !m_isAlone;
-    m_list->setVisible(showsBoth || !m_showsPage);
-    m_page->setVisible(showsBoth || m_showsPage);
+    m_list->setVisible(!m_isFullWidth && (showsBoth || !m_showsPage));
+    m_page->setVisible(m_isFullWidth || showsBoth || m_showsPage);
 }
 
 void ListAndPage::setLeastWidths(int list, int page)

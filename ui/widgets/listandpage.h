@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <QPointer>
 #include <QWidget>
 
 class QSplitter;
@@ -32,25 +33,35 @@ public:
     /// Whether the page stands in the place of a list that is alone.
     [[nodiscard]] bool coversList() const { return m_isAlone && m_showsPage; }
 
+    /// While `part` is shown, the page that contains it has the whole width. `part` must be inside the page
+    /// of a ListAndPage already; otherwise nothing happens.
+    static void setFullWidth(QWidget &part, bool isFullWidth = true);
+    [[nodiscard]] bool isFullWidth() const { return m_isFullWidth; }
+
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
 
 signals:
     void coversListChanged();
+    void fullWidthChanged();
 
 protected:
     bool event(QEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
     void turnTo(bool page);
     void arrange();
+    void updateFullWidth();
 
     QSplitter *m_splitter; // not in a layout, because it would keep the window wide enough for both parts
     QWidget *m_list;
     QWidget *m_page;
     int m_leastList = 220;
     int m_leastPage = 520;
+    QList<QPointer<QWidget>> m_wideParts;
+    bool m_isFullWidth = false;
     bool m_isNarrow = false;
     bool m_isAlone = false;
     bool m_showsPage = false;

@@ -36,11 +36,10 @@ qsizetype changedBytes(const QByteArray &base, const QByteArray &value)
 
 } // namespace
 
-KeyFooter::KeyFooter(const OpenKey &key, const ValueEditor &editor, const KeyActions &actions,
-                     QWidget *parent)
+KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const KeyActions &actions, QWidget *parent)
     : FrameRow(Kind::Actions, parent)
     , m_key(key)
-    , m_editor(editor)
+    , m_editor(&editor)
     , m_note(new CutLabel(this))
 {
     setObjectName(QStringLiteral("keyFooter"));
@@ -93,7 +92,7 @@ void KeyFooter::updateNote()
 {
     m_note->setText(noteText());
     m_note->setToolTip(plainToolTip(m_note->text()));
-    m_note->setContentsMargins(m_key.draft() || m_editor.isBlocked() ? 2 * draftDotSize + 2 : 0, 0, 0, 0);
+    m_note->setContentsMargins(m_key.draft() || m_editor->isBlocked() ? 2 * draftDotSize + 2 : 0, 0, 0, 0);
     update();
 }
 
@@ -101,14 +100,14 @@ void KeyFooter::updateNote()
 void KeyFooter::paintEvent(QPaintEvent *event)
 {
     FrameRow::paintEvent(event);
-    if (!m_key.draft() && !m_editor.isBlocked())
+    if (!m_key.draft() && !m_editor->isBlocked())
         return;
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
     painter.setBrush(palette().color(QPalette::Active, QPalette::Highlight));
     const QRect note = m_note->geometry();
-    if (!m_editor.problem().isEmpty())
+    if (!m_editor->problem().isEmpty())
         return glyphIcon(Glyph::Error)
             .paint(&painter, QStyle::alignedRect(layoutDirection(), Qt::AlignVCenter, {14, 14}, note));
     painter.drawEllipse(QStyle::visualRect(
@@ -121,8 +120,8 @@ QString KeyFooter::noteText()
     if (m_key.isWriting())
         return tr("Saving…");
     const Draft *draft = m_key.draft();
-    if (!m_editor.problem().isEmpty() && (draft || m_editor.isBlocked()))
-        return m_editor.problem();
+    if (!m_editor->problem().isEmpty() && (draft || m_editor->isBlocked()))
+        return m_editor->problem();
     if (!draft && m_passing.isEmpty() && !m_key.mayWrite())
         return tr("This user may not write this key");
     if (!draft)
@@ -138,7 +137,7 @@ QString KeyFooter::noteText()
 QString KeyFooter::changedText(const Draft &draft)
 {
     // One typed character changes all of a cipher text, and lengths far before it in a binary format.
-    const Encoding &encoding = m_editor.encoding();
+    const Encoding &encoding = m_editor->encoding();
     const bool isEditedAsStored =
         encoding.wrappers.isEmpty() &&
         QByteArrayList{"", "text", "binary", "json", "yaml"}.contains(encoding.format);
@@ -150,7 +149,7 @@ QString KeyFooter::changedText(const Draft &draft)
         m_measured = draft.value;
         m_changed = changedBytes(m_measuredBase, m_measured);
     }
-    if (m_editor.isHolding() && m_changed == 0)
+    if (m_editor->isHolding() && m_changed == 0)
         return tr("Not saved"); // counted when typing pauses
     return m_changed == 1 ? tr("Not saved: 1 byte changed")
                           : tr("Not saved: %1 bytes changed").arg(formatNumber(m_changed));

@@ -26,8 +26,10 @@ class KeyFooter final : public FrameRow
 
 public:
     /// Key, editor and actions are borrowed.
-    KeyFooter(const OpenKey &key, const ValueEditor &editor, const KeyActions &actions,
-              QWidget *parent = nullptr);
+    KeyFooter(const OpenKey &key, ValueEditor &editor, const KeyActions &actions, QWidget *parent = nullptr);
+
+    /// Describes another editor from now on. It is borrowed, and the former one still exists.
+    void setEditor(ValueEditor &editor) { m_editor = &editor; }
 
     /// Says for four seconds what just happened. An unsaved edit hides this note.
     void sayPassing(const QString &text);
@@ -45,7 +47,7 @@ private:
     static void follow(QPushButton &button, QAction &action);
 
     const OpenKey &m_key;
-    const ValueEditor &m_editor;
+    ValueEditor *m_editor;
     QString m_passing;
     QTimer m_passingTime;
     QByteArray m_measuredBase; // m_changed counts the bytes that differ between these two

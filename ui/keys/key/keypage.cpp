@@ -170,6 +170,13 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     connect(&key.keys().preferences(), &Preferences::changed, this, &KeyPage::coverSecret);
     connect(&key, &OpenKey::opened, this, &KeyPage::showKey);
     connect(&key, &OpenKey::valueReplaced, this, &KeyPage::showValue);
+    connect(&key, &OpenKey::draftReplaced, this, [this] {
+        if (m_body->currentIndex() == NoticePage)
+            return;
+        m_editor->replaceValue(m_key.value());
+        backToEditor(); // a sheet would still show the former draft
+    });
+    connect(&key.keys().drafts(), &DraftStore::collecting, this, &KeyPage::flush);
     connect(&key, &OpenKey::factsChanged, this, &KeyPage::showFacts);
     connect(&key, &OpenKey::followed, this, &KeyPage::followed);
     connect(&key, &OpenKey::written, this, &KeyPage::written);
@@ -416,7 +423,7 @@ bool KeyPage::refusesEdit()
 
 void KeyPage::startSave()
 {
-    flush();
+    m_key.keys().drafts().collect(m_key.key());
     const Draft *draft = m_key.draft();
     if (!draft || m_key.isWriting() || m_editor->isBlocked() || m_body->currentIndex() == SavePage ||
         refusesEdit())
@@ -432,7 +439,7 @@ void KeyPage::startSave()
 
 void KeyPage::stage()
 {
-    flush();
+    m_key.keys().drafts().collect(m_key.key());
     if (refusesEdit())
         return;
     if (!valueProblem(m_key.features(), m_key.value()).isEmpty() ||
@@ -460,31 +467,6 @@ void KeyPage::confirmSave(bool isWarned)
     focusValue();
 }
 
-void KeyPage::compare()
-{
-    flush();
-    const Draft *draft = m_key.draft();
-    if (!draft)
-        return;
-    if (!m_conflict) {
-        m_conflict = new ConflictSheet(m_key.features(), m_target, this);
-        m_body->addWidget(m_conflict);
-        orderTabsByLayout(*m_body);
-        connect(m_conflict, &ConflictSheet::cancelled, this, &KeyPage::backToEditor);
-        connect(m_conflict, &ConflictSheet::reloadChosen, this, &KeyPage::putAside);
-        connect(m_conflict, &ConflictSheet::mergeChosen, this, &KeyPage::merge);
-        connect(m_conflict, &ConflictSheet::overwriteChosen, this, &KeyPage::overwrite);
-    }
-    // Others may write every second: the focus is taken once.
-    const bool isShown = m_body->currentIndex() == ConflictPage;
-    m_body->setCurrentIndex(ConflictPage);
-    m_conflict->present(*draft, m_key.current(), m_format->encoding());
-    if (!isShown)
-        m_conflict->focusFirst();
-    showMessage();
-    updateFooter();
-}
-
 void KeyPage::revert()
 {
     flush();
@@ -510,27 +492,6 @@ void KeyPage::bringBack()
     m_messages->reset();
     m_key.bringBack();
     focusValue();
-}
-
-void KeyPage::merge(const QByteArray &value, bool byHand)
-{
-    if (byHand && m_key.draft() && m_key.current())
-        m_merging->begin(*m_key.draft(), *m_key.current(), m_format->encoding());
-    m_key.rebase();
-    m_key.edit(value);
-    m_editor->setValue(m_key.value());
-    backToEditor();
-}
-
-void KeyPage::overwrite()
-{
-    if (refusesEdit()) // before it loses its base
-        return;
-    m_key.rebase();
-    if (!valueProblem(m_key.features(), m_key.value()).isEmpty())
-        startSave(); // which says it
-    else
-        confirmSave(false);
 }
 
 void KeyPage::backToEditor()

@@ -53,9 +53,12 @@ public:
     void flush();
     /// Also shows the values of a Secret.
     void focusValue();
+    /// The editor of the open key. Each tab has its own, so do not keep the reference.
     [[nodiscard]] ValueEditor &editor() { return *m_editor; }
 
 signals:
+    /// editor() is another one now.
+    void editorChanged();
     /// The person pressed Escape to go back to the list.
     void left();
     /// The person wants to create the key, which does not exist.

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/key/keypage.h"
+
+#include "core/edit/openkey.h"
+#include "ui/keys/key/conflictsheet.h"
+#include "ui/keys/key/keyformat.h"
+#include "ui/keys/key/mergepanel.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/storetext.h"
+
+#include <QStackedWidget>
+
+namespace etcdscope {
+
+void KeyPage::compare()
+{
+    flush();
+    const Draft *draft = m_key.draft();
+    if (!draft)
+        return;
+    if (!m_conflict) {
+        m_conflict = new ConflictSheet(m_key.features(), m_target, this);
+        m_body->addWidget(m_conflict);
+        orderTabsByLayout(*m_body);
+        connect(m_conflict, &ConflictSheet::cancelled, this, &KeyPage::backToEditor);
+        connect(m_conflict, &ConflictSheet::reloadChosen, this, &KeyPage::putAside);
+        connect(m_conflict, &ConflictSheet::mergeChosen, this, &KeyPage::merge);
+        connect(m_conflict, &ConflictSheet::overwriteChosen, this, &KeyPage::overwrite);
+    }
+    // Others may write every second: the focus is taken once.
+    const bool isShown = m_body->currentIndex() == ConflictPage;
+    m_body->setCurrentIndex(ConflictPage);
+    m_conflict->present(*draft, m_key.current(), m_format->encoding());
+    if (!isShown)
+        m_conflict->focusFirst();
+    showMessage();
+    updateFooter();
+}
+
+void KeyPage::merge(const QByteArray &value, bool byHand)
+{
+    if (byHand && m_key.draft() && m_key.current())
+        m_merging->begin(*m_key.draft(), *m_key.current(), m_format->encoding());
+    m_key.rebase();
+    m_key.edit(value);
+    m_editor->setValue(m_key.value());
+    backToEditor();
+}
+
+void KeyPage::overwrite()
+{
+    if (refusesEdit()) // before it loses its base
+        return;
+    m_key.rebase();
+    if (!valueProblem(m_key.features(), m_key.value()).isEmpty())
+        startSave(); // which says it
+    else
+        confirmSave(false);
+}
+
+} // namespace etcdscope
