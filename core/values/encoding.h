@@ -51,6 +51,12 @@ enum class TextSyntax {
     Yaml,
     Notation,
     Facts, ///< headings, lines of a label, a tab and a value, and JSON
+    // Plain text that an editor highlights. No ValueDecoder has one of these.
+    Toml,
+    Xml,
+    Ini,
+    Properties,
+    Env,
 };
 
 } // namespace etcdscope
