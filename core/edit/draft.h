@@ -21,6 +21,9 @@ struct Draft
     /// For a new key that was unstaged: how it was to expire.
     LeaseChoice lease = {};
     TimeToLive timeToLive = {};
+    /// Decoded text that has an error and cannot be encoded. `value` is from before that error, and must not
+    /// be saved.
+    std::optional<QByteArray> unencodedText = {};
 
     /// The write that saves the edit.
     [[nodiscard]] Write write() const;
