@@ -73,6 +73,14 @@ WorkKeeper &KeySpace::keepWork(const QString &path)
     return *m_work;
 }
 
+void KeySpace::stopKeepingWork()
+{
+    m_workPath.clear();
+    m_preferences->stopKeepingRecent();
+    if (m_work)
+        m_work->stop();
+}
+
 qsizetype KeySpace::draftsInMemoryOnly() const
 {
     if (!m_drafts.isKept() || !m_work)

@@ -53,6 +53,8 @@ public:
     /// Keeps drafts, journal, stage and templates in the file `path` from now on. Call it at most once, and
     /// then WorkKeeper::start().
     WorkKeeper &keepWork(const QString &path);
+    /// See WorkKeeper::stop(). The progress of a copy is no longer saved either.
+    void stopKeepingWork();
     [[nodiscard]] WorkKeeper *workKeeper() const { return m_work.get(); } ///< null before keepWork()
     [[nodiscard]] const QString &workPath() const { return m_workPath; }  ///< empty = nothing is kept
     /// Both count what would not come back after a restart: all where no work is kept, and else the Secrets

@@ -155,6 +155,33 @@ void WorkKeeper::start()
     read();
 }
 
+void WorkKeeper::stop()
+{
+    if (std::exchange(m_stopped, true))
+        return;
+    m_pause.stop();
+    m_turn.stop();
+    m_journal.setLog(nullptr);
+    m_log->giveUp();
+    m_drafts.setKept(false);
+    if (!std::exchange(m_started, false))
+        return;
+    inBackground(
+        this,
+        [path = m_path, file = m_file, number = ++m_file->asked] {
+            const QMutexLocker lock(&file->mutex);
+            file->written = number; // saves that still wait are skipped
+            file->log->discard();
+            const bool isRemoved = !QFile::exists(path) || removeFile(path);
+            file->claim.giveBack();
+            return isRemoved;
+        },
+        [this](bool isRemoved) {
+            if (!isRemoved)
+                emit failed(QStringLiteral("%1 cannot be removed").arg(m_path));
+        });
+}
+
 bool WorkKeeper::remove(const QString &path)
 {
     FileClaim claim(path);
@@ -230,7 +257,9 @@ void WorkKeeper::read()
     inBackground(
         this, [path = m_path, file = m_file] { return readFile(path, *file); },
         [this](const Reading &reading) {
-            if (reading.claim == FileClaim::Outcome::Others) {
+            if (m_stopped) {
+                m_file->claim.giveBack();
+            } else if (reading.claim == FileClaim::Outcome::Others) {
                 wait();
             } else if (m_waits > 0 && wouldLose(reading.work)) {
                 m_file->claim.giveBack(); // no worker has it: none is asked before the next turn

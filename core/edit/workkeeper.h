@@ -50,6 +50,9 @@ public:
 
     /// Restores the contents of the file. Call it once. A draft that exists already is not replaced.
     void start();
+    /// Saves nothing from now on, and deletes the file and its log. The work stays in memory. A file that was
+    /// not restored here is left alone.
+    void stop();
     /// Writes the file now. An error if it cannot, or if this keeper does not have the file.
     [[nodiscard]] Call<void> save();
     /// Adds to the origin in the file. A connection that is not empty replaces the former one.
@@ -120,6 +123,7 @@ private:
     int m_firstWait;
     int m_waits = 0;        // how often the file had another keeper
     bool m_started = false; // the file was read or set aside, and may be written
+    bool m_stopped = false;
     bool m_dirty = false;
     bool m_withholds = false;
     SecretFilter m_secrets;

@@ -265,6 +265,8 @@ Result<std::vector<WriteAheadFile::Record>> WriteAheadFile::read()
 Result<void> WriteAheadFile::append(const WriteIntent &intent)
 {
     const QMutexLocker lock(&m_mutex);
+    if (m_isDiscarded)
+        return {};
     QFile file(m_path);
     if (Result<void> opened = openOwnerOnly(file, QIODevice::ReadWrite | QIODevice::Unbuffered); !opened)
         return opened;
@@ -286,6 +288,13 @@ Result<void> WriteAheadFile::append(const WriteIntent &intent)
     m_size = file.pos();
     m_lastNumber = intent.number;
     return {};
+}
+
+void WriteAheadFile::discard()
+{
+    const QMutexLocker lock(&m_mutex);
+    m_isDiscarded = true;
+    removeFile(m_path);
 }
 
 void WriteAheadFile::removeUpTo(quint64 number)

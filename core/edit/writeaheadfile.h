@@ -48,6 +48,8 @@ public:
     [[nodiscard]] Result<void> append(const WriteIntent &intent);
     /// Removes the file, unless it has an intent with a greater number.
     void removeUpTo(quint64 number);
+    /// Removes the file. From now on append() succeeds without writing.
+    void discard();
     /// Tries whether the disk takes so many more bytes.
     [[nodiscard]] Result<void> checkRoom(qsizetype bytes) const;
 
@@ -56,6 +58,7 @@ private:
     QMutex m_mutex;
     qint64 m_size = 0; // of the whole records
     quint64 m_lastNumber = 0;
+    bool m_isDiscarded = false;
 };
 
 } // namespace etcdscope

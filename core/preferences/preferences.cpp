@@ -82,6 +82,24 @@ void Preferences::keepIn(const QString &path, bool keepsRecent)
         save(name, value);
 }
 
+void Preferences::stopKeepingRecent()
+{
+    if (std::exchange(m_keepsRecent, false))
+        m_worker.start([path = m_path] { forgetRecentIn(path); });
+}
+
+void Preferences::copyFrom(const Preferences &other)
+{
+    QVariantMap choices = other.m_entries;
+    choices.remove(entryName("recent"));
+    m_recent = other.m_recent;
+    take(choices);
+    for (const auto [name, value] : choices.asKeyValueRange())
+        save(name, m_entries.value(name));
+    if (!other.m_encryptionFile.path.isEmpty())
+        readEncryptionFile(other.m_encryptionFile.path);
+}
+
 void Preferences::readOnly(const QString &path)
 {
     take(entriesIn(path));

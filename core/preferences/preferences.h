@@ -34,6 +34,10 @@ public:
     /// file: each writes only the entries that it has changed. Recent keys are saved at the end, and only
     /// with `keepsRecent`.
     void keepIn(const QString &path, bool keepsRecent);
+    /// Deletes the recent keys from the file, and does not save them at the end.
+    void stopKeepingRecent();
+    /// Takes over the choices and recent keys of `other`.
+    void copyFrom(const Preferences &other);
     /// Takes the choices in a file of keepIn(), but no EncryptionConfiguration. Never writes. Blocks.
     void readOnly(const QString &path);
     /// Deletes the recent keys from a file of keepIn(). Blocks.

@@ -89,6 +89,17 @@ IndexCache &Session::cacheKeysIn(const QString &path)
     return *m_cache;
 }
 
+void Session::stopKeepingWork()
+{
+    if (!std::exchange(m_settings.keepWork, false))
+        return;
+    if (m_cache)
+        m_cache->withdrawConsent();
+    for (const auto &link : m_links)
+        link->keys().stopKeepingWork();
+    emit keepingWorkStopped();
+}
+
 void Session::setSshAnswerer(std::shared_ptr<SshAnswerer> answerer)
 {
     if (m_tunnel)

@@ -61,6 +61,9 @@ public:
     /// this at most once, before the session has found its cluster.
     IndexCache &cacheKeysIn(const QString &path);
 
+    /// Turns settings().keepWork off for good. The work and the key names are no longer written to disk.
+    void stopKeepingWork();
+
     /// Lets the ssh of the tunnel ask questions, see Tunnel::setAnswerer(). Call this before open().
     void setSshAnswerer(std::shared_ptr<SshAnswerer> answerer);
 
@@ -145,6 +148,8 @@ signals:
     /// comes once. The session tries no login again before setLogin() or refresh().
     void loginRefused(const etcdscope::Error &error);
     void readOnlyChanged();
+    /// Emitted at most once, by stopKeepingWork().
+    void keepingWorkStopped();
     /// refresh() or setLogin() was called while the session was open. Whatever was read should be read again.
     void refreshed();
 
