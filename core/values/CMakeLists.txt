@@ -9,6 +9,8 @@ etcdscope_room(
   charsetedit.h
   coding.cpp
   coding.h
+  configline.cpp
+  configline.h
   datum.cpp
   datum.h
   datummerge.cpp
@@ -88,6 +90,8 @@ etcdscope_room(
   scalartype.h
   secret.cpp
   secret.h
+  syntaxdetection.cpp
+  syntaxdetection.h
   textconversion.cpp
   textconversion.h
   textreader.cpp

@@ -2,6 +2,7 @@
 #include "core/kubernetes/storedobject.h"
 #include "core/values/encryption.h"
 #include "core/values/richcontent.h"
+#include "core/values/syntaxdetection.h"
 #include "ui/values/credentialview.h"
 #include "ui/values/decodingtext.h"
 #include "ui/values/formatmenu.h"
@@ -301,7 +302,14 @@ void ValueEditor::updateText()
     CodeEditor *const text = isInReader ? m_reader : m_text;
     const Encoding used = isInReader ? withCharset(encoding(), Charset::Utf8) : encoding();
     const bool isJson = used.isBare("json") || m_detection.format == ValueFormat::Json;
-    text->setSyntax(used.isBare("yaml") ? TextSyntax::Yaml : isJson ? TextSyntax::Json : TextSyntax::Plain);
+    TextSyntax syntax = used.isBare("yaml") ? TextSyntax::Yaml
+                        : isJson            ? TextSyntax::Json
+                                            : TextSyntax::Plain;
+    if (m_chosen.format != "yaml")
+        syntax = detectSyntax(m_chosen.key, isInReader ? m_reader->decoded().text : m_value, syntax);
+    if (syntax == TextSyntax::Plain && m_saved) // a half-typed line must not take the colours away
+        syntax = detectSyntax(m_chosen.key, *m_saved);
+    text->setSyntax(syntax);
     const DecodingError damage =
         used.wrappers.isEmpty() ? m_analysis->damage().value_or(DecodingError()) : DecodingError();
     text->markError(damage.line, damage.column);

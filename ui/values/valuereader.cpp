@@ -2,6 +2,7 @@
 #include "ui/values/valuereader.h"
 
 #include "core/base/background.h"
+#include "core/values/syntaxdetection.h"
 
 #include <utility>
 
@@ -65,7 +66,7 @@ void ValueReader::present(const ValueText &decoded)
     m_isCancelled.reset();
     m_decoded = decoded;
     setMayEdit(m_mayEdit);
-    setSyntax(decoded.syntax);
+    setSyntax(detectSyntax(decoded.value.encoding.key, decoded.text, decoded.syntax));
     setCharset(charsetOf(decoded.value.encoding));
     m_showsManagedFields = m_hasManagedFields && !isAutomaticFoldClosed();
     updateBytes(decoded.text);

@@ -21,6 +21,8 @@ etcdscope_room(
   codeeditorpainting.cpp
   conflictview.cpp
   conflictview.h
+  configoutline.cpp
+  configoutline.h
   cutlabel.cpp
   cutlabel.h
   diffrows.cpp

@@ -246,6 +246,7 @@ void CodeEditor::setSyntax(TextSyntax syntax)
 {
     if (syntax == m_syntax)
         return;
+    m_folding->outline().setSyntax(syntax);
     const bool hadFacts = std::exchange(m_syntax, syntax) == TextSyntax::Facts;
     if (hadFacts || syntax == TextSyntax::Facts) {
         updateLook();

@@ -99,7 +99,7 @@ void CodeEditor::colourVisible()
         // A part of a long line may begin within a token.
         if (m_syntax != TextSyntax::Plain && !SoftBreaks::isContinuation(block) &&
             !SoftBreaks::isContinuation(block.next()))
-            colours = m_colours.ofLine(block.text(), m_syntax);
+            colours = m_colours.ofLine(block.text(), m_syntax, m_folding->outline().stateBefore(block));
         if (block.layout()->formats() != colours) {
             block.layout()->setFormats(colours);
             document()->markContentsDirty(block.position(), block.length());
@@ -208,7 +208,7 @@ void CodeEditor::paintGutter(QPainter &painter, const QRect &area)
                 paintGlyph(painter, QRectF(1, sign.top(), 12, sign.height()), Glyph::Error,
                            toneText(palette(), Tone::Error));
             if (const bool isFolded = Folding::isFolded(block);
-                isFolded || (m_syntax != TextSyntax::Plain && Folding::canFold(block)))
+                isFolded || (m_syntax != TextSyntax::Plain && m_folding->canFold(block)))
                 painter.drawText(sign, Qt::AlignCenter, isFolded ? QStringLiteral("▸") : QStringLiteral("▾"));
             painter.drawText(
                 QRectF(0, place.top(), numbers - 10, lineHeight - 1), Qt::AlignRight | Qt::AlignVCenter,

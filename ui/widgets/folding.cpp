@@ -37,6 +37,7 @@ void showBlock(QTextBlock block, bool isVisible)
 Folding::Folding(QPlainTextEdit &editor)
     : QObject(&editor)
     , m_editor(editor)
+    , m_outline(editor)
 {
     connect(&editor, &QPlainTextEdit::cursorPositionChanged, this, [this] {
         if (const QTextBlock block = m_editor.textCursor().block(); !block.isVisible())
@@ -74,15 +75,27 @@ void Folding::setAutomatic(const QTextBlock &head, bool isClosed)
 
 bool Folding::canFold(const QTextBlock &head)
 {
+    if (m_outline.isActive())
+        return m_outline.foldEnd(head, ConfigOutline::Reach::FirstLine) != head;
     return indentOf(head.next()) != noIndent && indentOf(head.next()) > indentOf(head);
+}
+
+QTextBlock Folding::foldEnd(const QTextBlock &head)
+{
+    if (m_outline.isActive())
+        return m_outline.foldEnd(head, ConfigOutline::Reach::Whole);
+    QTextBlock last = head;
+    for (const int indent = indentOf(head); last.next().isValid() && indentOf(last.next()) > indent;)
+        last = last.next();
+    return last;
 }
 
 void Folding::toggle(const QTextBlock &head)
 {
     if (isFolded(head) || !canFold(head))
         return unfold(head);
-    const int indent = indentOf(head);
-    for (QTextBlock block = head.next(); block.isValid() && indentOf(block) > indent; block = block.next())
+    const QTextBlock end = foldEnd(head).next();
+    for (QTextBlock block = head.next(); block.isValid() && block != end; block = block.next())
         showBlock(block, false);
     if (!m_editor.textCursor().block().isVisible())
         m_editor.setTextCursor(QTextCursor(head));
@@ -91,7 +104,12 @@ void Folding::toggle(const QTextBlock &head)
 
 void Folding::foldAround(QTextBlock block)
 {
-    if (isFolded(block) || !canFold(block)) {
+    if (m_outline.isActive()) {
+        const QTextBlock inner = block;
+        while (block.isValid() &&
+               (!block.isVisible() || isFolded(block) || !canFold(block) || foldEnd(block) < inner))
+            block = block.previous();
+    } else if (isFolded(block) || !canFold(block)) {
         for (const int indent = indentOf(block); block.isValid() && indentOf(block) >= indent;)
             block = block.previous();
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "ui/widgets/configoutline.h"
+
 #include <QObject>
 #include <QPlainTextEdit>
 #include <QTextBlock>
@@ -8,8 +10,9 @@
 
 namespace etcdscope {
 
-/// Hides the lines below a line that are indented deeper. The text stays as it is. A fold opens when the
-/// cursor enters it, or when its first line is edited. The editor owns this object.
+/// Hides the lines below a line that are indented deeper, or that ConfigOutline assigns to it. The text stays
+/// as it is. A fold opens when the cursor enters it, or when its first line is edited. The editor owns this
+/// object.
 class Folding final : public QObject
 {
     Q_DISABLE_COPY_MOVE(Folding)
@@ -17,7 +20,9 @@ class Folding final : public QObject
 public:
     explicit Folding(QPlainTextEdit &editor);
 
-    [[nodiscard]] static bool canFold(const QTextBlock &head);
+    [[nodiscard]] ConfigOutline &outline() { return m_outline; }
+
+    [[nodiscard]] bool canFold(const QTextBlock &head);
     [[nodiscard]] static bool isFolded(const QTextBlock &head)
     {
         return head.next().isValid() && !head.next().isVisible();
@@ -37,9 +42,11 @@ public:
     void unfold(QTextBlock block);
 
 private:
+    [[nodiscard]] QTextBlock foldEnd(const QTextBlock &head);
     void relayout();
 
     QPlainTextEdit &m_editor;
+    ConfigOutline m_outline;
     QTextCursor m_automatic; // in its first line
 };
 

@@ -65,12 +65,14 @@ void SyntaxColours::setPalette(const QPalette &palette)
     m_invalid.setUnderlineColor(syntaxText(palette, Syntax::Invalid));
 }
 
-QList<QTextLayout::FormatRange> SyntaxColours::ofLine(const QString &text, TextSyntax syntax) const
+QList<QTextLayout::FormatRange> SyntaxColours::ofLine(const QString &text, TextSyntax syntax,
+                                                      ConfigState before) const
 {
     QList<QTextLayout::FormatRange> ranges;
     if (text.size() > longestLine)
         return ranges;
-    for (const JsonToken &token : syntax == TextSyntax::Yaml       ? yamlTokens(text)
+    for (const JsonToken &token : isConfigSyntax(syntax)       ? scanConfigLine(text, syntax, before).tokens
+                                  : syntax == TextSyntax::Yaml ? yamlTokens(text)
                                   : syntax == TextSyntax::Notation ? notationTokens(text)
                                   : syntax == TextSyntax::Facts    ? factTokens(text)
                                                                    : jsonTokensOfLine(text)) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/values/configline.h"
 #include "core/values/encoding.h"
 
 #include <QTextCharFormat>
@@ -8,7 +9,7 @@
 
 namespace etcdscope {
 
-/// Colours the lines of JSON, YAML and the notation, each by itself. The editor asks only for the lines
+/// Colours the lines of a text in any TextSyntax, one at a time. The editor asks only for the lines
 /// that it paints. A QSyntaxHighlighter would lay out every line of the document, which takes seconds and
 /// hundreds of MiB for 10 MiB. Lines of more than 10,000 characters are not coloured.
 class SyntaxColours final
@@ -17,7 +18,8 @@ public:
     static constexpr qsizetype longestLine = 10'000;
 
     void setPalette(const QPalette &palette);
-    [[nodiscard]] QList<QTextLayout::FormatRange> ofLine(const QString &text, TextSyntax syntax) const;
+    [[nodiscard]] QList<QTextLayout::FormatRange> ofLine(const QString &text, TextSyntax syntax,
+                                                         ConfigState before = {}) const;
 
 private:
     QTextCharFormat m_name;

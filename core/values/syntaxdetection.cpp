@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/syntaxdetection.h"
+
+#include "core/values/configline.h"
+
+#include <QRegularExpression>
+#include <QStringList>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr std::pair<const char *, TextSyntax> syntaxExtensions[] = {{"json", TextSyntax::Json},
+                                                                    {"yaml", TextSyntax::Yaml},
+                                                                    {"toml", TextSyntax::Toml},
+                                                                    {"xml", TextSyntax::Xml},
+                                                                    {"xsd", TextSyntax::Xml},
+                                                                    {"xsl", TextSyntax::Xml},
+                                                                    {"svg", TextSyntax::Xml},
+                                                                    {"ini", TextSyntax::Ini},
+                                                                    {"cnf", TextSyntax::Ini},
+                                                                    {"env", TextSyntax::Env},
+                                                                    {"properties", TextSyntax::Properties}};
+
+TextSyntax syntaxOfKey(const QByteArray &key)
+{
+    const QByteArray name = key.mid(key.lastIndexOf('/') + 1).toLower();
+    QByteArrayList extensions = name.split('.').mid(1);
+    while (!extensions.isEmpty() &&
+           QByteArrayList{"gz", "zst", "lz4", "sz", "b64"}.contains(extensions.last()))
+        extensions.removeLast();
+    for (const auto &[extension, syntax] : syntaxExtensions) {
+        if (extensions.endsWith(extension))
+            return syntax;
+    }
+    return name.startsWith(".env.") ? TextSyntax::Env : TextSyntax::Plain;
+}
+
+/// One assignment alone is not enough: "a=b" may be anything.
+bool hasOnlyStatements(const QStringList &lines, TextSyntax syntax, const QRegularExpression &statement)
+{
+    static const QRegularExpression header(QStringLiteral(R"(^\s*\[\[?[^\[\],]+\]\]?\s*(?:[#;]|$))"));
+    ConfigState state;
+    int sections = 0;
+    int assignments = 0;
+    for (const QString &text : lines) {
+        const ConfigLine line = scanConfigLine(text, syntax, state);
+        const bool isContinuation = std::exchange(state, line.after).nesting() > 0;
+        if (isContinuation || line.kind == ConfigLine::Kind::Blank || line.kind == ConfigLine::Kind::Comment)
+            continue;
+        const bool isSection = line.kind == ConfigLine::Kind::Section;
+        if (!(isSection ? header : statement).match(text).hasMatch())
+            return false;
+        sections += isSection ? 1 : 0;
+        assignments += text.contains(u'=') || text.contains(u':') ? 1 : 0;
+    }
+    return sections > 0 ? assignments > 0 : assignments > 1 && syntax != TextSyntax::Ini;
+}
+
+TextSyntax syntaxOfContent(const QByteArray &text)
+{
+    // HTML leaves elements open, so it would fold wrongly.
+    static const QRegularExpression xml(
+        QStringLiteral(
+            R"(\A\s*<(?!html|!doctype html)(?:\?xml|!--|!doctype|[a-z_][-\w:.]*+(?=[\s/>]).*?(?:</|/>)))"),
+        QRegularExpression::CaseInsensitiveOption | QRegularExpression::DotMatchesEverythingOption);
+    // The strictest syntax comes first.
+    static const std::pair<TextSyntax, QRegularExpression> statements[] = {
+        {TextSyntax::Env, QRegularExpression(QStringLiteral(R"(^(?:export +\w+|[A-Z_][A-Z\d_]*)=)"))},
+        {TextSyntax::Toml,
+         QRegularExpression(QStringLiteral(R"(^\s*(?:[-\w.]|"[^"]*")++\s*=\s*(?:["'\[{]|)"
+                                           R"((?:true|false|[-+]?\d[-+\w:]*+(?:\.[-+\w:]+)?)\s*(?:#|$)))"))},
+        {TextSyntax::Properties, QRegularExpression(QStringLiteral(R"(^\s*\w(?:[-\w./\[\]]|\\.)*+\s*=)"))},
+        {TextSyntax::Ini, QRegularExpression(QStringLiteral(R"(^(?:\s|[^=:]+[=:]|[-\w]+\s*$))"))}};
+    constexpr qsizetype sampleSize = 4096;
+    const QString sample =
+        QString::fromUtf8(text.left(sampleSize)).remove(QChar::ByteOrderMark).remove(u'\r');
+    if (xml.match(sample).hasMatch())
+        return TextSyntax::Xml;
+    QStringList lines = sample.split(u'\n');
+    if (text.size() > sampleSize)
+        lines.removeLast();
+    for (const auto &[syntax, statement] : statements) {
+        if (hasOnlyStatements(lines, syntax, statement))
+            return syntax;
+    }
+    return TextSyntax::Plain;
+}
+
+} // namespace
+
+TextSyntax detectSyntax(const QByteArray &key, const QByteArray &text, TextSyntax ofFormat)
+{
+    // A Kubernetes object is shown as YAML, whatever its name is.
+    const bool mayBeProperties = ofFormat == TextSyntax::Yaml && !text.startsWith("apiVersion:");
+    if (ofFormat != TextSyntax::Plain && !mayBeProperties)
+        return ofFormat;
+    if (const TextSyntax named = syntaxOfKey(key); isConfigSyntax(named))
+        return named;
+    return mayBeProperties ? ofFormat : syntaxOfContent(text);
+}
+
+const char *extensionOf(TextSyntax syntax)
+{
+    for (const auto &[extension, named] : syntaxExtensions) {
+        if (named == syntax)
+            return extension;
+    }
+    return "txt";
+}
+
+} // namespace etcdscope
