@@ -79,6 +79,8 @@ etcdscope_room(
   rowcells.h
   textpattern.cpp
   textpattern.h
+  textreplacer.cpp
+  textreplacer.h
   verdictlogic.h
   USES
   base

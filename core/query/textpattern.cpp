@@ -119,6 +119,13 @@ TextPattern TextPattern::expression(const QString &text, bool matchCase, MatchBu
     return pattern;
 }
 
+TextPattern TextPattern::lineExpression(const QString &text, bool matchCase, MatchBudget &budget)
+{
+    TextPattern pattern = expression(text, matchCase, budget);
+    pattern.m_options = QRegularExpression::MultilineOption | QRegularExpression::UseUnicodePropertiesOption;
+    return pattern;
+}
+
 QueryVerdict TextPattern::find(std::string_view text)
 {
     if (m_expression) {
@@ -160,11 +167,11 @@ const QRegularExpression &TextPattern::compiled(bool isWindow)
         QStringLiteral("(*LIMIT_MATCH=%1)(*LIMIT_DEPTH=2000)(*LIMIT_HEAP=4096)").arg(stepLimits[m_level]);
     const QString given = m_expression.value_or(QString());
     if (isWindow) // the end closes an open \Q and an open comment
-        text +=
-            QStringLiteral("\\G.{0,%1}?\\K(?:").arg(windowStarts - 1) + given + QLatin1String("\\E(?x)\n)");
+        text += QStringLiteral("\\G(?s:.{0,%1}?)\\K(?:").arg(windowStarts - 1) + given +
+                QLatin1String("\\E(?x)\n)");
     else
         text += given;
-    QRegularExpression::PatternOptions options = QRegularExpression::DotMatchesEverythingOption;
+    QRegularExpression::PatternOptions options = m_options;
     options.setFlag(QRegularExpression::CaseInsensitiveOption, !m_matchCase);
     return known.emplace(text, options);
 }
@@ -179,7 +186,14 @@ TextPattern::Found TextPattern::attempt(const QRegularExpression &compiled, qsiz
         compiled.match(m_subject, from, QRegularExpression::NormalMatch, options);
     if (!match.isValid())
         return {QueryVerdict::TooCostly};
-    return match.hasMatch() ? Found{QueryVerdict::Yes, match.capturedStart(), match.capturedEnd()} : Found();
+    return match.hasMatch() ? Found{QueryVerdict::Yes, match.capturedStart(), match.capturedEnd(), match}
+                            : Found();
+}
+
+TextPattern::Found TextPattern::matchAt(qsizetype at)
+{
+    m_level = levelForWork(m_subject.size(), 2'000'000'000);
+    return m_budget->hasTimeLeft() ? attempt(compiled(false), at, 1) : Found{QueryVerdict::TooCostly};
 }
 
 TextPattern::Found TextPattern::searchEachPlace(qsizetype from)

@@ -67,20 +67,31 @@ public:
     /// Both borrow `budget`.
     [[nodiscard]] static TextPattern substring(const QByteArray &bytes, bool matchCase, MatchBudget &budget);
     [[nodiscard]] static TextPattern expression(const QString &text, bool matchCase, MatchBudget &budget);
+    /// An expression as editors read it: ^ and $ match at each line, a dot matches no line break, and \w
+    /// matches the letters of all scripts.
+    [[nodiscard]] static TextPattern lineExpression(const QString &text, bool matchCase, MatchBudget &budget);
 
     /// Yes, No or TooCostly.
     [[nodiscard]] QueryVerdict find(std::string_view text);
     /// In ascending order, and at most some dozen.
     [[nodiscard]] std::vector<ByteRange> marks(std::string_view text);
 
-private:
     struct Found
     {
         QueryVerdict verdict = QueryVerdict::No;
-        qsizetype begin = 0; ///< in m_subject
+        qsizetype begin = 0; ///< in the subject
         qsizetype end = 0;
+        std::optional<QRegularExpressionMatch> groups = {};
     };
 
+    // These step through the matches of an expression. The subject must be valid UTF-16.
+    void setSubject(const QString &subject) { m_subject = subject; }
+    /// The first match that begins at `from` or later.
+    [[nodiscard]] Found search(qsizetype from);
+    /// The match that begins exactly at `at`.
+    [[nodiscard]] Found matchAt(qsizetype at);
+
+private:
     TextPattern(bool matchCase, MatchBudget &budget)
         : m_budget(&budget)
         , m_matchCase(matchCase)
@@ -90,10 +101,10 @@ private:
     [[nodiscard]] const QRegularExpression &compiled(bool isWindow);
     [[nodiscard]] Found attempt(const QRegularExpression &compiled, qsizetype from, qsizetype starts);
     [[nodiscard]] Found searchEachPlace(qsizetype from);
-    [[nodiscard]] Found search(qsizetype from);
 
     MatchBudget *m_budget;
     bool m_matchCase;
+    QRegularExpression::PatternOptions m_options = QRegularExpression::DotMatchesEverythingOption;
     QByteArray m_bytes;
     std::string m_needle; // m_bytes, folded unless case matters
     std::string m_folded;

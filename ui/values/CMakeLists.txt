@@ -53,6 +53,7 @@ etcdscope_room(
   values
   kubernetes
   preferences
+  query
   widgets
   ui_workspace
   LIBRARIES

@@ -75,10 +75,10 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     layout->addWidget(m_noteBar);
     layout->addWidget(m_objectNote);
     m_objectNote->setContentsMargins(16, 4, 12, 4);
+    layout->addWidget(m_findBar);
     layout->addWidget(m_stack, 1);
     layout->addWidget(m_inspector);
     m_inspector->hide();
-    layout->addWidget(m_findBar);
 
     m_commit.setSingleShot(true);
     m_commit.setInterval(commitPause);
@@ -322,6 +322,12 @@ void ValueEditor::find()
     if (showsImage())
         showIn(hexViewer); // an image has only bytes to search
     m_finder->open();
+}
+
+void ValueEditor::findAndReplace()
+{
+    m_findBar->showReplace();
+    find();
 }
 
 void ValueEditor::findNext(bool forward)

@@ -108,6 +108,8 @@ public:
     /// Opens the bar that finds text in the viewer; findNext() goes to another match.
     void find();
     void findNext(bool forward);
+    /// The same as find(), with the controls for replacing.
+    void findAndReplace();
 
     /// The "…" button offers these actions, which are borrowed.
     void setMenuActions(const QList<QAction *> &actions);

@@ -57,13 +57,16 @@ bool ValueEditor::handleKey(QKeyEvent &event)
     }
     const bool next = event.matches(QKeySequence::FindNext);
     const bool previous = event.matches(QKeySequence::FindPrevious);
-    if (!next && !previous && !event.matches(QKeySequence::Find))
+    const bool replaces = event.keyCombination() == (Qt::CTRL | Qt::Key_R) && m_editable;
+    if (!next && !previous && !replaces && !event.matches(QKeySequence::Find))
         return false;
     event.accept();
     if (event.type() == QEvent::ShortcutOverride)
         return true;
     if (next || previous)
         findNext(next);
+    else if (replaces)
+        findAndReplace();
     else
         find();
     return true;

@@ -4,9 +4,13 @@
 #include "core/base/onworker.h"
 #include "core/base/printable.h"
 #include "core/values/textsearch.h"
+#include "ui/widgets/announce.h"
 #include "ui/widgets/findbar.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/hexview.h"
+#include "ui/widgets/patternfield.h"
+
+#include <QEvent>
 
 #include <algorithm>
 #include <utility>
@@ -25,14 +29,53 @@ ValueFinder::ValueFinder(FindBar &bar, QObject *parent)
 {
     m_pause.setSingleShot(true);
     m_pause.setInterval(pause);
-    connect(&m_pause, &QTimer::timeout, this, &ValueFinder::search);
+    connect(&m_pause, &QTimer::timeout, this, [this] { search(); });
     connect(&bar, &FindBar::changed, this, [this] {
         m_move = Move::Here;
-        m_pause.start();
+        lookAgain();
     });
+    connect(&bar.replacementField(), &PatternField::changed, this, &ValueFinder::lookAgain);
+    connect(&bar, &FindBar::replaceRequested, this, [this] { search(Replace::Current); });
+    connect(&bar, &FindBar::replaceAllRequested, this, [this] { search(Replace::All); });
     connect(&bar, &FindBar::nextRequested, this, [this] { step(true); });
     connect(&bar, &FindBar::previousRequested, this, [this] { step(false); });
     connect(&bar, &FindBar::closed, this, &ValueFinder::clear);
+}
+
+ValueFinder::~ValueFinder()
+{
+    cancelSearch();
+}
+
+QString ValueFinder::markMistake(const std::optional<SearchMistake> &mistake, PatternField &text,
+                                 PatternField &replacement)
+{
+    text.markMistake(0, 0);
+    replacement.markMistake(0, 0);
+    if (!mistake)
+        return {};
+    if (mistake->isInReplacement) {
+        replacement.markMistake(mistake->offset, mistake->detail.size());
+        return tr("There is no group %1. Write $$ for a dollar sign, and \\\\ for a backslash.")
+            .arg(mistake->detail);
+    }
+    text.markMistake(mistake->offset, 1);
+    return tr("Invalid regular expression at character %1: %2")
+        .arg(formatNumber(mistake->offset + 1), mistake->detail);
+}
+
+bool ValueFinder::eventFilter(QObject * /*watched*/, QEvent *event)
+{
+    if (event->type() == QEvent::ReadOnlyChange)
+        updateRefusal();
+    return false;
+}
+
+void ValueFinder::updateRefusal()
+{
+    m_bar.setReplaceRefusal(!m_text                ? tr("Switch to the text view to replace.")
+                            : m_text->isReadOnly() ? tr("This text is read-only.")
+                                                   : QString());
 }
 
 void ValueFinder::lookIn(CodeEditor *text)
@@ -42,7 +85,9 @@ void ValueFinder::lookIn(CodeEditor *text)
     clear();
     m_text = text;
     m_hex = nullptr;
-    m_bar.setCaseChoice(true);
+    text->installEventFilter(this);
+    updateRefusal();
+    m_bar.searchField().setOptionsVisible(true);
     m_bar.setPlaceholder(tr("Find in value"));
     lookAgain();
 }
@@ -54,7 +99,8 @@ void ValueFinder::lookIn(HexView *hex)
     clear();
     m_hex = hex;
     m_text = nullptr;
-    m_bar.setCaseChoice(false);
+    updateRefusal();
+    m_bar.searchField().setOptionsVisible(false);
     m_bar.setPlaceholder(tr("Find text or bytes (\\x00 to \\xff)"));
     lookAgain();
 }
@@ -66,6 +112,9 @@ void ValueFinder::open()
         selected = m_text->textCursor().selectedText();
     if (selected.contains(QChar(QChar::ParagraphSeparator)))
         selected.clear();
+    // A selected match must not overwrite the regex that found it.
+    if (m_text && m_bar.searchField().search().isRegex)
+        selected = m_text->textCursor() == m_selectedMatch ? QString() : QRegularExpression::escape(selected);
     m_bar.open(selected);
 }
 
@@ -75,6 +124,7 @@ void ValueFinder::step(bool forward)
         open();
         return;
     }
+    m_replaced.reset();
     m_move = forward ? Move::Next : Move::Previous;
     if (m_pause.isActive())
         search();
@@ -84,28 +134,26 @@ void ValueFinder::step(bool forward)
 
 void ValueFinder::lookAgain()
 {
+    cancelSearch(); // its positions are those of the previous text
+    m_replaced.reset();
     if (!m_bar.isHidden())
         m_pause.start();
 }
 
-void ValueFinder::search()
+void ValueFinder::cancelSearch()
+{
+    m_search.cancel();
+    if (m_isCancelled)
+        *m_isCancelled = true;
+}
+
+void ValueFinder::search(Replace replace)
 {
     m_pause.stop();
-    m_search.cancel();
+    cancelSearch();
     const QString needle = m_bar.text();
     if (m_text) {
-        const auto sensitivity = m_bar.isCaseSensitive() ? Qt::CaseSensitive : Qt::CaseInsensitive;
-        // The match is then selected before the next key, which may close the bar and replace the match.
-        if (!needle.isEmpty() && m_text->document()->characterCount() <= searchedAtOnce) {
-            found(m_text->snapshot().find(needle, sensitivity, mostFound), {}, 0);
-            return;
-        }
-        m_search = onWorker(
-            this,
-            [snapshot = needle.isEmpty() ? TextSnapshot() : m_text->snapshot(), needle, sensitivity] {
-                return snapshot.find(needle, sensitivity, mostFound);
-            },
-            [this](std::vector<TextStretch> stretches) { found(std::move(stretches), {}, 0); });
+        searchText(replace);
     } else if (m_hex) {
         const QByteArray bytes = fromPrintable(needle);
         m_search = onWorker(
@@ -114,6 +162,71 @@ void ValueFinder::search()
                 found({}, std::move(offsets), length);
             });
     }
+}
+
+void ValueFinder::searchText(Replace replace)
+{
+    TextSearch wanted = m_bar.searchField().search();
+    if (!m_bar.replacementField().isVisibleTo(&m_bar))
+        wanted.replacement.clear();
+    m_isCancelled = std::make_shared<std::atomic<bool>>(false);
+    const auto replacer = std::make_shared<TextReplacer>(wanted, m_isCancelled);
+    m_bar.setProblem(markMistake(replacer->mistake(), m_bar.searchField(), m_bar.replacementField()));
+    if (replacer->mistake())
+        replace = Replace::None;
+    if (replacer->mistake() && !replacer->mistake()->isInReplacement) {
+        found({}, {}, 0);
+        m_bar.setResult({}, false);
+        return;
+    }
+    const auto find = [replacer, snapshot = wanted.text.isEmpty() ? TextSnapshot() : m_text->snapshot()] {
+        TextReplacer::Matches matches = replacer->find(snapshot.text());
+        snapshot.mapToDocument(matches.items);
+        return matches;
+    };
+    // The match is then selected before the next key, which may close the bar and replace the match.
+    if (!wanted.isRegex && m_text->document()->characterCount() <= searchedAtOnce)
+        takeMatches(find(), replace);
+    else
+        m_search = onWorker(this, find, [this, replace](const TextReplacer::Matches &matches) {
+            takeMatches(matches, replace);
+        });
+}
+
+void ValueFinder::takeMatches(const TextReplacer::Matches &matches, Replace replace)
+{
+    std::vector<TextStretch> stretches;
+    stretches.reserve(matches.items.size());
+    for (const TextReplacement &match : matches.items)
+        stretches.push_back({int(match.from), int(match.to)});
+    found(std::move(stretches), {}, 0);
+    if (matches.status == TextReplacer::Status::TooSlow) {
+        m_bar.setResult({}, false);
+        m_bar.setProblem(tr("The regular expression is too slow, and was stopped."));
+    } else if (replace != Replace::None && matches.status == TextReplacer::Status::TooLarge) {
+        m_bar.setProblem(tr("Nothing was replaced: there are too many matches, or the result is too large."));
+    } else if (replace == Replace::Current) {
+        replaceCurrent(matches.items);
+    } else if (replace == Replace::All && m_text->replace(matches.items)) {
+        m_replaced = std::ssize(matches.items);
+        showResult();
+        m_text->setFocus(Qt::OtherFocusReason); // so that Ctrl+Z undoes this, and not the typing in a field
+    }
+}
+
+/// If no match is selected, this only selects one, so that the user sees what will be replaced.
+void ValueFinder::replaceCurrent(const std::vector<TextReplacement> &matches)
+{
+    if (m_current < 0) {
+        m_move = Move::Here;
+        move();
+        return;
+    }
+    const TextReplacement &match = matches[size_t(m_current)];
+    if (!m_text->replace({match}))
+        return;
+    m_move = match.from == match.to ? Move::Next : Move::Here;
+    search();
 }
 
 void ValueFinder::found(std::vector<TextStretch> stretches, std::vector<qsizetype> offsets, qsizetype length)
@@ -150,7 +263,8 @@ void ValueFinder::move()
                                    : 0;
     const qsizetype first = firstFrom(here);
     const bool selected =
-        m_text ? m_text->textCursor().hasSelection() : m_hex && m_hex->selectionLength() > 0;
+        m_text ? first < count() && m_text->textCursor().selectionEnd() == m_stretches[size_t(first)].to
+               : m_hex && m_hex->selectionLength() > 0;
     const bool onIt = selected && first < count() && startOf(first) == here;
     if (how == Move::None) {
         m_current = onIt ? first : -1; // a search in another text, which may still be coming
@@ -161,6 +275,7 @@ void ValueFinder::move()
             m_text->select(m_stretches[size_t(m_current)]);
         else if (m_hex)
             m_hex->select(m_offsets[size_t(m_current)], m_offsets[size_t(m_current)] + m_length);
+        m_selectedMatch = m_text ? m_text->textCursor() : QTextCursor();
     }
     showResult();
 }
@@ -169,6 +284,10 @@ void ValueFinder::showResult()
 {
     if (m_bar.text().isEmpty()) {
         m_bar.setResult({}, false);
+    } else if (m_replaced) {
+        const QString words = tr("%1 replaced").arg(formatNumber(*m_replaced));
+        m_bar.setResult(words, false);
+        announce(m_bar, words);
     } else if (count() == 0) {
         m_bar.setResult(tr("No match"), true);
     } else {
@@ -192,7 +311,8 @@ qsizetype ValueFinder::startOf(qsizetype index) const
 
 void ValueFinder::clear()
 {
-    m_search.cancel();
+    cancelSearch();
+    m_bar.setProblem(markMistake({}, m_bar.searchField(), m_bar.replacementField()));
     m_pause.stop();
     m_stretches.clear();
     m_offsets.clear();

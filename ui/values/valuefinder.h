@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/query/textreplacer.h"
 #include "ui/widgets/codeeditor.h"
 
 #include <QObject>
@@ -14,10 +15,11 @@ namespace etcdscope {
 
 class FindBar;
 class HexView;
+class PatternField;
 
-/// Finds the text of a FindBar in the current viewer and steps through the matches. A worker searches. In
-/// hex, the text stands for bytes, with `\xNN` for those that cannot be typed. Owned by the value editor,
-/// which owns the bar and the viewers too.
+/// Finds the text of a FindBar in the current viewer, steps through the matches and replaces them. A worker
+/// searches. In hex, the text stands for bytes, with `\xNN` for those that cannot be typed. Owned by the
+/// value editor, which owns the bar and the viewers too.
 class ValueFinder final : public QObject
 {
     Q_OBJECT
@@ -25,9 +27,15 @@ class ValueFinder final : public QObject
 
 public:
     /// Counting stops at this number of matches.
-    static constexpr qsizetype mostFound = 200'000;
+    static constexpr qsizetype mostFound = TextReplacer::maxMatches;
 
     ValueFinder(FindBar &bar, QObject *parent);
+    ~ValueFinder() override;
+
+    /// Marks the mistake of a search in one of its two fields. Returns the sentence for it, or an empty
+    /// string.
+    static QString markMistake(const std::optional<SearchMistake> &mistake, PatternField &text,
+                               PatternField &replacement);
 
     /// Sets the viewer to search in.
     void lookIn(CodeEditor *text);
@@ -41,9 +49,18 @@ public:
     /// Call this when the viewer shows other bytes. Searches again without moving the cursor.
     void lookAgain();
 
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
 private:
+    enum class Replace { None, Current, All };
     enum class Move { None, Here, Next, Previous };
-    void search();
+    void search(Replace replace = Replace::None);
+    void searchText(Replace replace);
+    void cancelSearch();
+    void takeMatches(const TextReplacer::Matches &matches, Replace replace);
+    void replaceCurrent(const std::vector<TextReplacement> &matches);
+    void updateRefusal();
     void found(std::vector<TextStretch> stretches, std::vector<qsizetype> offsets, qsizetype length);
     void move();
     void showResult();
@@ -57,10 +74,13 @@ private:
     QPointer<HexView> m_hex;
     QTimer m_pause; // until typing rests
     Call<void> m_search;
-    Move m_move = Move::None; // when the search is done
+    std::shared_ptr<std::atomic<bool>> m_isCancelled; // of m_search
+    std::optional<qsizetype> m_replaced;              // by Replace All; shown until the next search or edit
+    Move m_move = Move::None;                         // when the search is done
     std::vector<TextStretch> m_stretches;
     std::vector<qsizetype> m_offsets; // in hex
     qsizetype m_length = 0;           // in hex
+    QTextCursor m_selectedMatch;
     qsizetype m_current = -1;
 };
 

@@ -19,6 +19,7 @@ etcdscope_room(
   codeeditorendings.cpp
   codeeditorinput.cpp
   codeeditorpainting.cpp
+  codeeditorreplace.cpp
   conflictview.cpp
   conflictview.h
   configoutline.cpp
@@ -94,6 +95,8 @@ etcdscope_room(
   pagestack.h
   palette.cpp
   palette.h
+  patternfield.cpp
+  patternfield.h
   plaintext.cpp
   plaintext.h
   rowtable.cpp

@@ -20,6 +20,7 @@ namespace etcdscope {
 class Folding;
 class Gutter;
 class SoftBreaks;
+struct TextReplacement;
 
 /// Part of the document, in positions of QTextCursor.
 struct TextStretch
@@ -41,6 +42,8 @@ struct TextSnapshot
     /// Returns the text as it is in the bytes: lines end with '\n', and there are no soft breaks.
     [[nodiscard]] QString text() const;
     [[nodiscard]] QByteArray bytes() const;
+    /// Converts ascending positions in text() to positions of QTextCursor.
+    void mapToDocument(std::vector<TextReplacement> &matches) const;
     /// Returns where `needle` occurs, at most `most` times. Also finds it across a soft break.
     [[nodiscard]] std::vector<TextStretch> find(const QString &needle, Qt::CaseSensitivity sensitivity,
                                                 qsizetype most) const;
@@ -121,6 +124,9 @@ public:
     void updateBytes(const QByteArray &bytes);
     /// Selects a part of the text and scrolls there.
     void select(const TextStretch &stretch);
+    /// Replaces parts of the text as one undo step. They have positions of QTextCursor, are in order, and do
+    /// not overlap. Changes nothing and returns false if the text is read-only or cannot hold a replacement.
+    bool replace(const std::vector<TextReplacement> &replacements);
     /// Sets the parts that are painted as search results. They must be in order and must not overlap.
     void setMarks(std::vector<TextStretch> marks);
     /// Gives the lines below `line` a fold, see Folding::setAutomatic(). It counts as for goTo(), and must be
@@ -188,6 +194,7 @@ private:
     void insertLineEnding(QTextCursor &cursor, LineEnding ending) const;
     void insertLines(QTextCursor &cursor, const TextForm &form) const;
     [[nodiscard]] bool admits(const QString &text);
+    [[nodiscard]] bool admits(const std::vector<TextReplacement> &replacements);
     void crossSoftBreak(const QKeyEvent &event);
 
     QByteArray m_bytes;

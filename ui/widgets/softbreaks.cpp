@@ -166,13 +166,18 @@ void SoftBreaks::repair()
     QTextCursor cursor(m_document.findBlock(position));
     cursor.joinPreviousEditBlock();
     cursor.setBlockFormat(formatOf(should));
+    splitLongBlock(cursor);
+    cursor.endEditBlock();
+}
+
+void SoftBreaks::splitLongBlock(QTextCursor &cursor)
+{
     while (cursor.block().length() > longestBlock) {
         cursor.setPosition(cursor.block().position() + int(blockLength));
-        if (m_document.characterAt(cursor.position()).isLowSurrogate())
-            cursor.movePosition(QTextCursor::PreviousCharacter);
+        if (cursor.document()->characterAt(cursor.position()).isLowSurrogate())
+            cursor.setPosition(cursor.position() - 1);
         cursor.insertBlock(formatOf(true));
     }
-    cursor.endEditBlock();
 }
 
 } // namespace etcdscope

@@ -34,6 +34,8 @@ public:
     /// Inserts a real line ending, which is part of the bytes. QTextBlock::charFormat() of the next block is
     /// `format`. The line endings of insert() have none.
     static void insertLineEnding(QTextCursor &cursor, const QTextCharFormat &format = {});
+    /// Adds soft breaks to the cursor's block if it has grown too long. The cursor ends in the last part.
+    static void splitLongBlock(QTextCursor &cursor);
 
     [[nodiscard]] static bool isContinuation(const QTextBlock &block);
 

@@ -248,7 +248,7 @@ private slots:
         m_keys->press(Qt::Key_Return, Qt::ShiftModifier);
         QTRY_COMPARE(result(), QStringLiteral("3 of 3"));
         QCOMPARE(m_keys->text()->textCursor().selectedText(), QStringLiteral("one"));
-        m_keys->find<QCheckBox>("valueFindCase")->click();
+        m_keys->find<QAbstractButton>("valueFindCase")->click();
         QTRY_COMPARE(result(), QStringLiteral("2 of 2"));
         m_keys->find<QLineEdit>("valueFindText")->setText(QStringLiteral("nowhere"));
         QTRY_COMPARE(result(), QStringLiteral("No match"));

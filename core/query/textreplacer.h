@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/query/textpattern.h"
+#include "core/values/textsearch.h"
+
+#include <atomic>
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+/// Why a TextSearch cannot be used.
+struct SearchMistake
+{
+    bool isInReplacement = false; ///< it names a group that does not exist; otherwise the regex is invalid
+    qsizetype offset = 0;         ///< in the text or the replacement
+    QString detail = {};          ///< the reference to the group, or the message of PCRE2
+};
+
+/// Finds text and computes its replacements, with the results of Python's re.sub() in multiline mode.
+///
+/// A whole word neither begins nor ends between two word characters. With a regex, the replacement may have
+/// groups ($1, ${name}, \1, \g<name>), the whole match ($0, $&), and the escapes $$, \\, \n and \t. Without
+/// one, it is literal. Use each object on one thread at a time.
+class TextReplacer final
+{
+    Q_DISABLE_COPY_MOVE(TextReplacer)
+
+public:
+    static constexpr qsizetype maxMatches = 200'000;
+    static constexpr qsizetype maxInserted = 16 * 1024 * 1024; ///< characters of all replacements in a text
+
+    enum class Status {
+        Complete,
+        TooSlow,  ///< the regex has used up its MatchBudget, or was cancelled
+        TooLarge, ///< maxMatches or maxInserted was reached
+    };
+    struct Matches
+    {
+        std::vector<TextReplacement> items = {}; ///< in order, without overlaps
+        Status status = Status::Complete;
+    };
+
+    explicit TextReplacer(TextSearch search, std::shared_ptr<std::atomic<bool>> isCancelled = {});
+
+    /// An invalid regex matches nothing. After a mistake in the replacement, only the positions are valid.
+    [[nodiscard]] const std::optional<SearchMistake> &mistake() const { return m_mistake; }
+    /// Searches a text whose lines end with '\n'. An empty search matches nothing.
+    [[nodiscard]] Matches find(const QString &text);
+    /// Searches UTF-8, and gives the positions in bytes. Every line ending matches '\n'. A line break in a
+    /// replacement gets the ending of the line on which the match begins.
+    [[nodiscard]] Matches findInBytes(QByteArrayView bytes);
+
+private:
+    /// Literal text of the replacement, and the group after it.
+    struct Part
+    {
+        QString text = {};
+        int group = -1; ///< -1 = none
+    };
+
+    void parseReplacement(const QStringList &groupNames);
+    [[nodiscard]] QString expand(const QRegularExpressionMatch &match) const;
+    [[nodiscard]] Matches findLiteral(const QString &text) const;
+
+    TextSearch m_search;
+    MatchBudget m_budget;
+    std::optional<TextPattern> m_prefilter; // rules bytes out without decoding them
+    std::optional<TextPattern> m_pattern;   // absent if a substring search is enough
+    std::optional<TextPattern> m_nonEmpty;  // tried where m_pattern has matched the empty string
+    std::vector<Part> m_parts;
+    std::optional<SearchMistake> m_mistake;
+};
+
+/// Applies some or all results of TextReplacer::findInBytes().
+[[nodiscard]] QByteArray replacedBytes(QByteArrayView bytes,
+                                       const std::vector<TextReplacement> &replacements);
+
+} // namespace etcdscope

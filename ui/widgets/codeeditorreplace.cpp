@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/charsetedit.h"
+#include "core/values/textsearch.h"
+#include "ui/widgets/codeeditor.h"
+#include "ui/widgets/softbreaks.h"
+
+#include <QTextBlock>
+#include <QTextCursor>
+
+namespace etcdscope {
+
+void TextSnapshot::mapToDocument(std::vector<TextReplacement> &matches) const
+{
+    size_t passed = 0; // soft breaks
+    const auto passBreaksBefore = [&](qsizetype offset) {
+        while (passed < softStarts.size() && softStarts[passed] - 1 - qsizetype(passed) < offset)
+            ++passed;
+        return qsizetype(passed);
+    };
+    for (TextReplacement &match : matches) {
+        match.from += passBreaksBefore(match.from + 1);
+        match.to += passBreaksBefore(match.to);
+    }
+}
+
+/// Whether the value can hold the new texts. Emits the reason if not.
+bool CodeEditor::admits(const std::vector<TextReplacement> &replacements)
+{
+    qsizetype size = document()->characterCount();
+    QString checked;
+    for (const TextReplacement &replacement : replacements) {
+        size += replacement.text.size() - (replacement.to - replacement.from);
+        if (m_charset != Charset::Utf8 && replacement.text != checked &&
+            firstUnstorable(replacement.text.toUtf8(), m_charset)) {
+            select({int(replacement.from), int(replacement.to)});
+            return admits(replacement.text);
+        }
+        checked = replacement.text;
+    }
+    if (size > largestValue)
+        emit pasteRefused(size, largestValue);
+    return size <= largestValue;
+}
+
+bool CodeEditor::replace(const std::vector<TextReplacement> &replacements)
+{
+    if (replacements.empty() || isReadOnly() || !admits(replacements))
+        return false;
+    // Lines cannot be looked up during the edit, because SoftBreaks learns of it only at its end.
+    std::vector<LineEnding> endings(replacements.size(), lineEnding());
+    for (size_t i = 0; i < replacements.size(); ++i) {
+        if (replacements[i].text.contains(u'\n'))
+            endings[i] = endingOfLineAt(int(replacements[i].from));
+    }
+    const qsizetype tail = document()->characterCount() - replacements.back().to;
+    const QTextCharFormat plain;
+    QTextCursor cursor = textCursor(); // undo returns to this position
+    cursor.beginEditBlock();
+    for (size_t i = replacements.size(); i-- > 0;) {
+        cursor.setPosition(int(replacements[i].from));
+        const QTextBlockFormat format = cursor.blockFormat();
+        cursor.setPosition(int(replacements[i].to), QTextCursor::KeepAnchor);
+        cursor.removeSelectedText();
+        // Joined blocks can get the format of the later one, which would turn a line ending into a soft
+        // break.
+        if (cursor.blockFormat() != format)
+            cursor.setBlockFormat(format);
+        const QStringList lines = fromDocumentText(replacements[i].text).split(u'\n');
+        for (qsizetype line = 0; line < lines.size(); ++line) {
+            if (line > 0)
+                insertLineEnding(cursor, endings[i]);
+            cursor.insertText(lines[line], plain);
+        }
+    }
+    for (int at = int(replacements.front().from); at <= document()->characterCount() - tail;
+         at = cursor.block().position() + cursor.block().length()) {
+        cursor.setPosition(at);
+        SoftBreaks::splitLongBlock(cursor);
+    }
+    cursor.endEditBlock();
+    return true;
+}
+
+} // namespace etcdscope
