@@ -109,7 +109,8 @@ TextReplacer::TextReplacer(TextSearch search, std::shared_ptr<std::atomic<bool>>
     const QRegularExpression whole(boundary + "(?:"_L1 + withLastLineStart(given.pattern()) +
                                    "\\E(?x)\n)"_L1 + boundary);
     if (!given.isValid() || !whole.isValid()) {
-        m_mistake = {.offset = std::max<qsizetype>(given.patternErrorOffset() - 1, 0),
+        m_mistake = {.offset =
+                         std::clamp<qsizetype>(given.patternErrorOffset(), 0, given.pattern().size() - 1),
                      .detail = (given.isValid() ? whole : given).errorString()};
         m_search.text.clear();
         return;

@@ -49,6 +49,7 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/query"), rooms("base text kubernetes values preferences store keys")},
         {QStringLiteral("core/edit"), rooms("base kubernetes preferences store keys")},
         {QStringLiteral("core/tables"), rooms("base text values preferences store keys query edit")},
+        {QStringLiteral("core/replace"), rooms("base text values preferences store keys query edit")},
         {QStringLiteral("core/transfer"), rooms("base text values preferences store keys query edit")},
         {QStringLiteral("core/objects"),
          rooms("base text kubernetes values preferences store keys query edit transfer")},
@@ -97,6 +98,7 @@ const Rooms &knownToUi()
         QStringLiteral("core/query"),        QStringLiteral("core/usage"),
         QStringLiteral("core/objects"),      QStringLiteral("core/logs"),
         QStringLiteral("core/timeline"),     QStringLiteral("core/datadir"),
+        QStringLiteral("core/replace"),
     };
     return rooms;
 }

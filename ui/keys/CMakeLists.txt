@@ -96,6 +96,17 @@ etcdscope_room(
   listbuttons.h
   nokeysnotice.cpp
   nokeysnotice.h
+  replace/replaceactions.cpp
+  replace/replaceactions.h
+  replace/replacediff.cpp
+  replace/replacediff.h
+  replace/replacelist.cpp
+  replace/replacelist.h
+  replace/replacemodel.cpp
+  replace/replacemodel.h
+  replace/replacepage.cpp
+  replace/replacepage.h
+  replace/replacepagelayout.cpp
   results/backtoresults.cpp
   results/backtoresults.h
   results/columncheck.cpp
@@ -195,6 +206,7 @@ etcdscope_room(
   datadir
   preferences
   tables
+  replace
   coordination
   profiles
   session

@@ -14,6 +14,7 @@
 #include "ui/keys/keybrowser.h"
 #include "ui/keys/keyfinder.h"
 #include "ui/keys/keypanel.h"
+#include "ui/keys/replace/replaceactions.h"
 #include "ui/keys/results/backtoresults.h"
 #include "ui/keys/results/resultbar.h"
 #include "ui/keys/rightstext.h"
@@ -76,6 +77,7 @@ KeySpaceView::KeySpaceView(Session &session, Link &link, ActionRegistry &registr
     buildLayout(registry);
     connectParts();
     connectActions();
+    new ReplaceActions(*this, registry);
     connectResults();
     showDetails();
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/codeeditor.h"
 
-#include "core/values/textsearch.h"
 #include "ui/widgets/folding.h"
 #include "ui/widgets/gutter.h"
 #include "ui/widgets/palette.h"
@@ -53,27 +52,6 @@ QString TextSnapshot::text() const
 QByteArray TextSnapshot::bytes() const
 {
     return toBytes(text(), ending, endings);
-}
-
-std::vector<TextStretch> TextSnapshot::find(const QString &needle, Qt::CaseSensitivity sensitivity,
-                                            qsizetype most) const
-{
-    const QString lines = text();
-    std::vector<TextStretch> found;
-    auto passed = softStarts.begin(); // the breaks before an offset in the text without them
-    for (const qsizetype at : occurrencesOf(needle, lines, sensitivity, most)) {
-        const auto count = [&] { return passed - softStarts.begin(); };
-        while (passed != softStarts.end() && *passed - 1 - count() <= at)
-            ++passed;
-        TextStretch stretch;
-        stretch.from = int(at + count());
-        const qsizetype end = at + needle.size();
-        while (passed != softStarts.end() && *passed - 1 - count() < end)
-            ++passed;
-        stretch.to = int(end + count());
-        found.push_back(stretch);
-    }
-    return found;
 }
 
 CodeEditor::CodeEditor(QWidget *parent)

@@ -44,9 +44,6 @@ struct TextSnapshot
     [[nodiscard]] QByteArray bytes() const;
     /// Converts ascending positions in text() to positions of QTextCursor.
     void mapToDocument(std::vector<TextReplacement> &matches) const;
-    /// Returns where `needle` occurs, at most `most` times. Also finds it across a soft break.
-    [[nodiscard]] std::vector<TextStretch> find(const QString &needle, Qt::CaseSensitivity sensitivity,
-                                                qsizetype most) const;
 };
 
 /// Shows and edits a value as text, with line numbers and colours. The bytes stay exact: bytes() returns

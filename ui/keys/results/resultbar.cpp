@@ -134,6 +134,7 @@ void ResultBar::fillMore(QMenu &menu)
         entry->setEnabled(refusalOf(action).isEmpty());
         entry->setToolTip(plainToolTip(refusalOf(action)));
     }
+    menu.addActions(QWidget::actions()); // added by other features
 }
 
 void ResultBar::present()

@@ -1,0 +1,16 @@
+etcdscope_room(
+  replace
+  SOURCES
+  keyreplacer.cpp
+  keyreplacer.h
+  replacescan.cpp
+  replacescan.h
+  USES
+  base
+  text
+  values
+  preferences
+  store
+  keys
+  query
+  edit)

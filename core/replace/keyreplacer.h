@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/edit/stage/stagedchange.h"
+#include "core/query/queriedvalue.h"
+#include "core/query/textreplacer.h"
+#include "core/store/accessrights.h"
+
+#include <QHash>
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+/// Why Replace in Keys leaves a key alone.
+enum class ReplaceSkip {
+    // These values cannot be searched as text, so they are listed whether they match or not.
+    Encrypted,
+    NotText,
+    Undecodable,
+    TooSlow,
+    // These have a match.
+    Secret,
+    BinaryFormat,
+    Escaped, ///< only a quoted string matches, once its escapes are resolved
+    TooLarge,
+    Unstorable,   ///< the character set lacks a character of the replacement
+    BreaksObject, ///< a Kubernetes API server could not read the result
+    UnsavedEdit,
+    StagedDeletion,
+    StagedConflict,
+    NotPermitted,
+};
+
+/// The matches in one key, or the reason why it is skipped. A skipped key has only its name and its encoding.
+struct KeyMatches
+{
+    struct Match
+    {
+        TextReplacement replacement = {}; ///< in bytes of `text`
+        qsizetype line = 0;               ///< from 1
+        bool isChecked = true;
+    };
+
+    /// Has the value that was searched, which is the staged one if there is one. It keeps the lease and the
+    /// TTL.
+    Write write = {};
+    Encoding encoding = {};
+    QByteArray text = {}; ///< the value without its compression, as UTF-8
+    QList<Match> matches = {};
+    std::optional<ReplaceSkip> skip = {};
+
+    [[nodiscard]] qsizetype checkedCount() const;
+    /// The value with the checked matches replaced. Fails if it must not be written. Call it on a worker.
+    [[nodiscard]] EncodedValue replacedValue() const;
+};
+
+/// A search, and the state of a key space when it began.
+struct ReplaceContext
+{
+    TextSearch search = {};
+    FormatRules rules = {};
+    StagedChanges staged = {};
+    QHash<QByteArray, QByteArray> drafts = {};
+    std::optional<AccessRights> rights = {}; ///< std::nullopt = not known
+    std::shared_ptr<std::atomic<bool>> isCancelled = std::make_shared<std::atomic<bool>>(false);
+};
+
+/// Finds the matches in one key after another, on a worker.
+class KeyReplacer final
+{
+public:
+    /// Borrows `context`.
+    explicit KeyReplacer(const ReplaceContext &context);
+
+    /// std::nullopt = the key has no match.
+    [[nodiscard]] std::optional<KeyMatches> examine(const EntryBatch &batch, qsizetype i);
+
+private:
+    [[nodiscard]] std::optional<KeyMatches> search(QByteArrayView key, QByteArrayView value);
+    [[nodiscard]] std::optional<KeyMatches> searchDecoded();
+    [[nodiscard]] std::optional<KeyMatches> searchText(QByteArrayView text);
+    [[nodiscard]] bool mayMatch(QByteArrayView text);
+    [[nodiscard]] bool mayMatchField();
+    [[nodiscard]] std::optional<ReplaceSkip> obstacle(const KeyMatches &found,
+                                                      const SharedChange &staged) const;
+
+    const ReplaceContext &m_context;
+    TextReplacer m_replacer;
+    QueriedKey m_key;
+    QueriedValue m_value;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/replace/replacediff.h"
+
+#include "core/base/onworker.h"
+#include "ui/keys/replace/replacemodel.h"
+#include "ui/values/decodingtext.h"
+#include "ui/values/valuechangeview.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/keylabel.h"
+
+#include <QToolButton>
+#include <QVBoxLayout>
+
+namespace etcdscope {
+
+ReplaceDiff::ReplaceDiff(char separator, QWidget *parent)
+    : QWidget(parent)
+    , m_key(new KeyLabel(this))
+    , m_open(new QToolButton(this))
+    , m_change(new ValueChangeView(QStringLiteral("replaceDiff"), this))
+{
+    m_key->setObjectName(QStringLiteral("replaceKey"));
+    m_key->setSeparator(separator);
+    m_open->setObjectName(QStringLiteral("replaceOpen"));
+    m_open->setText(tr("Open Key"));
+    m_open->setAutoRaise(true);
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    head->parts().addWidget(m_key, 1);
+    head->parts().addWidget(m_open);
+    auto *const column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(head);
+    column->addWidget(m_change, 1);
+    connect(m_open, &QToolButton::clicked, this, [this] { emit openRequested(QByteArray(m_key->key())); });
+    present(nullptr);
+}
+
+void ReplaceDiff::present(const KeyMatches *key)
+{
+    m_replacing.cancel();
+    m_key->setVisible(key != nullptr);
+    m_open->setVisible(key != nullptr);
+    if (!key)
+        return m_change->showNothing(tr("Replace in Keys"),
+                                     tr("Replacements are staged. Nothing is written until you apply them."));
+    m_key->setKey(key->write.key);
+    if (key->skip)
+        return m_change->showNothing(tr("Skipped"), ReplaceModel::skipReason(*key));
+    const auto replace = [found = *key] {
+        EncodedValue value = found.replacedValue();
+        if (!value.error)
+            value.error = damageOf(found.write.value, value.bytes, found.encoding);
+        return value;
+    };
+    m_replacing = onWorker(this, replace, [this, found = *key](const EncodedValue &value) {
+        QStringList facts{tr("%Ln replacement(s)", nullptr, int(found.checkedCount()))};
+        if (value.error)
+            facts.prepend(DecodingText::damage(*value.error));
+        else if (!found.encoding.isBare("text"))
+            facts += encodingName(found.encoding);
+        m_change->present(facts.join(QStringLiteral(" · ")), found.write.value, value.bytes, found.encoding);
+    });
+}
+
+} // namespace etcdscope

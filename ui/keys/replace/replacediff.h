@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+
+#include <QWidget>
+
+class QToolButton;
+
+namespace etcdscope {
+
+class KeyLabel;
+class ValueChangeView;
+struct KeyMatches;
+
+/// The right side of Replace in Keys: the diff of one key, and whether its value stays valid.
+class ReplaceDiff final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ReplaceDiff)
+
+public:
+    ReplaceDiff(char separator, QWidget *parent);
+
+    /// Null = no key is selected.
+    void present(const KeyMatches *key);
+
+signals:
+    void openRequested(const QByteArray &key);
+
+private:
+    KeyLabel *m_key;
+    QToolButton *m_open;
+    ValueChangeView *m_change;
+    Call<void> m_replacing;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/replace/keyreplacer.h"
+
+#include <QAbstractListModel>
+#include <QHash>
+
+#include <deque>
+#include <vector>
+
+namespace etcdscope {
+
+/// The preview of Replace in Keys: a row for each key, followed by a row for each of its matches. It is a
+/// flat list, because a QTreeView with 100,000 expanded rows stalls at every insertion.
+class ReplaceModel final : public QAbstractListModel
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ReplaceModel)
+
+public:
+    struct Counts
+    {
+        qsizetype keys = 0;
+        qsizetype matches = 0;
+        qsizetype checkedKeys = 0;
+        qsizetype checkedMatches = 0;
+    };
+    /// A match within its line, shortened for one row.
+    struct Excerpt
+    {
+        QString before;
+        QString matched;
+        QString replacement;
+        QString after;
+    };
+
+    using QAbstractListModel::QAbstractListModel;
+
+    /// Inserts keys, which are in ascending order.
+    void add(QList<KeyMatches> keys);
+    /// Removes all rows. A match that was unchecked is unchecked again when it is added again. If its key has
+    /// another text by then, all matches of that key are.
+    void clear();
+    void forgetUnchecked() { m_unchecked.clear(); }
+    void setAllChecked(bool isChecked);
+    /// `row` is that of a key.
+    void setExpanded(int row, bool isExpanded);
+    [[nodiscard]] bool isExpanded(int row) const { return row + 1 < rowCount() && matchAt(row + 1) >= 0; }
+
+    [[nodiscard]] const Counts &counts() const { return m_counts; }
+    [[nodiscard]] const KeyMatches &keyAt(int row) const { return *m_rows[size_t(row)].key; }
+    /// The index in KeyMatches::matches; -1 for the row of a key.
+    [[nodiscard]] int matchAt(int row) const { return m_rows[size_t(row)].match; }
+    [[nodiscard]] Excerpt excerptAt(int row) const;
+    [[nodiscard]] static QString skipReason(const KeyMatches &key);
+
+    [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
+    [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
+    [[nodiscard]] Qt::ItemFlags flags(const QModelIndex &index) const override;
+    bool setData(const QModelIndex &index, const QVariant &value, int role) override;
+
+private:
+    struct Row
+    {
+        KeyMatches *key = nullptr;
+        int match = -1;
+    };
+    struct Unchecked
+    {
+        QByteArray text;
+        QList<KeyMatches::Match> matches;
+    };
+
+    void restoreChecks(KeyMatches &key);
+    void check(const Row &row, bool isChecked);
+    void countChecked(const KeyMatches &key, int sign);
+    void insert(int position, const std::vector<Row> &rows);
+
+    std::deque<KeyMatches> m_keys; // in the order of arrival
+    std::vector<Row> m_rows;
+    QHash<QByteArray, Unchecked> m_unchecked;
+    Counts m_counts;
+};
+
+} // namespace etcdscope

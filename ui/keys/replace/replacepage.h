@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/slicer.h"
+#include "core/replace/replacescan.h"
+
+#include <QTimer>
+#include <QWidget>
+
+#include <memory>
+
+class QCheckBox;
+class QLabel;
+class QPushButton;
+class QToolButton;
+
+namespace etcdscope {
+
+class CutLabel;
+class Link;
+class PatternField;
+class ReplaceDiff;
+class ReplaceList;
+
+/// Replace in Keys: the fields, a preview with a checkbox for each match, and the button that stages the
+/// checked ones. It searches only while it is shown, and again whenever a field, the stage or a draft
+/// changes.
+class ReplacePage final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ReplacePage)
+
+public:
+    /// Borrows `link`.
+    ReplacePage(Link &link, QWidget *parent);
+
+    /// Searches the keys with `prefix`. A `limit` narrows that to selected keys or to the results of a query,
+    /// until the user turns it off. The text of a search in values becomes the text to find.
+    void setScope(const QByteArray &prefix, const std::optional<ReplaceScope> &limit);
+    void focusSearch();
+
+signals:
+    void staged();
+    void cancelled();
+    void openRequested(const QByteArray &key);
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    void buildLayout();
+    [[nodiscard]] QLayout *buildFields();
+    void connectParts();
+    void invalidate();
+    void search();
+    void take(const QList<KeyMatches> &keys);
+    [[nodiscard]] ReplaceList &shownList() const;
+    void showCurrent();
+    [[nodiscard]] QString problem() const;
+    void updateStatus();
+    void stage();
+    void cancelStaging();
+    void finishStaging(const StagedChanges &changes, const QString &refusal);
+
+    Link &m_link;
+    KeySpace &m_keys;
+    PatternField *m_text;
+    PatternField *m_replacement;
+    PatternField *m_prefix;
+    QCheckBox *m_limited;
+    QLabel *m_note;
+    CutLabel *m_summary;
+    QToolButton *m_showSkipped;
+    QToolButton *m_stop;
+    ReplaceList *m_matches;
+    ReplaceList *m_skipped;
+    QCheckBox *m_all;
+    QPushButton *m_cancel;
+    QPushButton *m_stage;
+    ReplaceDiff *m_diff;
+    ReplaceScope m_limit;
+    QString m_problem; // with the fields, or with staging
+    QTimer m_pause;    // until typing pauses
+    QTimer m_progress;
+    std::unique_ptr<ReplaceScan> m_scan; // null = the lists are outdated
+    Slicer m_collecting;                 // copies the checked keys for m_staging
+    Call<void> m_staging;
+};
+
+} // namespace etcdscope
