@@ -234,7 +234,7 @@ WaitingWork StartList::workAt(const QString &id) const
     if (SessionView *const view = m_checks.tabOf(id); view && !view->session().settings().keepWork) {
         for (Link *const link : view->session().links()) {
             sum.staged += link->keys().stage().counts().changes;
-            sum.edited += link->keys().drafts().size();
+            sum.edited += link->keys().drafts().size() + (link->keys().drafts().newKey().isEmpty() ? 0 : 1);
         }
     }
     return sum;

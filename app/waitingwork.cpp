@@ -50,7 +50,7 @@ WorkFiles countWaitingWork(const QString &folder, const WorkFiles &known)
             work = {.connection = WorkName::of(file.filePath()).connection,
                     .name = read ? read->origin.connection : QString(),
                     .staged = read ? stagedCount(*read) : 0,
-                    .edited = read ? read->drafts.size() : 0,
+                    .edited = read ? read->editCount() : 0,
                     .isUnreadable = !read,
                     .changed = file.lastModified(),
                     .size = file.size()};
@@ -71,6 +71,7 @@ Result<void> discardWaitingWork(const QString &folder, const QString &connection
         if (isOpen)
             return Error{.kind = ErrorKind::Conflict};
         work->drafts = {};
+        work->newKey = {};
         work->staged = {};
         if (auto written = WholeFile(file.filePath(), WholeFile::Rights::Owner).writeDurably(work->toBytes());
             !written)

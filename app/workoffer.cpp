@@ -127,7 +127,7 @@ void WorkOffer::offer(const QString &path, const SavedWork &work)
     const QString contents =
         tr("Unsaved edits: %1, staged changes: %2, entries in “What I changed”: %3. Take it "
            "over if this is the same cluster. That writes nothing.")
-            .arg(formatNumber(work.drafts.size()), formatNumber(work.staged.size()),
+            .arg(formatNumber(work.editCount()), formatNumber(work.staged.size()),
                  formatNumber(qint64(work.runs.size())));
     MessageStack::Message message{.text = found + u' ' + contents, .details = path};
     qsizetype bytes = 0;

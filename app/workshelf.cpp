@@ -180,6 +180,8 @@ void WorkShelf::askAbout(const SavedWork &left, const QString &path)
     QByteArrayList keys;
     for (const Draft &draft : left.drafts)
         keys += draft.key;
+    if (!left.newKey.isEmpty())
+        keys += left.newKey.name.toUtf8();
     for (const SharedChange &change : left.staged)
         keys += change->write.key;
     auto *const question = new QMessageBox(&m_view);
@@ -207,7 +209,7 @@ void WorkShelf::askAbout(const SavedWork &left, const QString &path)
         bool isAllBack = space.stage().restore(left.staged) == 0;
         for (const Draft &draft : left.drafts)
             isAllBack = space.drafts().restore(draft) && isAllBack;
-        if (isAllBack)
+        if (space.drafts().restoreNewKey(left.newKey) && isAllBack)
             (void)WorkKeeper::remove(path);
     });
     connect(remove, &QPushButton::clicked, this, [path] { (void)WorkKeeper::remove(path); });
@@ -257,6 +259,7 @@ void WorkShelf::keep(KeySpace &space, const QString &path)
     // Somebody who has only signed in has no share in the work.
     connect(&space.journal(), &Journal::added, &keeper, noteOrigin);
     connect(&space.drafts(), &DraftStore::changed, &keeper, noteOrigin);
+    connect(&space.drafts(), &DraftStore::newKeyChanged, &keeper, noteOrigin);
     connect(&space.stage(), &Stage::edited, &keeper, noteOrigin);
     noteOrigin();
     followSecrets(keeper);

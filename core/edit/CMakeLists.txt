@@ -56,6 +56,8 @@ etcdscope_room(
   stage/stagedchange.h
   stage/staging.cpp
   stage/staging.h
+  stage/unstage.cpp
+  stage/unstage.h
   templatestore.h
   workkeeper.cpp
   workkeeper.h

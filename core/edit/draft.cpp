@@ -7,14 +7,13 @@ namespace etcdscope {
 
 Write Draft::write() const
 {
-    if (!isNew && base.modRevision != 0)
-        return Write::save(base, value);
-    Write creation = Write::create(key, value);
-    if (lease.kind != LeaseChoice().kind)
-        creation.lease = lease;
-    if (timeToLive.kind != TimeToLive().kind)
-        creation.timeToLive = timeToLive;
-    return creation;
+    Write saving = Write::save(isNew ? Entry{.key = key} : base, value);
+    saving.isTyped = true;
+    if (!saving.expected) {
+        saving.lease = lease;
+        saving.timeToLive = timeToLive;
+    }
+    return saving;
 }
 
 DraftStore::DraftStore(QObject *parent)
@@ -77,11 +76,12 @@ void DraftStore::discard(const QByteArray &discardedKey)
 
 void DraftStore::undoDiscard(const QByteArray &key)
 {
+    collect(key);
     if (!canUndoDiscard(key))
         return;
     QList<Draft> &drafts = m_discarded[key];
     const Draft back = drafts.takeLast();
-    if (const Draft *present = find(key); present && present->value != back.value)
+    if (const Draft *present = find(key); present)
         drafts.prepend(*present); // so that repeating this reaches every one
     if (drafts.isEmpty())
         m_discarded.remove(key);

@@ -4,6 +4,7 @@
 #include "core/edit/bulk/bulkcopy.h"
 #include "core/edit/journalrecovery.h"
 #include "core/edit/renewal.h"
+#include "core/edit/savedwork.h"
 #include "core/edit/stage/stageapply.h"
 #include "core/preferences/preferences.h"
 
@@ -83,11 +84,15 @@ void KeySpace::stopKeepingWork()
 
 qsizetype KeySpace::draftsInMemoryOnly() const
 {
+    const NewKeyDraft &newKey = m_drafts.newKey();
     if (!m_drafts.isKept() || !m_work)
-        return m_drafts.isKept() ? 0 : m_drafts.size();
-    return std::ranges::count_if(m_drafts.keys(), [this](const QByteArray &key) {
-        return m_work->secrets().withholds(*m_drafts.find(key));
+        return m_drafts.isKept() ? 0 : m_drafts.size() + (newKey.isEmpty() ? 0 : 1);
+    const SecretFilter &secrets = m_work->secrets();
+    const qsizetype withheld = std::ranges::count_if(m_drafts.keys(), [&](const QByteArray &key) {
+        const Draft &draft = *m_drafts.find(key);
+        return secrets.withholds(draft) || hasDecryptedText(draft);
     });
+    return withheld + (secrets.withholds(newKey.name.toUtf8(), newKey.value) ? 1 : 0);
 }
 
 qsizetype KeySpace::changesInMemoryOnly() const

@@ -77,15 +77,19 @@ OpenKey::OpenKey(KeySpace &keys, QObject *parent)
     // After a renaming the draft has another key, and nothing is left to show. Queued, because a save also
     // removes the draft, and only then changes the state.
     const auto draftChanged = [this](const QByteArray &changed) {
-        if (m_state == State::Absent && changed == m_key && !draft())
+        if (changed != m_key || draft())
+            return;
+        if (m_state == State::Absent)
             emit opened();
+        else if (staged()) // by Stage All or Redo
+            emit factsChanged();
     };
     connect(&keys.drafts(), &DraftStore::changed, this, draftChanged, Qt::QueuedConnection);
 }
 
 OpenKey::~OpenKey() = default;
 
-void OpenKey::open(const QByteArray &key)
+void OpenKey::open(const QByteArray &key, const std::optional<Entry> &known)
 {
     if (m_state != State::Nothing && key == m_key)
         return;
@@ -102,11 +106,25 @@ void OpenKey::open(const QByteArray &key)
     m_isInDoubt = false;
     const bool rested = !m_sinceChoice.isValid() || m_sinceChoice.elapsed() > 2 * restTime;
     m_sinceChoice.start();
-    setState(State::Reading);
+    if (known && isCurrent(*known)) {
+        m_current = known;
+        m_readAt = m_keys.feed().position();
+        m_readTime = steadyNow();
+        followSameValue();
+    }
+    setState(m_current ? State::Present : State::Reading);
     if (rested)
         startReading();
     else
         m_settle.start();
+}
+
+bool OpenKey::isCurrent(const Entry &entry) const
+{
+    const std::optional<RowRef> ref = m_keys.index().find(entry.key);
+    // A remaining TTL of v2 goes out of date without a new revision.
+    return ref && !entry.timeToLive && m_keys.feed().state() == LiveFeed::State::Live &&
+           !m_keys.index().row(*ref).isGoing && m_keys.index().row(*ref).modRevision == entry.modRevision;
 }
 
 void OpenKey::close()
@@ -367,21 +385,21 @@ void OpenKey::startEdit()
     emit factsChanged();
 }
 
-void OpenKey::edit(const QByteArray &value)
+void OpenKey::edit(const QByteArray &value, const std::optional<QByteArray> &unencodedText)
 {
     const Draft *edited = draft();
     if (!hasValue())
         return;
-    Draft next{.key = m_key,
-               .base = base(),
-               .isNew = edited ? edited->isNew : base().modRevision == 0,
-               .value = value};
+    Draft next =
+        edited ? *edited : Draft{.key = m_key, .base = base(), .isNew = base().modRevision == 0, .value = {}};
+    next.value = value;
+    next.unencodedText = unencodedText;
     // Without its draft, a value that is not in the cluster any more would be nowhere.
     const bool isSaved =
         staged() ? value == staged()->value && next.base == staged()->expected.value_or(Entry{.key = m_key})
         : m_current ? value == m_current->value
                     : !next.isNew && value == next.base.value && !isOvertaken();
-    if (isSaved)
+    if (isSaved && !unencodedText)
         m_keys.drafts().remove(m_key);
     else
         m_keys.drafts().put(next);
@@ -447,6 +465,8 @@ quint64 OpenKey::save()
     if (staged() && !saving.expected) {
         saving.lease = staged()->lease;
         saving.timeToLive = staged()->timeToLive;
+    } else if (edited->write().changesExpiry()) {
+        saving = edited->write();
     }
     const quint64 run = write(saving);
     emit factsChanged();
@@ -458,7 +478,7 @@ void OpenKey::stage()
     const Draft *edited = draft();
     if (!edited || isWriting())
         return;
-    m_keys.stage().put({Write::save(edited->base, edited->value)});
+    m_keys.stage().put({edited->write()});
     m_keys.drafts().remove(m_key);
     m_troubles.remove(m_key);
     emit opened();

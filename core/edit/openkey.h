@@ -45,7 +45,8 @@ public:
 
     /// Opens another key. If several keys are opened quickly one after the other, only the first and the last
     /// one are read. That happens when the user holds down an arrow key.
-    void open(const QByteArray &key);
+    /// `known` is the key as it was read earlier. It is shown at once if the live tree confirms its revision.
+    void open(const QByteArray &key, const std::optional<Entry> &known = {});
     void close();
     /// Reads the key again.
     void reload();
@@ -95,7 +96,8 @@ public:
     /// edit() follows with the new value.
     void startEdit();
     /// Puts a new value into the draft. If the value equals that of the cluster, the draft is removed.
-    void edit(const QByteArray &value);
+    /// With Draft::unencodedText it always stays.
+    void edit(const QByteArray &value, const std::optional<QByteArray> &unencodedText = {});
     /// Removes the draft. bringBack() restores it, also after other keys were open.
     void discard();
     [[nodiscard]] bool canBringBack() const;
@@ -137,6 +139,7 @@ private:
     };
 
     void findStaged();
+    [[nodiscard]] bool isCurrent(const Entry &entry) const;
     void startReading();
     void received(Result<ReadResult> result);
     [[nodiscard]] bool isOfAnotherHistory(const ReadResult &read) const;

@@ -2,6 +2,7 @@
 #include "core/edit/savedwork.h"
 
 #include "core/kubernetes/secretmarks.h"
+#include "core/kubernetes/storedobject.h"
 
 #include <QCryptographicHash>
 #include <QDataStream>
@@ -19,7 +20,7 @@ namespace etcdscope {
 namespace {
 
 constexpr auto magic = "etcdscope work\n";
-constexpr quint32 formatVersion = 5;
+constexpr quint32 formatVersion = 6;
 constexpr auto checksum = QCryptographicHash::Sha256;
 
 /// Reads or writes the fields of the file. One description serves both directions, so that they cannot
@@ -105,7 +106,13 @@ private:
         lease = stored;
     }
     void one(TimeToLive &time) { all(time.kind, time.seconds); }
-    void one(Draft &draft) { all(draft.key, draft.base, draft.isNew, draft.value); }
+    void one(Draft &draft)
+    {
+        all(draft.key, draft.base, draft.isNew, draft.value);
+        if (m_version > 5)
+            all(draft.lease.kind, draft.lease.id, draft.timeToLive, draft.unencodedText);
+    }
+    void one(NewKeyDraft &draft) { all(draft.name, draft.value, draft.timeToLive, draft.lease, draft.kind); }
     void one(WorkOrigin &origin) { all(origin.connection, origin.users, origin.otherClusters); }
     void one(JournalRun &run)
     {
@@ -131,6 +138,8 @@ private:
             write.timeToLive, write.partner, change.undoes, change.isUnsure);
         if (m_version > 2)
             one(change.indexedRows);
+        if (m_version > 5)
+            one(write.isTyped);
         if (m_reads)
             shared = sharedChange(std::move(change));
     }
@@ -156,7 +165,7 @@ QByteArray SavedWork::toBytes() const
     SavedWork work = *this;
     WorkFields(stream, formatVersion)
         .all(work.drafts, work.runs, work.staged, work.templates, work.origin, work.lastIntent,
-             work.openIntents);
+             work.openIntents, work.newKey);
     return magic + QCryptographicHash::hash(body, checksum) + body;
 }
 
@@ -186,6 +195,8 @@ Result<SavedWork> SavedWork::fromBytes(const QByteArray &bytes)
     work.isOfOlderFormat = version < 4;
     if (!work.isOfOlderFormat)
         fields.all(work.origin, work.lastIntent, work.openIntents);
+    if (version > 5)
+        fields.all(work.newKey);
     if (stream.status() != QDataStream::Ok || !stream.atEnd())
         return unreadable("the file is damaged");
     work.staged = inOrder(std::move(work.staged));
@@ -231,8 +242,11 @@ void SavedWork::findSecrets()
         if (after && isClearSecret(key, *after))
             secrets.insert(*after);
     };
-    for (const Draft &draft : std::as_const(drafts))
+    for (const Draft &draft : std::as_const(drafts)) {
         note(draft.key, draft.base, draft.value);
+        note(draft.key, {}, draft.unencodedText);
+    }
+    note(newKey.name.toUtf8(), {}, newKey.value);
     for (const SharedChange &change : std::as_const(staged))
         note(change->write.key, change->write.expected, change->write.value);
     for (const JournalRun &run : runs) {
@@ -248,6 +262,8 @@ void SavedWork::findSecrets()
 bool SavedWork::withhold(const SecretFilter &filter)
 {
     drafts.removeIf([&filter](const Draft &draft) { return filter.withholds(draft); });
+    if (filter.withholds(newKey.name.toUtf8(), newKey.value))
+        newKey = {};
     for (const QString &name : templates.keys()) {
         if (filter.withholdsTemplate(templates.value(name)))
             templates.remove(name);
@@ -269,6 +285,7 @@ bool restoreWork(const SavedWork &work, DraftStore &drafts, Journal &journal, St
     bool isWhole = work.staged.isEmpty() || stage.restore(work.staged) == 0;
     for (const Draft &draft : work.drafts)
         isWhole = (drafts.restore(draft) || drafts.find(draft.key)->value == draft.value) && isWhole;
+    isWhole = drafts.restoreNewKey(work.newKey) && isWhole;
     TemplateStore::Texts texts = work.templates;
     texts.insert(templates.texts());
     for (auto one = work.templates.begin(); one != work.templates.end(); ++one)
@@ -277,6 +294,12 @@ bool restoreWork(const SavedWork &work, DraftStore &drafts, Journal &journal, St
     journal.restore(work.runs);
     return isWhole && std::ranges::all_of(
                           work.runs, [&journal](const JournalRun &run) { return journal.find(run.tag.id); });
+}
+
+bool hasDecryptedText(const Draft &draft)
+{
+    const auto object = draft.unencodedText ? storedObject(draft.value) : std::nullopt;
+    return object && !object->provider.isEmpty();
 }
 
 SavedWork workOf(const DraftStore &drafts, const Journal &journal, const Stage &stage,
@@ -294,7 +317,13 @@ SavedWork workOf(const DraftStore &drafts, const Journal &journal, const Stage &
         }
         room -= bytes;
         work.drafts.append(draft);
+        if (hasDecryptedText(draft))
+            work.drafts.last().unencodedText.reset();
     }
+    if (drafts.newKey().value.size() <= room)
+        work.newKey = drafts.newKey();
+    else
+        ++work.draftsLeftOut;
     for (const auto &[id, run] : journal.runs())
         work.runs.push_back(run);
     work.staged = stage.changes();

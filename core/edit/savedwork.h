@@ -24,6 +24,7 @@ struct SavedWork
     static constexpr qsizetype mostDraftBytes = 64 * 1024 * 1024;
 
     QList<Draft> drafts;
+    NewKeyDraft newKey;
     std::vector<JournalRun> runs; ///< oldest first
     StagedChanges staged;         ///< their conflicts are not saved, but found again
     TemplateStore::Texts templates;
@@ -36,8 +37,9 @@ struct SavedWork
     qsizetype draftsLeftOut = 0;  ///< drafts that did not fit; this number is not saved
     QSet<QByteArray> secrets;     ///< after findSecrets(), for SecretFilter::stored
 
+    [[nodiscard]] qsizetype editCount() const { return drafts.size() + (newKey.isEmpty() ? 0 : 1); }
     /// Whether there is work that the cluster does not have.
-    [[nodiscard]] bool hasUnwritten() const { return !drafts.isEmpty() || !staged.isEmpty(); }
+    [[nodiscard]] bool hasUnwritten() const { return editCount() > 0 || !staged.isEmpty(); }
     [[nodiscard]] bool isEmpty() const { return !hasUnwritten() && runs.empty() && templates.isEmpty(); }
     /// Adds the writes of the log that `runs` may lack, as unfinished entries.
     void recover(const std::vector<WriteAheadFile::Record> &records);
@@ -49,6 +51,9 @@ struct SavedWork
     /// Returns an error of kind Local if the bytes are damaged, of a later version, or of another file.
     [[nodiscard]] static Result<SavedWork> fromBytes(const QByteArray &bytes);
 };
+
+/// Whether Draft::unencodedText is the clear text of an encrypted value. That text never reaches the disk.
+[[nodiscard]] bool hasDecryptedText(const Draft &draft);
 
 /// Collects the work without copying keys or values. Takes about 1 ms at most.
 [[nodiscard]] SavedWork workOf(const DraftStore &drafts, const Journal &journal, const Stage &stage,

@@ -15,7 +15,8 @@ bool SecretFilter::withholds(const QByteArray &key, const QByteArray &value) con
 
 bool SecretFilter::withholds(const Draft &draft) const
 {
-    return withholds(draft.key, draft.base.value) || withholds(draft.key, draft.value);
+    return withholds(draft.key, draft.base.value) || withholds(draft.key, draft.value) ||
+           (draft.unencodedText && withholds(draft.key, *draft.unencodedText));
 }
 
 bool SecretFilter::withholds(const JournalEntry &entry) const

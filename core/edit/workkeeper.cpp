@@ -134,6 +134,7 @@ WorkKeeper::WorkKeeper(DraftStore &drafts, Journal &journal, Stage &stage, Templ
     m_turn.setSingleShot(true);
     connect(&m_turn, &QTimer::timeout, this, &WorkKeeper::read);
     connect(&drafts, &DraftStore::changed, this, &WorkKeeper::changed);
+    connect(&drafts, &DraftStore::newKeyChanged, this, &WorkKeeper::changed);
     connect(&journal, &Journal::changed, this, &WorkKeeper::changed);
     connect(&stage, &Stage::changed, this, &WorkKeeper::changed);
     connect(&templates, &TemplateStore::changed, this, &WorkKeeper::changed);
@@ -285,6 +286,8 @@ bool WorkKeeper::wouldLose(const SavedWork &work) const
 {
     if (std::ranges::any_of(work.staged,
                             [this](const SharedChange &left) { return bool(m_stage.find(left->write.key)); }))
+        return true;
+    if (!work.newKey.isEmpty() && !m_drafts.newKey().isEmpty() && work.newKey != m_drafts.newKey())
         return true;
     return std::ranges::any_of(work.drafts, [this](const Draft &left) {
         const Draft *const here = m_drafts.find(left.key);

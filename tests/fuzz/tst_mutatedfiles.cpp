@@ -93,7 +93,9 @@ private slots:
     void savedWork()
     {
         SavedWork work;
-        work.drafts += Draft{.key = "/d", .base = formerEntry("/d"), .isNew = false, .value = "new"};
+        work.drafts += Draft{
+            .key = "/d", .base = formerEntry("/d"), .isNew = false, .value = "new", .unencodedText = "{"};
+        work.newKey = {.name = u"/n"_s, .value = "half"};
         JournalRun &run = work.runs.emplace_back();
         run.append({.key = "/a", .before = formerEntry("/a"), .partner = "/b"});
         run.append({.key = "/b", .after = "old", .partner = "/a"});

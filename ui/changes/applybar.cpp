@@ -5,6 +5,7 @@
 #include "core/edit/keyspace.h"
 #include "core/kubernetes/storedobject.h"
 #include "ui/changes/changetext.h"
+#include "ui/changes/stagepanel.h"
 #include "ui/values/objecttext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
@@ -51,7 +52,7 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, QAct
     , m_sheets(sheets)
     , m_apply(apply)
     , m_text(makeSentences(QStringLiteral("applyText"), this))
-    , m_leaveOut(new QPushButton(tr("Leave Out Conflicts"), this))
+    , m_leaveOut(new QPushButton(tr("Unstage Conflicts"), this))
     , m_stop(new QPushButton(tr("Stop"), this))
 {
 
@@ -81,7 +82,7 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, QAct
     connect(&keys.apply(), &StageApply::stateChanged, this, &ApplyBar::follow);
     connect(m_stop, &QPushButton::clicked, &keys.apply(), &Job::stop);
     connect(m_leaveOut, &QPushButton::clicked, this,
-            [this] { m_keys.stage().dropIf(&StagedChange::isOvertaken); });
+            [this] { StagePanel::unstageAndReport(m_keys, m_sheets.message(), &StagedChange::isOvertaken); });
     connect(&keys.apply(), &StageApply::finished, this, [this] {
         const StageApply::Report &report = m_keys.apply().report();
         using enum MessageBar::Severity;

@@ -2,6 +2,7 @@
 #include "ui/changes/changesview.h"
 
 #include "core/commands/shellcommand.h"
+#include "core/edit/stage/unstage.h"
 #include "core/session/session.h"
 #include "ui/changes/applybar.h"
 #include "ui/changes/changetext.h"
@@ -114,13 +115,14 @@ void ChangesView::addActions(ActionRegistry &registry)
         .apply = add(m_sides, "apply", tr("&Apply"),
                      [this] { m_applyBar->isVisible() ? m_applyBar->ask() : showStage(); },
                      {QKeySequence(Qt::CTRL | Qt::Key_Return)}),
-        .drop = add(list, "drop", tr("&Leave Out"), [this, list] { m_stage->drop(list->current()); },
+        .drop = add(list, "drop", tr("U&nstage"), [this, list] { m_stage->drop(list->current()); },
                     {QKeySequence(Qt::Key_Delete)}),
         .open = add(list, "open", tr("&Open in Keys"),
                     [this, list] {
                         Workspace::lead(this, {"keys", list->current(), m_keys.store().api()});
                     }),
-        .undoLast = add(m_sides, "undoLast", tr("Undo La&st"), [this] { m_keys.stage().undoLast(); }),
+        .undoLast = add(m_sides, "undoLast", tr("Undo La&st"),
+                        [this] { undoStaging(m_keys.stage(), m_keys.drafts()); }),
         .discard = add(m_sides, "discard", tr("&Discard All"), [this] { discardAll(); }),
         .undo = add(m_sides, "undo", tr("&Undo…"), [this] { m_undoer->stage(m_journal->current()); }),
         .forget = add(m_sides, "forget", tr("Fo&rget What I Changed…"), [this] { askToForget(); }),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/changes/stagepanel.h"
 
+#include "core/edit/stage/unstage.h"
 #include "core/preferences/preferences.h"
 #include "core/session/link.h"
 #include "ui/changes/changetext.h"
@@ -24,6 +25,7 @@
 #include <QLineEdit>
 #include <QList>
 #include <QPalette>
+#include <QPushButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -118,12 +120,26 @@ void StagePanel::drop(const QByteArray &key)
     if (const SharedChange next = m_rows.value(row + 1, m_rows.value(row - 1));
         next && m_list->current() == key)
         m_list->select(next->write.key);
-    const qint64 before = m_keys.stage().counts().changes;
-    m_keys.stage().dropIf([&key](const StagedChange &change) { return change.write.key == key; });
-    if (const qint64 dropped = before - m_keys.stage().counts().changes; dropped > 1)
-        m_sheets.message().showMessage(
-            MessageBar::Severity::Information,
-            tr("%Ln change(s) left out. A row and its indexes only change together.", nullptr, int(dropped)));
+    unstageAndReport(m_keys, m_sheets.message(),
+                     [key](const StagedChange &change) { return change.write.key == key; });
+}
+
+void StagePanel::unstageAndReport(KeySpace &keys, MessageBar &bar,
+                                  const std::function<bool(const StagedChange &)> &test)
+{
+    const qint64 chosen = std::ranges::count_if(
+        keys.stage().changes(), [&test](const SharedChange &change) { return test(*change); });
+    const Unstaged unstaged = unstage(keys.stage(), keys.drafts(), test);
+    QStringList sentences{tr("Unstaged %Ln change(s).", nullptr, int(unstaged.changes))};
+    if (unstaged.changes > chosen)
+        sentences += tr("A row and its indexes only change together.");
+    if (unstaged.edits > 0)
+        sentences += tr("%Ln value(s) kept as unsaved edits.", nullptr, int(unstaged.edits));
+    bar.showMessage(MessageBar::Severity::Information, sentences.join(u' '));
+    connect(bar.addButton(tr("Undo"), QStringLiteral("undoUnstage")), &QPushButton::clicked, &keys, [&keys] {
+        if (!keys.apply().isActive())
+            undoStaging(keys.stage(), keys.drafts());
+    });
 }
 
 bool StagePanel::isForbidden(const Write &write) const
@@ -159,7 +175,7 @@ ReviewItem StagePanel::item(const SharedChange &change)
 {
     ReviewItem item = ChangeText::item(*change, m_all);
     item.encoding = m_keys.preferences().rules().ruleOf(item.key).encoding;
-    item.headAct = {tr("Leave Out"), "reviewLeaveOut", [this, key = item.key] { drop(key); }};
+    item.headAct = {tr("Unstage"), "reviewUnstage", [this, key = item.key] { drop(key); }};
     const SharedChange newName = changeOf(m_all, change->write.partner);
     if (newName && newName->isOvertaken) {
         item.alert = ChangeText::conflict(*newName, m_keys.store().features());
@@ -201,7 +217,7 @@ void StagePanel::askForTimeToLive()
                         .arg(keysText(m_keys.stage().counts().endedLeases)),
                     tr("Stage"));
     const QComboBox *const choice = sheet->addChoice(
-        tr("&Lease"), "endedLeaseChoice", {tr("A new lease"), tr("No lease"), tr("Leave these keys out")});
+        tr("&Lease"), "endedLeaseChoice", {tr("A new lease"), tr("No lease"), tr("Unstage these keys")});
     QLineEdit *const time = sheet->addLine(tr("&TTL"), "endedLeaseTime", QStringLiteral("10 min"));
     sheet->showEffect([sheet, choice, time]() -> EffectSheet::Effect {
         sheet->setShown(time, choice->currentIndex() == 0);
@@ -217,7 +233,7 @@ void StagePanel::askForTimeToLive()
         Stage &stage = m_keys.stage();
         m_sheets.closeSheet();
         if (choice->currentIndex() == 2)
-            stage.dropIf(std::bind_front(&Stage::hasEndedLease, &stage));
+            unstageAndReport(m_keys, m_sheets.message(), std::bind_front(&Stage::hasEndedLease, &stage));
         else
             stage.replaceEndedLeases(choice->currentIndex() == 0 ? TimeToLive::of(*readDuration(time->text()))
                                                                  : TimeToLive::none());

@@ -14,6 +14,7 @@ class GroupedList;
 class KeySpace;
 class LineCache;
 class Link;
+class MessageBar;
 class SheetStack;
 class WriteTarget;
 
@@ -36,6 +37,9 @@ public:
     void selectFirstObstacle();
     /// Takes a change out. The selection goes on to its neighbour.
     void drop(const QByteArray &key);
+    /// Calls unstage(). `bar` says what became of the changes, and offers Undo.
+    static void unstageAndReport(KeySpace &keys, MessageBar &bar,
+                                 const std::function<bool(const StagedChange &)> &test);
 
 private:
     [[nodiscard]] ListCell cell(const QByteArray &key, int column) const;

@@ -40,8 +40,12 @@ etcdscope_room(
   key/deletekeysheet.h
   key/directorypage.cpp
   key/directorypage.h
+  key/editorstack.cpp
+  key/editorstack.h
   key/expirypanel.cpp
   key/expirypanel.h
+  key/filebases.cpp
+  key/filebases.h
   key/folderpage.cpp
   key/folderpage.h
   key/keycopier.cpp
@@ -57,6 +61,7 @@ etcdscope_room(
   key/keypage.cpp
   key/keypage.h
   key/keypageconflict.cpp
+  key/keypageeditor.cpp
   key/leasenote.cpp
   key/leasenote.h
   key/leasepanel.cpp
@@ -159,6 +164,10 @@ etcdscope_room(
   search/searchtext.h
   search/switchbutton.cpp
   search/switchbutton.h
+  tabs/keytabbar.cpp
+  tabs/keytabbar.h
+  tabs/keytabs.cpp
+  tabs/keytabs.h
   tree/directoryopener.cpp
   tree/directoryopener.h
   tree/hiddenkeys.cpp

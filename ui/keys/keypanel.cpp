@@ -15,6 +15,7 @@
 #include "ui/keys/key/keypage.h"
 #include "ui/keys/key/newkeypage.h"
 #include "ui/keys/keyactions.h"
+#include "ui/keys/tabs/keytabbar.h"
 #include "ui/tables/tableactions.h"
 #include "ui/tables/tablepanel.h"
 #include "ui/widgets/emptyview.h"
@@ -41,6 +42,7 @@ KeyPanel::KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &t
     , m_target(target)
     , m_actions(actions)
     , m_registry(registry)
+    , m_tabBar(new KeyTabBar(m_keys, this))
     , m_stack(new PageStack(this))
     , m_empty(new EmptyView(this))
     , m_page(new KeyPage(key, target, actions, link, this))
@@ -53,6 +55,7 @@ KeyPanel::KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &t
     m_stack->addWidget(m_page);
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_tabBar);
     layout->addWidget(m_kept);
     m_kept->setObjectName(QStringLiteral("keptNote"));
     layout->setSpacing(0);
@@ -78,8 +81,41 @@ KeyPanel::KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &t
         if (m_stack->currentWidget() == m_empty && m_several == 0)
             showNothing();
     });
+    connect(m_tabBar, &KeyTabBar::countChanged, this, &KeyPanel::updateTabBar);
+    connect(&m_keys.drafts(), &DraftStore::newKeyRestored, this, &KeyPanel::offerNewKey);
     showNothing();
+    offerNewKey();
     m_key.setShown(false);
+}
+
+void KeyPanel::flush()
+{
+    m_page->flush();
+    if (m_newKey)
+        m_newKey->flush();
+}
+
+/// Forms and previews are about other keys, and need the height.
+void KeyPanel::updateTabBar()
+{
+    const QWidget *const page = m_stack->currentWidget();
+    const bool showsKey = page == m_page || page == m_history;
+    m_tabBar->setActive(showsKey);
+    m_tabBar->setVisible(m_tabBar->count() > 0 && (showsKey || page == m_empty || page == m_folder));
+}
+
+void KeyPanel::offerNewKey()
+{
+    if (const NewKeyDraft &draft = m_keys.drafts().newKey(); !draft.isEmpty())
+        showKept(NewKeyPage::keptText(draft.name), [this] { resumeNewKey(); });
+}
+
+void KeyPanel::resumeNewKey()
+{
+    if (!m_newKey)
+        makeNewKeyPage();
+    show(m_newKey);
+    m_newKey->resume();
 }
 
 void KeyPanel::showEvent(QShowEvent *)
@@ -370,6 +406,7 @@ void KeyPanel::show(QWidget *page)
     if (m_fromTable != m_key.key())
         m_fromTable.clear();
     m_stack->setCurrentWidget(page);
+    updateTabBar();
     updateNote();
 }
 
@@ -419,17 +456,14 @@ void KeyPanel::focusValue()
 
 void KeyPanel::makeNewKeyPage()
 {
-    m_newKey = new NewKeyPage(m_keys.writer(), m_keys.stage(), m_target, m_keys.store().features(), this);
+    m_newKey = new NewKeyPage(m_keys, m_target, m_keys.store().features(), this);
     m_stack->addWidget(m_newKey);
     connect(m_newKey, &NewKeyPage::created, this, &KeyPanel::created);
     connect(m_newKey, &NewKeyPage::openRequested, this, &KeyPanel::openRequested);
     connect(m_newKey, &NewKeyPage::cancelled, this, &KeyPanel::leaveNewKey);
     connect(m_newKey, &NewKeyPage::setAside, this, [this](const QString &kept) {
         leaveNewKey();
-        showKept(kept, [this] {
-            show(m_newKey);
-            m_newKey->focusKey();
-        });
+        showKept(kept, [this] { resumeNewKey(); });
     });
 }
 

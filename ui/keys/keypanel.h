@@ -29,6 +29,7 @@ class KeyActions;
 class KeyHistoryPage;
 class KeyPage;
 class KeySpace;
+class KeyTabBar;
 class Link;
 class MessageBar;
 class OpenKey;
@@ -87,8 +88,11 @@ public:
     void leavePage() { emit sheetLeft(); }
     void focusValue();
     [[nodiscard]] KeyPage &page() { return *m_page; }
-    /// Whether the user has begun a new key.
-    [[nodiscard]] bool hasNewKey() const { return m_newKey && !m_newKey->isEmpty(); }
+    [[nodiscard]] KeyTabBar &tabBar() const { return *m_tabBar; }
+    /// Shows the form with the new key that the user has begun.
+    void resumeNewKey();
+    /// Hands all keystrokes that editors hold back to the drafts.
+    void flush();
 
 signals:
     /// For the status line.
@@ -118,6 +122,8 @@ private:
     void showKept(const QString &kept, const std::function<void()> &resume);
     [[nodiscard]] QString writeOffer(const QString &button) const;
     void leaveNewKey();
+    void offerNewKey();
+    void updateTabBar();
     void stage(const std::function<StagedChanges()> &changes);
     void watchRun();
     void updateNote();
@@ -130,6 +136,7 @@ private:
     ActionRegistry &m_registry;
     QByteArray m_fromTable; // the key that was opened from the table; Escape goes back there
     qint64 m_several = 0;   // selected rows, while their number is shown
+    KeyTabBar *m_tabBar;
     QStackedWidget *m_stack;
     EmptyView *m_empty;
     KeyPage *m_page;

@@ -18,6 +18,9 @@
 #include "ui/keys/results/backtoresults.h"
 #include "ui/keys/results/resultbar.h"
 #include "ui/keys/rightstext.h"
+#include "ui/keys/search/searchbar.h"
+#include "ui/keys/tabs/keytabbar.h"
+#include "ui/keys/tabs/keytabs.h"
 #include "ui/keys/tree/directoryopener.h"
 #include "ui/keys/tree/keycolumns.h"
 #include "ui/keys/tree/keytreeview.h"
@@ -29,6 +32,7 @@
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>
+#include <QApplication>
 #include <QHeaderView>
 #include <QMenu>
 #include <QSplitter>
@@ -72,10 +76,12 @@ KeySpaceView::KeySpaceView(Session &session, Link &link, ActionRegistry &registr
     , m_left(nullptr)
     , m_actions(new KeyActions(this, m_browser->lists(), m_keys.store(), registry))
     , m_panel(new KeyPanel(link, *m_openKey, *m_actions, *m_target, registry, this))
+    , m_tabs(new KeyTabs(*this, *m_openKey, registry))
 {
     setObjectName(QStringLiteral("keySpaceView"));
     buildLayout(registry);
     connectParts();
+    connectTabs();
     connectActions();
     new ReplaceActions(*this, registry);
     connectResults();
@@ -84,7 +90,8 @@ KeySpaceView::KeySpaceView(Session &session, Link &link, ActionRegistry &registr
 
 KeySpaceView::~KeySpaceView()
 {
-    m_panel->page().flush();
+    m_panel->flush();
+    qApp->disconnect(this);
     m_browser->disconnect(this);
 }
 
@@ -180,6 +187,45 @@ void KeySpaceView::connectParts()
     connect(&m_keys.stage(), &Stage::changed, this, scheduleUpdate);
 }
 
+void KeySpaceView::connectTabs()
+{
+    connect(m_tabs, &KeyTabs::showRequested, this, [this](const QByteArray &key, bool focusesValue) {
+        m_isOffList = m_browser->search().isActive(); // revealing the key would end the search
+        m_isOffList ? openKey(key) : goToKey(key);
+        m_parts->turnToPage();
+        if (focusesValue)
+            m_panel->focusValue();
+    });
+    connect(m_tabs, &KeyTabs::lastClosed, this, [this] {
+        m_isOffList = false;
+        focusList();
+        targetChanged({});
+        m_actions->setTarget(currentTarget());
+        if (auto *const list = qobject_cast<QAbstractItemView *>(m_browser->focusWidget())) {
+            list->clearSelection(); // so that a click on the same row opens the key again
+            const auto reopen = [this] {
+                if (m_shown.kind == KeyTarget::Kind::None)
+                    targetChanged(currentTarget());
+            };
+            connect(list->selectionModel(), &QItemSelectionModel::selectionChanged, this, reopen,
+                    Qt::SingleShotConnection);
+        }
+    });
+    connect(qApp, &QApplication::focusChanged, this, [this](QWidget *, const QWidget *now) {
+        if (m_isOffList && m_browser->isAncestorOf(now))
+            targetChanged(m_browser->currentTarget());
+    });
+}
+
+void KeySpaceView::resumeEdit(const QByteArray &key)
+{
+    m_parts->turnToPage();
+    if (key.isEmpty())
+        return m_panel->resumeNewKey();
+    goToKey(key);
+    focusValue();
+}
+
 /// What the tree has beside the keys.
 void KeySpaceView::showDetails()
 {
@@ -236,13 +282,15 @@ void KeySpaceView::focusList()
 void KeySpaceView::focusValue()
 {
     m_parts->turnToPage();
+    if (m_panel->tabBar().isActive()) // the user has come to work on this key
+        m_panel->tabBar().pin(m_openKey->key());
     m_panel->focusValue();
 }
 
 int KeySpaceView::unsavedCount() const
 {
-    m_panel->page().flush();
-    return int(m_keys.draftsInMemoryOnly()) + (m_panel->hasNewKey() ? 1 : 0);
+    m_panel->flush();
+    return int(m_keys.draftsInMemoryOnly());
 }
 
 StoreFeatures KeySpaceView::features() const
@@ -252,23 +300,27 @@ StoreFeatures KeySpaceView::features() const
 
 // --- which key ---
 
+bool KeySpaceView::actsOnPanel() const
+{
+    return m_isOffList || m_browser->isElsewhere() || m_parts->coversList();
+}
+
 /// What the panel shows is what is acted on, also where it is none of the rows of the list.
 KeyTarget KeySpaceView::currentTarget() const
 {
-    return m_browser->isElsewhere() || m_parts->coversList() ? m_shown : m_browser->currentTarget();
+    return actsOnPanel() ? m_shown : m_browser->currentTarget();
 }
 
 SelectedKeys KeySpaceView::selection() const
 {
-    const SelectedKeys rows = m_browser->isElsewhere() || m_parts->coversList()
-                                  ? selectionOf(m_shown, m_keys.index().separator())
-                                  : m_browser->selection();
+    const SelectedKeys rows =
+        actsOnPanel() ? selectionOf(m_shown, m_keys.index().separator()) : m_browser->selection();
     return within(rows, m_keys.feed().ranges());
 }
 
 void KeySpaceView::selectionSettled()
 {
-    const qint64 rows = m_browser->isElsewhere() || m_parts->coversList() ? 1 : m_browser->selection().rows;
+    const qint64 rows = actsOnPanel() ? 1 : m_browser->selection().rows;
     const bool hadSeveral = std::exchange(m_selectedRows, rows) > 1;
     m_actions->setHasSeveral(rows > 1);
     if (rows > 1) {
@@ -281,6 +333,7 @@ void KeySpaceView::selectionSettled()
 
 void KeySpaceView::targetChanged(const KeyTarget &target)
 {
+    m_isOffList = false;
     m_shown = target;
     m_actions->setTarget(target);
     switch (target.kind) {
@@ -305,7 +358,7 @@ void KeySpaceView::openKey(const QByteArray &key)
     m_shown = {.kind = KeyTarget::Kind::Key, .bytes = key};
     m_actions->setTarget(currentTarget());
     m_panel->page().flush();
-    m_openKey->open(key);
+    m_tabs->open(key);
     m_panel->showKey();
 }
 

@@ -26,6 +26,7 @@ class KeyBrowser;
 class KeyCopier;
 class KeyPanel;
 class KeySpace;
+class KeyTabs;
 class KeyTreeView;
 class Link;
 class ListAndPage;
@@ -57,6 +58,8 @@ public:
 
     /// Opens exactly this key, reading it alone, and shows it in the tree as soon as it is loaded.
     void goToKey(const QByteArray &key);
+    /// Goes on with the unsaved edit of this key. An empty key stands for the New Key form.
+    void resumeEdit(const QByteArray &key);
     /// Opens the key and shows its versions.
     void showHistory(const QByteArray &key);
     /// Puts the query into the field, and searches for it.
@@ -90,6 +93,8 @@ private:
     void connectParts();
     void connectActions();
     void connectResults();
+    void connectTabs();
+    [[nodiscard]] bool actsOnPanel() const;
     [[nodiscard]] QList<std::pair<QAction *, ResultAction>> actionsOnResults() const;
     void updateResultActions();
     [[nodiscard]] bool takesResults(const QAction *action);
@@ -132,6 +137,8 @@ private:
     std::vector<QWidget *> m_heads; // below
     KeyActions *m_actions;
     KeyPanel *m_panel;
+    KeyTabs *m_tabs;
+    bool m_isOffList = false; // a tab was chosen or closed, and the list has not followed
     KeyTarget m_shown;        // in the panel
     QByteArray m_maybeFolder; // was typed, and may be the name of a folder
     qint64 m_selectedRows = 0;

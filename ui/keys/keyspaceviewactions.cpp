@@ -62,7 +62,8 @@ void KeySpaceView::connectActions()
                                m_actions->collapseBelow, m_actions->readAgain, m_actions->readOnDemand,
                                m_actions->showHidden, m_actions->travel, m_actions->exportKeys,
                                m_actions->importKeys});
-    on(m_actions->newKey, [this] { startNewKey({}); });
+    on(m_actions->newKey,
+       [this] { m_keys.drafts().newKey().isEmpty() ? startNewKeyHere() : startNewKey({}); });
     on(m_actions->newKeyHere, [this] { startNewKeyHere(); });
     on(m_actions->newDirectory, [this] { startNewKeyHere(true); });
     on(m_actions->showHidden, [this] { m_browser->showHidden(m_actions->showHidden->isChecked()); });
@@ -234,7 +235,7 @@ void KeySpaceView::startComparison()
         list.insert(view == this ? 0 : list.size(), {view->m_target->text(), &view->m_keys});
     }
     QList<KeyTarget> rows = m_browser->selectedRows(2);
-    if (rows.size() < 2 || m_browser->isElsewhere())
+    if (rows.size() < 2 || m_isOffList || m_browser->isElsewhere())
         rows = {currentTarget()};
     m_panel->page().flush();
     m_panel->showComparison(sources + ofOtherApi, rows.first().bytes, rows.last().bytes);

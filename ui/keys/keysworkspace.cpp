@@ -87,6 +87,11 @@ void KeysWorkspace::showItem(const Destination &destination)
         return travel(destination);
     if (destination.query)
         return openView().showQuery(*destination.query);
+    const DraftStore &drafts = openView().keys().drafts();
+    const bool isEdited =
+        destination.item.isEmpty() ? !drafts.newKey().isEmpty() : drafts.contains(destination.item);
+    if (isEdited && !destination.wantsHistory)
+        return openView().resumeEdit(destination.item);
     goToKey(destination.item);
     destination.wantsHistory ? openView().showHistory(destination.item) : focusFirst();
 }

@@ -3,6 +3,7 @@
 
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"
+#include "core/edit/stage/unstage.h"
 #include "core/values/secret.h"
 #include "ui/query/querysentences.h"
 #include "ui/tables/rowsheet.h"
@@ -63,11 +64,11 @@ TableActions::TableActions(const Parts &parts, ActionRegistry &registry)
     m_remove = add("delete", tr("Stage &Deletion"), Qt::Key_Delete,
                    [this] { stage({RowStager::Edit::Kind::Remove}); });
     m_undo = add("undo", tr("&Undo Staging"), Qt::CTRL | Qt::Key_Z, [this] {
-        m_parts.keys.stage().undoLast();
+        undoStaging(m_parts.keys.stage(), m_parts.keys.drafts());
         emit noted(tr("The last staging was undone"));
     });
     m_redo = add("redo", tr("&Redo Staging"), Qt::CTRL | Qt::SHIFT | Qt::Key_Z,
-                 [this] { m_parts.keys.stage().redo(); });
+                 [this] { redoStaging(m_parts.keys.stage(), m_parts.keys.drafts()); });
 #ifdef Q_OS_WIN
     parts.view.bindKey(Qt::CTRL | Qt::Key_Y, m_redo);
 #endif

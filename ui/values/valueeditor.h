@@ -70,8 +70,10 @@ public:
     [[nodiscard]] bool isBlocked() const { return m_isBlocked; }
     /// Shows value() in place of such a text.
     void unblock();
-    /// While blocked: returns a function that shows this text again, after the same value was opened anew.
-    [[nodiscard]] std::function<void()> resumer();
+    /// The text that cannot be encoded, while blocked.
+    [[nodiscard]] std::optional<QByteArray> blockedText() const;
+    /// Shows such a text again, as an edit of the present value.
+    void resumeText(const QByteArray &text);
     /// Shows another value of the same key. Viewer, cursor and scroll position stay as far as possible. Does
     /// nothing when the editor shows these bytes already.
     void setValue(const QByteArray &value);

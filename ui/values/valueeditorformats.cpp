@@ -224,17 +224,22 @@ void ValueEditor::unblock()
         refillReader();
 }
 
-std::function<void()> ValueEditor::resumer()
+std::optional<QByteArray> ValueEditor::blockedText() const
 {
-    return [this, decoded = m_reader->decoded(), typed = m_reader->snapshot(), error = m_readerError,
-            viewer = m_viewer.id == recodedViewer ? recodedViewer : decodedViewer] {
-        m_isUnlocked = true;
-        showIn(viewer);
-        m_reader->cancel();
-        m_reader->present(decoded);
-        m_reader->updateBytes(typed.bytes());
-        takeDecodedEdit({}, error);
-    };
+    return m_isBlocked ? std::optional(m_reader->bytes()) : std::nullopt;
+}
+
+void ValueEditor::resumeText(const QByteArray &text)
+{
+    m_isUnlocked = true;
+    showIn(isRecoded() ? recodedViewer : decodedViewer);
+    const ValueText decoded = textOfValue(m_value, readerEncoding());
+    m_reader->cancel();
+    m_reader->present(decoded);
+    m_reader->updateBytes(text);
+    m_filled = {m_viewer.id};
+    const EncodedValue encoded = valueOfText(decoded, text);
+    takeDecodedEdit(encoded.error ? std::nullopt : std::optional(encoded.bytes), encoded.error);
 }
 
 QString ValueEditor::problem() const

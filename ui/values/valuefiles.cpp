@@ -79,12 +79,19 @@ QString shown(const QString &path)
 
 ValueFiles::ValueFiles(ValueEditor &editor, MessageBar &bar, QObject *parent)
     : QObject(parent)
-    , m_editor(editor)
     , m_bar(bar)
 {
     setObjectName(QStringLiteral("valueFiles"));
     m_progress.setInterval(progressPause);
     connect(&m_progress, &QTimer::timeout, this, &ValueFiles::showProgress);
+    setEditor(editor);
+}
+
+void ValueFiles::setEditor(ValueEditor &editor)
+{
+    if (m_editor)
+        m_editor->disconnect(this);
+    m_editor = &editor;
     connect(&editor, &ValueEditor::fileDropped, this, &ValueFiles::load);
 }
 
@@ -96,7 +103,7 @@ ValueFiles::~ValueFiles()
 
 void ValueFiles::askLoad()
 {
-    m_question(&m_editor, tr("Load Value from File"), {}, [this](const QString &path) { load(path); });
+    m_question(m_editor, tr("Load Value from File"), {}, [this](const QString &path) { load(path); });
 }
 
 void ValueFiles::load(const QString &path)
@@ -136,36 +143,38 @@ void ValueFiles::loaded(const QString &path, const FileWork &work)
         fail(tr("Nothing was loaded: %1 could not be read. %2").arg(shown(path), work.reason));
         return;
     }
-    if (!m_editor.isEditable()) {
+    if (!m_editor->isEditable()) {
         fail(tr("Nothing was loaded: the value is being saved. Try again in a moment."));
         return;
     }
-    if (work.bytes == m_editor.value()) {
+    if (work.bytes == m_editor->value()) {
         m_bar.showMessage(MessageBar::Severity::Information,
                           tr("%1 is identical to the current value.").arg(shown(path)));
         return;
     }
-    m_editor.replaceValue(work.bytes);
+    m_editor->replaceValue(work.bytes);
+    emit fileLoaded(path);
     m_bar.showMessage(
         MessageBar::Severity::Information,
         tr("Loaded %1 (%2). Not saved to the cluster yet.").arg(shown(path), formatSize(work.bytes.size())));
     connect(m_bar.addButton(tr("Undo"), QStringLiteral("undoLoadButton")), &QPushButton::clicked, this,
             [this] {
                 m_bar.dismiss();
-                m_editor.undoReplacement();
-                m_editor.focusViewer();
+                m_editor->undoReplacement();
+                m_editor->focusViewer();
             });
 }
 
 void ValueFiles::askSave(const QString &suggestedName)
 {
-    m_question(&m_editor, tr("Save Value to File"), suggestedName,
+    m_question(m_editor, tr("Save Value to File"), suggestedName,
                [this](const QString &path) { save(path); });
 }
 
 void ValueFiles::save(const QString &path)
 {
-    const QByteArray bytes = m_editor.value();
+    const QByteArray bytes = m_editor->value();
+    emit savingFile(path);
     inBackground(
         this, [path, bytes] { return WholeFile(path, WholeFile::Rights::Usual).write(bytes); },
         [this, path, size = bytes.size()](const Result<void> &written) {
@@ -195,7 +204,7 @@ void ValueFiles::showProgress()
                              ? tr("Loading %1…").arg(shown(m_readingPath))
                              : tr("Loading %1: %2 of %3")
                                    .arg(shown(m_readingPath), formatSize(m_reading->read), formatSize(size));
-    if (m_bar.isVisibleTo(&m_editor) && m_bar.text() == text)
+    if (m_bar.isVisibleTo(m_editor) && m_bar.text() == text)
         return;
     m_bar.showMessage(MessageBar::Severity::Information, text);
     connect(m_bar.addButton(tr("Cancel"), QStringLiteral("cancelLoadButton")), &QPushButton::clicked, this,

@@ -39,6 +39,9 @@ public:
     ValueFiles(ValueEditor &editor, MessageBar &bar, QObject *parent);
     ~ValueFiles() override;
 
+    /// Serves another editor from now on. The former one must still exist.
+    void setEditor(ValueEditor &editor);
+
     /// For tests: `question` replaces the dialog.
     void setQuestion(FileQuestion question) { m_question = std::move(question); }
 
@@ -50,13 +53,19 @@ public:
     /// messages about the last file go. A file that is being written is still finished.
     void leave();
 
+signals:
+    /// The editor's value is about to be written to this file.
+    void savingFile(const QString &path);
+    /// The editor has the bytes of this file now.
+    void fileLoaded(const QString &path);
+
 private:
     void start();
     void loaded(const QString &path, const FileWork &work);
     void showProgress();
     void fail(const QString &text);
 
-    ValueEditor &m_editor;
+    ValueEditor *m_editor = nullptr;
     MessageBar &m_bar;
     FileQuestion m_question = askForValueFile;
     std::shared_ptr<FileWork> m_reading;

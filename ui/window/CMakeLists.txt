@@ -62,6 +62,8 @@ etcdscope_room(
   statusline.cpp
   statusline.h
   themechoice.h
+  unsavededits.cpp
+  unsavededits.h
   workspacerail.cpp
   workspacerail.h
   USES

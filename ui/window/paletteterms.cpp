@@ -29,6 +29,7 @@ QHash<QByteArray, QStringList> paletteTerms()
          list(CommandPalette::tr(
              "Kubernetes objects, broken, finalizers, stuck namespace, encryption, key rotation"))},
         {"view.usage", list(CommandPalette::tr("database size, largest keys, quota"))},
+        {"changes.drop", list(CommandPalette::tr("leave out"))},
         {"changes.transaction",
          list(CommandPalette::tr("txn, compare-and-swap, compare-and-delete, templates"))},
         {"keys.new", list(CommandPalette::tr("put, in-order key"))},

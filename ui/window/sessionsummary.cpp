@@ -300,7 +300,7 @@ void describeEdits(SessionSummary &summary, const Session &session)
         const DraftStore &drafts = link->keys().drafts();
         const int inMemory = int(link->keys().draftsInMemoryOnly());
         lost += inMemory;
-        kept += int(drafts.size()) - inMemory;
+        kept += int(drafts.size()) + (drafts.newKey().isEmpty() ? 0 : 1) - inMemory;
         losesOnlySecrets = losesOnlySecrets && (inMemory == 0 || drafts.isKept());
     }
     if (lost > 0) {

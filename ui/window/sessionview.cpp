@@ -20,6 +20,7 @@
 #include "ui/window/readonlyswitch.h"
 #include "ui/window/recoverybars.h"
 #include "ui/window/statusline.h"
+#include "ui/window/unsavededits.h"
 #include "ui/window/workspacerail.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/alertingworkspace.h"
@@ -85,6 +86,7 @@ SessionView::SessionView(std::unique_ptr<Session> session, std::vector<Workspace
     , m_stack(new PageStack(this))
     , m_connecting(new ConnectingPage(this))
     , m_status(new StatusLine(this))
+    , m_unsaved(new UnsavedEdits(*this, m_status->unsavedButton(), actions))
     , m_group(new QActionGroup(this))
 {
     setObjectName(QStringLiteral("session"));
@@ -393,6 +395,10 @@ void SessionView::followSession()
     connect(m_session.get(), &Session::statusChanged, this, &SessionView::scheduleUpdate);
     connect(m_session.get(), &Session::endpointChanged, this, &SessionView::scheduleUpdate);
     connect(&m_session->jobs(), &JobList::changed, this, &SessionView::scheduleUpdate);
+    connect(m_unsaved, &UnsavedEdits::noted, m_status, &StatusLine::showNote);
+    connect(m_unsaved, &UnsavedEdits::editChosen, this, [this](const Destination &destination) {
+        Workspace::lead(workspace(destination.workspace), destination);
+    });
     connect(m_status, &StatusLine::alertClicked, this, &SessionView::showFindings);
     connect(m_status, &StatusLine::jobClicked, this, [this](const Job &job) {
         if (Workspace *const shown = workspace(JobLabel::of(job).workspace)) {
@@ -503,6 +509,7 @@ void SessionView::followKeys(KeySpace &space)
     KubernetesQuestion::install(*m_session, space, *this);
     LiveFeed &feed = space.feed();
     connect(&space.drafts(), &DraftStore::changed, this, &SessionView::scheduleUpdate);
+    connect(&space.drafts(), &DraftStore::newKeyChanged, this, &SessionView::scheduleUpdate);
     connect(&space.drafts(), &DraftStore::keptChanged, this, &SessionView::scheduleUpdate);
     connect(&feed, &LiveFeed::stateChanged, this, &SessionView::scheduleUpdate);
     connect(&feed, &LiveFeed::progressed, this, &SessionView::scheduleUpdate);
@@ -552,6 +559,7 @@ void SessionView::updateNow()
     m_summary.alert = m_alerting && !m_filesAlert ? m_alerting->alert() : m_filesAlert;
     if (m_summary.alert.blocksSession) // nobody can sign in
         m_summary.user.clear();
+    m_unsaved->updateActions();
     m_status->showJobs(m_session->jobs());
     m_status->showSummary(m_summary);
     if (m_summary.ages && !m_ageing.isActive())

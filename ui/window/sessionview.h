@@ -40,6 +40,7 @@ class OperationLogModel;
 class ReadOnlySwitch;
 class RecoveryBars;
 class StatusLine;
+class UnsavedEdits;
 class WorkspaceRail;
 
 /// One session in the window: its rail, workspaces, messages and status line. Owns the session, and closes it
@@ -189,6 +190,7 @@ private:
     RecoveryBars *m_recovery = nullptr;
     Alert m_filesAlert;
     StatusLine *m_status;
+    UnsavedEdits *m_unsaved;
     QActionGroup *m_group;
     QAction *m_refresh = nullptr;
     QAction *m_pinLog = nullptr;

@@ -68,7 +68,7 @@ StatusLine::StatusLine(QWidget *parent)
     , m_endpoint(label("status.endpoint", this))
     , m_keys(label("status.keys", this))
     , m_files(label("status.files", this))
-    , m_unsaved(label("status.unsaved", this))
+    , m_unsaved(new QPushButton(this))
     , m_roundTrip(label("status.roundTrip", this))
     , m_user(label("status.user", this))
     , m_note(new CutLabel(this))
@@ -87,15 +87,19 @@ StatusLine::StatusLine(QWidget *parent)
     layout->setSpacing(20);
     layout->addWidget(m_alert);
     layout->addWidget(m_state);
-    for (QLabel *fact : {m_endpoint, m_keys, m_files, m_unsaved, m_roundTrip, m_user})
+    for (QLabel *fact : {m_endpoint, m_keys, m_files, m_roundTrip, m_user})
         layout->addWidget(fact);
     layout->addWidget(m_note, 1);
-    layout->addWidget(m_offer);
+    m_unsaved->setObjectName(QStringLiteral("status.unsaved"));
     m_offer->setObjectName(QStringLiteral("status.offer"));
-    m_offer->setFixedHeight(fontMetrics().height() + 2);
-    m_offer->setFocusPolicy(Qt::TabFocus);
-    m_offer->hide();
-    setButtonRole(*m_offer, ButtonRole::Link);
+    for (QPushButton *link : {m_offer, m_unsaved}) {
+        layout->addWidget(link);
+        link->setFixedHeight(fontMetrics().height() + 2);
+        link->setFocusPolicy(Qt::TabFocus);
+        link->hide();
+        setButtonRole(*link, ButtonRole::Link);
+    }
+    setTabOrder(m_offer, m_unsaved);
     m_noteTimer.setTimerType(Qt::PreciseTimer);
 
     m_noteTimer.setSingleShot(true);
@@ -145,7 +149,9 @@ void StatusLine::showSummary(const SessionSummary &summary)
                 : tr("Endpoint: %1, %2", "endpoint, API").arg(summary.endpoint, summary.transport));
     setText(m_keys, summary.keys, tr("Loaded: %1").arg(summary.keys));
     setText(m_files, summary.files, summary.files);
-    setText(m_unsaved, summary.unsaved, summary.unsavedDetail);
+    m_unsaved->setText(summary.unsaved);
+    m_unsaved->setToolTip(plainToolTip(summary.unsavedDetail));
+    m_unsaved->setVisible(!summary.unsaved.isEmpty());
     setText(m_roundTrip, summary.roundTrip, tr("Round trip: %1").arg(summary.roundTrip));
     setText(m_user, summary.user, tr("Signed in as %1").arg(summary.user));
     makeRoom();

@@ -43,6 +43,9 @@ public:
     /// Null ends the offer, and so does the next note.
     void showOffer(const QString &text, QAction *action);
 
+    /// Says how many edits are unsaved.
+    [[nodiscard]] QPushButton &unsavedButton() const { return *m_unsaved; }
+
     [[nodiscard]] QSize minimumSizeHint() const override;
 
 signals:
@@ -62,7 +65,7 @@ private:
     QLabel *m_endpoint;
     QLabel *m_keys;
     QLabel *m_files;
-    QLabel *m_unsaved;
+    QPushButton *m_unsaved;
     QLabel *m_roundTrip;
     QLabel *m_user;
     QLabel *m_note;

@@ -41,6 +41,8 @@ QString submenuTitleOf(const QAction *action)
         return Menus::tr("Show &Value As");
     case MenuSection::Theme:
         return Menus::tr("&Theme");
+    case MenuSection::KeyTabs:
+        return Menus::tr("Open Keys");
     case MenuSection::CopyKeyAs:
         return Menus::tr("Copy &As");
     case MenuSection::Time:

@@ -29,6 +29,7 @@ enum class MenuSection {
     Panels,
     Theme, ///< a submenu
     OtherTab,
+    KeyTabs, ///< a submenu
     // Key
     NewKey,
     SaveKey,

@@ -102,6 +102,19 @@ CheckedWrites checkedWritesOf(const StagedChanges &changes, const Journal &journ
             .isUndo = [changes, &journal](quint32 i) { return isUndoOf(journal, changes[i]->undoes); }};
 }
 
+/// The user may have gone on editing a staged value. That edit starts from the applied value now.
+void rebaseLaterEdit(DraftStore &drafts, const Write &applied, Position at)
+{
+    const Draft *const later = applied.isTyped ? drafts.find(applied.key) : nullptr;
+    if (!later || later->base.value != applied.expected.value_or(Entry()).value)
+        return;
+    Draft next = *later;
+    next.isNew = false;
+    next.base.value = applied.value;
+    next.base.modRevision = at.value;
+    drafts.put(next);
+}
+
 } // namespace
 
 StageApply::StageApply(KeySpace &keys)
@@ -243,6 +256,7 @@ void StageApply::updateStage()
                 replacements.push_back(std::move(*successor));
             if (m_run->outcomeOf(part) == KeyOutcome::Done) {
                 replacements.emplace_back(change, nullptr);
+                rebaseLaterEdit(m_keys.drafts(), change->write, m_run->position());
                 m_report.written += !change->isNewName();
                 ++takenBack[change->undoes];
             } else if (m_run->outcomeOf(part) == KeyOutcome::Unknown) {

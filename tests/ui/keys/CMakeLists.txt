@@ -35,6 +35,7 @@ etcdscope_test_classes(
   keycreation
   keysearching
   keysworkspace
+  keytabs
   keytree
   keywords
   largevalues

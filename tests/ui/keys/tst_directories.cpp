@@ -381,6 +381,7 @@ void TestDirectories::namesThatCannotBeAreRefused()
     QFETCH(const QString, name);
     QFETCH(const QString, reason);
     f->press(Qt::Key_N, Qt::ControlModifier);
+    f->find<QLineEdit>("newKeyName")->clear(); // it has the selected folder
     f->type(name);
     QVERIFY(!f->find<QPushButton>("newKeyCreate")->isEnabled());
     QVERIFY2(text("newKeyProblem").contains(reason), qPrintable(text("newKeyProblem")));

@@ -70,6 +70,7 @@ void TestKeyCreation::create(const QString &key, const QString &value)
 {
     f->press(Qt::Key_N, Qt::ControlModifier);
     QCOMPARE(QApplication::focusWidget(), f->find<QLineEdit>("newKeyName"));
+    f->find<QLineEdit>("newKeyName")->clear(); // it has the selected folder
     f->type(key);
     f->press(Qt::Key_Return);
     QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("newKeyValueText"));
@@ -234,7 +235,7 @@ void TestKeyCreation::cancelAsksBeforeANewKeyIsLost()
     QVERIFY(!f->isShown("newKeyPage"));
     QCOMPARE(f->workspace->unsavedCount(), 0);
     f->press(Qt::Key_N, Qt::ControlModifier);
-    QCOMPARE(f->find<QLineEdit>("newKeyName")->text(), QString());
+    QCOMPARE(f->find<QLineEdit>("newKeyName")->text(), QStringLiteral("/app/"));
     f->click("newKeyCancel"); // nothing to lose
     QVERIFY(!f->isShown("newKeyPage"));
 }

@@ -381,7 +381,7 @@ private:
 
     void savePicture(const QString &path)
     {
-        w->window.findChild<QTabBar *>()->setCurrentIndex(0);
+        w->window.findChild<QTabBar *>(QStringLiteral("window.tabBar"))->setCurrentIndex(0);
         QVERIFY(w->trigger("view.cluster") && w->trigger("timeline.show"));
         QTest::qWait(1'000);
         QVERIFY(w->window.grab().save(path));

@@ -103,7 +103,7 @@ etcdscope_test_classes(ui_window CLASSES valuesinlists LABELS ui integration TIM
 etcdscope_test_classes(ui_window CLASSES quotawindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES snapshotwindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow valueswindow tablewindow historywindow watchwindow transactionwindow stagewindow undowindow exportwindow copywindow LABELS ui integration TIMEOUT 400)
-etcdscope_test_classes(ui_window CLASSES clusteralerts clusterupkeep jobswindow keptwork kubernetesguard leasedifferences unlistedleases
+etcdscope_test_classes(ui_window CLASSES clusteralerts clusterupkeep jobswindow keptwork kubernetesguard leasedifferences unlistedleases unsavededits
                        LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES copiedcommands copysources querytransfer releaseflags stayingcurrent storedfiles
                        LABELS ui integration TIMEOUT 400)

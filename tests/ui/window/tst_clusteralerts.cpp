@@ -106,7 +106,8 @@ private slots:
         const Alarm raised{state().members[0].member.id, alarm};
         const Call<void> raising = link().maintenance()->setAlarm(raised, true);
         ETCDSCOPE_SOON(tabWord() == word);
-        QVERIFY(w->window.findChild<QTabBar *>()->tabToolTip(0).contains(word));
+        QVERIFY(
+            w->window.findChild<QTabBar *>(QStringLiteral("window.tabBar"))->tabToolTip(0).contains(word));
         QVERIFY(w->click("window.tabAlert") && w->view->isVisible());
         ETCDSCOPE_SOON(w->says("findings", "alarm " + alarm));
         QVERIFY(w->part("session.rail.cluster")->toolTip().contains(word));

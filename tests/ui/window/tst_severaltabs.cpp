@@ -182,7 +182,7 @@ void TestSeveralTabs::theStatusLineSaysWhichEditsAreKept()
     TabsRun run(folder);
     SessionSettings settings = sessionOn(QString::fromLatin1(server.endpoint()))->settings();
     const auto unsaved = [](const SessionView *view) {
-        return view->findChild<QLabel *>(QStringLiteral("status.unsaved"))->text();
+        return view->findChild<QAbstractButton *>(QStringLiteral("status.unsaved"))->text();
     };
     SessionView *kept = run.show(settings);
     QVERIFY(becomesLive(kept));

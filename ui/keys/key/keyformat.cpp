@@ -16,7 +16,6 @@ namespace etcdscope {
 KeyFormat::KeyFormat(OpenKey &key, ValueEditor &editor, QAction &showTable, QWidget *parent)
     : NoteLine(Glyph::Columns, QStringLiteral("keySlot"), parent)
     , m_key(key)
-    , m_editor(editor)
 {
     setContentsMargins(16, 4, 12, 4);
     connect(this, &NoteLine::linkClicked, &showTable, &QAction::trigger);
@@ -30,14 +29,22 @@ KeyFormat::KeyFormat(OpenKey &key, ValueEditor &editor, QAction &showTable, QWid
     });
     connect(&key.keys().preferences(), &Preferences::changed, this, [this] {
         if (m_key.hasValue())
-            m_editor.setEncoding(encoding());
+            m_editor->setEncoding(encoding());
     });
+    setEditor(editor);
+}
+
+void KeyFormat::setEditor(ValueEditor &editor)
+{
+    if (m_editor)
+        m_editor->disconnect(this);
+    m_editor = &editor;
     connect(&editor, &ValueEditor::encodingChosen, this, [this](const Encoding &chosen) {
         m_key.keys().preferences().choose(m_key.key(), {keyPattern(m_key.key()), chosen});
     });
     editor.offerEncryptionFile();
     connect(&editor, &ValueEditor::encryptionFileRequested, this,
-            [this] { askForEncryptionFile(m_key.keys().preferences(), m_editor); });
+            [this] { askForEncryptionFile(m_key.keys().preferences(), *m_editor); });
     connect(&editor, &ValueEditor::formatsRequested, this, [this](QMenu *menu) {
         menu->addAction(tr("Schema and Key Pattern…"), this, &KeyFormat::editRule);
     });
@@ -59,7 +66,7 @@ void KeyFormat::editRule()
                                  : slotOf(key)) +
                   u'*';
     // A character set alone suits the other keys better than with the format of this one.
-    const Encoding proposed = encoding().isAutomatic() ? m_editor.encoding() : encoding();
+    const Encoding proposed = encoding().isAutomatic() ? m_editor->encoding() : encoding();
     (new FormatDialog(preferences, key, {pattern, proposed}, parentWidget()))->open();
 }
 

@@ -23,13 +23,15 @@ public:
     /// All are borrowed.
     KeyFormat(OpenKey &key, ValueEditor &editor, QAction &showTable, QWidget *parent);
 
+    /// Serves another editor from now on. The former one must still exist.
+    void setEditor(ValueEditor &editor);
     [[nodiscard]] Encoding encoding() const;
     /// Opens the dialog for the schema, and for the keys that it applies to.
     void editRule();
 
 private:
     OpenKey &m_key;
-    ValueEditor &m_editor;
+    ValueEditor *m_editor = nullptr;
 };
 
 } // namespace etcdscope

@@ -2,6 +2,7 @@
 #include "ui/keys/key/keymessages.h"
 
 #include "core/base/printable.h"
+#include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/errortext.h"
@@ -20,6 +21,9 @@ KeyMessages::KeyMessages(OpenKey &key, MessageBar &bar, QObject *parent)
     , m_bar(bar)
 {
     connect(&bar, &MessageBar::closed, this, &KeyMessages::closed);
+    const DraftStore *const drafts = &key.keys().drafts();
+    connect(drafts, &DraftStore::changed, this, [this](const QByteArray &name) { m_discarded.remove(name); });
+    connect(drafts, &DraftStore::discarded, this, [this](const QByteArray &name) { m_discarded += name; });
 }
 
 QString KeyMessages::statusText(const WriteOutcome &outcome, bool isDeletion, const OpenKey &open)
@@ -73,6 +77,8 @@ void KeyMessages::closed()
     m_closed += message;
     if (message.topic == Topic::Failed || message.topic == Topic::Unknown)
         m_key.forgetTrouble();
+    if (message.topic == Topic::Discarded)
+        m_discarded.remove(m_key.key());
     update(m_comparing);
 }
 
@@ -89,6 +95,8 @@ QList<KeyMessages::Message> KeyMessages::pending() const
     // Saving again would now meet the other change, so that one has to be looked at before the old failure.
     if (trouble && trouble->kind == WriteOutcome::Kind::Failed && !(m_comparing && m_key.isOvertaken()))
         messages.append(Message{Topic::Failed, 0});
+    if (m_discarded.contains(m_key.key()) && m_shown.topic != Topic::Passing)
+        messages.append(Message{Topic::Discarded, 0});
     return messages;
 }
 
@@ -134,6 +142,10 @@ void KeyMessages::say(const Message &message)
         offer(tr("Create Again"), "createAgainButton", &KeyMessages::createAgainRequested);
         offer(tr("Discard My Edit"), "putAsideButton", &KeyMessages::putAsideRequested);
         break;
+    case Topic::Discarded:
+        m_bar.showMessage(MessageBar::Severity::Information, tr("Your edit was discarded."));
+        offer(tr("Undo"), "bringBackButton", &KeyMessages::bringBackRequested);
+        break;
     case Topic::None:
     case Topic::Passing:
         break;
@@ -168,13 +180,6 @@ void KeyMessages::sayUnknown(const WriteOutcome &outcome)
                       outcome.error.value_or(Error()).toString());
     if (m_key.draft())
         offer(tr("Save Again…"), "saveAgainButton", &KeyMessages::saveAgainRequested);
-}
-
-void KeyMessages::sayPutAside()
-{
-    m_shown = {Topic::Passing, 0};
-    m_bar.showMessage(MessageBar::Severity::Information, tr("Your edit was discarded."));
-    offer(tr("Undo"), "bringBackButton", &KeyMessages::bringBackRequested);
 }
 
 void KeyMessages::sayNotDeleted()

@@ -3,6 +3,7 @@
 
 #include <QList>
 #include <QObject>
+#include <QSet>
 
 class QPushButton;
 
@@ -34,7 +35,6 @@ public:
     /// A write has ended anew: what was closed is worth saying again.
     void repeat();
 
-    void sayPutAside();
     void sayNotDeleted();
     /// Takes back what only spoke of the last step.
     void dismissPassing();
@@ -49,7 +49,7 @@ signals:
     void unlockRequested();
 
 private:
-    enum class Topic { None, Passing, Overtaken, Deleted, Failed, Unknown };
+    enum class Topic { None, Passing, Overtaken, Deleted, Discarded, Failed, Unknown };
     struct Message
     {
         Topic topic = Topic::None;
@@ -65,6 +65,7 @@ private:
     void offer(const QString &text, const char *name, void (KeyMessages::*request)());
     void closed();
 
+    QSet<QByteArray> m_discarded; // keys that offer Undo, until they are edited again
     OpenKey &m_key;
     MessageBar &m_bar;
     Message m_shown;

@@ -9,6 +9,8 @@
 #include "core/values/valuetext.h"
 #include "ui/keys/key/changenote.h"
 #include "ui/keys/key/conflictsheet.h"
+#include "ui/keys/key/editorstack.h"
+#include "ui/keys/key/filebases.h"
 #include "ui/keys/key/keyfooter.h"
 #include "ui/keys/key/keyformat.h"
 #include "ui/keys/key/keyheader.h"
@@ -24,7 +26,6 @@
 #include "ui/values/objecttext.h"
 #include "ui/values/secretcover.h"
 #include "ui/values/valuefiles.h"
-#include "ui/widgets/accessibility.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/keylabel.h"
@@ -60,8 +61,9 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     , m_messages(new KeyMessages(key, *m_message, this))
     , m_body(new PageStack(this))
     , m_merging(new MergePanel(key.features(), this))
-    , m_editor(new ValueEditor(QStringLiteral("value"), this))
-    , m_cover(new SecretCover(QStringLiteral("key"), m_editor, this))
+    , m_editors(new EditorStack(this))
+    , m_editor(&m_editors->current())
+    , m_cover(new SecretCover(QStringLiteral("key"), m_editors, this))
     , m_fileMessage(new MessageBar(this))
     , m_refusal(new MessageBar(this))
     , m_files(new ValueFiles(*m_editor, *m_fileMessage, this))
@@ -74,7 +76,6 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     m_message->setObjectName(QStringLiteral("keyMessage"));
     m_fileMessage->setObjectName(QStringLiteral("fileMessage"));
     m_refusal->setObjectName(QStringLiteral("keyRefusal"));
-    setAccessibleRole(*m_editor, QAccessible::Grouping); // the key is spoken before its value
     m_notice->setObjectName(QStringLiteral("keyNotice"));
     auto *const editing = new QSplitter(Qt::Vertical, this);
     editing->setChildrenCollapsible(false);
@@ -129,26 +130,20 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     layout->addWidget(m_body, 1);
     layout->addWidget(m_footer);
 
-    connect(m_editor, &ValueEditor::edited, this, [this](const QByteArray &value) {
-        m_messages->dismissPassing();
-        m_refusal->dismiss();
-        m_footer->forgetPassing();
-        m_key.edit(value);
-        m_unfinished.remove(m_key.key());
-        if (m_editor->isBlocked()) { // as a draft, it is not replaced by what others write
-            m_key.startEdit();
-            m_unfinished[m_key.key()] = m_editor->resumer();
-        }
+    equipEditor(*m_editor);
+    connectEditor();
+    connect(m_editors, &EditorStack::added, this, &KeyPage::equipEditor);
+    connect(m_editors, &EditorStack::currentChanged, this, [this] {
+        m_editor->disconnect(this);
+        m_editor = &m_editors->current();
+        connectEditor();
+        m_files->setEditor(*m_editor);
+        m_format->setEditor(*m_editor);
+        m_footer->setEditor(*m_editor);
+        emit editorChanged();
     });
-    connect(m_editor, &ValueEditor::holding, this, [this] {
-        m_key.startEdit();
-        updateFooter(); // it can be saved at once
-    });
-    connect(m_editor, &ValueEditor::problemChanged, this, &KeyPage::updateFooter);
     m_showFault = new QAction(this);
-    connect(m_showFault, &QAction::triggered, m_editor, &ValueEditor::goToProblem);
-    connect(m_editor, &ValueEditor::viewerChosen, this,
-            [this](const QByteArray &viewer) { m_viewers.insert(m_key.key(), viewer); });
+    connect(m_showFault, &QAction::triggered, this, [this] { m_editor->goToProblem(); });
     connect(m_messages, &KeyMessages::compareRequested, this, &KeyPage::compare);
     connect(m_messages, &KeyMessages::createAgainRequested, this, &KeyPage::overwrite);
     connect(m_messages, &KeyMessages::putAsideRequested, this, &KeyPage::putAside);
@@ -173,7 +168,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     connect(&key, &OpenKey::draftReplaced, this, [this] {
         if (m_body->currentIndex() == NoticePage)
             return;
-        m_editor->replaceValue(m_key.value());
+        showDraft();
         backToEditor(); // a sheet would still show the former draft
     });
     connect(&key.keys().drafts(), &DraftStore::collecting, this, &KeyPage::flush);
@@ -186,7 +181,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
 
 void KeyPage::connectFiles(char separator)
 {
-    m_editor->setMenuActions({m_actions.loadFile, m_actions.saveFile, m_actions.find});
+    new FileBases(m_key, *m_files);
     connect(m_actions.loadFile, &QAction::triggered, m_files, &ValueFiles::askLoad);
     const auto save = [this, separator] {
         const QString name = safeFileName(m_key.key(), separator);
@@ -194,11 +189,10 @@ void KeyPage::connectFiles(char separator)
         m_files->askSave(isUncertain ? salvagedFileName(name, Completeness::Uncertain) : name);
     };
     connect(m_actions.saveFile, &QAction::triggered, this, save);
-    connect(m_editor, &ValueEditor::saveToFileRequested, this, save);
     connect(m_actions.find, &QAction::triggered, m_cover, &SecretCover::uncover);
-    connect(m_actions.find, &QAction::triggered, m_editor, &ValueEditor::find);
-    connect(m_actions.findNext, &QAction::triggered, m_editor, [this] { m_editor->findNext(true); });
-    connect(m_actions.findPrevious, &QAction::triggered, m_editor, [this] { m_editor->findNext(false); });
+    connect(m_actions.find, &QAction::triggered, this, [this] { m_editor->find(); });
+    connect(m_actions.findNext, &QAction::triggered, this, [this] { m_editor->findNext(true); });
+    connect(m_actions.findPrevious, &QAction::triggered, this, [this] { m_editor->findNext(false); });
 }
 
 void KeyPage::showKey()
@@ -211,29 +205,20 @@ void KeyPage::showKey()
         m_footer->forgetPassing();
         announce(*m_footer, {}); // it was about the other key
         m_focusWhenRead = false;
+        if (isAncestorOf(window()->focusWidget())) // or Qt would pass the focus on to some button
+            setFocus(Qt::OtherFocusReason);
         m_body->setCurrentIndex(NoticePage);
     } else {
         flush(); // what was typed last is part of the draft that is shown
     }
     m_header->setKey(m_key.key());
-    m_editor->setAccessibleName(m_header->findChild<KeyLabel *>()->accessibleName());
     const OpenKey::State state = m_key.state();
     coverSecret();
     if (m_key.hasValue()) {
         if (m_body->currentIndex() == NoticePage) {
-            if (m_focusWhenRead && isVisible()) {
-                // Orca is silent about a text whose cursor has moved before it got the focus.
-                m_body->setCurrentIndex(EditorPage);
-                focusValue();
-            }
-            m_editor->openValue(m_key.value(), m_viewers.value(m_key.key()), m_format->encoding());
-            m_body->setCurrentIndex(EditorPage);
-            if (const auto resume = m_unfinished.take(m_key.key()); resume && m_key.draft())
-                resume();
-            if (std::exchange(m_focusWhenRead, false) && isVisible())
-                focusValue();
+            openEditor();
         } else {
-            m_editor->setValue(m_key.value());
+            showDraft();
         }
     } else {
         m_focusWhenRead &= state == OpenKey::State::Reading; // somebody may create the key much later
@@ -326,10 +311,11 @@ void KeyPage::showFacts()
         words = tr("loading…");
     else if (state == OpenKey::State::Absent)
         words = m_key.hasExpired() ? tr("expired", "of a key that is gone")
-                : m_key.wasDeleted() || (m_key.draft() && !m_key.staged()) ? tr("deleted")
-                : m_key.staged()                                           ? tr("new key")
-                : m_key.features().completeness != Completeness::Complete  ? tr("not found")
-                                                                           : tr("does not exist");
+                : m_key.wasDeleted() || (m_key.draft() && !m_key.draft()->isNew && !m_key.staged())
+                    ? tr("deleted")
+                : m_key.hasValue()                                        ? tr("new key")
+                : m_key.features().completeness != Completeness::Complete ? tr("not found")
+                                                                          : tr("does not exist");
     else if (state == OpenKey::State::Failed)
         words = tr("not loaded");
     m_header->setFacts(m_key.current(), words);
@@ -469,8 +455,6 @@ void KeyPage::confirmSave(bool isWarned)
 
 void KeyPage::revert()
 {
-    flush();
-    m_editor->unblock();
     putAside();
 }
 
@@ -480,10 +464,11 @@ void KeyPage::putAside()
     if (!m_key.draft())
         return;
     m_key.discard();
+    m_editor->unblock();
     m_refusal->dismiss();
     backToEditor();
     showKey();
-    m_messages->sayPutAside();
+    focusValue();
 }
 
 void KeyPage::bringBack()
@@ -507,6 +492,12 @@ void KeyPage::backToEditor()
 void KeyPage::flush()
 {
     m_editor->flush();
+}
+
+void KeyPage::releaseEditor(const QByteArray &key)
+{
+    flush();
+    m_editors->release(key);
 }
 
 void KeyPage::focusValue()

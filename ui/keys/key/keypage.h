@@ -12,6 +12,7 @@ class QStackedWidget;
 namespace etcdscope {
 
 class ConflictSheet;
+class EditorStack;
 class EmptyView;
 class KeyActions;
 class KeyFooter;
@@ -51,6 +52,8 @@ public:
     void editTimeToLive();
     /// Hands the keystrokes that the editor holds back to the open key. Call this before another key opens.
     void flush();
+    /// The tab of this key was closed. Its draft stays.
+    void releaseEditor(const QByteArray &key);
     /// Also shows the values of a Secret.
     void focusValue();
     /// The editor of the open key. Each tab has its own, so do not keep the reference.
@@ -70,6 +73,10 @@ protected:
 private:
     enum Page { EditorPage, SavePage, NoticePage, ConflictPage };
     void showKey();
+    void openEditor();
+    void equipEditor(ValueEditor &editor);
+    void connectEditor();
+    void showDraft();
     void showValue();
     void coverSecret();
     void showFacts();
@@ -106,8 +113,9 @@ private:
     KeyMessages *m_messages;
     QStackedWidget *m_body;
     MergePanel *m_merging;
-    ValueEditor *m_editor;
-    SecretCover *m_cover; // holds m_editor
+    EditorStack *m_editors;
+    ValueEditor *m_editor; // the current one
+    SecretCover *m_cover;  // holds m_editors
     MessageBar *m_fileMessage;
     MessageBar *m_refusal;
     ValueFiles *m_files;
@@ -117,7 +125,6 @@ private:
     EmptyView *m_notice;
     KeyFooter *m_footer;
     KeyFormat *m_format = nullptr;
-    QHash<QByteArray, std::function<void()>> m_unfinished; // by key: shows a text again that has no bytes yet
 };
 
 } // namespace etcdscope

@@ -2,7 +2,7 @@
 #include "ui/keys/key/newkeypage.h"
 
 #include "core/base/printable.h"
-#include "core/edit/stage/stage.h"
+#include "core/edit/keyspace.h"
 #include "ui/keys/key/targetname.h"
 #include "ui/values/valueeditor.h"
 #include "ui/values/valuefiles.h"
@@ -28,6 +28,7 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -35,13 +36,14 @@
 
 namespace etcdscope {
 
-NewKeyPage::NewKeyPage(KeyWriter &writer, Stage &stage, WriteTarget &target, const StoreFeatures &features,
-                       QWidget *parent)
+NewKeyPage::NewKeyPage(KeySpace &keys, WriteTarget &target, const StoreFeatures &features, QWidget *parent)
     : QWidget(parent)
-    , m_writer(writer)
-    , m_stage(stage)
+    , m_writer(keys.writer())
+    , m_stage(keys.stage())
+    , m_drafts(keys.drafts())
     , m_target(target)
     , m_features(features)
+    , m_separator(keys.index().separator())
     , m_message(new MessageBar(this))
     , m_key(new QLineEdit(this))
     , m_keyProblem(new QLabel(this))
@@ -103,7 +105,6 @@ NewKeyPage::NewKeyPage(KeyWriter &writer, Stage &stage, WriteTarget &target, con
     m_create->setAutoDefault(false);
     m_cancel->setObjectName(QStringLiteral("newKeyCancel"));
     m_cancel->setAutoDefault(false);
-    m_value->openValue({}, textViewer);
 
     auto *const form = new FormLayout;
     if (m_make->count() > 1)
@@ -168,7 +169,64 @@ NewKeyPage::NewKeyPage(KeyWriter &writer, Stage &stage, WriteTarget &target, con
             askToDiscard(*m_message, [this] { cancel(); });
     });
     new FormKeys(*this, [this] { create(); });
+    connect(m_key, &QLineEdit::textEdited, this, &NewKeyPage::followName);
+    connect(&m_drafts, &DraftStore::newKeyRestored, this, &NewKeyPage::showDraft);
+    showDraft();
+}
+
+void NewKeyPage::showDraft()
+{
+    const NewKeyDraft draft = m_drafts.newKey(); // a copy, because each field stores the form again
+    m_value->openValue(draft.value, textViewer);
+    m_key->setText(draft.name);
+    m_lease->setText(draft.lease);
+    if (!draft.timeToLive.isEmpty())
+        m_timeToLive->setEditText(draft.timeToLive);
+    m_make->setCurrentIndex(std::max(m_make->findData(draft.kind), 0));
     makeChanged();
+}
+
+void NewKeyPage::storeDraft()
+{
+    // The word for "no TTL" depends on the language.
+    const bool hasTime = m_timeToLive->seconds() || !m_timeToLive->problem().isEmpty();
+    m_drafts.setNewKey(isEmpty()
+                           ? NewKeyDraft()
+                           : NewKeyDraft{.name = m_key->text(),
+                                         .value = m_value->value(),
+                                         .timeToLive = hasTime ? m_timeToLive->currentText() : QString(),
+                                         .lease = m_lease->text(),
+                                         .kind = qint32(make())});
+}
+
+/// A whole path that is typed or pasted behind the suggested folder replaces that folder.
+void NewKeyPage::followName(const QString &name)
+{
+    const QLatin1Char separator(m_separator);
+    if (std::exchange(m_isNameUntouched, false) && m_suggested.endsWith(separator) &&
+        name.startsWith(m_suggested + separator))
+        m_key->setText(name.mid(m_suggested.size()));
+}
+
+void NewKeyPage::flush()
+{
+    m_value->flush();
+}
+
+void NewKeyPage::resume()
+{
+    if (m_value->value().isEmpty() || m_value->isHidden())
+        return focusKey();
+    m_value->focusViewer();
+    if (auto *const text = qobject_cast<QPlainTextEdit *>(focusWidget());
+        text && text->textCursor().atStart())
+        text->moveCursor(QTextCursor::End);
+}
+
+QString NewKeyPage::keptText(const QString &name)
+{
+    return name.isEmpty() ? tr("The value for your new key is kept.")
+                          : tr("The new key “%1” has not been created yet.").arg(name);
 }
 
 NewKeyPage::Make NewKeyPage::make() const
@@ -207,6 +265,7 @@ void NewKeyPage::suggest(const QByteArray &key, Make make)
     }
     m_suggested = printable(key);
     m_key->setText(m_suggested);
+    m_isNameUntouched = true;
 }
 
 bool NewKeyPage::isEmpty()
@@ -269,6 +328,7 @@ QString NewKeyPage::problem() const
 
 void NewKeyPage::check()
 {
+    storeDraft();
     const QString wrong = problem();
     const QString shown = readTypedKey(m_key->text()).shown;
     if (m_key->text().isEmpty() && m_lease->text().isEmpty())
@@ -305,7 +365,8 @@ void NewKeyPage::create()
 
 void NewKeyPage::stage()
 {
-    const Write write = typedWrite();
+    Write write = typedWrite();
+    write.isTyped = true;
     if (m_stage.add({sharedChange({write})}) > 0)
         return m_message->showMessage(MessageBar::Severity::Warning,
                                       tr("A change of this key is staged already. Your text is kept."));
@@ -454,10 +515,8 @@ void NewKeyPage::keyPressEvent(QKeyEvent *event)
         QWidget::keyPressEvent(event);
     else if (isEmpty())
         emit cancelled();
-    else if (m_key->text().isEmpty())
-        emit setAside(tr("The value for your new key is kept."));
     else
-        emit setAside(tr("The new key “%1” has not been created yet.").arg(m_key->text()));
+        emit setAside(keptText(m_key->text()));
 }
 
 } // namespace etcdscope

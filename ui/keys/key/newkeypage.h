@@ -15,6 +15,8 @@ class QPushButton;
 
 namespace etcdscope {
 
+class DraftStore;
+class KeySpace;
 class MessageBar;
 class Stage;
 class TimeToLiveField;
@@ -33,14 +35,19 @@ class NewKeyPage final : public QWidget
 public:
     enum class Make { Key, KeyInOrder, Directory };
 
-    /// The writer outlives this page; a write goes on without it.
-    NewKeyPage(KeyWriter &writer, Stage &stage, WriteTarget &target, const StoreFeatures &features,
-               QWidget *parent = nullptr);
+    /// `keys` outlives this page; a write goes on without it. What is typed is DraftStore::newKey().
+    NewKeyPage(KeySpace &keys, WriteTarget &target, const StoreFeatures &features, QWidget *parent = nullptr);
 
     /// Suggests a key or the beginning of one; when something else was typed already, that stays.
     void suggest(const QByteArray &key, Make make = Make::Key);
     [[nodiscard]] bool isEmpty();
     void focusKey();
+    /// Hands the keystrokes that the editor holds back to the drafts.
+    void flush();
+    /// Puts the cursor where the user probably stopped typing.
+    void resume();
+    /// Says that this key is still to be created.
+    [[nodiscard]] static QString keptText(const QString &name);
 
 signals:
     void created(const QByteArray &key, etcdscope::Position position);
@@ -62,6 +69,9 @@ private:
     void await(quint64 run);
     void finished(const WriteOutcome &outcome);
     void check();
+    void storeDraft();
+    void showDraft();
+    void followName(const QString &name);
     void clear();
     void cancel();
     [[nodiscard]] std::optional<LeaseChoice> lease() const;
@@ -75,11 +85,14 @@ private:
 
     KeyWriter &m_writer;
     Stage &m_stage;
+    DraftStore &m_drafts;
     WriteTarget &m_target;
     const StoreFeatures m_features;
     Call<WriteOutcome> m_creating;
     bool m_isUnread = false; // what is being written was not compared
     QString m_suggested;
+    bool m_isNameUntouched = false; // since it was suggested
+    const char m_separator;
     MessageBar *m_message;
     QLineEdit *m_key;
     QLabel *m_keyProblem;

@@ -2,8 +2,10 @@
 #include "ui/keys/tree/restoredtree.h"
 
 #include "core/session/session.h"
+#include "ui/keys/keypanel.h"
 #include "ui/keys/keyspaceview.h"
 #include "ui/keys/keysworkspace.h"
+#include "ui/keys/tabs/keytabbar.h"
 #include "ui/keys/tree/keytreeview.h"
 
 #include <algorithm>
@@ -44,6 +46,8 @@ void RestoredTree::look()
     if (m_view || link == links.end())
         return;
     m_view = m_workspace.viewOf((*link)->keys());
+    for (const QByteArray &key : std::as_const(m_place.tabs))
+        m_view->panel().tabBar().pin(key);
     const LiveFeed &feed = m_view->keys().feed();
     connect(&feed, &LiveFeed::stateChanged, this, &RestoredTree::proceed, Qt::QueuedConnection);
     connect(&feed, &LiveFeed::applied, this, &RestoredTree::proceed, Qt::QueuedConnection);

@@ -2,16 +2,21 @@
 #include "ui/keys/tree/treeplace.h"
 
 #include "core/edit/keyspace.h"
+#include "ui/keys/keypanel.h"
 #include "ui/keys/keyspaceview.h"
+#include "ui/keys/tabs/keytabbar.h"
 #include "ui/keys/tree/keytreeview.h"
 
 #include <QJsonArray>
+
+#include <algorithm>
 
 namespace etcdscope {
 
 namespace {
 
 constexpr qsizetype mostDirectories = 1'000;
+constexpr qsizetype maxRestoredTabs = 100;
 
 QString base64(const QByteArray &bytes)
 {
@@ -30,8 +35,11 @@ TreePlace TreePlace::of(const KeySpaceView &view, bool isOpen)
     const KeyTreeView &tree = view.tree();
     TreePlace place{.api = view.keys().store().api(),
                     .expanded = tree.openDirectories(mostDirectories),
-                    .isOpen = isOpen};
-    if (const KeyTarget target = tree.currentTarget(); target.isKey())
+                    .isOpen = isOpen,
+                    .tabs = view.panel().tabBar().pinnedKeys()};
+    if (const KeyTabBar &bar = view.panel().tabBar(); bar.isActive())
+        place.key = bar.keyAt(bar.currentIndex());
+    else if (const KeyTarget target = tree.currentTarget(); target.isKey())
         place.key = target.bytes;
     return place;
 }
@@ -46,6 +54,11 @@ QJsonObject TreePlace::toJson() const
         object.insert(QStringLiteral("api"), int(*api));
     if (key)
         object.insert(QStringLiteral("key"), base64(*key));
+    QJsonArray open;
+    for (const QByteArray &tab : tabs)
+        open.append(base64(tab));
+    if (!open.isEmpty())
+        object.insert(QStringLiteral("tabs"), open);
     return object;
 }
 
@@ -60,6 +73,9 @@ TreePlace TreePlace::fromJson(const QJsonObject &object)
     if (const QJsonValue key = object.value(QLatin1String("key")); key.isString())
         place.key = bytesIn(key);
     place.isOpen = object.value(QLatin1String("open")).toBool();
+    const auto open = object.value(QLatin1String("tabs")).toArray();
+    for (qsizetype i = std::max<qsizetype>(open.size() - maxRestoredTabs, 0); i < open.size(); ++i)
+        place.tabs += bytesIn(open[i]);
     return place;
 }
 

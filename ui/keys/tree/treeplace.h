@@ -19,7 +19,8 @@ struct TreePlace
     std::optional<Api> api = {};  ///< nothing: the API that opened the session
     QByteArrayList expanded = {}; ///< prefixes of open directories, outer ones first
     std::optional<QByteArray> key = {};
-    bool isOpen = false; ///< among the key spaces of the session
+    bool isOpen = false;      ///< among the key spaces of the session
+    QByteArrayList tabs = {}; ///< the keys of the pinned tabs
 
     [[nodiscard]] static TreePlace of(const KeySpaceView &view, bool isOpen);
     /// Keys go in as base64: they can be any bytes.

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/openkey.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/keys/keysfixture.h"
+#include "ui/keys/tabs/keytabbar.h"
+#include "ui/values/valuefiles.h"
+#include "ui/widgets/codeeditor.h"
+
+#include <QApplication>
+#include <QFile>
+#include <QLineEdit>
+#include <QScrollBar>
+#include <QTemporaryDir>
+#include <QTextBlock>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+class TestKeyTabs : public QObject
+{
+    Q_OBJECT
+
+private slots:
+    void init()
+    {
+        m_f = std::make_unique<KeysFixture>();
+        for (const char *key : {"/a/db", "/b/db", "/b/c&d"})
+            m_f->store->put(key, "one");
+        m_f->store->put("/long", "[\n" + QByteArray("  {\n    \"n\": 1\n  },\n").repeated(100) + "  2\n]\n");
+        m_f->show();
+    }
+    void cleanup() { m_f.reset(); }
+
+    void browsingReusesThePreviewTab()
+    {
+        m_f->select("/a/db");
+        m_f->select("/b/db");
+        QCOMPARE(bar().keys().join(' '), "/b/db");
+        m_f->press(Qt::Key_Return);
+        edit("/a/db", u"two"_s);
+        m_f->select("/long");
+        m_f->select("/b/c&d");
+        QCOMPARE(bar().keys().join(' '), "/b/db /a/db /b/c&d");
+        QCOMPARE(bar().tabText(0) + u' ' + bar().tabText(1) + u' ' + bar().tabText(2), u"b/db a/db c&&d"_s);
+        QCOMPARE(bar().accessibleTabName(1), u"/a/db, unsaved"_s);
+        QCOMPARE(bar().previewKey(), "/b/c&d");
+    }
+
+    void aTabKeepsCursorScrollPositionFoldsAndUndo()
+    {
+        m_f->select("/long");
+        m_f->press(Qt::Key_Return);
+        m_f->text()->goTo(3, 5);
+        m_f->press(Qt::Key_BracketLeft, Qt::ControlModifier);
+        m_f->text()->goTo(201, 10);
+        m_f->type(u"7"_s);
+        const QByteArray first = m_f->text()->bytes();
+        m_f->text()->goTo(204, 10);
+        m_f->type(u"8"_s);
+        const int cursor = m_f->text()->textCursor().position();
+        const int scrolled = m_f->text()->verticalScrollBar()->value();
+        QVERIFY(scrolled > 0);
+        edit("/a/db", u"two"_s);
+        m_f->store->holdReads(true); // a switch does not wait for the server
+        m_f->press(Qt::Key_PageUp, Qt::ControlModifier);
+        QCOMPARE(m_f->currentKey(), "/long");
+        QVERIFY(m_f->text()->hasFocus());
+        QCOMPARE(m_f->text()->textCursor().position(), cursor);
+        QCOMPARE(m_f->text()->verticalScrollBar()->value(), scrolled);
+        QVERIFY(!m_f->text()->document()->findBlockByNumber(2).isVisible());
+        m_f->press(Qt::Key_Z, Qt::ControlModifier);
+        QCOMPARE(m_f->keys->drafts().find("/long")->value, first);
+        QCOMPARE(m_f->keys->drafts().find("/a/db")->value, "two");
+    }
+
+    void aTabInTheBackgroundShowsNoOldValue()
+    {
+        m_f->select("/a/db");
+        m_f->press(Qt::Key_Return);
+        edit("/b/db", u"two"_s);
+        const qint64 revision = m_f->store->put("/a/db", "theirs");
+        QTRY_COMPARE(m_f->keys->feed().position().value, revision);
+        m_f->press(Qt::Key_PageDown, Qt::ControlModifier);
+        QVERIFY(!m_f->isShown("valueText"));
+        QTRY_VERIFY(m_f->text()->hasFocus());
+        QCOMPARE(m_f->text()->bytes(), "theirs");
+    }
+
+    void closingATabKeepsItsEdit()
+    {
+        edit("/a/db", u"two"_s);
+        edit("/b/db", u"three"_s);
+        m_f->press(Qt::Key_W, Qt::ControlModifier);
+        QCOMPARE(m_f->text()->bytes(), "two");
+        m_f->press(Qt::Key_W, Qt::ControlModifier);
+        QVERIFY(!bar().isVisible() && m_f->isShown("panelEmpty"));
+        m_f->select("/a/db");
+        QCOMPARE(m_f->text()->bytes(), "two");
+        m_f->action("keys.reopenTab")->trigger();
+        m_f->action("keys.reopenTab")->trigger();
+        QCOMPARE(m_f->text()->bytes(), "three");
+    }
+
+    void discardIsUndoneAfterOtherKeys()
+    {
+        for (const char *key : {"/a/db", "/b/db"}) {
+            edit(key, QString::fromLatin1(key));
+            m_f->click("revertButton");
+        }
+        m_f->select("/a/db");
+        m_f->click("bringBackButton");
+        QCOMPARE(m_f->text()->bytes(), "/a/db");
+        m_f->action("keys.undoDiscard")->trigger();
+        QCOMPARE(m_f->currentKey(), "/b/db");
+        QCOMPARE(m_f->text()->bytes(), "/b/db");
+        QVERIFY(!m_f->action("keys.undoDiscard")->isEnabled());
+    }
+
+    void newKeyStartsInTheSelectedFolder()
+    {
+        m_f->select("/b/db");
+        m_f->press(Qt::Key_N, Qt::ControlModifier);
+        QCOMPARE(m_f->find<QLineEdit>("newKeyName")->text(), u"/b/"_s);
+        QVERIFY(m_f->keys->drafts().newKey().isEmpty());
+        m_f->type(u"/other//path"_s);
+        QCOMPARE(m_f->keys->drafts().newKey().name, u"/other//path"_s);
+    }
+
+    void aFileStaysTiedToItsRevision()
+    {
+        const QTemporaryDir folder;
+        QFile file(folder.filePath(u"db"_s));
+        auto *const files = m_f->find<ValueFiles>("valueFiles");
+        const auto load = [&](const QByteArray &value) {
+            QVERIFY(file.open(QIODevice::WriteOnly) && file.write(value) > 0);
+            file.close();
+            files->load(file.fileName());
+            QTRY_COMPARE(m_f->text()->bytes(), value);
+        };
+        m_f->select("/a/db");
+        files->save(file.fileName());
+        QTRY_VERIFY(m_f->isShown("fileMessage"));
+        for (const char *value : {"two", "three"}) { // my own saves are no conflict
+            load(value);
+            QVERIFY(!m_f->workspace->current().isOvertaken());
+            m_f->saveByKeyboard();
+            QTRY_COMPARE(m_f->keys->drafts().size(), 0);
+        }
+        m_f->store->put("/a/db", "theirs");
+        QTRY_COMPARE(m_f->text()->bytes(), "theirs");
+        load("four");
+        QVERIFY(m_f->workspace->current().isOvertaken());
+        QCOMPARE(m_f->workspace->current().base().value, "three");
+    }
+
+private:
+    [[nodiscard]] KeyTabBar &bar() const { return *m_f->find<KeyTabBar>("keyTabs"); }
+    void edit(const QByteArray &key, const QString &text)
+    {
+        m_f->select(key);
+        m_f->replaceText(text);
+    }
+
+    std::unique_ptr<KeysFixture> m_f;
+};
+
+ETCDSCOPE_TEST_MAIN(TestKeyTabs, QApplication)
+#include "tst_keytabs.moc"

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/keys/key/keypage.h"
+
+#include "core/edit/openkey.h"
+#include "ui/keys/key/editorstack.h"
+#include "ui/keys/key/keyfooter.h"
+#include "ui/keys/key/keyformat.h"
+#include "ui/keys/key/keyheader.h"
+#include "ui/keys/key/keymessages.h"
+#include "ui/keys/keyactions.h"
+#include "ui/widgets/keylabel.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/taborder.h"
+
+#include <QAction>
+#include <QStackedWidget>
+
+#include <utility>
+
+namespace etcdscope {
+
+/// Once for each editor.
+void KeyPage::equipEditor(ValueEditor &editor)
+{
+    editor.setMenuActions({m_actions.loadFile, m_actions.saveFile, m_actions.find});
+    orderTabsByLayout(*this);
+}
+
+void KeyPage::connectEditor()
+{
+    connect(m_editor, &ValueEditor::edited, this, [this](const QByteArray &value) {
+        m_messages->dismissPassing();
+        m_refusal->dismiss();
+        m_footer->forgetPassing();
+        m_key.edit(value, m_editor->blockedText());
+    });
+    connect(m_editor, &ValueEditor::holding, this, [this] {
+        m_key.startEdit();
+        updateFooter(); // it can be saved at once
+    });
+    connect(m_editor, &ValueEditor::problemChanged, this, &KeyPage::updateFooter);
+    connect(m_editor, &ValueEditor::viewerChosen, this,
+            [this](const QByteArray &viewer) { m_viewers.insert(m_key.key(), viewer); });
+    connect(m_editor, &ValueEditor::saveToFileRequested, this, [this] { m_actions.saveFile->trigger(); });
+}
+
+void KeyPage::openEditor()
+{
+    const bool isKnown = m_editors->showEditor(m_key.key());
+    m_editor->setAccessibleName(m_header->findChild<KeyLabel *>()->accessibleName());
+    const bool takesFocus = std::exchange(m_focusWhenRead, false) && isVisible();
+    if (takesFocus) {
+        // Orca is silent about a text whose cursor has moved before it got the focus.
+        m_body->setCurrentIndex(EditorPage);
+        focusValue();
+    }
+    if (isKnown)
+        m_editor->setEncoding(m_format->encoding());
+    else
+        m_editor->openValue(m_key.value(), m_viewers.value(m_key.key()), m_format->encoding());
+    m_body->setCurrentIndex(EditorPage);
+    showDraft();
+    if (takesFocus)
+        focusValue();
+}
+
+/// Brings the editor up to date. A draft that was changed elsewhere is one step of its undo.
+void KeyPage::showDraft()
+{
+    flush();
+    const Draft *const draft = m_key.draft();
+    const std::optional<QByteArray> text = draft ? draft->unencodedText : std::nullopt;
+    if (!text)
+        m_editor->unblock();
+    if (draft && !text && draft->value != m_editor->value())
+        m_editor->replaceValue(m_key.value());
+    else
+        m_editor->setValue(m_key.value());
+    if (text && text != m_editor->blockedText())
+        m_editor->resumeText(*text);
+}
+
+} // namespace etcdscope

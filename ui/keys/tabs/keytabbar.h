@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArrayList>
+#include <QTabBar>
+
+namespace etcdscope {
+
+class KeySpace;
+
+/// A tab for each open key. At most one is the preview tab, in italics, which the next key takes over. A dot
+/// marks an unsaved edit. The bar only shows the tabs; KeyTabs opens their keys.
+class KeyTabBar final : public QTabBar
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(KeyTabBar)
+
+public:
+    /// `keys` is borrowed.
+    KeyTabBar(KeySpace &keys, QWidget *parent);
+
+    [[nodiscard]] QByteArray keyAt(int index) const { return tabData(index).toByteArray(); }
+    [[nodiscard]] QByteArrayList keys() const;
+    [[nodiscard]] QByteArrayList pinnedKeys() const;
+    [[nodiscard]] const QByteArray &previewKey() const { return m_preview; } ///< empty = none
+
+    /// Makes the key's tab current. A key without a tab gets the preview tab, unless it has an unsaved edit.
+    void select(const QByteArray &key);
+    /// Gives the key a tab that browsing does not take over.
+    void pin(const QByteArray &key);
+    void remove(const QByteArray &key);
+    /// While the panel shows no key, no tab looks selected.
+    void setActive(bool isActive);
+    [[nodiscard]] bool isActive() const { return m_isActive; }
+
+    [[nodiscard]] QSize minimumSizeHint() const override;
+
+signals:
+    /// The user has gone to a tab.
+    void chosen(const QByteArray &key, bool focusesValue);
+    void closeRequested(const QByteArray &key);
+    /// The key has no tab any more.
+    void released(const QByteArray &key);
+    void countChanged();
+
+protected:
+    [[nodiscard]] QSize tabSizeHint(int index) const override;
+    void paintEvent(QPaintEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+    void mousePressEvent(QMouseEvent *event) override;
+    void mouseMoveEvent(QMouseEvent *event) override;
+    void mouseDoubleClickEvent(QMouseEvent *event) override;
+    void leaveEvent(QEvent *event) override;
+
+private:
+    [[nodiscard]] int indexOf(const QByteArray &key) const { return int(keys().indexOf(key)); }
+    [[nodiscard]] QRect closeRect(int index) const;
+    [[nodiscard]] QString titleOf(const QByteArray &key, const QByteArrayList &all) const;
+    void append(const QByteArray &key);
+    void updateTitles();
+    void describe(int index);
+    void paintTab(QPainter &painter, int index) const;
+
+    KeySpace &m_keys;
+    QByteArray m_preview;
+    bool m_isActive = false;
+    bool m_isChanging = false; // by this class, not by the user
+    bool m_isDragging = false;
+    int m_hoveredClose = -1;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/window/unsavededits.h"
+
+#include "core/base/background.h"
+#include "core/base/printable.h"
+#include "core/preferences/preferences.h"
+#include "core/session/session.h"
+#include "core/values/valuetext.h"
+#include "ui/window/sessionview.h"
+#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/storetext.h"
+
+#include <QAbstractButton>
+#include <QMenu>
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype maxListedEdits = 25;
+constexpr int maxEditNameWidth = 600;
+
+struct EditToStage
+{
+    Draft draft;
+    QByteArray replaced; // the staged value, or else the stored one
+    Encoding encoding;
+};
+
+} // namespace
+
+UnsavedEdits::UnsavedEdits(SessionView &view, QAbstractButton &button, ActionRegistry &registry)
+    : QObject(&view)
+    , m_view(view)
+    , m_button(button)
+    , m_stageAll(registry.add(&view, {.id = "session.stageAll",
+                                      .text = tr("Stage All"),
+                                      .group = tr("Keys"),
+                                      .section = MenuSection::SaveKey}))
+{
+    connect(&button, &QAbstractButton::clicked, this, &UnsavedEdits::showList);
+    connect(m_stageAll, &QAction::triggered, this, [this] {
+        for (Link *const link : m_view.session().links())
+            stageAll(link->keys());
+    });
+}
+
+void UnsavedEdits::updateActions()
+{
+    const auto hasEdits = [](Link *link) { return link->keys().drafts().size() > 0; };
+    ActionRegistry::setUnavailableIf(m_stageAll, {{std::ranges::none_of(m_view.session().links(), hasEdits),
+                                                   tr("No key has an unsaved edit.")}});
+}
+
+void UnsavedEdits::showList()
+{
+    auto *const menu = new QMenu(&m_view);
+    menu->setObjectName(QStringLiteral("status.unsavedList"));
+    menu->setAccessibleName(tr("Unsaved edits"));
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    const std::vector<Link *> links = m_view.session().links();
+    for (Link *const link : links) {
+        const auto add = [&](const QString &name, const QByteArray &key) {
+            QString text = menu->fontMetrics().elidedText(name, Qt::ElideMiddle, maxEditNameWidth);
+            text.replace(u'&', QLatin1String("&&"));
+            if (links.size() > 1 && link->api() == Api::V2)
+                text += QLatin1String("\tv2");
+            menu->addAction(text, this, [this, key, api = link->api()] {
+                emit editChosen({"keys", key, api});
+            });
+        };
+        const DraftStore &drafts = link->keys().drafts();
+        QByteArrayList keys = drafts.keys();
+        std::sort(keys.begin(), keys.end());
+        for (qsizetype i = 0; i < std::min(keys.size(), maxListedEdits); ++i)
+            add(printable(keys[i]), keys[i]);
+        if (keys.size() > maxListedEdits)
+            menu->addAction(tr("%Ln more", nullptr, int(keys.size() - maxListedEdits)))->setEnabled(false);
+        if (!drafts.newKey().isEmpty())
+            add(tr("New key: %1").arg(drafts.newKey().name), {});
+    }
+    menu->addSeparator();
+    menu->addAction(m_stageAll);
+    const QSize size = menu->sizeHint();
+    menu->popup(m_button.mapToGlobal(QPoint(m_button.width() - size.width(), -size.height())));
+}
+
+/// An edit that Stage would refuse or ask about stays unsaved.
+void UnsavedEdits::stageAll(KeySpace &keys)
+{
+    std::vector<EditToStage> edits;
+    const QByteArrayList names = keys.drafts().keys();
+    for (const QByteArray &key : names) {
+        keys.drafts().collect(key);
+        const Draft *const draft = keys.drafts().find(key);
+        const SharedChange staged = keys.stage().find(key);
+        if (draft && valueProblem(keys.store().features(), draft->value).isEmpty())
+            edits.push_back({*draft,
+                             (staged ? staged->write.valueAfter() : std::nullopt).value_or(draft->base.value),
+                             keys.preferences().rules().ruleOf(key).encoding});
+    }
+    const auto withoutErrors = [edits]() mutable {
+        std::erase_if(edits, [](const EditToStage &edit) {
+            return damageOf(edit.replaced, edit.draft.value, edit.encoding).has_value();
+        });
+        return edits;
+    };
+    inBackground(this, withoutErrors, [this, &keys](const std::vector<EditToStage> &valid) {
+        std::vector<Write> writes;
+        for (const EditToStage &edit : valid) {
+            const Draft *const now = keys.drafts().find(edit.draft.key);
+            if (now && now->value == edit.draft.value && !now->unencodedText &&
+                !keys.writer().isWriting(now->key))
+                writes.push_back(now->write());
+        }
+        if (!writes.empty()) {
+            keys.stage().put(writes);
+            emit noted(tr("Staged %Ln edit(s).", nullptr, int(writes.size())));
+        }
+        for (const Write &write : writes) {
+            if (const Draft *const now = keys.drafts().find(write.key); now && now->value == write.value)
+                keys.drafts().remove(write.key);
+        }
+        if (const QByteArrayList left = keys.drafts().keys(); !left.isEmpty())
+            m_view.showInformation(
+                tr("%Ln edit(s) not staged. Open %1 to see why.", nullptr, int(left.size()))
+                    .arg(printable(left.first())));
+    });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/workspace/workspace.h"
+
+#include <QObject>
+
+class QAbstractButton;
+class QAction;
+
+namespace etcdscope {
+
+class ActionRegistry;
+class KeySpace;
+class SessionView;
+
+/// The list behind "3 unsaved edits" in the status bar, and Stage All. Owned by the view.
+class UnsavedEdits final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(UnsavedEdits)
+
+public:
+    /// A click on `button` shows the list.
+    UnsavedEdits(SessionView &view, QAbstractButton &button, ActionRegistry &registry);
+
+    /// Call it when the number of edits may have changed.
+    void updateActions();
+
+signals:
+    void editChosen(const etcdscope::Destination &destination);
+    /// For the status bar.
+    void noted(const QString &text);
+
+private:
+    void showList();
+    void stageAll(KeySpace &keys);
+
+    SessionView &m_view;
+    QAbstractButton &m_button;
+    QAction *m_stageAll;
+};
+
+} // namespace etcdscope
