@@ -3,6 +3,8 @@ etcdscope_room(
   SOURCES
   certificates.cpp
   certificates.h
+  changedlines.cpp
+  changedlines.h
   changeline.cpp
   changeline.h
   charsetedit.cpp
@@ -64,6 +66,8 @@ etcdscope_room(
   hexdump.h
   imageheader.cpp
   imageheader.h
+  jsonformat.cpp
+  jsonformat.h
   jsonline.cpp
   jsonline.h
   jsonrewriter.cpp

@@ -47,6 +47,8 @@ class Keyboard:
             key = arrow_between(here, wanted) if is_in_group and (here.object in passed or key != "Tab") else "Tab"
             passed.append(here.object)
             way.append(here.name)
+            if "Ctrl+M" in here.object.get_description():  # an editor, in which Tab would indent
+                self.desk.press("ctrl+m")
             self.desk.press(key)
             wait_until(lambda: not here.has_focus_now(), f"the focus does not leave {here.name!r}")
         raise AssertionError(f"Tab does not lead to {name!r}, only to {list(dict.fromkeys(way))}")

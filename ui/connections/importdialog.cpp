@@ -10,6 +10,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/tabcapture.h"
 #include "ui/widgets/textfaultsentence.h"
 #include "ui/workspace/formkeys.h"
 
@@ -117,7 +118,8 @@ ImportDialog::ImportDialog(Purpose purpose, QWidget *parent)
     setWindowTitle(purpose == Purpose::FillForm ? tr("Fill In") : tr("Import Connections"));
     m_message->setObjectName(QStringLiteral("import.message"));
     m_text->setFont(monospaceFont());
-    m_text->setTabChangesFocus(true);
+    captureTab(*m_text);
+    escapeToNextControl(*this);
     // A long note takes its room from the text: a growing dialog would push its buttons off a small screen.
     QSizePolicy yielding = m_note->sizePolicy();
     yielding.setVerticalPolicy(QSizePolicy::Preferred);

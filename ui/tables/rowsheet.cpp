@@ -6,6 +6,7 @@
 #include "ui/widgets/formatname.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/palette.h"
+#include "ui/widgets/tabcapture.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/stagekey.h"
@@ -52,7 +53,7 @@ RowSheet::RowSheet(WriteTarget &target, const StoreFeatures &features, const Tab
     auto *const note = new NoteLine(Glyph::Warning, QStringLiteral("rowProblem"), this);
     const auto update = [this, note] {
         check();
-        note->setText(!m_isEdited ? QString() : objection().isEmpty() ? m_value->problem() : objection());
+        note->setText(m_isEdited && objection() != m_value->problem() ? objection() : QString());
     };
     const auto edited = [this, update] {
         m_isEdited = true;
@@ -75,6 +76,7 @@ RowSheet::RowSheet(WriteTarget &target, const StoreFeatures &features, const Tab
     }
     add(note);
     addWide(m_value);
+    escapeToNextControl(*this);
     const QByteArray value = example ? example->value : blankValue(layout.encoding);
     m_value->openValue(value, {}, layout.encodingOf(example ? example->key : layout.scope.prefix));
     m_value->setSaved(value);

@@ -7,6 +7,7 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/palette.h"
+#include "ui/widgets/tabcapture.h"
 #include "ui/widgets/taborder.h"
 
 #include <QAbstractButton>
@@ -34,7 +35,8 @@ TxnEditor::TxnEditor(const StoreFeatures &features, QWidget *parent)
     m_text->setFont(monospaceFont());
     m_text->setFrameShape(QFrame::NoFrame);
     m_text->document()->setDocumentMargin(14);
-    m_text->setTabChangesFocus(true);
+    captureTab(*m_text);
+    escapeToNextControl(*this);
     m_note->setContentsMargins(16, 4, 12, 4);
     m_stack->addWidget(inScrollArea(m_form, this));
     m_stack->addWidget(m_text);

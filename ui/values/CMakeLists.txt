@@ -13,6 +13,8 @@ etcdscope_room(
   formatdialog.h
   formatmenu.cpp
   formatmenu.h
+  gotolinebar.cpp
+  gotolinebar.h
   hexinspector.cpp
   hexinspector.h
   imageview.cpp
@@ -23,6 +25,8 @@ etcdscope_room(
   linetext.h
   objecttext.cpp
   objecttext.h
+  problemrow.cpp
+  problemrow.h
   secretbutton.cpp
   secretbutton.h
   secretcover.cpp
@@ -35,6 +39,7 @@ etcdscope_room(
   valuechangeview.h
   valueeditor.cpp
   valueeditor.h
+  valueeditorcommands.cpp
   valueeditorformats.cpp
   valueeditorinput.cpp
   valuefiles.cpp

@@ -29,6 +29,8 @@ public:
     /// For a damaged value that of the saved one. Automatic while it is not known.
     [[nodiscard]] const Encoding &encoding() const { return m_encoding; }
     [[nodiscard]] const std::optional<DecodingError> &damage() const { return m_damage; }
+    /// The error of a text that is meant as JSON or YAML, but was not valid before the edit either.
+    [[nodiscard]] const std::optional<DecodingError> &syntaxError() const { return m_syntaxError; }
     /// See proposedEncoding(). Nothing if an encoding is chosen.
     [[nodiscard]] const std::optional<Encoding> &proposal() const { return m_proposal; }
 
@@ -38,6 +40,7 @@ signals:
 private:
     Encoding m_encoding;
     std::optional<DecodingError> m_damage;
+    std::optional<DecodingError> m_syntaxError;
     std::optional<Encoding> m_proposal;
     std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>();
 };

@@ -3,8 +3,10 @@
 
 #include "core/base/onworker.h"
 #include "ui/values/credentialview.h"
+#include "ui/values/gotolinebar.h"
 #include "ui/values/hexinspector.h"
 #include "ui/values/imageview.h"
+#include "ui/values/problemrow.h"
 #include "ui/values/valueanalysis.h"
 #include "ui/values/valuebar.h"
 #include "ui/values/valuefinder.h"
@@ -15,6 +17,7 @@
 #include "ui/widgets/hexview.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
+#include "ui/widgets/tabcapture.h"
 #include "ui/widgets/taborder.h"
 
 #include <QStackedWidget>
@@ -48,6 +51,7 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     , m_hex(new HexView(this))
     , m_inspector(new HexInspector(*m_hex, name + QLatin1String("Inspector"), this))
     , m_note(new ValueNote(*m_noteBar, *m_text, *m_reader, this))
+    , m_problemRow(new ProblemRow(name + QLatin1String("Problem"), this))
 {
     setObjectName(name + QLatin1String("Editor"));
     m_noteBar->setObjectName(name + QLatin1String("Note"));
@@ -77,6 +81,7 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     m_objectNote->setContentsMargins(16, 4, 12, 4);
     layout->addWidget(m_findBar);
     layout->addWidget(m_stack, 1);
+    layout->addWidget(m_problemRow);
     layout->addWidget(m_inspector);
     m_inspector->hide();
 
@@ -97,6 +102,8 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
         else
             m_hex->select(error.offset, error.offset);
     });
+    connect(m_problemRow, &ProblemRow::linkClicked, this, &ValueEditor::goToProblem);
+    connect(this, &ValueEditor::problemChanged, this, &ValueEditor::updateProblemRow);
     connectViewers();
     connectFormats();
     connect(m_findBar, &FindBar::closed, this, &ValueEditor::focusViewer);
@@ -120,6 +127,8 @@ void ValueEditor::connectViewers()
         connect(viewer, &CodeEditor::pasteRefused, m_note, &ValueNote::sayPasteRefused);
         connect(viewer, &CodeEditor::characterRefused, m_note, &ValueNote::sayCharacterRefused);
         connect(viewer, &CodeEditor::pasteLevelled, m_note, &ValueNote::sayPasteLevelled);
+        connect(viewer, &CodeEditor::commandRefused, this, &ValueEditor::showRefusal);
+        connect(viewer, &CodeEditor::cursorPositionChanged, this, &ValueEditor::statusChanged);
     }
     connect(m_hex, &HexView::dataEdited, this, [this] { hold(m_hex->data().size()); });
     connect(m_hex, &HexView::undoExhausted, this, &ValueEditor::undoReplacement);
@@ -135,6 +144,8 @@ void ValueEditor::openValue(const QByteArray &value, const QByteArray &viewer, c
     m_earlier.clear();
     m_later.clear();
     m_saved.reset();
+    if (m_lineBar)
+        m_lineBar->hide();
     take(value);
     m_reader->setBytes({});
     m_text->moveCursor(QTextCursor::Start); // the place in the former value means nothing here
@@ -285,6 +296,11 @@ void ValueEditor::commit()
 void ValueEditor::setEditable(bool editable)
 {
     m_editable = editable;
+    if (editable) { // for good: the user may go on typing while the value is saved or decoded
+        m_text->indentWithTab();
+        m_reader->indentWithTab();
+        captureTab(*m_hex);
+    }
     m_text->setEditable(editable && !isLocked());
     m_reader->setMayEdit(editable && !isLocked());
     m_hex->setReadOnly(!editable || isLocked());

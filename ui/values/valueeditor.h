@@ -7,6 +7,7 @@
 #include "core/values/richcontent.h"
 #include "core/values/valuedetector.h"
 #include "ui/values/valueviewer.h"
+#include "ui/widgets/editorcommand.h"
 
 #include <QByteArray>
 #include <QSet>
@@ -28,16 +29,19 @@ namespace etcdscope {
 class CodeEditor;
 class CredentialView;
 class FindBar;
+class GoToLineBar;
 class HexInspector;
 class HexView;
 class ImageView;
 class MessageBar;
 class NoteLine;
+class ProblemRow;
 class ValueAnalysis;
 class ValueBar;
 class ValueFinder;
 class ValueNote;
 class ValueReader;
+struct EncodedValue;
 
 /// Shows a value in one of valueViewers(). The text and the hex viewer edit its bytes. The third edits its
 /// decoded text, or shows an image, a certificate or a JWT. Changing the viewer or the encoding never changes
@@ -63,7 +67,7 @@ public:
     [[nodiscard]] const Encoding &encoding() const;
     /// Says what is wrong with the edit; empty if nothing is.
     [[nodiscard]] QString problem() const;
-    /// While blocked: puts the cursor on the faulty place, and shows it.
+    /// Puts the cursor and the focus on the error that is shown below the value, if there is one.
     void goToProblem();
     /// Whether the decoded text cannot be encoded. Then value() has the last text that could, and must not be
     /// saved.
@@ -104,6 +108,15 @@ public:
     /// The same when the user asked for the viewer: viewerChosen() follows.
     void chooseViewer(const QByteArray &id);
 
+    /// The text on screen; null for hex and for an image.
+    [[nodiscard]] CodeEditor *textEditor() const;
+    /// Whether the text on screen is laid out anew, and so has other lines than the value.
+    [[nodiscard]] bool showsFormatted() const { return m_viewer.id == decodedViewer; }
+    /// Runs the command, or shows whyUnavailable().
+    void run(EditorCommand command);
+    /// Empty if the command can run.
+    [[nodiscard]] QString whyUnavailable(EditorCommand command) const;
+
     /// Gives the viewer the keyboard focus.
     void focusViewer();
 
@@ -138,6 +151,8 @@ signals:
     void formatsRequested(QMenu *menu);
     /// problem() or isBlocked() may have changed.
     void problemChanged();
+    /// textEditor(), or its cursor, indentation or line ending, may have changed.
+    void statusChanged();
 
 protected:
     bool event(QEvent *event) override;
@@ -177,6 +192,12 @@ private:
     void updateNote();
     void updateDetection();
     void updateText();
+    void showRefusal(const QString &reason);
+    void askForLine();
+    void rewriteJson(EditorCommand command);
+    void takeRewrittenJson(const EncodedValue &json);
+    [[nodiscard]] std::optional<DecodingError> shownError() const;
+    void updateProblemRow();
 
     QByteArray m_value;
     Detection m_detection;
@@ -212,6 +233,8 @@ private:
     HexView *m_hex;
     HexInspector *m_inspector;
     ValueNote *m_note;
+    ProblemRow *m_problemRow;
+    GoToLineBar *m_lineBar = nullptr; // made when it is needed
 };
 
 } // namespace etcdscope

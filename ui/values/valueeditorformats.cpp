@@ -251,12 +251,6 @@ QString ValueEditor::problem() const
     return error ? DecodingText::damage(*error) : QString();
 }
 
-void ValueEditor::goToProblem()
-{
-    if (m_isBlocked && m_readerError && m_readerError->line > 0)
-        m_reader->goTo(m_readerError->line, m_readerError->column);
-}
-
 void ValueEditor::updateNote()
 {
     m_proposal = m_analysis->proposal();
@@ -298,6 +292,7 @@ void ValueEditor::updateDetection()
     else
         m_bar->setRemark(m_reader->decoded().subject);
     updateText();
+    emit statusChanged();
 }
 
 /// Gives the text that is shown as it is stored the colours of its format, and marks its error.
@@ -317,7 +312,8 @@ void ValueEditor::updateText()
     text->setSyntax(syntax);
     const DecodingError damage =
         used.wrappers.isEmpty() ? m_analysis->damage().value_or(DecodingError()) : DecodingError();
-    text->markError(damage.line, damage.column);
+    const DecodingError error = m_analysis->syntaxError().value_or(damage);
+    text->markError(error.line, error.column);
 }
 
 } // namespace etcdscope

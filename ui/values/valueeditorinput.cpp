@@ -49,6 +49,13 @@ bool ValueEditor::handleUndo(const QKeyEvent &event)
 /// In the value these keys find in the value, whatever they are shortcuts of elsewhere.
 bool ValueEditor::handleKey(QKeyEvent &event)
 {
+    // This comes first, because some desktops also use Ctrl+G for Find Next.
+    if (const auto command = editorCommandFor(event); command && needsValueEditor(*command)) {
+        event.accept();
+        if (event.type() == QEvent::KeyPress)
+            run(*command);
+        return true;
+    }
     // Outside of an editor, Ctrl+Z takes back a write. One press too many must not do that.
     if (handleUndo(event) || (event.type() == QEvent::ShortcutOverride && event.key() == Qt::Key_Z &&
                               event.modifiers() & Qt::ControlModifier)) {

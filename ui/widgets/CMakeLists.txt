@@ -16,6 +16,7 @@ etcdscope_room(
   chartline.h
   codeeditor.cpp
   codeeditor.h
+  codeeditorcommands.cpp
   codeeditorendings.cpp
   codeeditorinput.cpp
   codeeditorpainting.cpp
@@ -30,6 +31,10 @@ etcdscope_room(
   diffrows.h
   diffview.cpp
   diffview.h
+  editorcommand.cpp
+  editorcommand.h
+  editoroptions.cpp
+  editoroptions.h
   emptyview.cpp
   emptyview.h
   encryptiontext.cpp
@@ -72,6 +77,8 @@ etcdscope_room(
   hexpainting.cpp
   hexview.cpp
   hexview.h
+  indentation.cpp
+  indentation.h
   jobbar.cpp
   jobbar.h
   keyhint.cpp
@@ -103,6 +110,8 @@ etcdscope_room(
   rowtable.h
   rowtextview.cpp
   rowtextview.h
+  selectedlines.cpp
+  selectedlines.h
   softbreaks.cpp
   softbreaks.h
   spacedtextedit.cpp
@@ -111,6 +120,8 @@ etcdscope_room(
   statusdot.h
   syntaxcolours.cpp
   syntaxcolours.h
+  tabcapture.cpp
+  tabcapture.h
   taborder.cpp
   taborder.h
   textcolumns.cpp

@@ -55,4 +55,35 @@ QList<int> matchingBrackets(const QTextCursor &cursor)
     return {};
 }
 
+std::optional<BracketPair> bracketsAround(QStringView raw, const std::vector<int> &softStarts, int position)
+{
+    const bool isAtBracket = position < raw.size() && (openingBrackets.contains(raw[position]) ||
+                                                       closingBrackets.contains(raw[position]));
+    const int firstClose = isAtBracket ? position : position - 1;
+    std::vector<int> open;
+    bool isInString = false;
+    bool isEscaped = false;
+    for (int at = 0; at < raw.size(); ++at) {
+        const char16_t c = raw[at].unicode();
+        if (c == QChar::ParagraphSeparator) {
+            if (!std::ranges::binary_search(softStarts, at + 1))
+                isInString = isEscaped = false;
+        } else if (isInString) {
+            isInString = isEscaped || c != u'"';
+            isEscaped = !isEscaped && c == u'\\';
+        } else if (c == u'"') {
+            isInString = true;
+        } else if (c == u'{' || c == u'[' || c == u'(') {
+            open.push_back(at);
+        } else if ((c == u'}' || c == u']' || c == u')') && !open.empty() &&
+                   raw[open.back()] == openingBrackets[closingBrackets.indexOf(c)]) {
+            if (open.back() <= position && at >= firstClose)
+                return BracketPair{open.back(), at};
+            open.pop_back();
+        }
+    }
+    const auto after = std::ranges::upper_bound(open, position);
+    return after == open.begin() ? std::nullopt : std::optional(BracketPair{.open = *(after - 1)});
+}
+
 } // namespace etcdscope

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/codeeditor.h"
 
+#include "ui/widgets/editoroptions.h"
 #include "ui/widgets/folding.h"
 #include "ui/widgets/gutter.h"
-#include "ui/widgets/palette.h"
 #include "ui/widgets/softbreaks.h"
 
 #include <QAbstractTextDocumentLayout>
@@ -62,11 +62,14 @@ CodeEditor::CodeEditor(QWidget *parent)
 {
     setObjectName(QStringLiteral("codeEditor"));
     setAccessibleName(tr("Value"));
-    setAccessibleDescription(
-        tr("Tab moves to the next field. After Ctrl+M, Tab inserts a tab. Ctrl+F searches."));
-    setFont(monospaceFont());
+    setAccessibleDescription(tr("Ctrl+F searches."));
+    setFont(EditorOptions::shared().font());
     setLineWrapMode(QPlainTextEdit::NoWrap);
     setTabChangesFocus(true);
+    connect(&EditorOptions::shared(), &EditorOptions::changed, this, [this] {
+        if (isVisible()) // the others lay out their text when they are shown
+            applyOptions();
+    });
     connect(&m_loading, &Slicer::finished, this, &CodeEditor::finishLoading);
     connect(this, &QPlainTextEdit::blockCountChanged, this, &CodeEditor::updateGutter);
     connect(this, &QPlainTextEdit::cursorPositionChanged, this, [this] {
@@ -110,14 +113,18 @@ void CodeEditor::setBytes(const QByteArray &bytes)
     const bool isLarge = bytes.size() > largestValue;
     const Lines lines = linesOf(isLarge ? QByteArrayView(bytes).first(shownBytes) : bytes, mostLines);
     m_truncated = isLarge || lines.count > mostLines;
-    const bool longLines = lines.areLong && lines.count <= mostWrappedLines;
+    m_hasLongLines = lines.areLong;
+    m_canWrap = lines.count <= mostWrappedLines;
+    m_indentation = detectIndentation(bytes);
+    if (m_editable)
+        indentWithTab();
     m_reader.emplace(m_truncated ? utf8Prefix(bytes, shownBytes).toByteArray() : bytes);
     m_form = {};
     markError(0, 0);
     setMarks({});
     setUndoRedoEnabled(false);
     clear();
-    setLineWrapMode(longLines ? QPlainTextEdit::WidgetWidth : QPlainTextEdit::NoWrap);
+    updateWrapping();
     append(m_reader->next(firstPiece));
     moveCursor(QTextCursor::Start);
     m_settingText = false;
@@ -130,6 +137,33 @@ void CodeEditor::setBytes(const QByteArray &bytes)
     m_announced.start();
     m_loading.start([this] { return loadMore(); });
     updateReadOnly();
+}
+
+void CodeEditor::updateWrapping()
+{
+    const bool wraps = m_hasLongLines || !m_breaks->starts().empty() || EditorOptions::shared().wrapsWords();
+    setLineWrapMode(wraps && m_canWrap ? QPlainTextEdit::WidgetWidth : QPlainTextEdit::NoWrap);
+}
+
+void CodeEditor::applyOptions()
+{
+    const EditorOptions &options = EditorOptions::shared();
+    if (font() != options.font()) {
+        setFont(options.font());
+        updateLook();
+    }
+    QTextOption text = document()->defaultTextOption();
+    if (text.flags().testFlag(QTextOption::ShowTabsAndSpaces) != options.showsWhitespace()) {
+        text.setFlags(text.flags() ^ QTextOption::ShowTabsAndSpaces);
+        document()->setDefaultTextOption(text);
+    }
+    updateWrapping();
+}
+
+void CodeEditor::showEvent(QShowEvent *event)
+{
+    applyOptions();
+    SpacedTextEdit::showEvent(event);
 }
 
 bool CodeEditor::loadMore()

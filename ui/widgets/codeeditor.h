@@ -5,6 +5,8 @@
 #include "core/text/charset.h"
 #include "core/values/decodingerror.h"
 #include "core/values/textreader.h"
+#include "ui/widgets/editorcommand.h"
+#include "ui/widgets/indentation.h"
 #include "ui/widgets/spacedtextedit.h"
 #include "ui/widgets/syntaxcolours.h"
 
@@ -31,6 +33,13 @@ struct TextStretch
     bool operator==(const TextStretch &) const = default;
 };
 
+/// A line and a column as the user counts them: from 1, in characters.
+struct TextPosition
+{
+    int line = 1;
+    int column = 1;
+};
+
 /// The editor's text at one moment. It can be converted to bytes or searched on any thread.
 struct TextSnapshot
 {
@@ -55,10 +64,9 @@ struct TextSnapshot
 /// In a text with mixed line endings every line keeps its own, which is shown behind it. Enter repeats the
 /// ending of the line that it splits, and pasted lines keep theirs.
 ///
-/// Tab leaves the editor. After Ctrl+M, Tab writes a tab, until Ctrl+M is pressed again. Enter keeps the
-/// indentation. With a syntax, Ctrl+[ folds the lines around the cursor and Ctrl+] unfolds them, as a click
-/// beside the line number does. A fold says how many lines it hides. A click on these words opens it, and so
-/// does Enter in a text that is read-only.
+/// Tab and Shift+Tab indent, see indentWithTab(). Enter indents automatically. The keys of EditorCommand work
+/// here. A click beside a line number folds that line. A fold says how many lines it hides. A click on these
+/// words opens it, and so does Enter in a text that is read-only.
 class CodeEditor : public SpacedTextEdit
 {
     Q_OBJECT
@@ -107,6 +115,19 @@ public:
     [[nodiscard]] bool isLoading() const { return m_loading.isActive(); }
     [[nodiscard]] int loadedPercent() const;
     [[nodiscard]] bool isModified() const;
+    [[nodiscard]] int lineCount() const;
+    /// `position` is that of a QTextCursor.
+    [[nodiscard]] TextPosition positionAt(int position) const;
+    /// Detected when the whole text is set or replaced. YAML never uses tabs.
+    [[nodiscard]] Indentation indentation() const;
+
+    /// From now on Tab never moves the focus, see captureTab(). This happens by itself when an editable
+    /// editor gets a value.
+    void indentWithTab();
+    /// Each edit is one undo step. A read-only editor ignores the commands that edit.
+    void run(EditorCommand command);
+    /// Replaces the whole text as one undo step. The editor must not be read-only.
+    void rewrite(const QByteArray &bytes);
 
     /// TextSyntax::Facts has no line numbers, and wide tabs.
     void setSyntax(TextSyntax syntax);
@@ -153,6 +174,8 @@ signals:
     void characterRefused(const etcdscope::DecodingError &error);
     /// The pasted lines had another line ending than the text, and were adapted.
     void pasteLevelled();
+    /// run() changed nothing, for this reason.
+    void commandRefused(const QString &reason);
 
 protected:
     bool event(QEvent *event) override;
@@ -162,10 +185,14 @@ protected:
     void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
+    void showEvent(QShowEvent *event) override;
+    void wheelEvent(QWheelEvent *event) override;
     void insertFromMimeData(const QMimeData *source) override;
     QMimeData *createMimeDataFromSelection() const override;
 
 private:
+    friend class SelectedLines;
+
     [[nodiscard]] bool loadMore();
     void keyPressedWhileLoading(const QKeyEvent &event);
     void append(const TextForm &piece);
@@ -182,6 +209,13 @@ private:
     void paintLineEndings();
     void colourVisible();
     void updateLook();
+    void applyOptions();
+    void updateWrapping();
+    void editLines(EditorCommand command);
+    void goToBracket();
+    void typeTab(bool backwards);
+    [[nodiscard]] bool typeClosingBracket(const QString &typed);
+    [[nodiscard]] QString indentBefore(int position) const;
     void breakLine();
     [[nodiscard]] bool hasLineEndingOutside(const QTextCursor &selection) const;
     void adoptLineEndings(const TextForm &form);
@@ -208,6 +242,10 @@ private:
     std::vector<TextStretch> m_marks;
     TextSyntax m_syntax = TextSyntax::Plain;
     Charset m_charset = Charset::Utf8;
+    Indentation m_indentation;
+    int m_zoomAngle = 0; // of the wheel, less than one step
+    bool m_canWrap = true;
+    bool m_hasLongLines = false;
     bool m_editable = true;
     bool m_truncated = false;
     bool m_settingText = false;

@@ -12,8 +12,7 @@
 #include <QMimeData>
 #include <QMouseEvent>
 #include <QTextBlock>
-
-#include <algorithm>
+#include <QWheelEvent>
 
 namespace etcdscope {
 
@@ -41,27 +40,19 @@ bool wouldEdit(const QKeyEvent &event)
 bool CodeEditor::event(QEvent *event)
 {
     if (event->type() == QEvent::ShortcutOverride) {
-        const auto *const key = static_cast<QKeyEvent *>(event);
-        if (key->key() == Qt::Key_M && key->modifiers() == Qt::ControlModifier)
+        const auto command = editorCommandFor(*static_cast<QKeyEvent *>(event));
+        if (command && !needsValueEditor(*command)) {
             event->accept();
+            return true;
+        }
     }
     return QPlainTextEdit::event(event);
 }
 
 void CodeEditor::keyPressEvent(QKeyEvent *event)
 {
-    if (event->key() == Qt::Key_M && event->modifiers() == Qt::ControlModifier) {
-        setTabChangesFocus(!tabChangesFocus());
-        return;
-    }
-    if (const int key = event->key(); event->modifiers() & Qt::ControlModifier &&
-                                      !(event->modifiers() & Qt::AltModifier) &&
-                                      (key == Qt::Key_BracketLeft || key == Qt::Key_BracketRight)) {
-        if (m_syntax != TextSyntax::Plain && !isLoading())
-            key == Qt::Key_BracketLeft ? m_folding->foldAround(textCursor().block())
-                                       : m_folding->unfold(textCursor().block());
-        return;
-    }
+    if (const auto command = editorCommandFor(*event); command && !needsValueEditor(*command))
+        return run(*command);
     const bool enter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     const Qt::KeyboardModifiers modifiers = event->modifiers() & ~Qt::KeypadModifier;
     if (enter && isReadOnly() && Folding::isFolded(textCursor().block())) {
@@ -85,7 +76,7 @@ void CodeEditor::keyPressEvent(QKeyEvent *event)
         emit editRefused();
         return;
     }
-    if (!isReadOnly() && !admits(event->text()))
+    if (!isReadOnly() && (!admits(event->text()) || typeClosingBracket(event->text())))
         return;
     if (!isReadOnly())
         crossSoftBreak(*event);
@@ -107,6 +98,17 @@ void CodeEditor::mousePressEvent(QMouseEvent *event)
         m_folding->unfold(end.block());
 }
 
+void CodeEditor::wheelEvent(QWheelEvent *event)
+{
+    if (!event->modifiers().testFlag(Qt::ControlModifier))
+        return SpacedTextEdit::wheelEvent(event);
+    m_zoomAngle += event->angleDelta().y();
+    if (qAbs(m_zoomAngle) < QWheelEvent::DefaultDeltasPerStep)
+        return;
+    run(m_zoomAngle > 0 ? EditorCommand::ZoomIn : EditorCommand::ZoomOut);
+    m_zoomAngle = 0;
+}
+
 void CodeEditor::inputMethodEvent(QInputMethodEvent *event)
 {
     QInputMethodEvent nothing; // ends the composition
@@ -120,14 +122,10 @@ bool CodeEditor::admits(const QString &text)
         m_charset == Charset::Utf8 ? std::nullopt : firstUnstorable(text.toUtf8(), m_charset);
     if (!error)
         return true;
-    QTextCursor before(document());
-    before.setPosition(textCursor().selectionStart());
-    const int line = m_breaks->lineOf(before.block());
-    before.setPosition(m_breaks->blockOfLine(line).position(), QTextCursor::KeepAnchor);
+    const TextPosition start = positionAt(textCursor().selectionStart());
     if (error->line == 1)
-        error->column +=
-            SoftBreaks::joined(before.selectedText(), m_breaks->starts(), before.position()).toUcs4().size();
-    error->line += line;
+        error->column += start.column - 1;
+    error->line += start.line - 1;
     emit characterRefused(*error);
     return false;
 }
@@ -163,25 +161,6 @@ void CodeEditor::crossSoftBreak(const QKeyEvent &event)
         setTextCursor(cursor);
 }
 
-void CodeEditor::breakLine()
-{
-    QTextCursor cursor = textCursor();
-    const int start = cursor.selectionStart();
-    const QTextBlock block = document()->findBlock(start);
-    const QString before =
-        SoftBreaks::isContinuation(block) ? QString() : block.text().first(start - block.position());
-    const auto indent =
-        std::find_if(before.begin(), before.end(), [](QChar c) { return c != u' ' && c != u'\t'; });
-    const LineEnding ending = endingOfLineAt(start);
-    cursor.beginEditBlock();
-    cursor.removeSelectedText();
-    insertLineEnding(cursor, ending);
-    cursor.insertText(before.first(indent - before.begin()));
-    cursor.endEditBlock();
-    setTextCursor(cursor);
-    ensureCursorVisible();
-}
-
 void CodeEditor::insertFromMimeData(const QMimeData *source)
 {
     QString text = source->text();
@@ -203,8 +182,10 @@ void CodeEditor::insertFromMimeData(const QMimeData *source)
         hasLines && !replacesAll && !mixesLineEndings() && (form.isMixed || form.ending != lineEnding());
     cursor.beginEditBlock();
     cursor.removeSelectedText();
-    if (replacesAll)
+    if (replacesAll) {
         adoptLineEndings(form);
+        m_indentation = detectIndentation(form.text.toUtf8());
+    }
     isLevelled ? m_breaks->insert(cursor, form.text) : insertLines(cursor, form);
     cursor.endEditBlock();
     setTextCursor(cursor);

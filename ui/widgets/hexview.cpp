@@ -3,6 +3,7 @@
 
 #include "core/base/utf8.h"
 #include "core/values/hexdump.h"
+#include "ui/widgets/editoroptions.h"
 #include "ui/widgets/hexaccessible.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/valueclipboard.h"
@@ -23,8 +24,10 @@ HexView::HexView(QWidget *parent)
     setObjectName(QStringLiteral("hexView"));
     setAccessibleName(tr("Value as hex"));
     setAccessibleDescription(tr("Ctrl+Left and Ctrl+Right switch between hex and text. Insert turns insert "
-                                "mode on and off. Tab moves to the next field."));
-    setFont(monospaceFont());
+                                "mode on and off."));
+    setFont(EditorOptions::shared().font());
+    connect(&EditorOptions::shared(), &EditorOptions::changed, this,
+            [this] { setFont(EditorOptions::shared().font()); });
     setFocusPolicy(Qt::StrongFocus);
     viewport()->setCursor(Qt::IBeamCursor);
     viewport()->setBackgroundRole(QPalette::Base);

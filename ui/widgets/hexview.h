@@ -16,7 +16,7 @@ namespace etcdscope {
 /// Keys:
 /// - Arrows, Page Up/Down, Home/End move the cursor; with Ctrl, Home and End go to the first and last byte.
 ///   Shift selects.
-/// - Ctrl+Left and Ctrl+Right go to the hex and the text column. Tab leaves the view.
+/// - Ctrl+Left and Ctrl+Right go to the hex and the text column.
 /// - Typing writes hex digits in the hex column and UTF-8 in the text column. Insert switches between
 ///   overwriting and inserting. Delete and Backspace remove bytes.
 /// - The standard keys copy, cut, paste, undo, redo and select all.

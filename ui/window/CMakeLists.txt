@@ -11,6 +11,8 @@ etcdscope_room(
   closingclaims.h
   commandpalette.cpp
   commandpalette.h
+  editoractions.cpp
+  editoractions.h
   paletteterms.cpp
   paletteterms.h
   connectcard.cpp

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The menus of the main window.
+#include "ui/window/editoractions.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessiontabs.h"
 #include "ui/workspace/menusection.h"
@@ -67,6 +68,7 @@ void MainWindow::buildMenus()
     }
     addFileActions();
     addEditActions();
+    new EditorActions(*this, m_actions, m_settings);
     addViewActions();
     addHelpActions();
 }
@@ -138,6 +140,7 @@ void MainWindow::addEditActions()
 /// Whoever shows the actions calls this before: no widget tells when it can undo.
 void MainWindow::updateEditActions()
 {
+    findChild<EditorActions *>(QString(), Qt::FindDirectChildrenOnly)->updateAvailability();
     const QWidget *const focus = menuBar()->hasFocus() ? m_beforeMenu.data() : focusWidget();
     const auto offer = [](QAction *action, bool isPossible, const QString &reason) {
         ActionRegistry::setUnavailable(action, isPossible ? QString() : reason);

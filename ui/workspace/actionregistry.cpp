@@ -69,11 +69,17 @@ bool reachesInto(const QAction &action, const QWidget &owner, const QWidget &oth
     return false;
 }
 
+/// The main window never has the focus itself. Such a shortcut names a key that the focused widget handles.
+bool isOnlyShown(const QAction &action)
+{
+    return action.shortcutContext() == Qt::WidgetShortcut && action.parent()->inherits("QMainWindow");
+}
+
 bool overlap(const QAction &a, const QAction &b)
 {
     const auto *ownerOfA = qobject_cast<const QWidget *>(a.parent());
     const auto *ownerOfB = qobject_cast<const QWidget *>(b.parent());
-    if (!ownerOfA || !ownerOfB)
+    if (!ownerOfA || !ownerOfB || isOnlyShown(a) != isOnlyShown(b))
         return false;
     // WidgetShortcut needs the focus on its very widget; the other one then has to reach it there.
     if (a.shortcutContext() == Qt::WidgetShortcut)

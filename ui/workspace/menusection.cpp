@@ -39,6 +39,10 @@ QString submenuTitleOf(const QAction *action)
     switch (ActionRegistry::sectionOf(action)) {
     case MenuSection::Viewers:
         return Menus::tr("Show &Value As");
+    case MenuSection::EditorNavigation:
+    case MenuSection::EditorChanges:
+    case MenuSection::EditorView:
+        return Menus::tr("E&ditor");
     case MenuSection::Theme:
         return Menus::tr("&Theme");
     case MenuSection::KeyTabs:

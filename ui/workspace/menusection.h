@@ -23,9 +23,12 @@ enum class MenuSection {
     Undo,
     Clipboard,
     Find,
+    EditorNavigation, ///< a submenu, with the next
+    EditorChanges,
     // View
     Workspaces,
-    Viewers, ///< a submenu
+    Viewers,    ///< a submenu
+    EditorView, ///< a submenu
     Panels,
     Theme, ///< a submenu
     OtherTab,

@@ -41,6 +41,7 @@ etcdscope_test_classes(
   largevalues
   searchresults
   treerows
+  valueediting
   valuematches
   valuereader
   LABELS

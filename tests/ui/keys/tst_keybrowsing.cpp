@@ -427,6 +427,8 @@ void TestKeyBrowsing::tabLeavesEveryControl()
             break;
         QVERIFY2(!seen.contains(focused), qPrintable(focused->objectName()));
         seen += focused;
+        if (focused == f->text())
+            f->press(Qt::Key_M, Qt::ControlModifier);
         f->press(Qt::Key_Tab);
     }
     QVERIFY(seen.contains(f->tree()));

@@ -145,7 +145,7 @@ void TestKeysWorkspace::savingShowsTheDifferenceAndComparesTheRevision()
 {
     f->select("/app/a");
     f->replaceText(QStringLiteral("alpine"));
-    QCOMPARE(f->footer(), QStringLiteral("Not saved: 3 bytes changed"));
+    QVERIFY(f->footer().startsWith(u"1 line"));
     f->press(Qt::Key_S, Qt::ControlModifier);
     QTRY_VERIFY(f->find<QPushButton>("saveConfirm")->isEnabled());
     QVERIFY(f->isShown("saveSheet"));
@@ -245,7 +245,7 @@ void TestKeysWorkspace::aDraftSurvivesASelectionChangeAndIsMarked()
     QCOMPARE(f->workspace->unsavedCount(), 1);
     f->select("/app/a");
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("mine"));
-    QVERIFY(f->footer().startsWith(QLatin1String("Not saved: ")));
+    QVERIFY(f->footer().endsWith(u" changed"));
 }
 
 void TestKeysWorkspace::aDraftSurvivesAWatchEvent()

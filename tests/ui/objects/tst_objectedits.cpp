@@ -57,8 +57,8 @@ private slots:
         QVERIFY(w->click("noteUnlock") && !reader()->isReadOnly());
         QCOMPARE(textOf("valueReader"), yaml);
 
-        QVERIFY(retype("1Gi", "2GB") && tells("keyNote", "“2GB” is not a quantity") &&
-                tells("keyNote", "line "));
+        QVERIFY(retype("1Gi", "2GB") && tells("valueProblem", "“2GB” is not a quantity") &&
+                tells("valueProblem", "line "));
         QVERIFY(!w->part("saveButton")->isEnabled() && !w->part("stageButton")->isEnabled());
         picture("quantity");
 

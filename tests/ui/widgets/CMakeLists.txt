@@ -5,6 +5,7 @@ etcdscope_test_classes(
   codeeditor
   contrast
   differenceviews
+  editorcommands
   format
   habits
   hexedits
@@ -13,5 +14,6 @@ etcdscope_test_classes(
   palette
   smallwidgets
   spacedtextedit
+  tabcapture
   LABELS
   ui)

@@ -8,7 +8,6 @@
 
 #include <QApplication>
 #include <QClipboard>
-#include <QLineEdit>
 #include <QMimeData>
 #include <QRandomGenerator>
 #include <QScrollBar>
@@ -715,30 +714,6 @@ private slots:
         editor.selectAll();
         editor.copy();
         QCOMPARE(QGuiApplication::clipboard()->text(), QStringLiteral("a\u00a0b\nc"));
-    }
-
-    void tabLeavesUnlessAskedOtherwise()
-    {
-        QWidget window;
-        auto *const layout = new QVBoxLayout(&window);
-        auto *const editor = new CodeEditor;
-        auto *const next = new QLineEdit;
-        layout->addWidget(editor);
-        layout->addWidget(next);
-        window.show();
-        QVERIFY(QTest::qWaitForWindowActive(&window));
-        editor->setBytes("abc");
-        editor->setFocus();
-        QTest::keyClick(editor, Qt::Key_Tab);
-        QVERIFY(next->hasFocus());
-        editor->setFocus();
-        QTest::keyClick(editor, Qt::Key_M, Qt::ControlModifier);
-        QTest::keyClick(editor, Qt::Key_Tab);
-        QVERIFY(editor->hasFocus());
-        QCOMPARE(editor->bytes(), QByteArray("\tabc"));
-        QTest::keyClick(editor, Qt::Key_M, Qt::ControlModifier);
-        QTest::keyClick(editor, Qt::Key_Tab);
-        QVERIFY(next->hasFocus());
     }
 
     void goesToTheColumnInCharacters()

@@ -114,7 +114,7 @@ protected:
             QVERIFY2(trigger(id), id);
             look(id);
         }
-        openEverything("keys", [this] { QVERIFY(open("/app/port")); });
+        openEverything("keys editor", [this] { QVERIFY(open("/app/port")); });
         m_opened.remove("keys.delete");
         openEverything("keys table", [this] { goTo("/app/users/"); });
         look("a folder");

@@ -59,6 +59,10 @@ private:
     }
     [[nodiscard]] CodeEditor *text() const { return find<CodeEditor>("valueText"); }
     [[nodiscard]] QString footer() const { return find<QLabel>("keyNote")->text(); }
+    [[nodiscard]] bool saysUnsaved() const
+    {
+        return footer() == u"Not saved" || footer().endsWith(u" changed");
+    }
     [[nodiscard]] bool isShown(const char *name) const { return find<QWidget>(name)->isVisible(); }
     [[nodiscard]] QByteArray stored() const
     {
@@ -107,7 +111,7 @@ void TestSavingLargeValues::load(const QByteArray &value)
     QCOMPARE(file.write(value), value.size());
     file.close();
     find<ValueFiles>("valueFiles")->load(file.fileName());
-    QTRY_VERIFY_WITH_TIMEOUT(footer().contains(QStringLiteral("Not saved")), 10'000);
+    QTRY_VERIFY_WITH_TIMEOUT(saysUnsaved(), 10'000);
     QTRY_VERIFY_WITH_TIMEOUT(!text()->isLoading(), 30'000);
 }
 
@@ -144,7 +148,7 @@ void TestSavingLargeValues::aConflictOfALargeValueIsMerged()
     QTRY_VERIFY_WITH_TIMEOUT(footer().isEmpty(), 20'000);
     text()->setFocus();
     QTest::keyClicks(text(), QStringLiteral("mine "));
-    QTRY_VERIFY_WITH_TIMEOUT(footer().contains(QStringLiteral("Not saved")), 10'000);
+    QTRY_VERIFY_WITH_TIMEOUT(saysUnsaved(), 10'000);
     m_server->etcdctl({"put", "/app/key"}, value + "theirs");
     QTRY_VERIFY_WITH_TIMEOUT(isShown("keyMessage"), 20'000);
 
@@ -174,7 +178,7 @@ void TestSavingLargeValues::whatTheServerRefusesIsKept()
     const QString message = find<MessageBar>("keyMessage")->text();
     QVERIFY2(message.contains(QStringLiteral("larger than the cluster allows")), qPrintable(message));
     QVERIFY2(message.contains(QStringLiteral("max-request-bytes")), qPrintable(message));
-    QVERIFY(footer().contains(QStringLiteral("Not saved")));
+    QVERIFY(saysUnsaved());
     QVERIFY(text()->bytes() == value);
     QCOMPARE(stored(), QByteArray("small"));
     // What is small enough then is saved from here.

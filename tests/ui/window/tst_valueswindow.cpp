@@ -49,7 +49,7 @@ private slots:
         QVERIFY(goTo("/j") && retype("8080", "8081") && saved());
         QCOMPARE(entry("/j").value, "{\"port\":8081" + rest);
         QVERIFY(retype("8081", "80 81"));
-        ETCDSCOPE_SOON(w->says("keyNote", "No longer valid JSON: line 2, column 14"));
+        ETCDSCOPE_SOON(w->says("valueProblem", "No longer valid JSON: line 2, column 14"));
         QVERIFY(!w->part<CodeEditor>("valueReader")->extraSelections().isEmpty());
         QVERIFY(w->trigger("keys.save") && w->click("saveConfirm"));
         QVERIFY(w->says("saveDamage", "line 1, column 12") && w->says("saveConfirm", "Anyway"));
@@ -64,7 +64,7 @@ private slots:
         server->etcdctl({"put", "/y"}, "a: 1\nb: 2\n");
         open();
         QVERIFY(edit("/y", "a: b: c"));
-        ETCDSCOPE_SOON(w->says("keyNote", "No longer valid YAML: line 1, column 5"));
+        ETCDSCOPE_SOON(w->says("valueProblem", "No longer valid YAML: line 1, column 5"));
     }
 
     void aTextWithoutBytesCannotBeSaved()
@@ -72,7 +72,7 @@ private slots:
         QVERIFY(python("etcd.put('/c', zlib.compress(cbor2.dumps({'n': 41, 'word': 'needle'})))"));
         open();
         QVERIFY(goTo("/c") && retype("41", "42x"));
-        QVERIFY(w->says("valueFormat", "zlib > CBOR") && w->says("keyNote", "Cannot be saved: line 2"));
+        QVERIFY(w->says("valueFormat", "zlib > CBOR") && w->says("valueProblem", "Cannot be saved: line 2"));
         QVERIFY(goTo("/other") && goTo("/c") && textOf("valueReader").contains("42x"));
         QVERIFY(!w->part("saveButton")->isEnabled() && !w->part("stageButton")->isEnabled());
         QVERIFY(w->trigger("keys.revert") && retype("41", "43") && saved());

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ui/widgets/palette.h"
+#include "ui/widgets/tabcapture.h"
 
 #include <QAbstractButton>
 #include <QAccessible>
@@ -12,6 +13,7 @@
 #include <QMap>
 #include <QPaintEngine>
 #include <QPainter>
+#include <QPlainTextEdit>
 #include <QPointer>
 #include <QSet>
 #include <QTest>
@@ -148,6 +150,12 @@ private:
             find(widget, QStringLiteral("has no role"));
         if (widget.focusPolicy() & Qt::TabFocus && seen->parent() && seen->parent()->indexOfChild(seen) < 0)
             find(widget, QStringLiteral("is not listed by its parent"));
+        // The lists of addresses and prefixes are form fields: they hold no tabs, and a field follows them.
+        const auto *const text = qobject_cast<QPlainTextEdit *>(&widget);
+        if (text && !text->isReadOnly() && !capturesTab(widget) && !widget.objectName().startsWith(u"form."))
+            find(widget, QStringLiteral("lets Tab out while the user types"));
+        if (capturesTab(widget) && !seen->text(QAccessible::Description).contains(u"Esc"))
+            find(widget, QStringLiteral("does not say how to leave it"));
         const QAccessible::State state = seen->state();
         const auto *const button = qobject_cast<QAbstractButton *>(&widget);
         if (bool(state.disabled) == widget.isEnabled() || state.invisible ||
@@ -224,6 +232,8 @@ private:
     {
         QWidgetList stops;
         while (true) {
+            if (window.focusWidget() && capturesTab(*window.focusWidget()))
+                QTest::keyClick(window.focusWidget(), Qt::Key_M, Qt::ControlModifier);
             QTest::keyClick(window.focusWidget() ? window.focusWidget() : &window, key);
             QWidget *const now = window.focusWidget();
             if (!now || stops.contains(now))

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/key/keyfooter.h"
 
+#include "core/base/onworker.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
-#include "core/values/difference.h"
+#include "core/values/changedlines.h"
 #include "core/values/encryption.h"
+#include "core/values/valuetext.h"
 #include "ui/keys/keyactions.h"
 #include "ui/values/valueeditor.h"
+#include "ui/widgets/codeeditor.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/glyphs.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/storetext.h"
 
@@ -18,8 +19,7 @@
 #include <QHBoxLayout>
 #include <QPainter>
 #include <QPushButton>
-
-#include <algorithm>
+#include <QStyle>
 
 namespace etcdscope {
 
@@ -27,11 +27,18 @@ namespace {
 
 constexpr int passingTime = 4'000; // milliseconds
 constexpr int draftDotSize = 8;
+constexpr qsizetype maxCountedAtOnce = 8 * 1024; // bytes
 
-qsizetype changedBytes(const QByteArray &base, const QByteArray &value)
+/// Counts in the text that the user sees. Returns 0 if that is not possible.
+qsizetype changedLinesOf(const QByteArray &base, const QByteArray &value, const Encoding &encoding,
+                         bool isFormatted)
 {
-    const CommonEnds ends = commonEndsOf(base, value);
-    return std::max(base.size(), value.size()) - ends.start - ends.tail;
+    const Encoding shown{isFormatted ? encoding.format : "text", encoding.wrappers};
+    if (shown.isBare("text"))
+        return countChangedLines(base, value).value_or(0);
+    const std::optional<QByteArray> before = comparedText(base, shown);
+    const std::optional<QByteArray> after = comparedText(value, shown);
+    return before && after ? countChangedLines(*before, *after).value_or(0) : 0;
 }
 
 } // namespace
@@ -41,9 +48,12 @@ KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const KeyActions &
     , m_key(key)
     , m_editor(&editor)
     , m_note(new CutLabel(this))
+    , m_status(new CutLabel(this))
 {
     setObjectName(QStringLiteral("keyFooter"));
     m_note->setObjectName(QStringLiteral("keyNote"));
+    m_status->setObjectName(QStringLiteral("keyTextStatus"));
+    m_status->setForegroundRole(QPalette::PlaceholderText);
     auto *const revert = new QPushButton(tr("Discard"), this);
     revert->setObjectName(QStringLiteral("revertButton"));
     auto *const save = new QPushButton(tr("Save…"), this);
@@ -51,7 +61,8 @@ KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const KeyActions &
     setButtonRole(*save, ButtonRole::Main);
     auto *const stage = new QPushButton(tr("Stage"), this);
     stage->setObjectName(QStringLiteral("stageButton"));
-    parts().addWidget(m_note, 1);
+    parts().addWidget(m_note, 100); // up to the width of its text; the status gets the rest
+    parts().addWidget(m_status, 1);
     parts().addWidget(revert);
     parts().addWidget(stage);
     parts().addWidget(save);
@@ -66,6 +77,34 @@ KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const KeyActions &
         m_passing.clear();
         updateNote();
     });
+    m_statusUpdate.setSingleShot(true); // the cursor also moves in the middle of an edit
+    connect(&m_statusUpdate, &QTimer::timeout, this, &KeyFooter::updateStatus);
+    setEditor(editor);
+}
+
+void KeyFooter::setEditor(ValueEditor &editor)
+{
+    m_editor->disconnect(&m_statusUpdate);
+    m_editor = &editor;
+    connect(m_editor, &ValueEditor::statusChanged, &m_statusUpdate, qOverload<>(&QTimer::start));
+    m_statusUpdate.start();
+}
+
+void KeyFooter::updateStatus()
+{
+    const CodeEditor *const text = m_editor->textEditor();
+    if (!text)
+        return m_status->clear();
+    const TextPosition cursor = text->positionAt(text->textCursor().position());
+    const Indentation indentation = text->indentation();
+    QStringList facts{tr("Ln %1, Col %2").arg(cursor.line).arg(cursor.column),
+                      indentation.usesTabs ? tr("Indent: tabs") : tr("Spaces: %1").arg(indentation.width)};
+    // The line endings of a formatted text say nothing about the stored value.
+    if (!m_editor->showsFormatted() && text->canEditValue()) {
+        facts += charsetName(charsetOf(m_editor->encoding()));
+        facts += text->mixesLineEndings() ? tr("Mixed line endings") : lineEndingName(text->lineEnding());
+    }
+    m_status->setText(facts.join(QStringLiteral("     ")));
 }
 
 /// The button triggers the action, is available with it, and says the same reason when it is not.
@@ -93,6 +132,7 @@ void KeyFooter::updateNote()
     m_note->setText(noteText());
     m_note->setToolTip(plainToolTip(m_note->text()));
     m_note->setContentsMargins(m_key.draft() || m_editor->isBlocked() ? 2 * draftDotSize + 2 : 0, 0, 0, 0);
+    m_note->setMaximumWidth(m_note->text().isEmpty() ? 1 : m_note->sizeHint().width() + 12);
     update();
 }
 
@@ -107,9 +147,6 @@ void KeyFooter::paintEvent(QPaintEvent *event)
     painter.setPen(Qt::NoPen);
     painter.setBrush(palette().color(QPalette::Active, QPalette::Highlight));
     const QRect note = m_note->geometry();
-    if (!m_editor->problem().isEmpty())
-        return glyphIcon(Glyph::Error)
-            .paint(&painter, QStyle::alignedRect(layoutDirection(), Qt::AlignVCenter, {14, 14}, note));
     painter.drawEllipse(QStyle::visualRect(
         layoutDirection(), note,
         QRect(note.left(), note.center().y() - draftDotSize / 2 + 1, draftDotSize, draftDotSize)));
@@ -120,8 +157,8 @@ QString KeyFooter::noteText()
     if (m_key.isWriting())
         return tr("Saving…");
     const Draft *draft = m_key.draft();
-    if (!m_editor->problem().isEmpty() && (draft || m_editor->isBlocked()))
-        return m_editor->problem();
+    if (m_editor->isBlocked())
+        return tr("Not saved");
     if (!draft && m_passing.isEmpty() && !m_key.mayWrite())
         return tr("This user may not write this key");
     if (!draft)
@@ -138,21 +175,36 @@ QString KeyFooter::changedText(const Draft &draft)
 {
     // One typed character changes all of a cipher text, and lengths far before it in a binary format.
     const Encoding &encoding = m_editor->encoding();
-    const bool isEditedAsStored =
-        encoding.wrappers.isEmpty() &&
-        QByteArrayList{"", "text", "binary", "json", "yaml"}.contains(encoding.format);
-    if (!isEditedAsStored || isEncrypted(draft.base.value) || isEncrypted(draft.value))
+    const bool hasLines = QByteArrayList{"text", "json", "yaml"}.contains(encoding.format);
+    if (!hasLines || isEncrypted(draft.base.value) || isEncrypted(draft.value))
         return tr("Not saved");
-    // Facts change often, and counting takes some ms for 10 MiB.
-    if (!m_measuredBase.isSharedWith(draft.base.value) || !m_measured.isSharedWith(draft.value)) {
-        m_measuredBase = draft.base.value;
-        m_measured = draft.value;
-        m_changed = changedBytes(m_measuredBase, m_measured);
+    countLines(draft);
+    return m_changed > 0 ? tr("%Ln line(s) changed", nullptr, int(m_changed)) : tr("Not saved");
+}
+
+/// Until a worker has counted a large value, the previous number stays.
+void KeyFooter::countLines(const Draft &draft)
+{
+    const bool isFormatted = m_editor->showsFormatted();
+    if (!m_measuredBase.isSharedWith(draft.base.value))
+        m_changed = 0;
+    else if (m_measured.isSharedWith(draft.value) && m_measuredFormatted == isFormatted)
+        return;
+    m_measuredBase = draft.base.value;
+    m_measured = draft.value;
+    m_measuredFormatted = isFormatted;
+    m_counting.cancel();
+    const auto count = [base = m_measuredBase, value = m_measured, encoding = m_editor->encoding(),
+                        isFormatted] { return changedLinesOf(base, value, encoding, isFormatted); };
+    if (m_measuredBase.size() + m_measured.size() <= maxCountedAtOnce &&
+        m_editor->encoding().wrappers.isEmpty()) {
+        m_changed = count();
+        return;
     }
-    if (m_editor->isHolding() && m_changed == 0)
-        return tr("Not saved"); // counted when typing pauses
-    return m_changed == 1 ? tr("Not saved: 1 byte changed")
-                          : tr("Not saved: %1 bytes changed").arg(formatNumber(m_changed));
+    m_counting = onWorker(this, count, [this](qsizetype changed) {
+        m_changed = changed;
+        updateNote();
+    });
 }
 
 } // namespace etcdscope

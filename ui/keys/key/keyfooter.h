@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "ui/widgets/framerow.h"
 
 #include <QByteArray>
@@ -17,8 +18,8 @@ class OpenKey;
 class ValueEditor;
 struct Draft;
 
-/// The row below a value. It says what is unsaved, or what just happened to the key, and has the buttons to
-/// discard, to stage and to save. Owned by the key page.
+/// The row below a value. It says what is unsaved, or what just happened to the key, and where the cursor is.
+/// It has the buttons to discard, to stage and to save. Owned by the key page.
 class KeyFooter final : public FrameRow
 {
     Q_OBJECT
@@ -29,7 +30,7 @@ public:
     KeyFooter(const OpenKey &key, ValueEditor &editor, const KeyActions &actions, QWidget *parent = nullptr);
 
     /// Describes another editor from now on. It is borrowed, and the former one still exists.
-    void setEditor(ValueEditor &editor) { m_editor = &editor; }
+    void setEditor(ValueEditor &editor);
 
     /// Says for four seconds what just happened. An unsaved edit hides this note.
     void sayPassing(const QString &text);
@@ -44,16 +45,22 @@ protected:
 private:
     [[nodiscard]] QString noteText();
     [[nodiscard]] QString changedText(const Draft &draft);
+    void countLines(const Draft &draft);
+    void updateStatus();
     static void follow(QPushButton &button, QAction &action);
 
     const OpenKey &m_key;
     ValueEditor *m_editor;
     QString m_passing;
     QTimer m_passingTime;
-    QByteArray m_measuredBase; // m_changed counts the bytes that differ between these two
+    QByteArray m_measuredBase; // m_changed counts the lines that differ between these two
     QByteArray m_measured;
-    qsizetype m_changed = 0;
+    bool m_measuredFormatted = false;
+    qsizetype m_changed = 0; // 0 = not known
+    Call<void> m_counting;
+    QTimer m_statusUpdate;
     CutLabel *m_note;
+    CutLabel *m_status;
 };
 
 } // namespace etcdscope

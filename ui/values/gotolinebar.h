@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/widgets/framerow.h"
+
+class QLineEdit;
+
+namespace etcdscope {
+
+/// Asks for a line, such as "12", or for a line and a column, such as "12:5". The value editor owns it.
+class GoToLineBar final : public FrameRow
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(GoToLineBar)
+
+public:
+    explicit GoToLineBar(QWidget *parent);
+
+    void open(int lineCount);
+
+signals:
+    /// Both count from 1. The line may be beyond the end of the text. finished() follows.
+    void chosen(int line, int column);
+    /// The receiver takes the focus back and hides the bar.
+    void finished();
+
+protected:
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    QLineEdit *m_field;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+// The commands of ValueEditor, and the row with its error.
+#include "ui/values/valueeditor.h"
+
+#include "core/base/onworker.h"
+#include "core/values/jsonformat.h"
+#include "ui/values/decodingtext.h"
+#include "ui/values/gotolinebar.h"
+#include "ui/values/problemrow.h"
+#include "ui/values/valueanalysis.h"
+#include "ui/values/valuebar.h"
+#include "ui/values/valuereader.h"
+#include "ui/widgets/hexview.h"
+#include "ui/widgets/messagebar.h"
+
+#include <QBoxLayout>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype maxRewrittenAtOnce = 128 * 1024; // bytes; a longer text is loaded piece by piece
+
+} // namespace
+
+CodeEditor *ValueEditor::textEditor() const
+{
+    return qobject_cast<CodeEditor *>(shownWidget());
+}
+
+QString ValueEditor::whyUnavailable(EditorCommand command) const
+{
+    if (changesOptions(command))
+        return {};
+    if (command == EditorCommand::GoToError)
+        return shownError() ? QString() : tr("No syntax error was found.");
+    if (!textEditor())
+        return tr("The value is not shown as text.");
+    return editsText(command) && textEditor()->isReadOnly() ? tr("This text is read-only.") : QString();
+}
+
+void ValueEditor::run(EditorCommand command)
+{
+    flush();
+    if (const QString reason = whyUnavailable(command); !reason.isEmpty())
+        return showRefusal(reason);
+    if (command == EditorCommand::GoToLine)
+        return askForLine();
+    focusViewer();
+    if (command == EditorCommand::GoToError)
+        goToProblem();
+    else if (command == EditorCommand::FormatJson || command == EditorCommand::MinifyJson)
+        rewriteJson(command);
+    else
+        shownText()->run(command);
+}
+
+/// The message stays until the next edit.
+void ValueEditor::showRefusal(const QString &reason)
+{
+    m_noteBar->showMessage(MessageBar::Severity::Information, reason);
+    connect(this, &ValueEditor::edited, this, &ValueEditor::updateNote, Qt::SingleShotConnection);
+}
+
+void ValueEditor::askForLine()
+{
+    if (!m_lineBar) {
+        m_lineBar = new GoToLineBar(this);
+        static_cast<QBoxLayout *>(layout())->insertWidget(1, m_lineBar);
+        connect(m_lineBar, &GoToLineBar::chosen, this, [this](int line, int column) {
+            CodeEditor *const text = shownText();
+            text->goTo(text->isLoading() ? line : std::min(line, text->lineCount()), column);
+        });
+        connect(m_lineBar, &GoToLineBar::finished, this, [this] {
+            focusViewer();
+            m_lineBar->hide();
+        });
+    }
+    m_lineBar->open(shownText()->lineCount());
+}
+
+/// This works on the value, because the formatted view never stores its own white space.
+void ValueEditor::rewriteJson(EditorCommand command)
+{
+    if (m_isBlocked)
+        return goToProblem();
+    const auto work = [value = m_value, used = expectedEncoding().withKeysOf(m_chosen),
+                       style =
+                           command == EditorCommand::FormatJson ? JsonLayout::Indented : JsonLayout::Minified,
+                       indent = shownText()->indentation().unit().toUtf8()] {
+        return formatJson(value, used, style, indent);
+    };
+    if (m_value.size() <= maxRewrittenAtOnce && expectedEncoding().wrappers.isEmpty())
+        return takeRewrittenJson(work());
+    m_bar->setRemark(tr("formatting…"));
+    // Typing or another value cancels m_committing, so a late result overwrites neither.
+    m_committing = onWorker(this, work, [this](const EncodedValue &json) { takeRewrittenJson(json); });
+}
+
+void ValueEditor::takeRewrittenJson(const EncodedValue &json)
+{
+    updateDetection();
+    if (json.error)
+        return shownError() ? goToProblem() : showRefusal(DecodingText::notDecoded(*json.error));
+    // A hidden editor may be behind the diff that the user is about to confirm.
+    if (json.bytes == m_value || !m_editable || !isVisible())
+        return;
+    const bool isStoredAsText = isRecoded() || detectValue(json.bytes).format == ValueFormat::Json;
+    if (m_viewer.id == textViewer && std::max(m_value.size(), json.bytes.size()) <= maxRewrittenAtOnce)
+        return m_text->rewrite(json.bytes);
+    replaceValue(json.bytes);
+    if (isStoredAsText && m_viewer.id == decodedViewer)
+        chooseViewer(textViewer);
+}
+
+/// The error of problem(), or else one that the value had before it was edited.
+std::optional<DecodingError> ValueEditor::shownError() const
+{
+    if (m_isBlocked || (m_viewer.id == decodedViewer && m_reader->isModified()))
+        return m_readerError;
+    if (m_analysis->damage() || m_viewer.id != textViewer) // the formatted view has its own note
+        return m_analysis->damage();
+    return m_analysis->syntaxError();
+}
+
+void ValueEditor::updateProblemRow()
+{
+    const std::optional<DecodingError> error = shownError();
+    m_problemRow->setProblem(error && problem().isEmpty() ? DecodingText::notDecoded(*error) : problem());
+}
+
+void ValueEditor::goToProblem()
+{
+    const std::optional<DecodingError> error = shownError();
+    if (!error)
+        return;
+    if (error->line > 0) {
+        if (!textEditor())
+            showIn(encoding().wrappers.isEmpty() ? textViewer : decodedViewer);
+        shownText()->goTo(error->line, error->column);
+    } else if (!m_isBlocked && encoding().wrappers.isEmpty()) {
+        showIn(hexViewer);
+        m_hex->select(error->offset, error->offset);
+    }
+    focusViewer();
+}
+
+} // namespace etcdscope

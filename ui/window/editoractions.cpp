@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/window/editoractions.h"
+
+#include "ui/values/valueeditor.h"
+#include "ui/widgets/editoroptions.h"
+#include "ui/workspace/actionregistry.h"
+
+#include <QKeyEvent>
+
+namespace etcdscope {
+
+EditorActions::EditorActions(QWidget &window, ActionRegistry &registry, QSettings &settings)
+    : QObject(&window)
+    , m_window(window)
+{
+    MenuSection section = MenuSection::EditorNavigation; // of the actions that are added next
+    const auto add = [&](EditorCommand command, const char *id, const QString &text) {
+        const QKeySequence keys = shortcutOf(command);
+        // As with Undo, the shortcut is only shown: the window itself never has the focus.
+        QAction *const action =
+            registry.add(&window, {.id = id,
+                                   .text = text,
+                                   .group = tr("Editor"),
+                                   .shortcuts = keys.isEmpty() ? QList<QKeySequence>() : QList{keys},
+                                   .context = Qt::WidgetShortcut,
+                                   .section = section});
+        connect(action, &QAction::triggered, this, [this, command] { run(command); });
+        m_actions.insert(command, action);
+        return action;
+    };
+    add(EditorCommand::GoToLine, "editor.goToLine", tr("Go to &Line…"));
+    add(EditorCommand::GoToError, "editor.goToError", tr("Go to &Error"));
+    add(EditorCommand::GoToBracket, "editor.goToBracket", tr("Go to &Bracket"));
+    add(EditorCommand::Fold, "editor.fold", tr("&Fold"));
+    add(EditorCommand::Unfold, "editor.unfold", tr("U&nfold"));
+    section = MenuSection::EditorChanges;
+    add(EditorCommand::Indent, "editor.indent", tr("&Indent Lines"));
+    add(EditorCommand::Outdent, "editor.outdent", tr("&Outdent Lines"));
+    add(EditorCommand::ToggleComment, "editor.toggleComment", tr("Toggle &Comment"));
+    add(EditorCommand::MoveLinesUp, "editor.moveLinesUp", tr("Move Lines &Up"));
+    add(EditorCommand::MoveLinesDown, "editor.moveLinesDown", tr("Move Lines &Down"));
+    add(EditorCommand::DuplicateLines, "editor.duplicateLines", tr("Du&plicate Lines"));
+    add(EditorCommand::FormatJson, "editor.formatJson", tr("Format &JSON"));
+    add(EditorCommand::MinifyJson, "editor.minifyJson", tr("&Minify JSON"));
+    section = MenuSection::EditorView;
+    add(EditorCommand::WordWrap, "editor.wordWrap", tr("&Word Wrap"))->setCheckable(true);
+    add(EditorCommand::ShowWhitespace, "editor.showWhitespace", tr("&Show Whitespace"))->setCheckable(true);
+    add(EditorCommand::ZoomIn, "editor.zoomIn", tr("Zoom &In"));
+    add(EditorCommand::ZoomOut, "editor.zoomOut", tr("Zoom &Out"));
+    add(EditorCommand::ResetZoom, "editor.resetZoom", tr("&Reset Zoom"));
+
+    EditorOptions::shared().load(settings);
+    updateChecks();
+    connect(&EditorOptions::shared(), &EditorOptions::changed, this, [this, &settings] {
+        EditorOptions::shared().save(settings);
+        updateChecks();
+    });
+    window.installEventFilter(this);
+}
+
+void EditorActions::updateChecks()
+{
+    m_actions.value(EditorCommand::WordWrap)->setChecked(EditorOptions::shared().wrapsWords());
+    m_actions.value(EditorCommand::ShowWhitespace)->setChecked(EditorOptions::shared().showsWhitespace());
+}
+
+void EditorActions::updateAvailability()
+{
+    const ValueEditor *const editor = target();
+    for (auto entry = m_actions.cbegin(); entry != m_actions.cend(); ++entry) {
+        if (!changesOptions(entry.key()))
+            ActionRegistry::setUnavailable(entry.value(), editor ? editor->whyUnavailable(entry.key())
+                                                                 : tr("No value is open."));
+    }
+}
+
+ValueEditor *EditorActions::target() const
+{
+    ValueEditor *found = nullptr;
+    const auto editors = m_window.findChildren<ValueEditor *>();
+    for (ValueEditor *const editor : editors) {
+        if (editor->isVisible() && editor->isEnabled() &&
+            (!found || editor->isAncestorOf(m_window.focusWidget())))
+            found = editor;
+    }
+    return found;
+}
+
+void EditorActions::run(EditorCommand command)
+{
+    if (changesOptions(command))
+        EditorOptions::shared().run(command);
+    else if (ValueEditor *const editor = target())
+        editor->run(command);
+}
+
+/// A key that no widget has used arrives here. So commands that need no cursor also work from the key tree.
+bool EditorActions::eventFilter(QObject *, QEvent *event)
+{
+    if (event->type() != QEvent::KeyPress)
+        return false;
+    const std::optional<EditorCommand> command = editorCommandFor(*static_cast<QKeyEvent *>(event));
+    if (!command || !(needsValueEditor(*command) || changesOptions(*command)) || !target())
+        return false;
+    run(*command);
+    return true;
+}
+
+} // namespace etcdscope

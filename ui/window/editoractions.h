@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "ui/widgets/editorcommand.h"
+
+#include <QMap>
+#include <QObject>
+
+class QAction;
+class QSettings;
+
+namespace etcdscope {
+
+class ActionRegistry;
+class ValueEditor;
+
+/// Puts the commands of the value editor into the menus and the palette, and stores the EditorOptions. A
+/// command goes to the editor with the focus, or else to the one on screen. The window owns this object.
+class EditorActions final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(EditorActions)
+
+public:
+    /// All are borrowed.
+    EditorActions(QWidget &window, ActionRegistry &registry, QSettings &settings);
+
+    /// Call this before the actions are shown.
+    void updateAvailability();
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
+private:
+    [[nodiscard]] ValueEditor *target() const;
+    void run(EditorCommand command);
+    void updateChecks();
+
+    QWidget &m_window;
+    QMap<EditorCommand, QAction *> m_actions;
+};
+
+} // namespace etcdscope
