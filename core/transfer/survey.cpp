@@ -413,7 +413,7 @@ StagedChanges changesOfComparison(const QList<SharedPair> &rows, bool isForSourc
             changes += sharedChange({writeOfDifference(*row, isForSource)});
         else if (row->isReversed == isForSource && newKeys.takes(row->standing, row->sort))
             changes += sharedChange({newKeys.writeOf(*row)});
-        else if (row->isReversed != isForSource && deletes)
+        else if (row->isReversed != isForSource && deletes && row->standing != KeyPair::Standing::Unfit)
             changes += sharedChange({Write::remove(row->source)});
     }
     return sortedByKey(std::move(changes));

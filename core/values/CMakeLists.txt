@@ -15,6 +15,8 @@ etcdscope_room(
   configline.h
   datum.cpp
   datum.h
+  conflicts.cpp
+  conflicts.h
   datummerge.cpp
   datummerge.h
   decodingerror.cpp
@@ -86,6 +88,8 @@ etcdscope_room(
   notation.h
   proposedencoding.cpp
   proposedencoding.h
+  resolution.cpp
+  resolution.h
   richcontent.cpp
   richcontent.h
   safefilename.cpp
@@ -110,6 +114,8 @@ etcdscope_room(
   valueline.h
   valuemerge.cpp
   valuemerge.h
+  valuepair.cpp
+  valuepair.h
   valuetext.cpp
   valuetext.h
   webtoken.cpp

@@ -13,6 +13,11 @@ namespace {
 
 using MembersByName = std::map<QByteArray, const Datum *>;
 
+template<class T> T pickSide(MergeSide side, T base, T mine, T theirs)
+{
+    return side == MergeSide::Base ? base : side == MergeSide::Mine ? mine : theirs;
+}
+
 QByteArray uncutLine(const Datum &datum)
 {
     return notationLine(datum, std::numeric_limits<int>::max());
@@ -29,48 +34,52 @@ std::optional<MembersByName> membersByName(const Datum &map)
     return members;
 }
 
-Datum mergePart(const Datum &base, const Datum &mine, const Datum &theirs, bool &isWhole)
+Datum mergePart(const Datum &base, const Datum &mine, const Datum &theirs, MergeSide preferred, bool &isWhole)
 {
-    MergedDatum part = mergeDatum(base, mine, theirs);
+    MergedDatum part = mergeDatum(base, mine, theirs, preferred);
     isWhole &= part.isWhole;
     return std::move(part.datum);
 }
 
 /// Null = that side has no such member. Returns std::nullopt if the result has none.
-std::optional<Datum> mergeMember(const Datum *base, const Datum *mine, const Datum *theirs, bool &isWhole)
+std::optional<Datum> mergeMember(const Datum *base, const Datum *mine, const Datum *theirs,
+                                 MergeSide preferred, bool &isWhole)
 {
     if (base && mine && theirs)
-        return mergePart(*base, *mine, *theirs, isWhole);
+        return mergePart(*base, *mine, *theirs, preferred, isWhole);
     const auto same = [](const Datum *one, const Datum *other) {
         return one && other ? *one == *other : one == other;
     };
-    const Datum *const taken = same(mine, base) ? theirs : mine;
-    isWhole &= same(mine, base) || same(theirs, base) || same(mine, theirs);
+    const Datum *taken = same(mine, base) ? theirs : mine;
+    if (!same(mine, base) && !same(theirs, base) && !same(mine, theirs)) {
+        taken = pickSide(preferred, base, mine, theirs);
+        isWhole = false;
+    }
     return taken ? std::optional(*taken) : std::nullopt;
 }
 
-MergedDatum mergeMaps(const Datum &base, const Datum &mine, const Datum &theirs)
+MergedDatum mergeMaps(const Datum &base, const Datum &mine, const Datum &theirs, MergeSide preferred)
 {
     auto inBase = membersByName(base);
     auto inMine = membersByName(mine);
     auto inTheirs = membersByName(theirs);
     if (!inBase || !inMine || !inTheirs)
-        return {mine, false};
+        return {*pickSide(preferred, &base, &mine, &theirs), false};
     MergedDatum merged{{Datum::Kind::Map}};
     for (const Datum *const side : {&theirs, &mine}) {
         for (size_t i = 0; i + 1 < side->items.size(); i += 2) {
             const QByteArray name = uncutLine(side->items[i]);
             if (side == &mine && (*inTheirs)[name])
                 continue;
-            if (auto member =
-                    mergeMember((*inBase)[name], (*inMine)[name], (*inTheirs)[name], merged.isWhole))
+            if (auto member = mergeMember((*inBase)[name], (*inMine)[name], (*inTheirs)[name], preferred,
+                                          merged.isWhole))
                 merged.datum.add(side->items[i], std::move(*member));
         }
     }
     return merged;
 }
 
-MergedDatum mergeItems(const Datum &base, const Datum &mine, const Datum &theirs)
+MergedDatum mergeItems(const Datum &base, const Datum &mine, const Datum &theirs, MergeSide preferred)
 {
     const auto lines = [](const Datum &list) {
         QByteArray text;
@@ -80,7 +89,7 @@ MergedDatum mergeItems(const Datum &base, const Datum &mine, const Datum &theirs
     };
     const Merge merge = mergeOf(lines(base), lines(mine), lines(theirs));
     if (merge.binary || merge.coarse)
-        return {mine, false};
+        return {*pickSide(preferred, &base, &mine, &theirs), false};
     MergedDatum merged{{mine.kind, mine.text}};
     std::vector<Datum> &items = merged.datum.items;
     for (const MergeChunk &chunk : merge.chunks) {
@@ -88,13 +97,14 @@ MergedDatum mergeItems(const Datum &base, const Datum &mine, const Datum &theirs
         if (isConflict && chunk.base.count == chunk.mine.count && chunk.base.count == chunk.theirs.count) {
             for (qsizetype i = 0; i < chunk.base.count; ++i)
                 items.push_back(mergePart(base.items[chunk.base.first + i], mine.items[chunk.mine.first + i],
-                                          theirs.items[chunk.theirs.first + i], merged.isWhole));
+                                          theirs.items[chunk.theirs.first + i], preferred, merged.isWhole));
             continue;
         }
         merged.isWhole &= !isConflict;
-        const bool isTheirs = chunk.kind == MergeKind::Theirs;
-        const LineRange range = isTheirs ? chunk.theirs : chunk.mine;
-        const auto first = (isTheirs ? theirs : mine).items.begin() + range.first;
+        const MergeSide changed = chunk.kind == MergeKind::Theirs ? MergeSide::Theirs : MergeSide::Mine;
+        const MergeSide side = isConflict ? preferred : changed;
+        const LineRange range = pickSide(side, chunk.base, chunk.mine, chunk.theirs);
+        const auto first = pickSide(side, &base, &mine, &theirs)->items.begin() + range.first;
         items.insert(items.end(), first, first + range.count);
     }
     return merged;
@@ -102,7 +112,7 @@ MergedDatum mergeItems(const Datum &base, const Datum &mine, const Datum &theirs
 
 } // namespace
 
-MergedDatum mergeDatum(const Datum &base, const Datum &mine, const Datum &theirs)
+MergedDatum mergeDatum(const Datum &base, const Datum &mine, const Datum &theirs, MergeSide preferred)
 {
     if (mine == base || mine == theirs)
         return {theirs};
@@ -112,8 +122,9 @@ MergedDatum mergeDatum(const Datum &base, const Datum &mine, const Datum &theirs
         return side.kind == base.kind && side.text == base.text;
     };
     if (base.isScalar() || !isLikeBase(mine) || !isLikeBase(theirs))
-        return {mine, false};
-    return base.kind == Datum::Kind::Map ? mergeMaps(base, mine, theirs) : mergeItems(base, mine, theirs);
+        return {*pickSide(preferred, &base, &mine, &theirs), false};
+    return base.kind == Datum::Kind::Map ? mergeMaps(base, mine, theirs, preferred)
+                                         : mergeItems(base, mine, theirs, preferred);
 }
 
 } // namespace etcdscope

@@ -26,12 +26,6 @@ std::vector<qsizetype> partnersOf(const MergeText &base, const LineMatch &match)
     return partners;
 }
 
-void endLine(QByteArray &bytes, const QByteArray &ending)
-{
-    if (!bytes.isEmpty() && !bytes.endsWith('\n'))
-        bytes += ending;
-}
-
 } // namespace
 
 QByteArrayView MergeText::line(qsizetype index) const
@@ -116,36 +110,6 @@ QByteArray mergedOverTheirs(const Merge &merge)
     for (const MergeChunk &chunk : merge.chunks)
         merged +=
             chunk.kind == MergeKind::Theirs ? merge.theirs.range(chunk.theirs) : merge.mine.range(chunk.mine);
-    return merged;
-}
-
-QByteArray mergedWithMarkers(const Merge &merge, QByteArrayView mineLabel, QByteArrayView theirsLabel)
-{
-    const QByteArray ending =
-        !merge.mine.lines.isEmpty() && merge.mine.line(0).endsWith("\r\n") ? "\r\n" : "\n";
-    QByteArray merged;
-    for (const MergeChunk &chunk : merge.chunks) {
-        if (chunk.kind != MergeKind::Conflict) {
-            merged += chunk.kind == MergeKind::Theirs ? merge.theirs.range(chunk.theirs)
-                                                      : merge.mine.range(chunk.mine);
-            continue;
-        }
-        endLine(merged, ending);
-        merged += "<<<<<<< ";
-        merged += mineLabel;
-        merged += ending;
-        merged += merge.mine.range(chunk.mine);
-        endLine(merged, ending);
-        merged += "||||||| base" + ending;
-        merged += merge.base.range(chunk.base);
-        endLine(merged, ending);
-        merged += "=======" + ending;
-        merged += merge.theirs.range(chunk.theirs);
-        endLine(merged, ending);
-        merged += ">>>>>>> ";
-        merged += theirsLabel;
-        merged += ending;
-    }
     return merged;
 }
 

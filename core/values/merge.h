@@ -62,9 +62,4 @@ struct Merge
 /// Returns the text with the changes of both sides. In conflicts, my lines are used.
 [[nodiscard]] QByteArray mergedOverTheirs(const Merge &merge);
 
-/// Returns the text with the changes of both sides. Each conflict is written as my lines, the base and their
-/// lines, between marker lines with the labels, so that the user can resolve it. Not for binary values.
-[[nodiscard]] QByteArray mergedWithMarkers(const Merge &merge, QByteArrayView mineLabel,
-                                           QByteArrayView theirsLabel);
-
 } // namespace etcdscope

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/valuemerge.h"
 
-#include "core/values/charsetedit.h"
 #include "core/values/datummerge.h"
 #include "core/values/encryption.h"
 #include "core/values/valuetext.h"
@@ -59,7 +58,7 @@ void agreeWithMembers(Merge &merge, bool isWhole)
 ValueMerge mergeLines(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs)
 {
     const Merge merge = mergeOf(base, mine, theirs);
-    return {merge, mergedOverTheirs(merge), merge.conflicts == 0, !merge.binary};
+    return {merge, mergedOverTheirs(merge), merge.conflicts == 0};
 }
 
 /// Sets `bytes` and `isWhole`, unless a side is invalid or the format cannot store the result.
@@ -91,7 +90,6 @@ ValueMerge mergeAsStored(const QByteArray &base, const QByteArray &mine, const Q
 
     const bool isOneChange = mine == base || theirs == base || mine == theirs;
     if (!isPlainText) { // lines of Base64 or of a pickle do not merge
-        merge.isPlainText = false;
         merge.isWhole = isOneChange;
         merge.bytes = mine == base ? theirs : mine;
     }
@@ -126,9 +124,8 @@ ValueMerge mergeEncrypted(const QByteArray &base, const QByteArray &mine, const 
                            clearValue(theirs, encoding.key, keys)};
     if (std::ranges::any_of(sides, [](const Decrypted &side) { return side.problem.has_value(); }))
         return {mergeOf(base, mine, theirs), mine == base ? theirs : mine,
-                mine == base || theirs == base || mine == theirs, false};
+                mine == base || theirs == base || mine == theirs};
     ValueMerge merge = mergeAsStored(sides[0].bytes, sides[1].bytes, sides[2].bytes, encoding);
-    merge.isPlainText = false;
     // Their key is the one that the API server has used last.
     const QByteArray &model = isEncrypted(theirs) ? theirs : mine;
     if (merge.bytes == sides[2].bytes) {
@@ -151,30 +148,6 @@ ValueMerge mergeValues(const QByteArray &base, const QByteArray &mine, const QBy
     return isEncrypted(base) || isEncrypted(mine) || isEncrypted(theirs)
                ? mergeEncrypted(base, mine, theirs, encoding)
                : mergeAsStored(base, mine, theirs, encoding);
-}
-
-QByteArray valueWithMarkers(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
-                            const Encoding &encoding, const QByteArray &mineLabel,
-                            const QByteArray &theirsLabel)
-{
-    const ValueMerge merge = mergeValues(base, mine, theirs, encoding);
-    if (merge.isWhole || isEncrypted(base) || isEncrypted(mine) || isEncrypted(theirs))
-        return merge.bytes;
-    if (merge.isPlainText)
-        return mergedWithMarkers(mergeOf(base, mine, theirs), mineLabel, theirsLabel);
-    const Encoding text{"text", decodeValue(mine, encoding, {.needsTree = false}).encoding.wrappers};
-    const Charset charset = charsetOf(text);
-    if (charset == Charset::Utf8)
-        return merge.bytes;
-    const std::array sides{decodeValue(base, text), decodeValue(mine, text), decodeValue(theirs, text)};
-    if (std::ranges::any_of(sides, [](const DecodedValue &side) { return side.error.has_value(); }))
-        return merge.bytes;
-    const Merge lines = mergeOf(sides[0].layers.last(), sides[1].layers.last(), sides[2].layers.last());
-    const bool hasLabels = !firstUnstorable(mineLabel + theirsLabel, charset);
-    const EncodedValue marked =
-        valueOfContent(sides[2], hasLabels ? mergedWithMarkers(lines, mineLabel, theirsLabel)
-                                           : mergedWithMarkers(lines, "mine", "theirs"));
-    return lines.binary || marked.error ? merge.bytes : marked.bytes;
 }
 
 } // namespace etcdscope

@@ -9,10 +9,9 @@ namespace etcdscope {
 /// Two changes of a value, compared as a person reads them.
 struct ValueMerge
 {
-    Merge shown = {};         ///< of the decoded texts; of the bytes where one side cannot be decoded
-    QByteArray bytes = {};    ///< the value with the changes of both sides; mine where they conflict
-    bool isWhole = false;     ///< `bytes` has all changes of both
-    bool isPlainText = false; ///< the stored bytes are the text, so they can take markers of conflicts
+    Merge shown = {};      ///< of the decoded texts; of the bytes where one side cannot be decoded
+    QByteArray bytes = {}; ///< the value with the changes of both sides; mine where they conflict
+    bool isWhole = false;  ///< `bytes` has all changes of both
 };
 
 /// Merges texts by line, and JSON and binary formats by member. My changes are written into their value like
@@ -20,10 +19,5 @@ struct ValueMerge
 /// as conflicts. If mine or theirs is encrypted, so is `bytes`. Call it on a worker.
 [[nodiscard]] ValueMerge mergeValues(const QByteArray &base, const QByteArray &mine, const QByteArray &theirs,
                                      const Encoding &encoding = {});
-/// Returns the value with which a merge by hand begins. A text in any character set has its conflicts between
-/// markers, see mergedWithMarkers(). Any other value is ValueMerge::bytes. Call it on a worker.
-[[nodiscard]] QByteArray valueWithMarkers(const QByteArray &base, const QByteArray &mine,
-                                          const QByteArray &theirs, const Encoding &encoding,
-                                          const QByteArray &mineLabel, const QByteArray &theirsLabel);
 
 } // namespace etcdscope

@@ -63,17 +63,18 @@ def take_both_changes(me):
     me.expects("key", "ONE\ntwo\nTHREE\n")
 
 
-def merge_by_hand_with_both_at_hand(me):
+def resolve_conflicts_with_both_at_hand(me):
     me.has("key", "base")
     me.opens("key")
     me.replaces_all("mine")
     me.somebody_writes("key", "theirs")
     me.sees("*Somebody else changed this key at *")
     me.presses("ctrl+s")
-    me.clicks("Merge by Hand")
+    me.clicks("Resolve Conflicts")
+    me.sees("1 unresolved conflict")
     everything = me.window.outline()
     assert "mine" in everything and "theirs" in everything, everything
-    me.clicks("Value as text")
+    me.clicks("Result")
     me.replaces_all("mine and theirs")
     me.saves()
     me.expects("key", "mine and theirs")

@@ -31,7 +31,7 @@ def hear_key_value_and_conflict(me):
         orca.says("*Warning: Somebody else changed this key at *")
         me.presses("ctrl+s")
         orca.says("Somebody else changed this key. You edited *", "Back to the Editor*", "*Mine: 18080. Theirs, *")
-        for words in ("Merge by Hand*", "Take Theirs*", "9090*", "18080*", "8080*"):
+        for words in ("Resolve Conflicts*", "Take Theirs*", "9090*", "18080*", "8080*"):
             me.presses("shift+Tab")
             orca.says(words)
         me.clicks("Take Theirs")

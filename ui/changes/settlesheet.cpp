@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/changes/settlesheet.h"
 
-#include "core/base/background.h"
 #include "core/edit/keyspace.h"
+#include "core/edit/stage/unstage.h"
 #include "core/preferences/preferences.h"
-#include "core/values/valuemerge.h"
 #include "core/values/valuetext.h"
 #include "ui/changes/changetext.h"
 #include "ui/review/threesides.h"
@@ -30,7 +29,7 @@ SettleSheet::SettleSheet(WriteTarget &target, KeySpace &keys, SharedChange chang
     , m_cause(makeSentences(QStringLiteral("settleCause"), this))
     , m_refusal(new MessageBar(this))
     , m_sides(new ThreeSides(QStringLiteral("settleSides"), keys.store().features(), this))
-    , m_byHand(addSideButton(tr("Merge by Hand…"), QStringLiteral("settleByHand")))
+    , m_resolve(addSideButton(tr("Resolve Conflicts"), QStringLiteral("settleResolve")))
     , m_both(addSideButton(tr("Take Both"), QStringLiteral("settleBoth")))
 {
     setWritesNothing();
@@ -41,14 +40,20 @@ SettleSheet::SettleSheet(WriteTarget &target, KeySpace &keys, SharedChange chang
     setFirstFocus(*this, &backButton());
     connect(addSideButton(tr("Take Theirs"), QStringLiteral("settleTheirs")), &QPushButton::clicked, this,
             [this] {
-                m_keys.stage().dropIf([this](const StagedChange &one) { return &one == m_change.get(); });
+                // As a discarded edit, the text can be brought back later.
+                const QByteArray key = m_change->write.key;
+                const bool hasNewerEdit = m_keys.drafts().contains(key);
+                unstage(m_keys.stage(), m_keys.drafts(),
+                        [this](const StagedChange &one) { return &one == m_change.get(); });
+                if (!hasNewerEdit)
+                    m_keys.drafts().discard(key);
             });
     setButtonRole(confirmButton(), ButtonRole::Ordinary);
     setButtonRole(*m_both, ButtonRole::Main);
     connect(m_sides, &ThreeSides::compared, this,
-            [this] { m_both->setVisible(m_sides->isWhole() && !m_byHand->isHidden()); });
+            [this] { m_both->setVisible(m_sides->isWhole() && !m_resolve->isHidden()); });
     connect(m_both, &QPushButton::clicked, this, [this] { choose(m_sides->merged()); });
-    connect(m_byHand, &QPushButton::clicked, this, &SettleSheet::mergeByHand);
+    connect(m_resolve, &QPushButton::clicked, this, &SettleSheet::resolve);
     connect(&keys.stage(), &Stage::changed, this, [this] {
         const SharedChange now = m_keys.stage().find(m_change->write.key);
         if (!now || !now->isOvertaken || (!now->theirs && now->write.wanted != Write::Wanted::Value))
@@ -72,7 +77,7 @@ void SettleSheet::present()
                                                : tr("Create Again"));
     m_refusal->dismiss();
     m_both->hide();
-    m_byHand->setVisible(write.wanted == Write::Wanted::Value && m_change->theirs);
+    m_resolve->setVisible(write.wanted == Write::Wanted::Value && m_change->theirs);
     m_sides->present({.key = write.key, .base = write.expected.value_or(Entry()), .value = m_mine},
                      m_change->theirs, m_keys.preferences().rules().ruleOf(write.key).encoding);
     check();
@@ -101,20 +106,17 @@ QString SettleSheet::settle(KeySpace &keys, const SharedChange &change, const QB
     return {};
 }
 
-/// The editor gets both texts, on top of their revision. Staging the result there settles the conflict.
-void SettleSheet::mergeByHand()
+/// The change is resolved as a draft with the same base. Staging or saving the result settles the conflict.
+void SettleSheet::resolve()
 {
-    const Encoding encoding = m_keys.preferences().rules().ruleOf(m_change->write.key).encoding;
-    const auto marked = [change = m_change, encoding, mine = tr("mine").toUtf8(),
-                         theirs = tr("theirs").toUtf8()] {
-        const QByteArray base = change->write.expected.value_or(Entry()).value;
-        return valueWithMarkers(base, change->write.value, change->theirs->value, encoding, mine, theirs);
-    };
-    inBackground(this, marked, [this, theirs = *m_change->theirs](const QByteArray &value) {
-        m_keys.drafts().restore({.key = theirs.key, .base = theirs, .value = value});
-        emit cancelled();
-        Workspace::lead(this, {"keys", theirs.key, m_keys.store().api()});
-    });
+    const Write write = m_change->write;
+    m_keys.drafts().restore({.key = write.key,
+                             .base = write.expected.value_or(Entry{.key = write.key}),
+                             .isNew = !write.expected,
+                             .value = write.value});
+    emit cancelled();
+    Workspace::lead(
+        this, {.workspace = "keys", .item = write.key, .api = m_keys.store().api(), .wantsResolve = true});
 }
 
 } // namespace etcdscope

@@ -32,7 +32,7 @@ protected:
 private:
     void present();
     void choose(const QByteArray &value);
-    void mergeByHand();
+    void resolve();
 
     KeySpace &m_keys;
     SharedChange m_change;
@@ -40,7 +40,7 @@ private:
     QLabel *m_cause;
     MessageBar *m_refusal;
     ThreeSides *m_sides;
-    QPushButton *m_byHand;
+    QPushButton *m_resolve;
     QPushButton *m_both;
 };
 

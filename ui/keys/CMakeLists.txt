@@ -30,8 +30,8 @@ etcdscope_room(
   history/versionslider.h
   key/changenote.cpp
   key/changenote.h
-  key/comparepage.cpp
-  key/comparepage.h
+  key/conflictresolver.cpp
+  key/conflictresolver.h
   key/conflictsheet.cpp
   key/conflictsheet.h
   key/copiedmanifests.cpp
@@ -68,8 +68,6 @@ etcdscope_room(
   key/leasepanel.h
   key/locknote.cpp
   key/locknote.h
-  key/mergepanel.cpp
-  key/mergepanel.h
   key/newkeypage.cpp
   key/newkeypage.h
   key/objectpanel.cpp

@@ -4,10 +4,10 @@
 #include "core/edit/bulk/bulkpreview.h"
 #include "core/edit/stage/stagedchange.h"
 #include "core/query/querytext.h"
-#include "ui/keys/key/comparepage.h"
 #include "ui/keys/key/newkeypage.h"
 #include "ui/keys/tree/keytarget.h"
 #include "ui/keys/tree/selectedkeys.h"
+#include "ui/review/comparepage.h"
 
 #include <QTimer>
 #include <QWidget>

@@ -7,6 +7,7 @@
 #include "core/models/keytreemodel.h"
 #include "core/session/session.h"
 #include "ui/keys/bulk/bulktext.h"
+#include "ui/keys/key/conflictresolver.h"
 #include "ui/keys/key/keycopier.h"
 #include "ui/keys/key/keymessages.h"
 #include "ui/keys/key/keypage.h"
@@ -83,6 +84,7 @@ KeySpaceView::KeySpaceView(Session &session, Link &link, ActionRegistry &registr
     connectParts();
     connectTabs();
     connectActions();
+    new ConflictResolver(*this, registry);
     new ReplaceActions(*this, registry);
     connectResults();
     showDetails();

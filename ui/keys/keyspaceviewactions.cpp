@@ -13,6 +13,7 @@
 #include "ui/keys/search/searchbar.h"
 #include "ui/keys/tree/keytreeview.h"
 #include "ui/widgets/listandpage.h"
+#include "ui/workspace/opentabs.h"
 #include "ui/workspace/storetext.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
@@ -232,7 +233,11 @@ void KeySpaceView::startComparison()
     QList<ComparePage::Source> ofOtherApi;
     for (const KeySpaceView *const view : window()->findChildren<KeySpaceView *>()) {
         QList<ComparePage::Source> &list = view->m_link.api() == m_link.api() ? sources : ofOtherApi;
-        list.insert(view == this ? 0 : list.size(), {view->m_target->text(), &view->m_keys});
+        const auto showStage = [view] {
+            if (OpenTabs *const tabs = OpenTabs::of(*view))
+                tabs->lead(view->m_session, {"changes", {}, view->m_link.api()});
+        };
+        list.insert(view == this ? 0 : list.size(), {view->m_target->text(), &view->m_keys, showStage});
     }
     QList<KeyTarget> rows = m_browser->selectedRows(2);
     if (rows.size() < 2 || m_isOffList || m_browser->isElsewhere())

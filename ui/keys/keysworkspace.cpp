@@ -5,6 +5,7 @@
 #include "core/objects/lostnamespaces.h"
 #include "core/session/session.h"
 #include "ui/keys/history/timetravelpage.h"
+#include "ui/keys/key/conflictresolver.h"
 #include "ui/keys/keybrowser.h"
 #include "ui/keys/keyspaceview.h"
 #include "ui/keys/search/searchbar.h"
@@ -94,6 +95,8 @@ void KeysWorkspace::showItem(const Destination &destination)
         return openView().resumeEdit(destination.item);
     goToKey(destination.item);
     destination.wantsHistory ? openView().showHistory(destination.item) : focusFirst();
+    if (destination.wantsResolve)
+        openView().findChild<ConflictResolver *>()->open(destination.item);
 }
 
 void KeysWorkspace::travel(const Destination &destination)

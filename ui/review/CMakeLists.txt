@@ -1,6 +1,15 @@
 etcdscope_room(
   ui_review
   SOURCES
+  comparepage.cpp
+  comparepage.h
+  comparepagetaking.cpp
+  conflictrows.cpp
+  conflictrows.h
+  resolvepage.cpp
+  resolvepage.h
+  resulteditor.cpp
+  resulteditor.h
   reviewitem.cpp
   reviewitem.h
   reviewpage.cpp
@@ -13,7 +22,9 @@ etcdscope_room(
   threesides.h
   USES
   base
+  kubernetes
   values
+  preferences
   store
   edit
   widgets

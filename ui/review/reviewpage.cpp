@@ -7,6 +7,7 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 
@@ -42,6 +43,7 @@ ReviewPage::ReviewPage(QWidget *parent)
     makeBold(m_title);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
     head->parts().addWidget(m_title, 1);
+    head->parts().addWidget(new FullWidthButton(this));
     head->parts().addLayout(newSegments(
         *m_manner, {{tr("Unified"), "reviewUnified"}, {tr("Side by Side"), "reviewSideBySide"}}, this));
     m_pager->parts().addWidget(m_place, 1);

@@ -70,6 +70,7 @@ etcdscope_room(
   widgets
   ui_objectstext
   ui_query
+  ui_review
   ui_workspace
   ui_values
   LIBRARIES

@@ -2,6 +2,7 @@
 #include "ui/transfer/differencespage.h"
 
 #include "core/edit/keyspace.h"
+#include "ui/review/comparepage.h"
 #include "ui/transfer/pairlist.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
@@ -11,6 +12,8 @@
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/keytext.h"
 #include "ui/workspace/storetext.h"
 #include "ui/workspace/transferrequest.h"
@@ -27,10 +30,12 @@ namespace etcdscope {
 
 DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, QWidget *parent)
     : SurveyPage(QStringLiteral("differences"), places, parent)
-    , m_deletes(new QCheckBox(tr("Also stage the &deletion of selected keys that have no file"), this))
+    , m_deletes(
+          new QCheckBox(tr("Also stage the &deletion of selected keys that the other side lacks"), this))
     , m_salvaged(new NoteLine(Glyph::Warning, QStringLiteral("differencesSalvaged"), this))
-    , m_toLeft(addButton(tr("Stage Copy to Left"), "ToLeft"))
-    , m_toRight(addButton(tr("Stage Copy to Right"), "ToRight"))
+    , m_open(addButton(tr("Side by Side"), "SideBySide"))
+    , m_toLeft(addButton({}, "ToLeft"))
+    , m_toRight(addButton({}, "ToRight"))
     , m_compare(addButton(tr("Compare"), "Start"))
 {
     setSides(new PlaceForm(QStringLiteral("left"), tr("&Left"), tr("Left &prefix"), places,
@@ -55,6 +60,7 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, QWidget *
                                      "it directly, and all keys that begin with it are compared.")
                                       .arg(shortName(prefix)));
     });
+    connect(m_open, &QPushButton::clicked, this, &DifferencesPage::compareCurrent);
     connect(m_toLeft, &QPushButton::clicked, this, [this] { stageFor(*m_source); });
     connect(m_toRight, &QPushButton::clicked, this, [this] { stageFor(*m_destination); });
     connect(m_list, &PairList::selectionChanged, this, &DifferencesPage::offerStaging);
@@ -63,6 +69,7 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, QWidget *
 
 void DifferencesPage::present(const TransferRequest &request)
 {
+    showSideBySide(false);
     const QList<Place> &all = m_places.all();
     const Workspace *const own = m_places.find(request.keys)->workspace;
     const auto other =
@@ -123,6 +130,10 @@ void DifferencesPage::refresh()
             status().setText(problem());
         return offerStaging();
     }
+    const auto isPast = [](const PlaceForm &side) {
+        return side.keys() && (side.choice().at.isValid() || !side.keys()->store().features().changes);
+    };
+    m_list->setRightOlder(isPast(*m_destination) && !isPast(*m_source));
     const PairCounts &counts = found->counts();
     const bool isSwapped = m_destination->isFolder();
     std::pair only{counts.of(New) + counts.of(Unfit), found->onlyInDestination()};
@@ -165,6 +176,15 @@ void DifferencesPage::refresh()
 
 void DifferencesPage::offerStaging()
 {
+    const auto nameOf = [this](const PlaceForm &side) {
+        return side.place() ? withPlainAmpersands(
+                                  fontMetrics().elidedText(m_places.nameOf(*side.place()), Qt::ElideMiddle,
+                                                           20 * fontMetrics().averageCharWidth()))
+                            : QString();
+    };
+    const bool hasOneName = nameOf(*m_source) == nameOf(*m_destination);
+    m_toLeft->setText(hasOneName ? tr("Stage on Left") : tr("Stage in %1").arg(nameOf(*m_source)));
+    m_toRight->setText(hasOneName ? tr("Stage on Right") : tr("Stage in %1").arg(nameOf(*m_destination)));
     for (const auto &[button, side] : {std::pair{m_toLeft, m_source}, {m_toRight, m_destination}}) {
         button->setVisible(survey() && !survey()->rows().isEmpty() && side->keys() &&
                            side->keys()->store().features().changes);
@@ -172,9 +192,53 @@ void DifferencesPage::offerStaging()
                               : side->choice().at.isValid() ? tr("The past cannot be changed.")
                                                             : QString());
     }
-    m_deletes->setVisible(hasFolder() && survey() && survey()->onlyInDestination() > 0 &&
-                          !(m_toLeft->isHidden() && m_toRight->isHidden()) &&
-                          !m_source->choice().at.isValid());
+    const auto isWritable = [](const QPushButton *button, const PlaceForm *side) {
+        return !button->isHidden() && !side->choice().at.isValid();
+    };
+    const bool writesLeft = isWritable(m_toLeft, m_source);
+    const bool writesRight = isWritable(m_toRight, m_destination);
+    // A folder of files is always the source of the survey. A salvaged side may just have lost its keys.
+    m_deletes->setVisible(
+        survey() && salvagedSides().isEmpty() &&
+        (((writesRight || (writesLeft && hasFolder())) && survey()->onlyInDestination() > 0) ||
+         (writesLeft && !hasFolder() && survey()->counts().of(KeyPair::Standing::New) > 0)));
+    m_open->setVisible(survey() && m_list->current() && !hasFolder() && !m_source->choice().at.isValid() &&
+                       !m_destination->choice().at.isValid());
+}
+
+void DifferencesPage::compareCurrent()
+{
+    if (!m_sideBySide) {
+        m_sideBySide = new ComparePage(this);
+        setBody(m_sideBySide);
+        connect(m_sideBySide, &ComparePage::left, this, [this] {
+            showSideBySide(false);
+            m_list->setFocus(Qt::OtherFocusReason);
+        });
+    }
+    QList<ComparePage::Source> sources;
+    for (const Place &place : {*m_source->place(), *m_destination->place()}) {
+        if (sources.isEmpty() || sources.first().keys != place.keys)
+            sources += ComparePage::Source{m_places.nameOf(place), place.keys, [place] {
+                                               OpenPlaces::lead(place, {"changes", {}});
+                                           }};
+    }
+    const SharedPair pair = m_list->current();
+    m_sideBySide->present(sources, pair->isReversed ? pair->name : pair->source.key,
+                          pair->isReversed ? pair->source.key : pair->name);
+    m_sideBySide->setRightSource(int(sources.size()) - 1);
+    showSideBySide(true);
+    m_sideBySide->setFocus(Qt::OtherFocusReason);
+}
+
+void DifferencesPage::showSideBySide(bool isShown)
+{
+    if (!m_sideBySide)
+        return;
+    card().setVisible(!isShown);
+    m_list->setVisible(!isShown);
+    m_sideBySide->setVisible(isShown);
+    setFirstFocus(*this, isShown ? static_cast<QWidget *>(m_sideBySide) : m_source);
 }
 
 void DifferencesPage::stageFor(const PlaceForm &side)
@@ -187,7 +251,8 @@ void DifferencesPage::stageFor(const PlaceForm &side)
           hasFolder()
               ? tr("Nothing was staged. The cluster cannot store these files, or the keys have no file and "
                    "you have not asked for their deletion.")
-              : QString());
+              : tr("Nothing was staged. These keys cannot be copied in this direction, and you have not "
+                   "asked for their deletion."));
 }
 
 } // namespace etcdscope

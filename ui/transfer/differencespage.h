@@ -7,11 +7,12 @@ class QCheckBox;
 
 namespace etcdscope {
 
+class ComparePage;
 class NoteLine;
 struct TransferRequest;
 
 /// Compares the keys below two prefixes, of one cluster or of two. Values can be staged for either side.
-/// One side may be a folder of files. It is never changed, and on request the keys that it lacks are deleted.
+/// One side may be a folder of files. It is never changed. On request, keys that one side lacks are deleted.
 /// With a query, it compares the keys that match on either side.
 class DifferencesPage final : public SurveyPage
 {
@@ -32,9 +33,13 @@ private:
     [[nodiscard]] QString salvagedSides() const;
     void offerStaging();
     void stageFor(const PlaceForm &side);
+    void compareCurrent();
+    void showSideBySide(bool isShown);
 
     QCheckBox *m_deletes;
     NoteLine *m_salvaged;
+    ComparePage *m_sideBySide = nullptr; // made when it is needed
+    QPushButton *m_open;
     QPushButton *m_toLeft;
     QPushButton *m_toRight;
     QPushButton *m_compare;

@@ -298,7 +298,7 @@ void PairList::showRows()
 
 void PairList::showCurrent()
 {
-    const SharedPair pair = m_model->rows.value(m_table->currentIndex().row());
+    const SharedPair pair = current();
     m_difference->setVisible(pair && hasRoomForValues());
     if (!pair)
         return;
@@ -309,8 +309,14 @@ void PairList::showCurrent()
         m_difference->present(tr("%1 · − destination, + source").arg(key), destination, source,
                               m_model->encodingOf(*pair));
     else
-        m_difference->present(tr("%1 · − left, + right").arg(key), source, destination,
-                              m_model->encodingOf(*pair));
+        m_difference->present(
+            (m_isRightOlder ? tr("%1 · − right, + left") : tr("%1 · − left, + right")).arg(key), source,
+            destination, m_model->encodingOf(*pair), m_isRightOlder);
+}
+
+SharedPair PairList::current() const
+{
+    return m_model->rows.value(m_table->currentIndex().row());
 }
 
 bool PairList::hasSelection() const

@@ -32,6 +32,8 @@ public:
     void setFormats(const FormatRules &source, const FormatRules &destination);
     /// Says that KeyPair::Sort::Ended stands for leases whose times the source does not have.
     void setLeasesUnknown(bool areUnknown);
+    /// Says that the right side of a comparison is the older one, and so the red one.
+    void setRightOlder(bool isOlder) { m_isRightOlder = isOlder; }
     void showNothing(const QString &title, const QString &explanation);
     /// Shows a preview: the names in the destination, and what a copy would do.
     void showCopy(const QList<SharedPair> &rows, const CopyChoices &choices);
@@ -39,6 +41,8 @@ public:
     void showComparison(const QList<SharedPair> &rows, const Mapping &mapping, bool isSwapped = false);
 
     [[nodiscard]] QList<SharedPair> selected() const;
+    /// Null if there is no current row.
+    [[nodiscard]] SharedPair current() const;
     [[nodiscard]] bool hasSelection() const;
 
 signals:
@@ -57,6 +61,7 @@ private:
     EmptyView *m_empty;
     RowTable *m_table;
     ValueChangeView *m_difference;
+    bool m_isRightOlder = false;
 };
 
 } // namespace etcdscope

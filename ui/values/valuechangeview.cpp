@@ -72,16 +72,19 @@ void ValueChangeView::addTool(QWidget *tool)
 }
 
 void ValueChangeView::present(const QString &title, const std::optional<QByteArray> &before,
-                              const std::optional<QByteArray> &after, const Encoding &encoding)
+                              const std::optional<QByteArray> &after, const Encoding &encoding,
+                              bool isReversed)
 {
     m_title->setText(title);
     m_nothing->setContent(tr("No value"), {});
-    const bool hasSameValues = before == m_before && after == m_after && encoding == m_encoding;
+    const bool hasSameValues =
+        before == m_before && after == m_after && encoding == m_encoding && isReversed == m_isReversed;
     const bool hasMoved = std::exchange(m_subject, title) != title || !hasSameValues;
     const bool isCoveredAgain = hasMoved && m_secret->cover();
     if (hasSameValues && !isCoveredAgain)
         return;
     m_encoding = encoding;
+    m_isReversed = isReversed;
     m_before = before;
     m_after = after;
     arrange();
@@ -142,8 +145,9 @@ void ValueChangeView::showDifference()
     m_stack->setCurrentWidget(m_rows);
     m_comparing = onWorker(
         this,
-        [before = m_before.value_or(QByteArray()), after = m_after.value_or(QByteArray()),
-         encoding = m_encoding, showsSecret = m_secret->showsValues()] {
+        [before = (m_isReversed ? m_after : m_before).value_or(QByteArray()),
+         after = (m_isReversed ? m_before : m_after).value_or(QByteArray()), encoding = m_encoding,
+         showsSecret = m_secret->showsValues()] {
             const std::optional<Difference> covered = coveredDifference(before, after, encoding);
             const Difference difference =
                 covered && !showsSecret ? *covered : readableDifference(before, after, encoding);

@@ -33,8 +33,10 @@ public:
     ValueChangeView(const QString &name, QWidget *parent);
 
     /// A side is empty if the key did not exist. "Value" shows `after`, or else `before`. So do equal sides.
+    /// With `isReversed`, `after` is the older value, so the diff leads from it to `before`.
     void present(const QString &title, const std::optional<QByteArray> &before,
-                 const std::optional<QByteArray> &after, const Encoding &encoding = {});
+                 const std::optional<QByteArray> &after, const Encoding &encoding = {},
+                 bool isReversed = false);
     void showNothing(const QString &title, const QString &explanation = {});
     /// Adds a widget behind the title.
     void addTool(QWidget *tool);
@@ -58,6 +60,7 @@ private:
     std::optional<QByteArray> m_after;
     QString m_subject; // the whole title
     Encoding m_encoding;
+    bool m_isReversed = false;
     bool m_wantsValue = false;
     Call<void> m_comparing;
 };

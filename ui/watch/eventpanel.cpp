@@ -14,6 +14,7 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/rowtable.h"
 #include "ui/widgets/valueclipboard.h"
 #include "ui/workspace/keytext.h"
@@ -79,6 +80,7 @@ EventPanel::EventPanel(const EventLog &log, QWidget *parent)
     m_head->parts().addWidget(m_filter, 2);
     m_head->parts().addWidget(m_count, 1);
     m_head->parts().addWidget(m_follow);
+    m_view->addTool(new FullWidthButton(this));
     auto *const parts = new QSplitter(Qt::Vertical, this);
     parts->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     parts->addWidget(m_table);

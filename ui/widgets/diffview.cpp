@@ -3,6 +3,7 @@
 
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/rowtextview.h"
 #include "ui/widgets/taborder.h"
 
@@ -31,8 +32,11 @@ DiffView::DiffView(QWidget *parent)
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    m_summary->setContentsMargins(16, 0, 16, 8);
-    layout->addWidget(m_summary);
+    auto *const head = new QHBoxLayout;
+    head->setContentsMargins(16, 0, 12, 4);
+    head->addWidget(m_summary, 1);
+    head->addWidget(new FullWidthButton(this));
+    layout->addLayout(head);
     layout->addWidget(newLine(this));
     layout->addWidget(m_rows, 1);
     connect(m_rows, &RowTextView::changeRequested, this, &DiffView::goToChange);

@@ -83,6 +83,13 @@ void RowTextView::setRows(QList<TextRow> rows)
     updateGutter();
 }
 
+void RowTextView::setMarkedRows(int first, int end)
+{
+    m_markFirst = first;
+    m_markEnd = end;
+    viewport()->update();
+}
+
 void RowTextView::goToRow(int row)
 {
     const QTextBlock block = document()->findBlockByNumber(row);
@@ -153,6 +160,7 @@ void RowTextView::paintEvent(QPaintEvent *event)
 {
     {
         QPainter painter(viewport());
+        QRectF mark;
         QTextBlock block = firstVisibleBlock();
         QRectF place = linesRect(block);
         while (block.isValid() && place.top() <= event->rect().bottom() &&
@@ -162,9 +170,12 @@ void RowTextView::paintEvent(QPaintEvent *event)
             paintBackground(painter, palette(), row.kind, whole);
             if (row.emphasisLength > 0)
                 paintEmphasis(painter, row, block, place.topLeft());
+            if (block.blockNumber() >= m_markFirst && block.blockNumber() < m_markEnd)
+                mark |= whole;
             block = block.next();
             place = linesRect(block);
         }
+        painter.fillRect(QRectF(0, mark.top(), 3, mark.height()), palette().color(QPalette::Link));
     }
     SpacedTextEdit::paintEvent(event);
 }

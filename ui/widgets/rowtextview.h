@@ -36,6 +36,9 @@ public:
     void setRows(QList<TextRow> rows);
     [[nodiscard]] const QList<TextRow> &rows() const { return m_rows; }
 
+    /// Draws a bar beside the rows from `first` up to, but not including, `end`.
+    void setMarkedRows(int first, int end);
+
     /// Moves the cursor to a row and scrolls there.
     void goToRow(int row);
     /// Scrolls sideways if the changed part of the current row begins out of sight.
@@ -67,6 +70,8 @@ private:
 
     QList<TextRow> m_rows;
     Gutter *m_gutter;
+    int m_markFirst = 0;
+    int m_markEnd = 0;
     bool m_hasSigns = false; // in the gutter, such as line numbers
 };
 

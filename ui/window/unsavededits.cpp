@@ -98,6 +98,10 @@ void UnsavedEdits::stageAll(KeySpace &keys)
         keys.drafts().collect(key);
         const Draft *const draft = keys.drafts().find(key);
         const SharedChange staged = keys.stage().find(key);
+        const auto row = keys.index().find(key);
+        if (draft && row && !keys.index().row(*row).isGoing &&
+            keys.index().row(*row).modRevision > draft->base.modRevision)
+            continue; // its conflicts must be resolved first
         if (draft && valueProblem(keys.store().features(), draft->value).isEmpty())
             edits.push_back({*draft,
                              (staged ? staged->write.valueAfter() : std::nullopt).value_or(draft->base.value),

@@ -31,6 +31,7 @@ struct Destination
     bool wantsHistory = false; ///< for Keys: shows the versions of `item`
     std::shared_ptr<const TransferRequest> transfer = {}; ///< for Transfer
     std::shared_ptr<const QueryText> query = {};          ///< for Keys and Watch: only the keys that match
+    bool wantsResolve = false; ///< for Keys: opens Resolve Conflicts for the draft of `item`
 };
 
 /// One entry of a session's rail, with its page. Usually a list on the left and the selected item on the

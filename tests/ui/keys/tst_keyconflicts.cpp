@@ -28,7 +28,7 @@ private slots:
 
     void theConflictShowsAllThreeAndEscapeKeepsTheEdit();
     void takeTheirsCanBeTakenBack();
-    void mergeByHandComparesWithTheirs();
+    void aResolvedEditComparesWithTheirs();
     void bothSidesStayInSightUntilTheyAreMerged();
     void theSameValueWrittenAgainIsNoConflict();
     void theFocusIsTakenOnce();
@@ -126,11 +126,16 @@ void TestKeyConflicts::takeTheirsCanBeTakenBack()
     QVERIFY(f->message()->isVisible()); // based on what is not there any more
 }
 
-void TestKeyConflicts::mergeByHandComparesWithTheirs()
+void TestKeyConflicts::aResolvedEditComparesWithTheirs()
 {
     meetConflict();
     const qint64 theirs = f->store->entry("/k")->modRevision;
     f->click("conflictMerge");
+    QTRY_VERIFY(f->isShown("resolveMine"));
+    f->click("resolveMine");
+    QVERIFY(f->keys->drafts().find("/k")->base.modRevision < theirs);
+    f->click("resolveSave");
+    f->click("saveCancel");
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("mine"));
     QCOMPARE(f->keys->drafts().find("/k")->base.modRevision, theirs);
     QVERIFY(!f->message()->isVisible());
@@ -157,19 +162,21 @@ void TestKeyConflicts::bothSidesStayInSightUntilTheyAreMerged()
     QTRY_VERIFY(f->isShown("conflictView"));
     QVERIFY(!f->isShown("conflictMergeBoth"));
     f->click("conflictMerge");
-    // Mine where both changed, theirs where they alone did.
-    QCOMPARE(f->text()->toPlainText(), QStringLiteral("my one\ntwo\nthree\nfour, theirs\n"));
-    const auto theirs = [this] { return f->find<QPlainTextEdit>("conflictTheirs"); };
-    QTRY_VERIFY(f->isShown("mergePanel") && theirs()->isVisible());
-    QVERIFY(theirs()->toPlainText().contains(QLatin1String("their one")));
+    // The base where both changed, theirs where they alone did.
+    QTRY_VERIFY(f->isShown("resolveResult"));
+    QCOMPARE(f->find<QPlainTextEdit>("resolveResult")->toPlainText(),
+             QStringLiteral("one\ntwo\nthree\nfour, theirs\n"));
+    f->click("resolveMine");
+    f->click("resolveBack");
     f->select("/other");
-    QVERIFY(!f->isShown("mergePanel"));
+    QVERIFY(!f->isShown("resolvePage"));
     f->select("/k");
-    QTRY_VERIFY(f->isShown("mergePanel") && theirs()->isVisible());
-    QVERIFY(theirs()->toPlainText().contains(QLatin1String("their one")));
+    QTRY_VERIFY(f->isShown("resolveButton"));
+    f->click("resolveButton");
+    QVERIFY(f->find<QPlainTextEdit>("resolveTheirRows")->toPlainText().contains(QLatin1String("their one")));
     f->saveByKeyboard();
     QTRY_COMPARE(f->store->entry("/k")->value, QByteArray("my one\ntwo\nthree\nfour, theirs\n"));
-    QTRY_VERIFY(!f->isShown("mergePanel"));
+    QVERIFY(!f->isShown("resolvePage"));
 }
 
 /// As services do that renew a lease or a time to live.

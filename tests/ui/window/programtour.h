@@ -148,10 +148,10 @@ protected:
         look("overtaken");
         QVERIFY(click("compareButton") && waitFor("conflictMine"));
         look("a conflict");
-        QVERIFY(click("conflictMerge"));
+        QVERIFY(click("conflictMerge") && waitFor("resolveResult"));
         look("merging");
         QTest::keyClicks(m_run->window->focusWidget(), QStringLiteral("3"));
-        QVERIFY(trigger("keys.stage") && trigger("view.changes"));
+        QVERIFY(click("resolveStage") && trigger("view.changes"));
         look("staged");
         ctl("put /app/port 10");
         QVERIFY(click("reviewCompare"));

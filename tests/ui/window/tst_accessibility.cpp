@@ -35,7 +35,8 @@ private slots:
             "DeleteSheet DifferencesPage EventPanel ExportPage FieldSheet FolderPage FormatDialog FoundKeys "
             "GrantSheet HexView ImportDialog KeyHistoryPage LeasePage LeasePanel LockPage LogPanel "
             "ManifestView MeasureSheet NamespacePage PlanView UsageBar UsageBreakdown "
-            "MemberPage MemberSheet MergePanel NewKeyPage PermissionSheet PlanSheet ProfileForm PutBackSheet "
+            "MemberPage MemberSheet ResolvePage NewKeyPage PermissionSheet PlanSheet ProfileForm "
+            "PutBackSheet "
             "RenameSheet ReviewPage RevokeSheet RowSheet RunPage RunSheet SaveSheet SecretDialog SettleSheet "
             "ShortcutDialog StartPage TestDialog TimeTravelPage TlsGroup TransactionPage "
             "WatchSheet SettingsDialog ManualDialog ReportDialog TunnelGroup";

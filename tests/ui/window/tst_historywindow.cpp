@@ -75,7 +75,7 @@ private slots:
         ETCDSCOPE_SOON(
             w->says("historyFacts",
                     "3 in the cluster · 1 kept on this computer · 1 gone · compacted before r 4") &&
-            textOf("historyRows").contains("- five\n+ four"));
+            textOf("historyRows").contains("- four\n+ five"));
         QVERIFY(w->choose("historyOther", "Compare with version 3"));
         ETCDSCOPE_SOON(textOf("historyRows").contains("- three\n+ four"));
         QTest::keyClick(w->part("versionSlider"), Qt::Key_Left);

@@ -205,7 +205,7 @@ private slots:
                  2);
     }
 
-    void stagingIsUndoneRedoneAndMergedByHand()
+    void stagingIsUndoneRedoneAndResolved()
     {
         open();
         QVERIFY(w->trigger("keys.new") && w->type("newKeyName", "/a") && w->type("newKeyValueText", "one"));
@@ -213,9 +213,10 @@ private slots:
         QVERIFY(keys().stage().find("/a") && w->trigger("changes.undoWrite") && !keys().stage().find("/a") &&
                 w->trigger("changes.redoWrite"));
         ctl("put /a two");
-        QVERIFY(w->trigger("view.changes") && w->click("reviewCompare") && w->click("settleByHand"));
-        ETCDSCOPE_SOON(textOf("valueText").contains("one") && textOf("valueText").contains("two"));
-        QVERIFY(w->type("valueText", "both") && w->trigger("keys.stage") && w->trigger("view.changes"));
+        QVERIFY(w->trigger("view.changes") && w->click("reviewCompare") && w->click("settleResolve"));
+        ETCDSCOPE_SOON(textOf("resolveMineRows").contains("one") &&
+                       textOf("resolveTheirRows").contains("two"));
+        QVERIFY(w->type("resolveResult", "both") && w->click("resolveStage") && w->trigger("view.changes"));
         ETCDSCOPE_SOON(w->part("changes.applyButton")->isEnabled());
         QVERIFY(w->trigger("view.keys") && w->trigger("view.changes"));
         QTest::mouseClick(w->part("changes.applyButton"), Qt::LeftButton); // it has only just appeared

@@ -107,10 +107,13 @@ private slots:
         const QByteArray mine = encrypted(widget("shop", 2), key, "aescbc");
         const auto merged = [&](const QByteArray &theirs, const Encoding &encoding = decrypting(key)) {
             const ValueMerge merge = mergeValues(base, mine, theirs, encoding);
-            const QByteArray byHand = valueWithMarkers(base, mine, theirs, encoding, "a", "b");
-            return QByteArray((merge.isWhole ? "whole " : "conflict ") +
-                              encryptedBy(merge.bytes).value_or(EncryptedBy()).keyName +
-                              (isEncrypted(byHand) ? " " : " clear ") + clearOf(merge.bytes));
+            const Conflicts found = findConflicts(base, mine, theirs, encoding);
+            const QByteArray resolved = found.encode(mergedOverTheirs(found.merge)).bytes;
+            return QByteArray(
+                (merge.isWhole ? "whole " : "conflict ") +
+                encryptedBy(merge.bytes).value_or(EncryptedBy()).keyName +
+                (isEncrypted(resolved) && clearOf(resolved) == clearOf(merge.bytes) ? " " : " wrong ") +
+                clearOf(merge.bytes));
         };
         QCOMPARE(merged(encrypted(widget("mall", 1), key)), "whole key2 " + widget("mall", 2));
         QCOMPARE(merged(encrypted(widget("shop", 1), key)), "whole key2 " + widget("shop", 2));
@@ -207,4 +210,5 @@ private:
 };
 
 ETCDSCOPE_TEST_MAIN(TestEncryptedValues, QCoreApplication)
+#include "core/values/conflicts.h"
 #include "tst_encryptedvalues.moc"

@@ -17,6 +17,7 @@ etcdscope_test_classes(
   kubernetesobject
   merge
   numbertypes
+  resolution
   richcontent
   safefilename
   textconversion

@@ -225,9 +225,6 @@ private slots:
         const ValueMerge merge = mergeValues(base, mine, theirs, chosen);
         QVERIFY(merge.isWhole);
         QCOMPARE(merge.bytes, QByteArray(mine).replace('3', '4'));
-        QCOMPARE(valueWithMarkers(base, mine, QByteArray(base).replace('1', '9'), chosen, "我的", "对方的"),
-                 QByteArray("a=\xe4\r\n<<<<<<< mine\r\nb=\xfc\n||||||| base\r\nb=1\n=======\r\nb=9\n"
-                            ">>>>>>> theirs\r\nc=2\r\nd=3\n"));
         QCOMPARE(mergeValues("[\"\xe4\",1,2]", "[\"\xe4\",7,2]", "[\"\xe4\",1,8]", chosen).bytes,
                  QByteArray("[\"\xe4\",7,8]"));
     }

@@ -132,20 +132,6 @@ private slots:
         }
     }
 
-    void conflictsAreWrittenBetweenMarkers()
-    {
-        const Merge merge = mergeOf("a\nb", "a\nM", "a\nT");
-        QCOMPARE(mergedWithMarkers(merge, "mine", "theirs, revision 5"),
-                 QByteArray("a\n"
-                            "<<<<<<< mine\n"
-                            "M\n"
-                            "||||||| base\n"
-                            "b\n"
-                            "=======\n"
-                            "T\n"
-                            ">>>>>>> theirs, revision 5\n"));
-    }
-
     void membersMergeInEveryFormat_data()
     {
         QTest::addColumn<QByteArrayList>("texts"); // base, mine, theirs, merged

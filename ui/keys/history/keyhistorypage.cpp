@@ -14,6 +14,7 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
@@ -145,7 +146,8 @@ void KeyHistoryPage::buildLayout()
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     const std::shared_ptr<const MemberFiles> files = memberFilesOf(m_snapshot);
-    QList<QWidget *> head{m_title, newButton(tr("Back to Value"), "historyBack", [this] { emit left(); })};
+    QList<QWidget *> head{m_title, new FullWidthButton(this),
+                          newButton(tr("Back to Value"), "historyBack", [this] { emit left(); })};
     if (files)
         head.insert(1, m_copy);
     layout->addWidget(row(FrameRow::Kind::Head, head));
@@ -422,8 +424,13 @@ void KeyHistoryPage::showChosen()
         before = m_key.current()->value;
     else if (choice == withPrevious && !before && one->version > 1)
         before = one->value; // that value is not known, so there is no difference to show
+    // A request of the log that the database lacks is newer than the key's present value.
+    const qint64 now = m_key.current() ? m_key.current()->modRevision : m_key.readAt().value;
+    const bool isAhead =
+        one->source == KeyVersion::Source::Log && (one->revision == 0 || one->revision > now);
+    const bool isOlder = choice == withNow ? !isAhead : hasOther && other > place;
     m_view->present(titleOf(*one), before, one->value,
-                    m_key.keys().preferences().rules().ruleOf(m_key.key()).encoding);
+                    m_key.keys().preferences().rules().ruleOf(m_key.key()).encoding, isOlder);
 }
 
 void KeyHistoryPage::updateButtons()

@@ -10,6 +10,7 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtable.h"
 #include "ui/workspace/errortext.h"
@@ -59,6 +60,7 @@ RestorePanel::RestorePanel(KeySpace &present, QWidget *parent)
     head->parts().addWidget(m_title, 1);
     head->parts().addWidget(m_selected);
     head->parts().addWidget(m_all);
+    m_view->addTool(new FullWidthButton(this));
     auto *const parts = new QSplitter(Qt::Vertical, this);
     parts->addWidget(m_table);
     parts->addWidget(m_view);

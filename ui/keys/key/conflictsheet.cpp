@@ -26,7 +26,7 @@ ConflictSheet::ConflictSheet(const StoreFeatures &features, WriteTarget &target,
     , m_features(features)
     , m_sides(new ThreeSides(QStringLiteral("conflictView"), features, this))
     , m_reload(new QPushButton(this))
-    , m_mergeByHand(new QPushButton(tr("Merge by Hand"), this))
+    , m_resolve(new QPushButton(tr("Resolve Conflicts"), this))
     , m_mergeBoth(new QPushButton(tr("Take Both Changes"), this))
 {
     setObjectName(QStringLiteral("conflictSheet"));
@@ -40,8 +40,8 @@ ConflictSheet::ConflictSheet(const StoreFeatures &features, WriteTarget &target,
     confirmButton().setObjectName(QStringLiteral("conflictOverwrite"));
     m_reload->setObjectName(QStringLiteral("conflictReload"));
     m_mergeBoth->setObjectName(QStringLiteral("conflictMergeBoth"));
-    m_mergeByHand->setObjectName(QStringLiteral("conflictMerge"));
-    m_mergeByHand->setToolTip(
+    m_resolve->setObjectName(QStringLiteral("conflictMerge"));
+    m_resolve->setToolTip(
         tr("Merges all changes that do not conflict. You edit the rest, with both versions shown above."));
     m_mergeBoth->setToolTip(tr("Merges both changes in the editor. You check the result and save it."));
     setButtonRole(*m_mergeBoth, ButtonRole::Main);
@@ -49,16 +49,15 @@ ConflictSheet::ConflictSheet(const StoreFeatures &features, WriteTarget &target,
     auto *const ways = new QHBoxLayout;
     ways->setSpacing(8);
     ways->addStretch(1);
-    for (QPushButton *const button : {m_reload, m_mergeBoth, m_mergeByHand}) {
+    for (QPushButton *const button : {m_reload, m_mergeBoth, m_resolve}) {
         button->setAutoDefault(true); // Enter presses it while it has the focus
         ways->addWidget(button);
     }
     add(ways);
     addWide(m_sides); // last, so that a short window scrolls the values and not the choices
     connect(m_reload, &QPushButton::clicked, this, &ConflictSheet::reloadChosen);
-    connect(m_mergeByHand, &QPushButton::clicked, this,
-            [this] { emit mergeChosen(m_sides->merged(), true); });
-    connect(m_mergeBoth, &QPushButton::clicked, this, [this] { emit mergeChosen(m_sides->merged(), false); });
+    connect(m_resolve, &QPushButton::clicked, this, &ConflictSheet::resolveChosen);
+    connect(m_mergeBoth, &QPushButton::clicked, this, [this] { emit mergeChosen(m_sides->merged()); });
 }
 
 void ConflictSheet::present(const Draft &mine, const std::optional<Entry> &theirs, const Encoding &encoding)
@@ -91,7 +90,7 @@ void ConflictSheet::present(const Draft &mine, const std::optional<Entry> &their
                             .arg(base, their));
     m_reload->setText(theirs ? tr("Take Theirs") : tr("Keep It Deleted"));
     m_reload->setToolTip(tr("Discards your edit. You can undo that."));
-    m_mergeByHand->setVisible(theirs.has_value());
+    m_resolve->setVisible(theirs.has_value());
     m_mergeBoth->setVisible(false);
     m_sides->present(mine, theirs, encoding);
     check();
@@ -100,7 +99,7 @@ void ConflictSheet::present(const Draft &mine, const std::optional<Entry> &their
 void ConflictSheet::compared()
 {
     m_mergeBoth->setVisible(m_sides->isWhole());
-    setButtonRole(*m_mergeByHand, m_sides->isWhole() ? ButtonRole::Ordinary : ButtonRole::Main);
+    setButtonRole(*m_resolve, m_sides->isWhole() ? ButtonRole::Ordinary : ButtonRole::Main);
     if (m_armed && m_isUnseen)
         m_reading.start();
     else

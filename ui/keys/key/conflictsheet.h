@@ -19,7 +19,7 @@ class ThreeSides;
 /// The key has moved on under an edit: what both started from, mine and theirs, and the ways out. Nothing is
 /// written or lost by looking. Escape goes back to the editor.
 ///
-/// The main button is the way that loses nothing: to take both changes, or else to merge by hand.
+/// The main button is the way that loses nothing: to take both changes, or else to resolve the conflicts.
 ///
 /// To overwrite theirs takes two clicks. After the first one the button names the revision that the second
 /// one overwrites. If others change the key in between, the button names the new revision, and does nothing
@@ -42,8 +42,9 @@ public:
 signals:
     /// Take what they have (or that it is gone) and put mine aside.
     void reloadChosen();
-    /// Go on editing `value` on top of theirs. `byHand`: it still has to be merged.
-    void mergeChosen(const QByteArray &value, bool byHand);
+    /// Go on editing `value` on top of theirs.
+    void mergeChosen(const QByteArray &value);
+    void resolveChosen();
     /// Write mine over theirs, or create the key again.
     void overwriteChosen();
 
@@ -59,7 +60,7 @@ private:
     const StoreFeatures m_features;
     ThreeSides *m_sides;
     QPushButton *m_reload;
-    QPushButton *m_mergeByHand;
+    QPushButton *m_resolve;
     QPushButton *m_mergeBoth;
     QByteArray m_theirValue;
     qint64 m_theirRevision = 0; // 0: deleted

@@ -132,6 +132,7 @@ void KeyMessages::say(const Message &message)
                           tr("Somebody else changed this key at %1. Your edit, based on %2, is kept.")
                               .arg(at(message.revision), at(m_key.base().modRevision)));
         offer(tr("Compare"), "compareButton", &KeyMessages::compareRequested);
+        offer(tr("Resolve Conflicts"), "resolveButton", &KeyMessages::resolveRequested);
         break;
     case Topic::Deleted:
         m_bar.showMessage(

@@ -41,6 +41,7 @@ public:
 
 signals:
     void compareRequested();
+    void resolveRequested();
     void createAgainRequested();
     void putAsideRequested();
     void bringBackRequested();

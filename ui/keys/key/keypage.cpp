@@ -18,7 +18,6 @@
 #include "ui/keys/key/leasenote.h"
 #include "ui/keys/key/leasepanel.h"
 #include "ui/keys/key/locknote.h"
-#include "ui/keys/key/mergepanel.h"
 #include "ui/keys/key/objectpanel.h"
 #include "ui/keys/key/savesheet.h"
 #include "ui/keys/key/timetolivepanel.h"
@@ -43,7 +42,6 @@
 #include <QMenu>
 #include <QPointer>
 #include <QPushButton>
-#include <QSplitter>
 #include <QToolButton>
 #include <QVBoxLayout>
 
@@ -60,7 +58,6 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     , m_message(new MessageBar(this))
     , m_messages(new KeyMessages(key, *m_message, this))
     , m_body(new PageStack(this))
-    , m_merging(new MergePanel(key.features(), this))
     , m_editors(new EditorStack(this))
     , m_editor(&m_editors->current())
     , m_cover(new SecretCover(QStringLiteral("key"), m_editors, this))
@@ -77,11 +74,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     m_fileMessage->setObjectName(QStringLiteral("fileMessage"));
     m_refusal->setObjectName(QStringLiteral("keyRefusal"));
     m_notice->setObjectName(QStringLiteral("keyNotice"));
-    auto *const editing = new QSplitter(Qt::Vertical, this);
-    editing->setChildrenCollapsible(false);
-    editing->addWidget(m_merging);
-    editing->addWidget(m_cover);
-    for (QWidget *page : std::initializer_list<QWidget *>{editing, m_save, m_notice})
+    for (QWidget *page : std::initializer_list<QWidget *>{m_cover, m_save, m_notice})
         m_body->addWidget(page);
 
     auto *const layout = new QVBoxLayout(this);
@@ -145,6 +138,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     m_showFault = new QAction(this);
     connect(m_showFault, &QAction::triggered, this, [this] { m_editor->goToProblem(); });
     connect(m_messages, &KeyMessages::compareRequested, this, &KeyPage::compare);
+    connect(m_messages, &KeyMessages::resolveRequested, this, &KeyPage::resolveRequested);
     connect(m_messages, &KeyMessages::createAgainRequested, this, &KeyPage::overwrite);
     connect(m_messages, &KeyMessages::putAsideRequested, this, &KeyPage::putAside);
     connect(m_messages, &KeyMessages::bringBackRequested, this, &KeyPage::bringBack);
@@ -333,7 +327,6 @@ void KeyPage::showFacts()
     else if (const Draft *draft = m_key.draft(); draft && !draft->isNew)
         m_editor->setSaved(draft->base.value);
     m_editor->setEditable(!m_key.isWriting() && m_key.features().changes);
-    m_merging->follow(m_key.key(), m_key.draft() != nullptr);
     const qint64 now = m_key.current() ? m_key.current()->modRevision : 0;
     if (m_body->currentIndex() == ConflictPage && m_conflict->theirRevision() != now)
         compare(); // nothing is decided on what is not there any more

@@ -23,7 +23,6 @@ class LeaseNote;
 class LeasePanel;
 class Link;
 class LockNote;
-class MergePanel;
 class MessageBar;
 class OpenKey;
 class SaveSheet;
@@ -48,6 +47,9 @@ public:
     void startSave();
     void stage();
     void revert();
+    /// Shows the conflict of the draft in place of the editor.
+    void compare();
+    void backToEditor();
     /// Gives the focus to the field for the key's TTL.
     void editTimeToLive();
     /// Hands the keystrokes that the editor holds back to the open key. Call this before another key opens.
@@ -64,6 +66,8 @@ signals:
     void editorChanged();
     /// The person pressed Escape to go back to the list.
     void left();
+    /// The user wants Resolve Conflicts.
+    void resolveRequested();
     /// The person wants to create the key, which does not exist.
     void createRequested(const QByteArray &key);
 
@@ -85,14 +89,12 @@ private:
     [[nodiscard]] bool mayWriteUnread() const;
     void followed(qint64 fromRevision);
     void written(const WriteOutcome &outcome);
-    void compare();
     [[nodiscard]] bool refusesEdit();
     void confirmSave(bool isWarned);
     void putAside();
     void bringBack();
-    void merge(const QByteArray &value, bool byHand);
+    void merge(const QByteArray &value);
     void overwrite();
-    void backToEditor();
     void connectFiles(char separator);
     void updateFooter();
     void updateActions();
@@ -112,7 +114,6 @@ private:
     MessageBar *m_message;
     KeyMessages *m_messages;
     QStackedWidget *m_body;
-    MergePanel *m_merging;
     EditorStack *m_editors;
     ValueEditor *m_editor; // the current one
     SecretCover *m_cover;  // holds m_editors

@@ -4,7 +4,6 @@
 #include "core/edit/openkey.h"
 #include "ui/keys/key/conflictsheet.h"
 #include "ui/keys/key/keyformat.h"
-#include "ui/keys/key/mergepanel.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/storetext.h"
 
@@ -25,22 +24,21 @@ void KeyPage::compare()
         connect(m_conflict, &ConflictSheet::cancelled, this, &KeyPage::backToEditor);
         connect(m_conflict, &ConflictSheet::reloadChosen, this, &KeyPage::putAside);
         connect(m_conflict, &ConflictSheet::mergeChosen, this, &KeyPage::merge);
+        connect(m_conflict, &ConflictSheet::resolveChosen, this, &KeyPage::resolveRequested);
         connect(m_conflict, &ConflictSheet::overwriteChosen, this, &KeyPage::overwrite);
     }
     // Others may write every second: the focus is taken once.
     const bool isShown = m_body->currentIndex() == ConflictPage;
     m_body->setCurrentIndex(ConflictPage);
     m_conflict->present(*draft, m_key.current(), m_format->encoding());
-    if (!isShown)
+    if (!isShown && isVisible())
         m_conflict->focusFirst();
     showMessage();
     updateFooter();
 }
 
-void KeyPage::merge(const QByteArray &value, bool byHand)
+void KeyPage::merge(const QByteArray &value)
 {
-    if (byHand && m_key.draft() && m_key.current())
-        m_merging->begin(*m_key.draft(), *m_key.current(), m_format->encoding());
     m_key.rebase();
     m_key.edit(value);
     m_editor->setValue(m_key.value());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/keys/key/comparepage.h"
+#include "ui/review/comparepage.h"
 
 #include "core/base/background.h"
 #include "core/base/printable.h"
@@ -14,6 +14,8 @@
 #include "ui/widgets/diffrows.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/listandpage.h"
+#include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtextview.h"
@@ -40,28 +42,31 @@ namespace etcdscope {
 
 namespace {
 
-struct Compared
+struct KeyComparison
 {
     QString summary;
     ReviewRows rows = {};
     bool hasSecret = false;
 };
 
-/// Each side is decoded by itself, so that the same data in two formats shows as the same.
-Compared compareValues(const std::array<QByteArray, 2> &values, const std::array<Encoding, 2> &encodings,
-                       bool showsSecret)
+/// Makes the right side red and the left side green.
+void swapColours(ReviewRows &rows)
+{
+    for (QList<TextRow> *const side : {&rows.left, &rows.right}) {
+        for (TextRow &row : *side) {
+            if (row.kind != RowKind::Added && row.kind != RowKind::Removed)
+                continue;
+            row.kind = side == &rows.left ? RowKind::Added : RowKind::Removed;
+            row.text[0] = side == &rows.left ? u'+' : u'-';
+        }
+    }
+}
+
+KeyComparison compareValues(const ValuePair &pair, bool showsSecret, bool isRightOlder)
 {
     constexpr qsizetype mostRows = 2'000;
-    const ValueText left = textOfValue(values[0], encodings[0]);
-    const ValueText right = textOfValue(values[1], encodings[1]);
-    const auto hasText = [](const ValueText &side) {
-        return !side.value.error && side.text.size() < longestText && side.value.encoding.format != "binary";
-    };
-    const auto lines = [](const ValueText &side) {
-        return side.syntax == TextSyntax::Json || side.syntax == TextSyntax::Notation
-                   ? QByteArray(side.text + '\n')
-                   : side.text;
-    };
+    const auto &values = pair.values;
+    const auto &encodings = pair.encodings;
     // The encryption of each side may be bound to its own key.
     const auto clear = [&](size_t side) {
         const Decrypted value =
@@ -71,15 +76,13 @@ Compared compareValues(const std::array<QByteArray, 2> &values, const std::array
     std::optional<Difference> covered = coveredDifference(clear(0), clear(1), encodings[0]);
     if (!covered && encodings[1] != encodings[0])
         covered = coveredDifference(clear(0), clear(1), encodings[1]);
-    const Difference difference = covered && !showsSecret           ? *covered
-                                  : hasText(left) && hasText(right) ? differenceOf(lines(left), lines(right))
-                                                                    : differenceOf(values[0], values[1]);
-    Compared compared{values[0] == values[1] ? ComparePage::tr("The values are identical, byte for byte.")
-                      : difference.isEmpty()
-                          ? ComparePage::tr("Same decoded values, different bytes.")
-                          : (difference.binary ? ComparePage::tr("Bytes that differ: %1 left, %2 right")
-                                               : ComparePage::tr("Lines that differ: %1 left, %2 right"))
-                                .arg(formatNumber(difference.removed), formatNumber(difference.added))};
+    const Difference difference = covered && !showsSecret ? *covered : pair.difference();
+    KeyComparison compared{
+        values[0] == values[1] ? ComparePage::tr("The values are identical, byte for byte.")
+        : difference.isEmpty() ? ComparePage::tr("Same decoded values, different bytes.")
+                               : (difference.binary ? ComparePage::tr("Bytes that differ: %1 left, %2 right")
+                                                    : ComparePage::tr("Lines that differ: %1 left, %2 right"))
+                                     .arg(formatNumber(difference.removed), formatNumber(difference.added))};
     compared.hasSecret = covered.has_value();
     compared.rows.left =
         unifiedRows(difference, difference.leftLines.size() < mostRows / 2 ? mostRows : 3, mostRows);
@@ -91,6 +94,8 @@ Compared compareValues(const std::array<QByteArray, 2> &values, const std::array
                 .remove(u'\r'),
             {}};
     compared.rows.splitSides();
+    if (isRightOlder)
+        swapColours(compared.rows);
     return compared;
 }
 
@@ -100,7 +105,9 @@ ComparePage::ComparePage(QWidget *parent)
     : QWidget(parent)
     , m_summary(new CutLabel(this))
     , m_secret(new SecretButton(QStringLiteral("compare"), this))
+    , m_message(new MessageBar(this))
 {
+    m_message->setObjectName(QStringLiteral("compareMessage"));
     m_summary->setObjectName(QStringLiteral("compareSummary"));
     makeBold(m_summary);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
@@ -112,7 +119,7 @@ ComparePage::ComparePage(QWidget *parent)
     connect(m_secret, &SecretButton::switched, this, &ComparePage::compare);
     head->parts().addWidget(close);
     auto *const sides = new QHBoxLayout;
-    sides->setContentsMargins(12, 0, 12, 12);
+    sides->setContentsMargins(12, 0, 12, 0);
     sides->addLayout(build(m_sides[0], QStringLiteral("compareLeft"),
                            {tr("Left cluster"), tr("Left key"), tr("Left value")}),
                      1);
@@ -123,6 +130,9 @@ ComparePage::ComparePage(QWidget *parent)
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(head);
     column->addLayout(sides, 1);
+    column->addWidget(m_message);
+    column->addWidget(buildFooter());
+    orderTabsByLayout(*this);
     setFirstFocus(*this, m_sides[1].key);
     for (const size_t i : {0, 1})
         connect(m_sides[i].rows->verticalScrollBar(), &QScrollBar::valueChanged,
@@ -132,6 +142,8 @@ ComparePage::ComparePage(QWidget *parent)
         for (Side &side : m_sides) {
             if (isVisible() && indexedRevision(side) != side.indexed)
                 read(side);
+            else if (isVisible() && stagedOf(side) != side.staged)
+                compare();
         }
     });
     clock->start(500);
@@ -152,12 +164,19 @@ QLayout *ComparePage::build(Side &side, const QString &name, const QStringList &
     side.source->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     side.key->setFont(monospaceFont());
     side.rows->setFrameShape(QFrame::StyledPanel);
-    connect(side.source, &QComboBox::currentIndexChanged, this, [this, &side] { read(side); });
-    connect(side.key, &QLineEdit::textChanged, this, [this, &side] { read(side); });
-    connect(side.rows, &RowTextView::changeRequested, this, [rows = side.rows](bool forward) {
-        if (const int row = rows->nextChange(forward); row >= 0)
-            rows->goToRow(row);
-    });
+    const auto readOther = [this, &side] {
+        side.isRead = false;
+        m_chosen = {};
+        m_wantsChange = true;
+        m_taking.cancel();
+        m_message->dismiss();
+        read(side);
+        updateTaking();
+    };
+    connect(side.source, &QComboBox::currentIndexChanged, this, readOther);
+    connect(side.key, &QLineEdit::textChanged, this, readOther);
+    connect(side.rows, &RowTextView::changeRequested, this,
+            [this](bool forward) { goToChange(forward ? m_chosen.end() : m_chosen.first - 1); });
     return column;
 }
 
@@ -173,6 +192,12 @@ void ComparePage::present(const QList<Source> &sources, const QByteArray &leftKe
     m_sides[1].source->setCurrentIndex(leftKey == rightKey && sources.size() > 1 &&
                                        sources[0].keys->store().api() == sources[1].keys->store().api());
     m_sides[1].key->selectAll();
+    ListAndPage::setFullWidth(*this);
+}
+
+void ComparePage::setRightSource(int index)
+{
+    m_sides[1].source->setCurrentIndex(index);
 }
 
 KeySpace *ComparePage::keysOf(const Side &side) const
@@ -191,9 +216,11 @@ qint64 ComparePage::indexedRevision(const Side &side) const
 
 void ComparePage::read(Side &side)
 {
-    const auto take = [this, &side](const std::optional<Entry> &entry, const QString &facts) {
+    const auto take = [this, &side](const std::optional<Entry> &entry, const QString &facts,
+                                    bool isRead = false) {
         side.entry = entry;
-        side.facts->setText(facts);
+        side.storedFacts = facts;
+        side.isRead = isRead;
         compare();
     };
     m_secret->cover();
@@ -205,52 +232,71 @@ void ComparePage::read(Side &side)
         return take({}, keys ? tr("Enter a key.") : tr("This connection was closed."));
     side.facts->setText(tr("loading…"));
     side.reading = keys->store().get(key);
-    side.reading.then(
-        this, [this, &side, take, features = keys->store().features()](const Result<ReadResult> &result) {
-            const KeySpace *const source = keysOf(side);
-            if (result && result->entry)
-                take(result->entry,
-                     tr("%1, %2").arg(withRevisionTime(positionText(features, result->entry->modRevision),
-                                                       source ? &source->feed().clock() : nullptr,
-                                                       result->entry->modRevision),
-                                      formatExactSize(result->entry->value.size())));
-            else
-                take({}, result ? tr("This key does not exist.") : errorSentence(result.error()));
-        });
+    side.reading.then(this, [this, &side, take,
+                             features = keys->store().features()](const Result<ReadResult> &result) {
+        const KeySpace *const source = keysOf(side);
+        if (result && result->entry)
+            take(result->entry,
+                 tr("%1, %2").arg(withRevisionTime(positionText(features, result->entry->modRevision),
+                                                   source ? &source->feed().clock() : nullptr,
+                                                   result->entry->modRevision),
+                                  formatExactSize(result->entry->value.size())),
+                 result->entry->kind != Entry::Kind::Directory);
+        else
+            take({}, result ? tr("This key does not exist.") : errorSentence(result.error()), bool(result));
+    });
 }
 
 void ComparePage::compare()
 {
+    m_taking.cancel();
     m_isStale = std::exchange(m_isComparing, true);
     if (m_isStale)
         return;
-    std::array<QByteArray, 2> values;
-    std::array<Encoding, 2> encodings;
+    m_pair = {};
     for (const size_t i : {0, 1}) {
-        if (const Side &side = m_sides[i]; side.entry && keysOf(side)) {
-            values[i] = side.entry->value;
-            encodings[i] = keysOf(side)->preferences().rules().ruleOf(side.entry->key).encoding;
+        Side &side = m_sides[i];
+        side.staged = stagedOf(side);
+        side.facts->setText(side.showsStaged() ? tr("%1 · shown with its staged change").arg(side.storedFacts)
+                                               : side.storedFacts);
+        if (side.value() && keysOf(side)) {
+            m_pair.values[i] = *side.value();
+            m_pair.encodings[i] = keysOf(side)
+                                      ->preferences()
+                                      .rules()
+                                      .ruleOf(side.entry ? side.entry->key : keyOf(side))
+                                      .encoding;
         }
     }
+    updateTaking();
+    const auto isSnapshot = [this](const Side &side) {
+        return keysOf(side) && !keysOf(side)->store().features().changes;
+    };
     inBackground(
         this,
-        [values, encodings, shows = m_secret->showsValues()] {
-            return compareValues(values, encodings, shows);
+        [pair = m_pair, shows = m_secret->showsValues(),
+         isRightOlder = isSnapshot(m_sides[1]) && !isSnapshot(m_sides[0])] {
+            return compareValues(pair, shows, isRightOlder);
         },
-        [this](const Compared &compared) {
+        [this](const KeyComparison &compared) {
             m_isComparing = false;
             if (m_isStale)
                 return compare();
             m_secret->setVisible(compared.hasSecret);
             const bool isOneKey =
                 keysOf(m_sides[0]) == keysOf(m_sides[1]) && m_sides[0].key->text() == m_sides[1].key->text();
-            m_summary->setText(!m_sides[0].entry || !m_sides[1].entry ? tr("Compare two keys")
-                               : isOneKey                             ? tr("Enter another key to compare.")
-                                                                      : compared.summary);
+            m_summary->setText(!m_sides[0].value() || !m_sides[1].value() ? tr("Compare two keys")
+                               : isOneKey ? tr("Enter another key to compare.")
+                                          : compared.summary);
             const int scroll = m_sides[0].rows->verticalScrollBar()->value();
+            m_changes.clear();
             m_sides[0].rows->setRows(compared.rows.left);
             m_sides[1].rows->setRows(compared.rows.right);
-            m_sides[0].rows->verticalScrollBar()->setValue(scroll);
+            findChanges();
+            goToChange(std::min(m_chosen.first, m_changes.size() - 1));
+            updateTaking();
+            if (!std::exchange(m_wantsChange, !m_sides[0].isRead || !m_sides[1].isRead))
+                m_sides[0].rows->verticalScrollBar()->setValue(scroll);
         });
 }
 

@@ -1,0 +1,20 @@
+etcdscope_tests(
+  ui_review
+  USES
+  values
+  edit
+  session
+  playground
+  widgets
+  ui_keys
+  ui_changes
+  ui_transfer
+  ui_window
+  app
+  keysaccess
+  testsupport
+  LIBRARIES
+  etcdscope_proto
+  Qt6::Network
+  Qt6::Widgets)
+etcdscope_test_classes(ui_review CLASSES resolving takingacross LABELS ui integration TIMEOUT 400)

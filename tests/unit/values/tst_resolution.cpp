@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/conflicts.h"
+#include "core/values/resolution.h"
+#include "core/values/valuepair.h"
+#include "tests/support/testclass.h"
+#include "tests/unit/values/formatsupport.h"
+
+#include <QRandomGenerator>
+#include <QTest>
+
+using namespace etcdscope;
+
+class TestResolution : public QObject
+{
+    Q_OBJECT
+
+    using Choice = Resolution::Choice;
+
+    static QByteArray resolved(const Conflicts &found, const QList<Choice> &choices)
+    {
+        Resolution result(found.merge);
+        if (result.openCount() != choices.size())
+            return QByteArray::number(result.openCount()) + " conflicts";
+        for (qsizetype i = 0; i < choices.size(); ++i)
+            result.accept(i, choices[i]);
+        return found.encode(result.text()).bytes;
+    }
+
+private slots:
+    void membersAreResolvedInEveryFormat()
+    {
+        for (const Encoding &encoding : {Encoding{"json"}, {"cbor", {"gzip"}}, {"msgpack"}, {"pickle"}}) {
+            const auto stored = [&](const char *json) {
+                return encodeValue({encoding}, datumOf(json)).bytes;
+            };
+            // Both add "n", in different places. A merge by line would keep it twice.
+            const Conflicts found = findConflicts(stored(R"({"a":1,"b":1,"c":1,"d":1})"),
+                                                  stored(R"({"n":2,"a":2,"b":2,"c":1,"d":1})"),
+                                                  stored(R"({"a":3,"b":1,"c":3,"d":1,"n":3})"), encoding);
+            QCOMPARE(resolved(found, {Choice::Mine, Choice::Theirs}),
+                     stored(R"({"a":2,"b":2,"c":3,"d":1,"n":3})"));
+            QCOMPARE(resolved(found, {Choice::Theirs, Choice::Mine}),
+                     stored(R"({"a":3,"b":2,"c":3,"d":1,"n":2})"));
+        }
+    }
+
+    void textKeepsItsBytes()
+    {
+        QCOMPARE(resolved(findConflicts("\xe4\r\n1\nc\r\n3", "\xe4\r\n\xfc\nc\r\n4", "\xe4\r\n9\nc\r\n5",
+                                        withCharset({}, Charset::Latin1)),
+                          {Choice::Mine, Choice::Both}),
+                 "\xe4\r\n\xfc\nc\r\n4\r\n5");
+        QCOMPARE(resolved(findConflicts("[1]", "[2", "[3]"), {Choice::Mine}), "[2");
+        QCOMPARE(resolved(findConflicts("a", "b", ""), {Choice::Theirs}), "");
+        QCOMPARE(resolved(findConflicts("a\nb\nc", "A\nb\nc", "a\nb\nC"), {}), "A\nb\nC");
+    }
+
+    void binaryValuesAreTakenWhole()
+    {
+        const Conflicts found = findConflicts("\xff\1\n-\nx", "\xff\2\n-\nx", "\xff\1\n-\ny");
+        QVERIFY(found.isOpaque);
+        QCOMPARE(resolved(found, {Choice::Mine}), "\xff\2\n-\nx");
+        QCOMPARE(resolved(found, {Choice::Theirs}), "\xff\1\n-\ny");
+    }
+
+    void onlyAnEditOfItsLinesResolvesAConflict()
+    {
+        const Resolution start(mergeOf("a\nb\nc\n", "a\nM\nc\n", "a\nT\nc\n"));
+        QCOMPARE(start.text(), "a\nb\nc\n");
+        QCOMPARE(start.edited("a\nb2\nc\n").openCount(), 0);
+        QCOMPARE(start.edited("a\nc\n").openCount(), 0);
+        QCOMPARE(start.edited(" a\n new\n b\n c\n").draftText(), " a\n new\nM\n c\n");
+        const Resolution added(mergeOf("a\nc\n", "a\nM\nc\n", "a\nT\nc\n"));
+        QCOMPARE(added.edited("a\nx\nc\n").openCount(), 0);
+        QCOMPARE(added.edited("A\nC\n").draftText(), "A\nM\nC\n");
+        QCOMPARE(added.edited("A\nB\nC\n").openCount(), 1);
+    }
+
+    void conflictsFollowRandomEditsAroundThem()
+    {
+        QRandomGenerator random(56);
+        const QByteArray base = "1\n2\n?a\n3\n?b\n4\n";
+        const Resolution start(
+            mergeOf(base, QByteArray(base).replace('?', "M"), QByteArray(base).replace('?', "T")));
+        for (int round = 0; round < 500; ++round) {
+            QByteArray typed;
+            for (const QByteArray &line : base.trimmed().split('\n')) {
+                typed += QByteArray("new\n").repeated(random.bounded(3));
+                if (line.startsWith('?') || random.bounded(2) == 0)
+                    typed += line + '\n';
+            }
+            Resolution result = start.edited(typed);
+            QCOMPARE(result.openCount(), 2);
+            result.accept(0, Choice::Both);
+            QCOMPARE(result.draftText(), typed.replace("?a", "Ma\nTa").replace('?', "M"));
+        }
+    }
+
+    void aChangeIsTakenInTheFormatOfItsTarget()
+    {
+        const auto cbor = [](const char *json) { return encodeValue({{"cbor"}}, datumOf(json)).bytes; };
+        const ValuePair pair{{R"({ "a":1, "b":0, "c":1 })", cbor(R"({"a":2,"b":0,"c":2})")},
+                             {Encoding(), {"cbor"}}};
+        QCOMPARE(pair.take(0, {1, 1})->bytes, R"({ "a":1, "b":0, "c":2 })");
+        QCOMPARE(pair.take(1, {0, 1})->bytes, cbor(R"({"a":1,"b":0,"c":2})"));
+        const ValuePair text{{"a\r\nb\nc", "A\r\nb\nC\n"}};
+        QCOMPARE(text.take(1, {1, 1})->bytes, "A\r\nb\nc");
+        QCOMPARE(text.take(0, {0, 2})->bytes, text.values[1]);
+        QVERIFY((ValuePair{{"[1]", "some text"}}.take(0, {0, 1})->error));
+        QVERIFY(!(ValuePair{{"", "k8s:enc:aescbc:v1:key1:\xff\xfe"}}.take(0, {0, 1})));
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestResolution, QCoreApplication)
+#include "tst_resolution.moc"

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArray>
+#include <QHash>
+#include <QObject>
+
+class QAction;
+
+namespace etcdscope {
+
+class ActionRegistry;
+class KeySpaceView;
+class ResolvePage;
+struct Draft;
+
+/// Connects Resolve Conflicts to the drafts of a view, which owns it. Each key keeps its ResolvePage until
+/// its draft is gone. Typed text goes into the draft, but the draft gets a new base only when all conflicts
+/// are resolved. So after a restart it is still in conflict.
+class ConflictResolver final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ConflictResolver)
+
+public:
+    ConflictResolver(KeySpaceView &view, ActionRegistry &registry);
+
+    /// Shows the page once `key` is open and read, if its draft is in conflict.
+    void open(const QByteArray &key);
+
+private:
+    [[nodiscard]] bool hasConflict() const;
+    [[nodiscard]] ResolvePage &pageOf(const QByteArray &key);
+    void present(ResolvePage &page);
+    void followKey();
+    void followDraft(const QByteArray &key);
+    void finish(const Draft &result, bool stages);
+    void leave();
+
+    KeySpaceView &m_view;
+    QAction *m_action;
+    QHash<QByteArray, ResolvePage *> m_pages; // owned by the view's panel
+    const ResolvePage *m_edited = nullptr;    // has changed a draft behind its editor
+    QByteArray m_awaited;
+};
+
+} // namespace etcdscope

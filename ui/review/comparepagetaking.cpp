@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/review/comparepage.h"
+
+#include "core/base/onworker.h"
+#include "core/edit/keyspace.h"
+#include "core/kubernetes/secretmarks.h"
+#include "ui/values/decodingtext.h"
+#include "ui/values/secretbutton.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/rowtextview.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/storetext.h"
+
+#include <QComboBox>
+#include <QHBoxLayout>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTextBlock>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+QWidget *ComparePage::buildFooter()
+{
+    auto *const footer = new FrameRow(FrameRow::Kind::Actions, this);
+    m_position = new CutLabel(this);
+    m_position->setObjectName(QStringLiteral("comparePosition"));
+    footer->parts().addWidget(m_position, 1);
+    const auto add = [this, footer](const QString &text, const char *name, const std::function<void()> &act) {
+        auto *const button = new QPushButton(text, this);
+        button->setObjectName(QLatin1String(name));
+        footer->parts().addWidget(button);
+        connect(button, &QPushButton::clicked, this, act);
+        return button;
+    };
+    add(tr("Previous"), "comparePrevious", [this] {
+        goToChange(m_chosen.first - 1);
+    })->setShortcut(Qt::SHIFT | Qt::Key_F7);
+    add(tr("Next"), "compareNext", [this] { goToChange(m_chosen.end()); })->setShortcut(Qt::Key_F7);
+    m_sides[0].take = add({}, "compareToLeft", [this] { takeTo(0); });
+    m_sides[1].take = add({}, "compareToRight", [this] { takeTo(1); });
+    for (const Side &side : m_sides)
+        connect(side.rows, &RowTextView::cursorPositionChanged, this,
+                [this, &side] { chooseAtCursor(*side.rows); });
+    updateTaking();
+    return footer;
+}
+
+void ComparePage::findChanges()
+{
+    const QList<TextRow> &rows = m_sides[0].rows->rows();
+    bool isInside = false; // a heading such as "no line break at the end" does not end a change
+    for (qsizetype row = 0; row < rows.size(); ++row) {
+        if (rows[row].kind == RowKind::Heading)
+            continue;
+        if (rows[row].kind != RowKind::Plain && !isInside)
+            m_changes += LineRange{row, 0};
+        isInside = rows[row].kind != RowKind::Plain;
+        if (isInside)
+            m_changes.last().count = row + 1 - m_changes.last().first;
+    }
+}
+
+void ComparePage::goToChange(qsizetype change)
+{
+    if (m_changes.isEmpty())
+        return;
+    change = (change + m_changes.size()) % m_changes.size();
+    for (const Side &side : m_sides)
+        side.rows->goToRow(int(m_changes[change].first));
+    m_chosen = {change, 1};
+    updateTaking();
+}
+
+void ComparePage::chooseAtCursor(const RowTextView &rows)
+{
+    const auto rowAt = [&rows](int position) { return rows.document()->findBlock(position).blockNumber(); };
+    const QTextCursor cursor = rows.textCursor();
+    const auto first =
+        std::ranges::upper_bound(m_changes, rowAt(cursor.selectionStart()), {}, &LineRange::end);
+    const auto end = std::ranges::upper_bound(m_changes, rowAt(cursor.selectionEnd()), {}, &LineRange::first);
+    if (first < end)
+        m_chosen = {first - m_changes.begin(), end - first};
+    updateTaking();
+}
+
+QByteArray ComparePage::keyOf(const Side &side)
+{
+    return readTypedKey(side.key->text()).bytes;
+}
+
+SharedChange ComparePage::stagedOf(const Side &side) const
+{
+    return keysOf(side) ? keysOf(side)->stage().find(keyOf(side)) : nullptr;
+}
+
+bool ComparePage::Side::showsStaged() const
+{
+    return isRead && staged && staged->write.partner.isEmpty() &&
+           staged->write.expected.value_or(Entry()).modRevision == entry.value_or(Entry()).modRevision;
+}
+
+std::optional<QByteArray> ComparePage::Side::value() const
+{
+    if (showsStaged())
+        return staged->write.valueAfter();
+    return entry ? std::optional(entry->value) : std::nullopt;
+}
+
+QString ComparePage::objectionTo(size_t target) const
+{
+    const Side &to = m_sides[target];
+    const Side &from = m_sides[1 - target];
+    if (!to.isRead || !from.isRead || !keysOf(to) || !keysOf(from) || m_isComparing ||
+        (m_changes.isEmpty() && to.value().has_value() == from.value().has_value()))
+        return tr("There is no change to take.");
+    if (!keysOf(to)->store().features().changes)
+        return unchangeableText();
+    if (keysOf(to)->drafts().contains(keyOf(to)))
+        return tr("Save or discard your edit first.");
+    if (to.staged != stagedOf(to) || (to.staged && !to.showsStaged()))
+        return tr("Apply or unstage the staged change of this key first.");
+    if (!from.value()) // a salvaged file may just have lost the key
+        return absenceText(keysOf(from)->store().features().completeness);
+    return !m_secret->isHidden() && !m_secret->showsValues() ? tr("Choose Show Values first.") : QString();
+}
+
+void ComparePage::updateTaking()
+{
+    const QString count = formatNumber(m_changes.size());
+    m_position->setText(m_changes.isEmpty() ? QString()
+                        : m_chosen.count > 1
+                            ? tr("%1 of %2 changes").arg(formatNumber(m_chosen.count), count)
+                            : tr("Change %1 of %2").arg(formatNumber(m_chosen.first + 1), count));
+    const std::array copies{tr("Take to Left"), tr("Take to Right")};
+    const std::array deletions{tr("Stage Deletion on Left"), tr("Stage Deletion on Right")};
+    for (const size_t i : {0, 1}) {
+        const Side &side = m_sides[i];
+        const bool deletes = side.value() && m_sides[1 - i].isRead && !m_sides[1 - i].value();
+        const QString objection = objectionTo(i);
+        side.take->setText(deletes ? deletions[i] : copies[i]);
+        side.take->setEnabled(objection.isEmpty());
+        side.take->setToolTip(plainToolTip(
+            objection.isEmpty() ? tr("Collects this in Changes. Nothing is written yet.") : objection));
+        const qsizetype first = m_changes.value(m_chosen.first).first;
+        side.rows->setMarkedRows(int(first), int(m_changes.value(m_chosen.end() - 1).end()));
+    }
+}
+
+void ComparePage::takeTo(size_t target)
+{
+    if (const QString objection = objectionTo(target); !objection.isEmpty())
+        return m_message->showMessage(MessageBar::Severity::Information, objection);
+    if (!m_sides[1 - target].value())
+        return stageIn(m_sides[target], std::nullopt);
+    m_taking = onWorker(
+        this, [pair = m_pair, target, chosen = m_chosen] { return pair.take(target, chosen); },
+        [this, target](const std::optional<EncodedValue> &taken) {
+            const Side &to = m_sides[target];
+            QString refusal = objectionTo(target);
+            if (!taken)
+                refusal = tr("Changes cannot be taken across in this format.");
+            else if (taken->error)
+                refusal = tr("Nothing was staged. %1. Select several changes to take them together.")
+                              .arg(DecodingText::damage(*taken->error));
+            else if (!m_secret->isHidden() &&
+                     !isAnySecret(keyOf(to), taken->bytes)) // the stage would store it
+                refusal = tr("The data of a Secret can only be taken into another Secret.");
+            else if (refusal.isEmpty())
+                refusal = valueProblem(keysOf(to)->store().features(), taken->bytes);
+            refusal.isEmpty() ? stageIn(to, taken->bytes)
+                              : m_message->showMessage(MessageBar::Severity::Error, refusal);
+        });
+}
+
+void ComparePage::stageIn(const Side &side, const std::optional<QByteArray> &value)
+{
+    const Source source = m_sources.value(side.source->currentIndex());
+    Stage &stage = source.keys->stage();
+    if (value)
+        stage.put({side.entry ? Write::save(*side.entry, *value) : Write::create(keyOf(side), *value)});
+    else if (side.entry)
+        stage.put({Write::remove(*side.entry)});
+    else
+        stage.dropIf([&side](const StagedChange &change) { return &change == side.staged.get(); });
+    m_message->showMessage(MessageBar::Severity::Information,
+                           tr("Staged in %1: %2").arg(source.name, shortName(keyOf(side))));
+    connect(m_message->addButton(tr("Review and Apply"), QStringLiteral("compareReview")),
+            &QPushButton::clicked, source.keys, source.showStage);
+    side.rows->setFocus(Qt::OtherFocusReason); // the button is disabled while the values are compared
+    m_wantsChange = true;
+    compare();
+}
+
+} // namespace etcdscope

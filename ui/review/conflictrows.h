@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/values/merge.h"
+#include "ui/widgets/rowtextview.h"
+
+namespace etcdscope {
+
+/// Returns my or their side of one conflict, with the lines around it. A binary value is shown as its diff
+/// from the base.
+[[nodiscard]] QList<TextRow> conflictRows(const Merge &merge, const MergeChunk &chunk, bool isMine);
+
+} // namespace etcdscope

@@ -1,0 +1,403 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/review/resolvepage.h"
+
+#include "core/base/onworker.h"
+#include "core/values/secret.h"
+#include "core/values/syntaxdetection.h"
+#include "ui/review/conflictrows.h"
+#include "ui/review/resulteditor.h"
+#include "ui/values/decodingtext.h"
+#include "ui/values/secretbutton.h"
+#include "ui/widgets/announce.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/format.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/pagestack.h"
+#include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/formkeys.h"
+#include "ui/workspace/keytext.h"
+#include "ui/workspace/stagekey.h"
+#include "ui/workspace/storetext.h"
+
+#include <QKeyEvent>
+#include <QPushButton>
+#include <QSplitter>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+QWidget *titledRow(FrameRow::Kind kind, const QString &title, QLabel *note, const QWidgetList &tools)
+{
+    auto *const row = new FrameRow(kind);
+    QLabel *const label = plainLabel(title, row);
+    makeBold(label);
+    note->setForegroundRole(QPalette::PlaceholderText);
+    row->parts().setSpacing(8);
+    row->parts().addWidget(label);
+    row->parts().addWidget(note, 1);
+    for (QWidget *const tool : tools)
+        row->parts().addWidget(tool);
+    return row;
+}
+
+QWidget *titledPane(const QString &title, QLabel *note, const QWidgetList &tools, QWidget *text)
+{
+    auto *const pane = new QWidget;
+    auto *const column = new QVBoxLayout(pane);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(titledRow(FrameRow::Kind::Tools, title, note, tools));
+    column->addWidget(text, 1);
+    text->setAccessibleName(title);
+    return pane;
+}
+
+} // namespace
+
+ResolvePage::ResolvePage(const StoreFeatures &features, QWidget *parent)
+    : QWidget(parent)
+    , m_features(features)
+    , m_key(new CutLabel(this))
+    , m_position(plainLabel({}, this))
+    , m_revision(new CutLabel(this))
+    , m_merged(new CutLabel(this))
+    , m_status(new CutLabel(this))
+    , m_message(new MessageBar(this))
+    , m_secret(new SecretButton(QStringLiteral("resolve"), this))
+    , m_stack(new PageStack(this))
+    , m_notice(new EmptyView(this))
+    , m_sides{new RowTextView(this), new RowTextView(this)}
+    , m_result(new ResultEditor(this))
+{
+    setObjectName(QStringLiteral("resolvePage"));
+    buildLayout();
+    new FormKeys(*this, [this] { finish(false); });
+    m_result->installEventFilter(this);
+    new StageKey(*this, *m_stage);
+    connect(m_secret, &SecretButton::switched, this, &ResolvePage::updateCover);
+    connect(m_result, &CodeEditor::edited, this, [this] { m_isBegun = m_hasTyped = true; });
+    connect(m_result, &ResultEditor::changed, this, [this] {
+        m_isBegun = true;
+        m_result->markError(0, 0);
+        if (m_hasTyped && !m_pause.isActive())
+            m_pause.start();
+        updateState();
+    });
+    connect(m_result, &CodeEditor::cursorPositionChanged, this, [this] {
+        const qsizetype conflict = m_result->conflictAtCursor();
+        if (conflict >= 0 && conflict != m_current)
+            showSides(conflict);
+    });
+    connect(m_result, &CodeEditor::characterRefused, this, [this](const DecodingError &error) {
+        m_message->showMessage(MessageBar::Severity::Warning, DecodingText::notInserted(error));
+    });
+    connect(m_result, &CodeEditor::pasteRefused, this, [this] {
+        m_message->showMessage(MessageBar::Severity::Warning, tr("The text is too large to paste."));
+    });
+    m_pause.setSingleShot(true);
+    m_pause.setInterval(300);
+    connect(&m_pause, &QTimer::timeout, this, [this] {
+        const QByteArray text = m_result->resolution().draftText();
+        m_encoding = onWorker(
+            this, [conflicts = m_conflicts, text] { return conflicts.encode(text); },
+            [this, text](const EncodedValue &encoded) { takeDraft(text, encoded); });
+    });
+}
+
+QPushButton *ResolvePage::newButton(const QString &text, const char *name, const std::function<void()> &act,
+                                    const QKeySequence &shortcut)
+{
+    auto *const button = new QPushButton(text, this);
+    button->setObjectName(QLatin1String(name));
+    button->setAutoDefault(true); // Enter presses it while it has the focus
+    button->setShortcut(shortcut);
+    button->setToolTip(plainToolTip(shortcut.toString(QKeySequence::NativeText)));
+    connect(button, &QPushButton::clicked, this, act);
+    return button;
+}
+
+QPushButton *ResolvePage::newChoice(const QString &text, const char *name, Resolution::Choice choice,
+                                    const QKeySequence &shortcut)
+{
+    return m_choices[size_t(choice)] = newButton(
+               text, name, [this, choice] { accept(choice); }, shortcut);
+}
+
+QWidget *ResolvePage::buildPanes()
+{
+    using enum Resolution::Choice;
+    m_sides[0]->setObjectName(QStringLiteral("resolveMineRows"));
+    m_sides[1]->setObjectName(QStringLiteral("resolveTheirRows"));
+    auto *const sides = new QSplitter;
+    sides->addWidget(titledPane(tr("Mine"), new CutLabel(this),
+                                {newChoice(tr("Accept Mine"), "resolveMine", Mine, Qt::ALT | Qt::Key_Left)},
+                                m_sides[0]));
+    sides->addWidget(titledPane(
+        tr("Theirs"), m_revision,
+        {newChoice(tr("Accept Theirs"), "resolveTheirs", Theirs, Qt::ALT | Qt::Key_Right)}, m_sides[1]));
+    sides->setChildrenCollapsible(false);
+    sides->setSizes({1'000, 1'000});
+    auto *const panes = new QSplitter(Qt::Vertical);
+    panes->addWidget(sides);
+    panes->addWidget(titledPane(tr("Result"), m_merged,
+                                {newChoice(tr("Mark as Resolved"), "resolveAsIs", AsIs),
+                                 newChoice(tr("Accept Both"), "resolveBoth", Both, Qt::ALT | Qt::Key_Return)},
+                                m_result));
+    panes->setChildrenCollapsible(false);
+    panes->setSizes({2'000, 3'000});
+    return panes;
+}
+
+void ResolvePage::buildLayout()
+{
+    m_key->setFont(monospaceFont());
+    m_position->setObjectName(QStringLiteral("resolvePosition"));
+    m_status->setObjectName(QStringLiteral("resolveStatus"));
+    m_message->setObjectName(QStringLiteral("resolveMessage"));
+    m_previous = newButton(
+        tr("Previous"), "resolvePrevious", [this] { goTo(m_current - 1); }, Qt::SHIFT | Qt::Key_F7);
+    m_next = newButton(
+        tr("Next"), "resolveNext", [this] { goTo(m_current + 1); }, Qt::Key_F7);
+    m_back = newButton(tr("Back"), "resolveBack", [this] { emit left(); });
+    m_stage = newButton(tr("Stage"), "resolveStage", [this] { finish(true); });
+    m_save = newButton(tr("Save…"), "resolveSave", [this] { finish(false); });
+    setButtonRole(*m_save, ButtonRole::Main);
+    m_stack->addWidget(m_notice);
+    m_stack->addWidget(buildPanes());
+    m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    auto *const footer = new FrameRow(FrameRow::Kind::Actions, this);
+    footer->parts().addWidget(m_status, 1);
+    footer->parts().addWidget(m_back);
+    footer->parts().addWidget(m_stage);
+    footer->parts().addWidget(m_save);
+    auto *const column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(titledRow(FrameRow::Kind::Head, tr("Resolve Conflicts"), m_key,
+                                {m_secret, m_position, m_previous, m_next}));
+    column->addWidget(m_message);
+    column->addWidget(m_stack, 1);
+    column->addWidget(footer);
+    orderTabsByLayout(*this);
+}
+
+void ResolvePage::present(const Draft &mine, const Entry &theirs, const Encoding &encoding)
+{
+    const bool isSameDraft =
+        mine.key == m_draft.key && mine.base == m_draft.base && mine.value == m_draft.value;
+    if (isSameDraft && theirs.value == m_theirs.value)
+        return;
+    if (isSameDraft && m_isBegun)
+        return m_message->showMessage(
+            MessageBar::Severity::Information,
+            tr("Somebody changed this key again. Finish here, and that change is merged next."));
+    m_pause.stop();
+    m_encoding.cancel();
+    m_message->dismiss();
+    m_key->setText(shortName(mine.key));
+    m_draft = mine;
+    if (!isSameDraft) {
+        m_isBegun = m_hasTyped = false;
+        m_isMerging = true;
+        m_theirs = theirs;
+        m_result->setMerge({});
+        updateCover();
+    }
+    m_merging = onWorker(
+        this,
+        [base = mine.base.value, value = mine.value, now = theirs.value, encoding] {
+            return std::pair(findConflicts(base, value, now, encoding),
+                             coveredVersions({base, value, now}, encoding).has_value());
+        },
+        [this, theirs](const std::pair<Conflicts, bool> &found) {
+            if (m_isBegun) // with the version that is on screen
+                return;
+            m_theirs = theirs;
+            showConflicts(found.first, found.second);
+        });
+}
+
+void ResolvePage::showConflicts(const Conflicts &conflicts, bool hasSecret)
+{
+    m_conflicts = conflicts;
+    m_isMerging = false;
+    m_current = 0;
+    m_revision->setText(positionText(m_features, m_theirs.modRevision));
+    m_merged->setText(conflicts.mergedChanges > 0
+                          ? tr("%Ln change(s) merged automatically", nullptr, conflicts.mergedChanges)
+                          : QString());
+    m_result->setSyntax(detectSyntax(m_draft.key, conflicts.model.text, conflicts.model.syntax));
+    m_result->setCharset(charsetOf(conflicts.model.value.encoding));
+    m_result->setMerge(conflicts.merge);
+    m_sides[0]->parentWidget()->parentWidget()->setVisible(conflicts.merge.conflicts > 0);
+    m_secret->setVisible(hasSecret);
+    updateCover();
+}
+
+void ResolvePage::updateCover()
+{
+    const bool isMasked = !m_secret->isHidden() && !m_secret->showsValues();
+    const bool wasShown = m_stack->currentIndex() == 1;
+    const bool isShown = !m_isMerging && !isMasked;
+    const bool hadFocus = isVisible() && isAncestorOf(window()->focusWidget());
+    m_notice->setContent(m_isMerging ? tr("Comparing…") : tr("The values of this Secret are hidden"),
+                         m_isMerging ? QString() : tr("Choose Show Values to resolve its conflicts."));
+    m_stack->setCurrentIndex(isShown ? 1 : 0);
+    QWidget *first = m_back;
+    if (!m_isMerging)
+        first = isMasked ? static_cast<QWidget *>(m_secret) : m_result;
+    setFirstFocus(*this, first);
+    if (hadFocus && !(wasShown && isShown))
+        first->setFocus(Qt::OtherFocusReason);
+    updateState();
+    if (isShown) {
+        layout()->activate(); // scrolling needs the sizes of the panes
+        goTo(m_current);
+    }
+}
+
+void ResolvePage::goTo(qsizetype conflict)
+{
+    const qsizetype count = m_result->resolution().conflicts().size();
+    if (count == 0)
+        return;
+    conflict = (conflict + count) % count;
+    m_result->goToConflict(conflict);
+    showSides(conflict);
+}
+
+void ResolvePage::showSides(qsizetype conflict)
+{
+    m_current = conflict;
+    updateState();
+    const MergeChunk chunk = m_result->resolution().conflicts()[conflict].chunk;
+    QStringList spoken{m_position->text()};
+    for (RowTextView *const side : m_sides) {
+        const QList<TextRow> rows = conflictRows(m_conflicts.merge, chunk, side == m_sides[0]);
+        const auto first =
+            std::ranges::find_if(rows, [](const TextRow &row) { return row.kind > RowKind::Heading; }) -
+            rows.begin();
+        side->setRows(rows);
+        side->goToRow(int(first));
+        side->showEmphasis();
+        if (m_secret->isHidden())
+            spoken << side->accessibleName() << rows.value(first).text.left(200);
+    }
+    announce(*this, spoken.join(u'\n'));
+}
+
+void ResolvePage::accept(Resolution::Choice choice)
+{
+    const qsizetype accepted = m_current;
+    m_result->setFocus(Qt::OtherFocusReason); // for Ctrl+Z
+    m_result->accept(accepted, choice);
+    const QList<Resolution::Conflict> all = m_result->resolution().conflicts();
+    qsizetype ahead = 1;
+    while (ahead < all.size() && !all[(accepted + ahead) % all.size()].isOpen)
+        ++ahead;
+    goTo(accepted + ahead);
+    announce(*m_status, m_status->text());
+}
+
+void ResolvePage::updateState()
+{
+    using enum Resolution::Choice;
+    const Resolution &result = m_result->resolution();
+    const qsizetype count = result.conflicts().size();
+    const int open = result.openCount();
+    m_position->setText(count > 0
+                            ? tr("Conflict %1 of %2").arg(formatNumber(m_current + 1), formatNumber(count))
+                            : QString());
+    const QString status =
+        open > 0 ? tr("%Ln unresolved conflict(s)", nullptr, open) : tr("No unresolved conflicts");
+    m_status->setText(m_isMerging ? QString() : status);
+    for (QPushButton *const button : {m_previous, m_next})
+        button->setEnabled(count > 0 && m_stack->currentIndex() == 1);
+    for (const Resolution::Choice choice : {Both, AsIs})
+        m_choices[size_t(choice)]->setVisible(count > 0 && !m_conflicts.isOpaque);
+    m_choices[size_t(AsIs)]->setEnabled(result.conflicts().value(m_current).isOpen);
+    for (QPushButton *const button : {m_stage, m_save})
+        button->setEnabled(open == 0 && !m_isMerging);
+    QString whole;
+    if (m_conflicts.isOpaque)
+        whole = open > 0 ? tr("This value cannot be merged as text. Accept one side as a whole.")
+                : result.text() == m_theirs.value ? tr("Theirs")
+                : result.text() == m_draft.value  ? tr("Mine")
+                                                  : status;
+    m_result->setPlaceholderText(whole);
+}
+
+void ResolvePage::flush()
+{
+    const Resolution &result = m_result->resolution();
+    if (!m_pause.isActive() && !m_encoding.isActive())
+        return;
+    m_pause.stop();
+    m_encoding.cancel();
+    const QByteArray text = result.draftText();
+    takeDraft(text, m_conflicts.encode(text));
+}
+
+void ResolvePage::takeDraft(const QByteArray &text, const EncodedValue &encoded)
+{
+    m_draft.unencodedText = encoded.error ? std::optional(text) : std::nullopt;
+    if (!encoded.error)
+        m_draft.value = encoded.bytes;
+    emit draftChanged();
+}
+
+void ResolvePage::finish(bool stages)
+{
+    const Resolution &result = m_result->resolution();
+    if (m_isMerging || result.openCount() > 0)
+        return m_message->showMessage(MessageBar::Severity::Information, tr("Resolve all conflicts first."));
+    const EncodedValue encoded = m_conflicts.encode(result.text());
+    if (const auto &error = encoded.error) {
+        m_result->markError(error->line, error->column);
+        m_result->goTo(error->line, error->column);
+        return m_message->showMessage(MessageBar::Severity::Error, DecodingText::notEncoded(*error));
+    }
+    m_pause.stop();
+    m_encoding.cancel();
+    emit resolved({.key = m_draft.key, .base = m_theirs, .value = encoded.bytes}, stages);
+}
+
+bool ResolvePage::event(QEvent *event)
+{
+    if (event->type() == QEvent::Hide) {
+        flush();
+        if (m_secret->cover())
+            updateCover();
+    } else if (event->type() == QEvent::HideToParent) {
+        emit replaced();
+    }
+    return QWidget::event(event);
+}
+
+/// Tab indents in the result, so Escape is the way to the buttons.
+bool ResolvePage::eventFilter(QObject *, QEvent *event)
+{
+    if (event->type() != QEvent::KeyPress || static_cast<QKeyEvent *>(event)->key() != Qt::Key_Escape)
+        return false;
+    m_back->setFocus(Qt::TabFocusReason);
+    return true;
+}
+
+void ResolvePage::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Escape)
+        emit left();
+    else
+        QWidget::keyPressEvent(event);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/edit/draft.h"
+#include "core/store/keystore.h"
+#include "core/values/conflicts.h"
+#include "core/values/resolution.h"
+
+#include <QTimer>
+#include <QWidget>
+
+#include <array>
+#include <functional>
+
+class QLabel;
+class QPushButton;
+class QStackedWidget;
+
+namespace etcdscope {
+
+class CutLabel;
+class EmptyView;
+class MessageBar;
+class ResultEditor;
+class RowTextView;
+class SecretButton;
+
+/// Resolve Conflicts for one key: mine and theirs above an editable result. It writes nothing. A Secret is
+/// hidden until the user asks for it, and again when the page is left.
+class ResolvePage final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ResolvePage)
+
+public:
+    ResolvePage(const StoreFeatures &features, QWidget *parent);
+
+    /// Merges on a worker, and goes to the first conflict. If `mine` is draft() and the user has begun,
+    /// the page stays with the former `theirs`, and only says that there is a newer one.
+    void present(const Draft &mine, const Entry &theirs, const Encoding &encoding);
+    /// The presented draft, with all that was typed in the result. It keeps its base.
+    [[nodiscard]] const Draft &draft() const { return m_draft; }
+    /// Emits a pending draftChanged() now.
+    void flush();
+
+signals:
+    void draftChanged();
+    /// No conflict is open, and the user wants to save or stage. The base of `result` is theirs.
+    void resolved(const etcdscope::Draft &result, bool stages);
+    /// Back or Escape.
+    void left();
+    /// Another page has taken the place of this one.
+    void replaced();
+
+protected:
+    bool event(QEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    QPushButton *newButton(const QString &text, const char *name, const std::function<void()> &act,
+                           const QKeySequence &shortcut = {});
+    QPushButton *newChoice(const QString &text, const char *name, Resolution::Choice choice,
+                           const QKeySequence &shortcut = {});
+    [[nodiscard]] QWidget *buildPanes();
+    void buildLayout();
+    void showConflicts(const Conflicts &conflicts, bool hasSecret);
+    void updateCover();
+    void showSides(qsizetype conflict);
+    void goTo(qsizetype conflict);
+    void accept(Resolution::Choice choice);
+    void updateState();
+    void takeDraft(const QByteArray &text, const EncodedValue &encoded);
+    void finish(bool stages);
+
+    const StoreFeatures m_features;
+    Draft m_draft;
+    Entry m_theirs;
+    Conflicts m_conflicts;
+    qsizetype m_current = 0;
+    bool m_isBegun = false;
+    bool m_hasTyped = false; // choices alone leave the draft as it is
+    bool m_isMerging = false;
+    Call<void> m_merging;
+    Call<void> m_encoding;
+    QTimer m_pause; // until the draft is updated
+
+    CutLabel *m_key;
+    QLabel *m_position;
+    CutLabel *m_revision;
+    CutLabel *m_merged;
+    CutLabel *m_status;
+    MessageBar *m_message;
+    SecretButton *m_secret;
+    QStackedWidget *m_stack;
+    EmptyView *m_notice;
+    std::array<RowTextView *, 2> m_sides;
+    ResultEditor *m_result;
+    std::array<QPushButton *, 4> m_choices{}; // by Resolution::Choice
+    QPushButton *m_previous = nullptr;
+    QPushButton *m_next = nullptr;
+    QPushButton *m_back = nullptr;
+    QPushButton *m_stage = nullptr;
+    QPushButton *m_save = nullptr;
+};
+
+} // namespace etcdscope
