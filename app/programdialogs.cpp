@@ -10,6 +10,8 @@
 #include "ui/help/manualdialog.h"
 #include "ui/help/problemreport.h"
 #include "ui/help/reportdialog.h"
+#include "ui/keys/external/editorcommand.h"
+#include "ui/keys/external/externalfile.h"
 #include "ui/settings/settingsdialog.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
@@ -18,6 +20,7 @@
 #include <QDir>
 #include <QNetworkProxy>
 #include <QSettings>
+#include <QThreadPool>
 #include <QWhatsThisClickedEvent>
 
 namespace etcdscope {
@@ -44,6 +47,11 @@ void useProxy(const ProxySettings &proxy)
     }
 }
 
+QString externalFolder(const QString &stateFolder)
+{
+    return stateFolder.isEmpty() ? QString() : QDir(stateFolder).filePath(QStringLiteral("external"));
+}
+
 QFileInfoList keptFiles(const QString &stateFolder, const char *shelf, const char *pattern)
 {
     return QDir(QDir(stateFolder).filePath(QLatin1String(shelf)))
@@ -64,6 +72,7 @@ void deleteKept(const QString &stateFolder)
         (void)WorkKeeper::remove(path);
     for (const QFileInfo &file : keptFiles(stateFolder, "preferences", "*.ini"))
         Preferences::forgetRecentIn(file.filePath());
+    ExternalFile::removeUnused(externalFolder(stateFolder));
 }
 
 qint64 keptBytes(const QString &stateFolder)
@@ -87,6 +96,9 @@ ProgramDialogs::ProgramDialogs(MainWindow &window, QSettings &store, const QStri
 {
     useProxy(m_settings.proxy);
     setChosenShell(m_settings.shell);
+    externalEditorSettings() = {m_settings.editor, externalFolder(stateFolder)};
+    QThreadPool::globalInstance()->start(
+        [root = externalFolder(stateFolder)] { ExternalFile::recover(root); });
     window.installEventFilter(this);
     const auto add = [this](ActionRegistry::Spec spec, void (ProgramDialogs::*open)()) {
         spec.context = Qt::WindowShortcut;
@@ -136,6 +148,7 @@ void ProgramDialogs::save(const ProgramSettings &settings)
     settings.write(m_store);
     useProxy(settings.proxy);
     setChosenShell(settings.shell);
+    externalEditorSettings().command = settings.editor;
     emit settingsChanged();
     // A QSettings never forgets its first error, so a new one writes. It shares the changes of m_store.
     const bool isSaved = retryFileAccess([this] {

@@ -29,6 +29,8 @@ etcdscope_room(
   encryptionentry.cpp
   encryptionentry.h
   encryptionfile.cpp
+  externaltext.cpp
+  externaltext.h
   fields.cpp
   fields.h
   formats/cbor.cpp

@@ -2,7 +2,10 @@
 #include "core/text/textinput.h"
 #include "core/text/typednumbers.h"
 #include "core/transactions/txnparser.h"
+#include "core/values/configline.h"
 #include "core/values/encryption.h"
+#include "core/values/externaltext.h"
+#include "core/values/syntaxdetection.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/kubernetesencryption.h"
 #include "tests/support/testclass.h"
@@ -93,6 +96,23 @@ private slots:
                 const bool isTime = readPastTime(text, now).has_value();
                 [&] { QVERIFY(!isTime || readPosition(text) == 0); }();
                 return isTime;
+            });
+        }
+    }
+
+    void configurationTexts()
+    {
+        for (const char *seed :
+             {"[a.\"b\"]\r\nc = [1, {d = 'e'}] # f\ng = \"\"\"\nh\\\"\"\"\"\n",
+              "<?xml?>\n<a b='c'><!--\n-->&lt;<![CDATA[\r\n]]></a>", "export A=\"b\nc\"\nD=e\\\nF=1"}) {
+            parseMutations(seed, [seed](const QByteArray &bytes) {
+                for (const TextSyntax syntax : {TextSyntax::Toml, TextSyntax::Xml, TextSyntax::Ini,
+                                                TextSyntax::Properties, TextSyntax::Env}) {
+                    ConfigState state;
+                    for (const QString &line : QString::fromUtf8(bytes).split(u'\n'))
+                        state = scanConfigLine(line, syntax, state).after;
+                }
+                return restoreTextStyle(seed, bytes) && detectSyntax({}, bytes) != TextSyntax::Plain;
             });
         }
     }

@@ -10,6 +10,14 @@ etcdscope_room(
   bulk/renamesheet.cpp
   bulk/renamesheet.h
   bulk/samplerows.h
+  external/editorcommand.cpp
+  external/editorcommand.h
+  external/externaledit.cpp
+  external/externaledit.h
+  external/externaleditor.cpp
+  external/externaleditor.h
+  external/externalfile.cpp
+  external/externalfile.h
   history/keyhistorypage.cpp
   history/keyhistorypage.h
   history/loghistory.cpp

@@ -76,6 +76,8 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
         add(lists, "keys.copyRevision", m_features.history ? tr("&Revision") : tr("&Index"), Effect::Reads);
 
     section = MenuSection::ValueFile;
+    openExternally = add(workspace, "keys.openExternally", tr("Open in &External Editor"), Effect::Local,
+                         {Qt::CTRL | Qt::SHIFT | Qt::Key_E});
     loadFile = add(workspace, "keys.loadFile", tr("&Load Value from File…"), Effect::Local);
     saveFile = add(workspace, "keys.saveFile", tr("Save Value to &File…"), Effect::Local);
 

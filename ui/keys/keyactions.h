@@ -92,6 +92,7 @@ public:
     QAction *showHidden;
     QAction *values;          ///< of the View menu; checked while the tree shows values beside the keys
     QList<QAction *> viewers; ///< show the value; one for each of valueViewers(), whose id is its data()
+    QAction *openExternally;
     QAction *loadFile;
     QAction *saveFile;
     QAction *exportKeys;

@@ -7,6 +7,7 @@
 #include "core/models/keytreemodel.h"
 #include "core/session/session.h"
 #include "ui/keys/bulk/bulktext.h"
+#include "ui/keys/external/externaleditor.h"
 #include "ui/keys/key/conflictresolver.h"
 #include "ui/keys/key/keycopier.h"
 #include "ui/keys/key/keymessages.h"
@@ -87,6 +88,7 @@ KeySpaceView::KeySpaceView(Session &session, Link &link, ActionRegistry &registr
     new ConflictResolver(*this, registry);
     new ReplaceActions(*this, registry);
     connectResults();
+    m_external = new ExternalEditor(*this, session, *m_openKey);
     showDetails();
 }
 
@@ -95,6 +97,7 @@ KeySpaceView::~KeySpaceView()
     m_panel->flush();
     qApp->disconnect(this);
     m_browser->disconnect(this);
+    m_external->close();
 }
 
 void KeySpaceView::buildLayout(ActionRegistry &registry)
@@ -292,7 +295,8 @@ void KeySpaceView::focusValue()
 int KeySpaceView::unsavedCount() const
 {
     m_panel->flush();
-    return int(m_keys.draftsInMemoryOnly());
+    const int unapplied = m_external->collect();
+    return unapplied + int(m_keys.draftsInMemoryOnly());
 }
 
 StoreFeatures KeySpaceView::features() const

@@ -20,6 +20,7 @@ class QVBoxLayout;
 namespace etcdscope {
 
 class ActionRegistry;
+class ExternalEditor;
 class Finder;
 class KeyActions;
 class KeyBrowser;
@@ -135,6 +136,7 @@ private:
     ListAndPage *m_parts;
     QVBoxLayout *m_left;            // browser and the heads below it
     std::vector<QWidget *> m_heads; // below
+    ExternalEditor *m_external = nullptr;
     KeyActions *m_actions;
     KeyPanel *m_panel;
     KeyTabs *m_tabs;

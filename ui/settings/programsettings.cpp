@@ -26,7 +26,8 @@ ProgramSettings ProgramSettings::read(const QSettings &settings)
                       .port = number("proxy/port", 0, 65'535, 0),
                       .user = {}},
             .keepWork = text("disk/keepWork") != QLatin1String("false"),
-            .shell = Shell(number("commands/shell", 0, int(Shell::PowerShell), int(usualShell)))};
+            .shell = Shell(number("commands/shell", 0, int(Shell::PowerShell), int(usualShell))),
+            .editor = text("commands/editor")};
 }
 
 void ProgramSettings::write(QSettings &settings) const
@@ -44,6 +45,7 @@ void ProgramSettings::write(QSettings &settings) const
     set("proxy/port", proxy.port);
     set("disk/keepWork", keepWork);
     set("commands/shell", int(shell));
+    set("commands/editor", editor);
 }
 
 bool ProgramSettings::needsNewStart(const ProgramSettings &other) const

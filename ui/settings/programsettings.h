@@ -24,6 +24,7 @@ struct ProgramSettings
     ProxySettings proxy = {}; ///< for connections whose own proxy is of the kind System; it has no user
     bool keepWork = true;     ///< false = no session keeps work on disk, whatever its connection says
     Shell shell = usualShell; ///< of the commands that the user copies
+    QString editor = {};      ///< the command of the external editor; empty = the system's text editor
 
     /// A value that is missing or out of range gets its default.
     [[nodiscard]] static ProgramSettings read(const QSettings &settings);

@@ -10,6 +10,7 @@ etcdscope_tests(
   net
   rpc
   store
+  text
   values
   keys
   query
@@ -49,6 +50,7 @@ etcdscope_test_classes(
 etcdscope_test_classes(
   ui_keys
   CLASSES
+  externaleditor
   findingkeys
   listedvalues
   shellcommand

@@ -8,6 +8,7 @@
 #include "tests/support/plantedobjects.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
+#include "ui/keys/external/editorcommand.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/values/valueeditor.h"
 #include "ui/window/sessionview.h"
@@ -141,6 +142,10 @@ protected:
         look("saving");
         QVERIFY(click("saveConfirm"));
         look("saved");
+        externalEditorSettings().command = QStringLiteral("true");
+        QVERIFY(open("/app/port") && trigger("keys.openExternally") && waitFor("externalStop"));
+        look("open in an external editor");
+        QVERIFY(click("externalStop"));
         QVERIFY(open("/app/port"));
         QTest::keyClicks(m_run->window->focusWidget(), QStringLiteral("2"));
         ctl("put /app/port 9");

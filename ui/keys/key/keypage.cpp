@@ -291,6 +291,15 @@ void KeyPage::showValue()
     }
 }
 
+MessageBar *KeyPage::addMessageBar(const QString &name)
+{
+    auto *const bar = new MessageBar(this);
+    bar->setObjectName(name);
+    static_cast<QBoxLayout *>(layout())->insertWidget(layout()->indexOf(m_refusal), bar);
+    orderTabsByLayout(*this);
+    return bar;
+}
+
 void KeyPage::coverSecret()
 {
     if (m_key.hasValue())

@@ -56,6 +56,8 @@ public:
     void flush();
     /// The tab of this key was closed. Its draft stays.
     void releaseEditor(const QByteArray &key);
+    /// Adds a bar above the value, for the messages of another feature. The page owns it.
+    [[nodiscard]] MessageBar *addMessageBar(const QString &name);
     /// Also shows the values of a Secret.
     void focusValue();
     /// The editor of the open key. Each tab has its own, so do not keep the reference.

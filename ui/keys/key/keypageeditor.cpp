@@ -22,7 +22,7 @@ namespace etcdscope {
 /// Once for each editor.
 void KeyPage::equipEditor(ValueEditor &editor)
 {
-    editor.setMenuActions({m_actions.loadFile, m_actions.saveFile, m_actions.find});
+    editor.setMenuActions({m_actions.openExternally, m_actions.loadFile, m_actions.saveFile, m_actions.find});
     orderTabsByLayout(*this);
 }
 
