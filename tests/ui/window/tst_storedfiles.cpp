@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "app/healthstore.h"
 #include "app/rememberedtabs.h"
 #include "core/edit/openkey.h"
+#include "core/edit/savedwork.h"
 #include "core/keys/indexfile.h"
 #include "core/models/keytreemodel.h"
 #include "core/preferences/preferences.h"
@@ -50,6 +52,13 @@ class TestStoredFiles : public QObject
         QTest::addColumn<QString>("release");
         QTest::newRow("first") << u"d69abc0"_s;
         QTest::newRow("second") << u"1e44c42"_s;
+    }
+
+    static void laterReleases()
+    {
+        QTest::addColumn<QString>("release");
+        QTest::newRow("second") << u"1e44c42"_s;
+        QTest::newRow("third") << u"af243ec"_s;
     }
 
     /// The first release had no tunnels, and did not note where a connection came from.
@@ -112,6 +121,7 @@ private slots:
             QTest::addRow("%s as built", qPrintable(release))
                 << release << sharedPath(u"stored/%1/config/window.ini"_s.arg(release)) << 77;
         }
+        QTest::newRow("af243ec") << u"af243ec"_s << storedPath(u"af243ec/window.ini"_s) << 77;
     }
 
     void tabsAndLayout()
@@ -143,7 +153,7 @@ private slots:
         QVERIFY(results->count() == KeyTreeModel::ColumnCount &&
                 results->isSectionHidden(KeyTreeModel::SizeColumn));
         QCOMPARE(view.findChild<QAbstractButton *>(u"searchMatchCase"_s)->isChecked(),
-                 layout.startsWith(storedPath({})));
+                 layout.startsWith(storedPath({})) && release != u"af243ec");
     }
 
     void settings()
@@ -167,9 +177,11 @@ private slots:
                  (QByteArrayList{"place", "x"}));
     }
 
+    void keyNames_data() { laterReleases(); }
     void keyNames()
     {
-        const Result<IndexImage> image = readIndexFile(storedPath(u"1e44c42/keys.names"_s));
+        QFETCH(const QString, release);
+        const Result<IndexImage> image = readIndexFile(storedPath(release + u"/keys.names"_s));
         QVERIFY(image && image->clusterId == 11 && image->user == "reader" &&
                 image->places.at(0).at.value == 7 && !image->sample.empty());
         KeyIndex index;
@@ -203,9 +215,11 @@ private slots:
         QCOMPARE(CopyJob::fromBytes(second).value_or(CopyJob()).toBytes(), second);
     }
 
+    void exportedKeys_data() { laterReleases(); }
     void exportedKeys()
     {
-        const auto source = KeySource::open({.file = storedPath(u"1e44c42/export.jsonl"_s)}, nullptr);
+        QFETCH(const QString, release);
+        const auto source = KeySource::open({.file = storedPath(release + u"/export.jsonl"_s)}, nullptr);
         QVERIFY(awaited(source->next()));
         QVERIFY(source->facts().prefix == "/shop/" && source->facts().keys == 2 &&
                 source->facts().position.value == 7);
@@ -217,11 +231,13 @@ private slots:
         QVERIFY(second.key == "/shop/\xff" && second.value == "\0\xfe"_ba);
     }
 
+    void recording_data() { laterReleases(); }
     void recording()
     {
+        QFETCH(const QString, release);
         using enum WatchEvent::Kind;
         EventLog log;
-        const Replay replay(log, 1, storedPath(u"1e44c42/recording.jsonl"_s), 0);
+        const Replay replay(log, 1, storedPath(release + u"/recording.jsonl"_s), 0);
         QTRY_VERIFY(replay.state() == EventSource::State::Ended);
         QCOMPARE(log.end(), 3);
         const WatchEvent &change = *log.find(0);
@@ -247,6 +263,85 @@ private slots:
         replay.resume();
         QTRY_VERIFY(replay.state() == EventSource::State::Ended);
         QCOMPARE(log.end(), 6);
+    }
+
+    void workOfVersion5()
+    {
+        const auto stored = SavedWork::fromBytes(bytesOf(storedPath(u"af243ec/edits.work"_s)));
+        QVERIFY(stored && !stored->isOfOlderFormat);
+        QVERIFY(stored->drafts.size() == 1 && stored->staged.size() == 1 && stored->runs.size() == 1);
+        QCOMPARE(stored->drafts.first().value, "draft-after");
+        QCOMPARE(stored->staged.first()->write.value, "staged-after");
+        QCOMPARE(stored->runs.front().at(0).before->value, "saved-before");
+    }
+
+    void workOfVersion5WithItsLog()
+    {
+        const QTemporaryDir folder;
+        for (const QString &name : {u"crashed.work"_s, u"crashed.work.wal"_s})
+            write(folder.filePath(name), bytesOf(storedPath(u"af243ec/"_s + name)));
+        const SavedWork stored = WorkKeeper::peek(folder.filePath(u"crashed.work"_s)).value_or(SavedWork());
+        for (const SavedWork &work : {stored, *SavedWork::fromBytes(stored.toBytes())}) {
+            QVERIFY(work.drafts.size() == 2 && work.staged.size() == 3 && work.runs.size() == 2);
+            const Draft &draft = work.drafts[0];
+            QVERIFY(draft.key == "/draft" && draft.value == "\0\xff"_ba && !draft.isNew);
+            QVERIFY(draft.base.value == "old" && draft.base.modRevision == 3 && draft.base.lease == 31);
+            QVERIFY(draft.write().lease.kind == LeaseChoice::Kind::Keep);
+            QVERIFY(work.drafts[1].isNew && work.drafts[1].value == "typed");
+            QVERIFY(work.staged[0]->write.wanted == Write::Wanted::Gone &&
+                    work.staged[0]->write.partner == "/to");
+            QVERIFY(work.staged[1]->isNewName() && work.staged[1]->write.lease.id == 31);
+            const StagedChange &ttl = *work.staged[2];
+            QVERIFY(ttl.write.timeToLive.seconds == 60 && ttl.undoes == 3 && ttl.isUnsure);
+            QCOMPARE(ttl.indexedRows, QByteArrayList{"/row"});
+            const JournalRun &undo = work.runs[0];
+            QVERIFY(undo.tag.kind == RunTag::Kind::Undo && undo.tag.undoes == 4 && undo.missing == 1);
+            QVERIFY(undo.withheld == QByteArrayList{"/secret"} && undo.at(0).position.value == 9);
+            const JournalRun &logged = work.runs[1];
+            QVERIFY(logged.size() == 2 && logged.summary().hasUnfinished);
+            QVERIFY(logged.at(0).before->value == "old" && !logged.at(0).after &&
+                    logged.at(1).after == "new");
+            QCOMPARE(work.templates.value(u"name"_s), u"put /a 1"_s);
+            QVERIFY(work.origin.connection == u"staging" && work.origin.users == QByteArrayList{"ann"});
+            QCOMPARE(work.origin.otherClusters, QStringList{u"other.work"_s});
+        }
+    }
+
+    void copyJobOfVersion3()
+    {
+        const auto job = CopyJob::fromBytes(bytesOf(storedPath(u"af243ec/copy.job"_s)));
+        QVERIFY(job && job->mapping.to == "/copy/" && job->passed == 50 && job->isQueryOfDestination);
+        QCOMPARE(job->source.query.pattern.text, u"status = active"_s);
+        QVERIFY(job->source.picks && job->source.picks->count(true) == 1 && job->source.picks->testBit(42));
+    }
+
+    void otherFilesOfTheThirdRelease()
+    {
+        QList<UnreadField> unread;
+        const auto profiles =
+            ProfileDocument::fromBytes(bytesOf(storedPath(u"af243ec/profiles.json"_s)), &unread);
+        QVERIFY(profiles && unread.isEmpty() && profiles->entries.size() == 1);
+        const Profile &profile = profiles->entries.first().profile;
+        QVERIFY(profile.name == u"kept-cluster" && profile.keepWork && !profile.keepSecrets);
+
+        Preferences choices;
+        choices.readOnly(storedPath(u"af243ec/preferences.ini"_s));
+        QCOMPARE(choices.recent(), (QByteArrayList{"/keep/draft", "/keep/staged", "/keep/saved"}));
+        QCOMPARE(choices.favourites(), QByteArrayList{"/shop/\xff"});
+        QCOMPARE(QueryText::fromJson(choices.query(u"active"_s)).pattern.text, u"status = active"_s);
+
+        const auto timeline = SavedTimeline::fromBytes(bytesOf(storedPath(u"af243ec/cluster.timeline"_s)));
+        QVERIFY(timeline && !timeline->contents.series.empty());
+        QCOMPARE(timeline->cluster.members.at(0).version, "3.4.23");
+
+        const QTemporaryDir folder;
+        write(folder.filePath(u"health.json"_s), bytesOf(storedPath(u"af243ec/health.json"_s)));
+        HealthStore store(folder.filePath(u"health.json"_s));
+        store.load();
+        QTRY_VERIFY(store.isLoaded());
+        const HealthStore::Record record = store.record(u"address-41c27cf48c552461aa2e13fb"_s);
+        QVERIFY(record.health.verdict == KnownHealth::Verdict::Well && record.health.databaseSize == 20'480);
+        QVERIFY(record.connection.contains(u"endpoints"));
     }
 
     void timelineOfVersion1()
