@@ -5,6 +5,7 @@
 #include "core/base/foreachcall.h"
 #include "core/rpc/channel.h"
 #include "core/rpc/methods.h"
+#include "core/v3/olderservers.h"
 
 #include <QByteArrayList>
 
@@ -333,9 +334,13 @@ Call<void> V3Access::change(const AccountChange &change)
     case AddUser: {
         auto request = withName<AuthUserAddRequest>(change.user);
         request.set_password(change.password.toStdString());
-        if (change.password.isEmpty())
-            request.mutable_options()->set_no_password(true);
-        return tellAuth(channel, methods::userAdd, request, change.user);
+        if (!change.password.isEmpty())
+            return tellAuth(channel, methods::userAdd, request, change.user);
+        // An older server would let anybody sign in with an empty password.
+        request.mutable_options()->set_no_password(true);
+        return v3::sendIfSupported(channel, QVersionNumber(3, 4), [&channel, request, user = change.user] {
+            return tellAuth(channel, methods::userAdd, request, user);
+        });
     }
     case SetPassword:
         return setPassword(channel, change);

@@ -4,6 +4,7 @@
 #include "core/base/chained.h"
 #include "core/rpc/channel.h"
 #include "core/v3/kv.h"
+#include "core/v3/olderservers.h"
 #include "core/v3/v3messages.h"
 #include "core/v3/v3streams.h"
 
@@ -12,14 +13,6 @@
 namespace etcdscope {
 
 namespace {
-
-/// Compare.range_end came with etcd 3.3; a server that does not know it compares the first key alone and says
-/// nothing.
-bool comparesRanges(const QByteArray &version)
-{
-    const QList<QByteArray> numbers = version.split('.');
-    return numbers.size() < 2 || numbers[0].toInt() != 3 || numbers[1].toInt() >= 3;
-}
 
 void markUnknownLeases(const std::vector<Step> &steps, std::vector<StepResult> &results)
 {
@@ -48,7 +41,7 @@ V3KeyStore::~V3KeyStore() = default;
 
 StoreFeatures V3KeyStore::features() const
 {
-    return {.rangeConditions = m_comparesRanges,
+    return {.rangeConditions = m_oldestVersion.isNull() || m_oldestVersion >= QVersionNumber(3, 3),
             .leasesWithoutValues = m_leasesWithoutValues.value_or(false),
             .streams = m_streams.value_or(false) && m_channel->isIncremental(),
             .watchesMayBeHeldBack = !m_channel->isIncremental()};
@@ -56,8 +49,10 @@ StoreFeatures V3KeyStore::features() const
 
 void V3KeyStore::noteVersion(const QByteArray &version)
 {
-    m_comparesRanges = m_comparesRanges && comparesRanges(version);
     const auto number = QVersionNumber::fromString(QString::fromLatin1(version));
+    if (!number.isNull() &&
+        (std::exchange(m_isVersionHidden, false) || m_oldestVersion.isNull() || number < m_oldestVersion))
+        m_oldestVersion = number;
     // etcd 3.7 answers keys-only ranges from an index that has no leases (etcd issue 22209).
     m_leasesWithoutValues =
         m_leasesWithoutValues.value_or(true) && !number.isNull() && number < QVersionNumber(3, 7);
@@ -112,6 +107,26 @@ std::unique_ptr<ChangeStream> V3KeyStore::watch(const WatchQuery &query)
 }
 
 Call<TransactionResult> V3KeyStore::commit(const Transaction &transaction)
+{
+    const QVersionNumber minimum = v3::minimumVersion(transaction);
+    if (m_oldestVersion >= minimum)
+        return send(transaction);
+    if (!m_oldestVersion.isNull())
+        return v3::commitOnOlderServer(transaction, m_oldestVersion, std::bind_front(&V3KeyStore::send, this),
+                                       this);
+    if (!m_isVersionHidden)
+        return send(transaction);
+    return chained<TransactionResult>(v3::probeVersion(*m_channel), this,
+                                      [this, transaction](const Result<QVersionNumber> &version) {
+                                          if (!version)
+                                              return answered<TransactionResult>(version.error());
+                                          if (m_oldestVersion.isNull())
+                                              m_oldestVersion = *version;
+                                          return commit(transaction);
+                                      });
+}
+
+Call<TransactionResult> V3KeyStore::send(const Transaction &transaction)
 {
     CallOptions options;
     options.isAutomatic = transaction.isAutomatic;

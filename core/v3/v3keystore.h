@@ -3,6 +3,8 @@
 
 #include "core/store/keystore.h"
 
+#include <QVersionNumber>
+
 #include <memory>
 #include <optional>
 
@@ -22,6 +24,9 @@ public:
     /// Call this for the version of each member that may answer. features() has only what all of them can
     /// do. Until the first call, it does not promise leases without values.
     void noteVersion(const QByteArray &version);
+    /// Says that the server has not told its version. Until noteVersion(), commit() then finds out what the
+    /// server knows before it uses a newer field; see olderservers.h.
+    void noteHiddenVersion() { m_isVersionHidden = true; }
 
     [[nodiscard]] Api api() const override { return Api::V3; }
     [[nodiscard]] StoreFeatures features() const override;
@@ -32,8 +37,11 @@ public:
     [[nodiscard]] int pageLimit() const override;
 
 private:
+    [[nodiscard]] Call<TransactionResult> send(const Transaction &transaction);
+
     std::shared_ptr<Channel> m_channel;
-    bool m_comparesRanges = true; // true for all versions noted so far
+    QVersionNumber m_oldestVersion; // null = none is known
+    bool m_isVersionHidden = false;
     bool m_takesProgress = true;
     std::optional<bool> m_leasesWithoutValues;
     std::optional<bool> m_streams;

@@ -227,7 +227,7 @@ Call<Position> V3LockClaim::proclaim(const QByteArray &value)
         return answered<Position>(notLeader);
     auto writing = commit(
         {.conditions = {{.key = m_key, .target = Condition::Target::CreateRevision, .number = m_created}},
-         .success = {PutStep{.key = m_key, .value = value}},
+         .success = {PutStep{.key = m_key, .value = value, .lease = LeaseChoice::attach(m_lease)}},
          .failure = {}});
     return chained<Position>(
         std::move(writing), this, [this, value, notLeader](const Result<TransactionResult> &result) {
@@ -263,9 +263,14 @@ void V3LockClaim::release()
 /// Both steps may be repeated. Without the lease, a write that is still on its way cannot succeed any more.
 void V3LockClaim::giveBack()
 {
-    m_writing = commit({.conditions = {{.key = m_key, .target = Condition::Target::Lease, .number = m_lease}},
-                        .success = {RemoveStep{.range = KeyRange::single(m_key)}},
-                        .failure = {}});
+    // Before etcd 3.3 a comparison of the lease always holds, so it would delete the lock of another client.
+    m_writing = chained<TransactionResult>(read(), this, [this](const Result<Sighting> &now) {
+        if (!now || !now->entry || now->entry->lease != m_lease)
+            return answered<TransactionResult>(TransactionResult());
+        return commit({.conditions = {Condition::unchangedSince(m_key, now->entry->modRevision)},
+                       .success = {RemoveStep{.range = KeyRange::single(m_key)}},
+                       .failure = {}});
+    });
     m_writing.then(this, [this](const Result<TransactionResult> &removal) {
         m_revoking = revokeLease();
         m_revoking.then(

@@ -3,6 +3,7 @@
 
 #include "core/rpc/channel.h"
 #include "core/rpc/methods.h"
+#include "core/v3/olderservers.h"
 
 #include "rpc.pb.h"
 
@@ -53,12 +54,13 @@ Call<std::vector<Member>> V3Members::list(const QUrl &endpoint)
 
 Call<void> V3Members::change(const MemberChange &change, const QUrl &endpoint)
 {
-    Channel &channel = endpoint.isEmpty() ? *m_channel : m_channel->at(endpoint);
-    const auto send = [&](const Method &method, const google::protobuf::Message &request) {
+    const auto send = [cluster = QPointer(m_channel.get()),
+                       endpoint](const Method &method, const google::protobuf::Message &request) {
+        Channel &channel = endpoint.isEmpty() ? *cluster : cluster->at(endpoint);
         using Header =
             etcdserverpb::MoveLeaderResponse; // all these answers begin like it, and the rest is not needed
         return channel.call<Header>(method, request)
-            .transform([cluster = QPointer(m_channel.get()), endpoint](const Result<Header> &answer) {
+            .transform([cluster, endpoint](const Result<Header> &answer) {
                 if (!answer && cluster)
                     cluster->noteRefusal(endpoint, answer.error());
                 return answer ? Result<void>() : Result<void>(answer.error());
@@ -72,7 +74,9 @@ Call<void> V3Members::change(const MemberChange &change, const QUrl &endpoint)
     if (change.adds()) {
         auto request = withPeerUrls<etcdserverpb::MemberAddRequest>(change.peerUrls);
         request.set_islearner(change.kind == AddLearner);
-        return send(methods::memberAdd, request);
+        const auto add = [send, request] { return send(methods::memberAdd, request); };
+        // An older server would add a voting member, which can cost the quorum.
+        return change.kind == AddLearner ? v3::sendIfSupported(*m_channel, QVersionNumber(3, 4), add) : add();
     }
     if (change.kind == Promote)
         return sendForMember(methods::memberPromote, etcdserverpb::MemberPromoteRequest());

@@ -20,7 +20,9 @@ Services v3Services(std::shared_ptr<Channel> channel)
         if (store)
             store->noteVersion(version);
     };
-    if (!channel->probedVersion().isEmpty())
+    if (channel->probedVersion().isEmpty())
+        keys->noteHiddenVersion();
+    else
         noteVersion(channel->probedVersion());
     auto leases = std::make_unique<V3Leases>(channel);
     auto locks = std::make_unique<V3LeaseLocks>(*leases);

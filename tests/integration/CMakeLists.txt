@@ -83,3 +83,4 @@ etcdscope_test_classes(
   300)
 etcdscope_test_classes(integration CLASSES v2writing watchrecord LABELS integration)
 etcdscope_test_classes(integration CLASSES exactusage killedwrites snapshotfile LABELS integration TIMEOUT 300)
+etcdscope_test_classes(integration CLASSES olderservers LABELS integration)
