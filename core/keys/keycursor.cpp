@@ -38,6 +38,12 @@ void KeyCursor::advance()
     settle();
 }
 
+void KeyCursor::moveInBlock(int row)
+{
+    m_path.back().at.row = row;
+    settle();
+}
+
 int KeyCursor::skipKeysWithoutLease()
 {
     int &row = m_path.back().at.row;

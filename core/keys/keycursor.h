@@ -22,6 +22,8 @@ public:
     /// that directory is skipped.
     void seek(QByteArrayView from);
     void advance();
+    /// Moves to another row of the same block.
+    void moveInBlock(int row);
     /// Moves over the keys without a lease that follow in the same block, and stays on the last of them.
     /// Returns their number. This is many times quicker than advance().
     int skipKeysWithoutLease();

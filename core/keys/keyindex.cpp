@@ -202,12 +202,27 @@ void KeyIndex::visit(QByteArrayView from,
                      const std::function<bool(QByteArrayView key, const Row &row)> &visit) const
 {
     KeyCursor cursor(d->tree, d->separator);
+    std::string key;
     for (cursor.seek(from); !cursor.isAtEnd(); cursor.advance()) {
-        const KeyRecord &record = cursor.record();
-        if (record.isDirectory || record.isGoing)
+        if (cursor.record().isDirectory)
             continue;
-        if (!visit(cursor.key(), rowOfRecord(*d, record, cursor.label())))
-            return;
+        // The keys that follow in the block share their prefix. Moving the cursor to each of them would take
+        // longer than matching their names.
+        const KeyBlock &block = d->tree.block(cursor.directory(), cursor.place().block);
+        const qsizetype prefixSize = cursor.key().size() - cursor.label().size();
+        key.assign(cursor.key().constData(), size_t(prefixSize));
+        int at = cursor.place().row;
+        for (; at < block.size() && !block.at(at).isDirectory; ++at) {
+            const KeyRecord &record = block.at(at);
+            const QByteArrayView label = block.label(at);
+            const qsizetype size = prefixSize + label.size();
+            if (std::ssize(key) < size)
+                key.resize(size_t(size));
+            std::copy_n(label.data(), label.size(), key.data() + prefixSize);
+            if (!record.isGoing && !visit({key.data(), size}, rowOfRecord(*d, record, label)))
+                return;
+        }
+        cursor.moveInBlock(at - 1);
     }
 }
 

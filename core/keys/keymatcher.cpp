@@ -5,7 +5,6 @@
 #include "core/keys/decodedkey.h"
 
 #include <algorithm>
-#include <string_view>
 
 namespace etcdscope {
 
@@ -30,11 +29,6 @@ bool isAscii(QByteArrayView bytes)
     return std::ranges::all_of(bytes, [](char c) { return uchar(c) < 0x80; });
 }
 
-std::string_view view(QByteArrayView bytes)
-{
-    return {bytes.data(), size_t(bytes.size())};
-}
-
 } // namespace
 
 KeyMatcher::KeyMatcher(const KeyPattern &pattern)
@@ -56,6 +50,12 @@ KeyMatcher::KeyMatcher(const KeyPattern &pattern)
 
 void KeyMatcher::setSubstring(const QByteArray &bytes, bool isEscaped)
 {
+    constexpr qsizetype maxShift = 255;
+    m_shifts.fill(quint8(std::min(bytes.size(), maxShift)));
+    for (qsizetype i = 0; i + 1 < bytes.size(); ++i)
+        m_shifts[uchar(lower(bytes[i]))] = quint8(std::min(bytes.size() - 1 - i, maxShift));
+    for (char capital = 'A'; capital <= 'Z'; ++capital)
+        m_shifts[uchar(capital)] = m_shifts[uchar(lower(capital))];
     if (m_pattern.matchCase)
         return;
     // Who writes an escape asks for bytes; those have no case beyond ASCII.
@@ -117,14 +117,20 @@ KeyMatcher::Answer KeyMatcher::match(QByteArrayView key, int *score) const
     return match.hasMatch() ? Answer::Yes : Answer::No;
 }
 
-/// Of the bytes looked for; -1 when they are not there.
+/// Returns where the typed bytes are, or -1. This is Horspool's algorithm: the last byte of each attempt says
+/// how far to move on, so most bytes of a key are neither read nor converted to lower case.
 qsizetype KeyMatcher::indexOf(QByteArrayView key, qsizetype from) const
 {
-    if (m_pattern.matchCase)
-        return qsizetype(view(key).find(view(m_bytes), size_t(from)));
-    m_folded.resize(key.size());
-    std::ranges::transform(key, m_folded.begin(), lower);
-    return qsizetype(view(m_folded).find(view(m_bytes), size_t(from)));
+    const char *const wanted = m_bytes.constData();
+    const qsizetype last = m_bytes.size() - 1;
+    for (qsizetype at = from; at + last < key.size(); at += m_shifts[uchar(key[at + last])]) {
+        qsizetype i = last;
+        while (i >= 0 && (m_pattern.matchCase ? key[at + i] : lower(key[at + i])) == wanted[i])
+            --i;
+        if (i < 0)
+            return at;
+    }
+    return -1;
 }
 
 std::vector<ByteRange> KeyMatcher::marks(QByteArrayView key) const

@@ -9,6 +9,7 @@
 #include <QRegularExpression>
 #include <QString>
 
+#include <array>
 #include <optional>
 #include <vector>
 
@@ -77,7 +78,7 @@ private:
     QString m_text;
     FuzzyPattern m_fuzzy;
     QRegularExpression m_expression;
-    mutable QByteArray m_folded; // the current key
+    std::array<quint8, 256> m_shifts = {}; // see indexOf()
     mutable QString m_decoded;
 };
 

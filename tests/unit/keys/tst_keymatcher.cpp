@@ -5,6 +5,7 @@
 #include "tests/support/timing.h"
 
 #include <QElapsedTimer>
+#include <QRandomGenerator>
 #include <QTest>
 
 using namespace etcdscope;
@@ -33,6 +34,7 @@ private slots:
     void betterFuzzyMatchesScoreHigher();
     void literalPrefix_data();
     void literalPrefix();
+    void substringsAgreeWithQt();
 };
 
 namespace {
@@ -258,6 +260,26 @@ void TestKeyMatcher::literalPrefix()
     QFETCH(const KeyPattern, pattern);
     QFETCH(const QByteArray, prefix);
     QCOMPARE(KeyMatcher(pattern).literalPrefix(), prefix);
+}
+
+void TestKeyMatcher::substringsAgreeWithQt()
+{
+    QRandomGenerator random(1);
+    const auto text = [&random](int size) {
+        QByteArray made;
+        while (made.size() < size)
+            made += "aAzZ/["[random.bounded(6)];
+        return made;
+    };
+    for (int round = 0; round < 5'000; ++round) {
+        const QByteArray wanted = text(round % 50 == 0 ? random.bounded(250, 260) : random.bounded(1, 6));
+        const QByteArray key =
+            text(random.bounded(20)) + (round % 3 ? QByteArray() : wanted) + text(round % 4);
+        const bool matchCase = random.bounded(2) == 1;
+        const auto marks = KeyMatcher({QString::fromLatin1(wanted), Kind::Substring, matchCase}).marks(key);
+        QCOMPARE(marks.empty() ? -1 : marks.front().begin,
+                 matchCase ? key.indexOf(wanted) : key.toLower().indexOf(wanted.toLower()));
+    }
 }
 
 ETCDSCOPE_TEST_MAIN(TestKeyMatcher, QCoreApplication)
