@@ -58,6 +58,8 @@ add_library(
   startlist.h
   tabconnections.cpp
   tabconnections.h
+  tabhandover.cpp
+  tabhandover.h
   theme.cpp
   theme.h
   tour/samplecluster.cpp

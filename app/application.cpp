@@ -12,6 +12,7 @@
 #include "app/sessionrestore.h"
 #include "app/startlist.h"
 #include "app/tabconnections.h"
+#include "app/tabhandover.h"
 #include "app/verbs/streams.h"
 #include "app/workshelf.h"
 #include "core/base/filepaths.h"
@@ -92,6 +93,8 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     connect(&m_profiles->connections, &Connections::problemFound, this, &Application::tellOfConnections);
     m_tabs = std::make_unique<TabConnections>(*m_window, m_profiles->connections);
     connect(m_tabs.get(), &TabConnections::replacementReady, this, &Application::replaceSession);
+    connect(m_dialogs.get(), &ProgramDialogs::settingsChanged, this, &Application::applyStorageSettings);
+    connect(&m_profiles->store, &ProfileStore::profileChanged, this, &Application::applyStorageSettings);
     if (m_commandLine.size.isValid())
         m_window->resize(m_commandLine.size);
     connect(m_window.get(), &MainWindow::openRequested, this, &Application::openEndpoints);
@@ -341,6 +344,15 @@ void Application::openSettings(const SessionSettings &settings)
 
 void Application::replaceSession(SessionView *view, const SessionSettings &settings)
 {
+    if (TabHandover::isNeeded(*view)) {
+        std::unique_ptr<Session> session = makeSession(settings);
+        if (m_caches)
+            m_caches->copyTimeline(view->session().settings(), session->settings());
+        SessionView *const next = showSession(std::move(session));
+        m_startList->follow(*next);
+        new TabHandover(*m_window, *view, *next);
+        return;
+    }
     m_window->confirmLoss({view}, [this, view = QPointer<SessionView>(view), settings] {
         if (!view)
             return;
@@ -349,6 +361,26 @@ void Application::replaceSession(SessionView *view, const SessionSettings &setti
         again->restoreWorkspaces(states);
         m_startList->follow(*again);
     });
+}
+
+/// Turning local storage off reaches the open tabs. Turning it on takes effect when a tab is opened again.
+void Application::applyStorageSettings()
+{
+    const bool isAllowed = m_dialogs->settings().keepWork;
+    if (m_restore && !isAllowed)
+        m_restore->forgetWorkspaces();
+    for (SessionView *const view : m_window->sessions()) {
+        Session &session = view->session();
+        const SessionSettings &settings = session.settings();
+        const auto profile = settings.profile.isNull() ? m_profiles->productionAt(settings)
+                                                       : m_profiles->store.profile(settings.profile);
+        if (!isAllowed || (profile && !profile->keepWork)) {
+            session.stopKeepingWork();
+        } else if (profile && settings.keepSecrets && !profile->keepSecrets) {
+            for (Link *const link : session.links()) // Open Again, which the tab offers, saves the rest
+                link->keys().stopKeepingWork();
+        }
+    }
 }
 
 void Application::showProblem(const QString &text, const QString &details)

@@ -86,6 +86,7 @@ private:
     /// Shows the session in a new tab, or in place of `replaced`.
     SessionView *showSession(std::unique_ptr<Session> session, SessionView *replaced = nullptr);
     void replaceSession(SessionView *view, const SessionSettings &settings);
+    void applyStorageSettings();
     void takeScreenshot();
     void chooseTheme(ThemeChoice theme);
 

@@ -122,11 +122,23 @@ IndexCache *CacheShelf::provide(Session &session)
     IndexCache &cache = session.cacheKeysIn(QDir(m_folder).filePath(fileName(settings, cacheEnding)));
     auto *const store =
         new TimelineStore(QDir(m_timelines).filePath(fileName(settings, timelineEnding)), &session);
+    connect(&session, &Session::keepingWorkStopped, store, [this, store, name = shelfName(settings)] {
+        store->withdrawConsent();
+        tidy({name});
+    });
     if (!settings.profile.isNull()) {
         m_caches.insert(settings.profile, &cache);
         m_stores.insert(settings.profile, store);
     }
     return &cache;
+}
+
+void CacheShelf::copyTimeline(const SessionSettings &from, const SessionSettings &to) const
+{
+    const QDir folder(m_timelines);
+    if (to.keepWork)
+        QFile::copy(folder.filePath(fileName(from, timelineEnding)),
+                    folder.filePath(fileName(to, timelineEnding)));
 }
 
 void CacheShelf::tellOf(const IndexCache &cache, SessionView &view)

@@ -15,6 +15,7 @@ class ProfileStore;
 class Session;
 class SessionView;
 class TimelineStore;
+struct SessionSettings;
 
 /// The folders with the key names and the timelines of all connections, a file for each; see IndexCache and
 /// TimelineStore. A file is deleted as soon as its connection keeps nothing on disk or is removed, and after
@@ -33,6 +34,8 @@ public:
     /// Gives a session that is not open yet its cache and the store of its timeline. Without consent, deletes
     /// its files and returns null.
     [[nodiscard]] IndexCache *provide(Session &session);
+    /// Lets a connection without a timeline go on from the saved one of another. Call it before provide().
+    void copyTimeline(const SessionSettings &from, const SessionSettings &to) const;
     /// Lets the view say why its cache was not used, and what is wrong with the file of its timeline.
     static void tellOf(const IndexCache &cache, SessionView &view);
 

@@ -193,8 +193,18 @@ RestoredPage *SessionRestore::pageFor(const SessionSettings &settings) const
     return awaited == m_awaited.end() ? nullptr : awaited->page;
 }
 
+void SessionRestore::forgetWorkspaces()
+{
+    for (RememberedTab &tab : m_pages)
+        tab.workspaces = {};
+}
+
 void SessionRestore::sessionShown(SessionView &view)
 {
+    connect(&view.session(), &Session::keepingWorkStopped, this, [this] {
+        if (m_look.isActive()) // otherwise the file is not ours to write
+            save();
+    });
     const auto awaited = std::ranges::find_if(
         m_awaited, [&](const Awaited &one) { return one.tab.isOf(view.session().settings()); });
     if (awaited == m_awaited.end())

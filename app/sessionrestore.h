@@ -56,6 +56,8 @@ public:
     [[nodiscard]] RestoredPage *pageFor(const SessionSettings &settings) const;
     /// Call this for every session that is shown. Its workspaces get the state that they had.
     void sessionShown(SessionView &view);
+    /// Takes key names and watches out of the tabs that were not shown yet, because nothing may be kept.
+    void forgetWorkspaces();
 
 signals:
     /// The user shows a restored tab for the first time: open its session in the tab.

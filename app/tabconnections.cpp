@@ -96,23 +96,23 @@ QUuid TabConnections::idOf(SessionView *view) const
     return openedWith == m_openedWith.cend() ? view->session().settings().profile : openedWith->id;
 }
 
-/// The session keeps its settings, whatever the user chooses in the form.
 void TabConnections::save(SessionView *view)
 {
     const Profile inUse = profileOf(view->session().settings());
     ProfileForm *const form = m_connections.create(inUse, &m_window);
     form->takeSecrets(knownSecrets(view->session().settings(), inUse, {}));
-    connect(form, &ProfileForm::saved, view, [this, view, inUse](const Profile &saved) {
-        Profile openedWith = inUse;
-        openedWith.id = saved.id;
-        openedWith.name = saved.name;
-        view->setName(saved.name);
-        emit addressSaved(view);
-        attach(view, openedWith);
-        view->setKept(true);
-        if (!opensTheSame(openedWith, saved))
-            view->offerToOpenAgain(profileTitle(saved));
-    });
+    form->hideSaveAndOpen();
+    connect(form, &ProfileForm::saved, view,
+            [this, view, inUse](const Profile &saved, const ProfileSecrets &typed) {
+                Profile openedWith = inUse;
+                openedWith.id = saved.id;
+                emit addressSaved(view);
+                attach(view, openedWith);
+                view->setKept(true);
+                view->offerToOpenAgain(
+                    profileTitle(saved)); // in case the user cancels a question for a password
+                openAnew(view, typed);
+            });
 }
 
 void TabConnections::attach(SessionView *view, const Profile &openedWith)
@@ -165,10 +165,11 @@ void TabConnections::look()
     for (SessionView *view : views) {
         const QUuid id = idOf(view);
         const auto change = changes.constFind(id);
-        const auto openedWith = m_openedWith.constFind(view);
+        const auto openedWith = m_openedWith.find(view);
         const auto now = m_connections.store().profile(id);
-        if (change == changes.cend() || openedWith == m_openedWith.cend() || !now)
+        if (change == changes.cend() || openedWith == m_openedWith.end() || !now)
             continue;
+        openedWith->keepWork = openedWith->keepWork && now->keepWork; // the tab has stopped saving already
         Profile inUse = *openedWith;
         const Login &login = view->session().settings().login;
         if (login.user == now->user && login.token.isEmpty() != now->usesToken) {

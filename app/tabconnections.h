@@ -50,6 +50,7 @@ private:
 
     void answer(SessionView *view);
     void attach(SessionView *view, const Profile &openedWith);
+    /// Shows the form for a tab that was opened by address, and then opens the saved connection in its place.
     void save(SessionView *view);
     /// The saved connection of the tab; null = it has none.
     [[nodiscard]] QUuid idOf(SessionView *view) const;

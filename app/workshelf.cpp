@@ -59,6 +59,7 @@ WorkShelf::WorkShelf(SessionView &view, const QString &folder)
     m_clearing.setInterval(clearingPause);
     connect(&m_clearing, &QTimer::timeout, this, &WorkShelf::clear);
     connect(&view.session(), &Session::statusChanged, this, &WorkShelf::look);
+    connect(&view.session(), &Session::keepingWorkStopped, this, &WorkShelf::clear);
     if (!view.session().settings().keepWork)
         clear();
 }

@@ -80,6 +80,7 @@ void KeySpace::stopKeepingWork()
     m_preferences->stopKeepingRecent();
     if (m_work)
         m_work->stop();
+    emit workKept();
 }
 
 qsizetype KeySpace::draftsInMemoryOnly() const

@@ -44,6 +44,10 @@ CopyRun::CopyRun(CopyJob job, KeySpace &to)
     if (m_job.run == 0)
         m_job.run = to.journal().newRun().id;
     connect(&to.feed(), &LiveFeed::historyReplaced, this, &CopyRun::forgetHistory);
+    connect(&to, &KeySpace::workKept, this, [this] {
+        if (m_to.workPath().isEmpty() && !m_isKeeping)
+            removeJob();
+    });
 }
 
 CopyRun::~CopyRun() = default;
@@ -63,7 +67,7 @@ std::unique_ptr<CopyRun> CopyRun::leftOver(KeySpace &to)
 
 bool CopyRun::claimFile()
 {
-    if (!m_claim && !m_path.isEmpty()) {
+    if (!m_claim && !m_path.isEmpty() && !m_to.workPath().isEmpty()) {
         QDir().mkpath(QFileInfo(m_path).path());
         m_claim = std::make_unique<FileClaim>(m_path);
         if (m_claim->take() != FileClaim::Outcome::Ours)
@@ -160,6 +164,8 @@ void CopyRun::keepJob()
     m_step.then(this, [this](const Result<void> &kept) {
         m_isKeeping = false;
         m_isOnDisk = m_isOnDisk || kept;
+        if (m_to.workPath().isEmpty()) // local storage was turned off meanwhile
+            removeJob();
         m_kept.start();
         readNext();
     });

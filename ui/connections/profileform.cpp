@@ -109,7 +109,7 @@ void ProfileForm::buildButtons()
     paste->setToolTip(tr("Fill in from addresses, flags or variables"));
     QPushButton *testing = button(tr("&Test"), "form.test", tr("Test"));
     QPushButton *cancel = button(tr("Cancel"), "form.cancel", tr("Cancel"));
-    QPushButton *open = button(tr("Save and &Open"), "form.saveAndOpen", tr("Save and Open"));
+    m_open = button(tr("Save and &Open"), "form.saveAndOpen", tr("Save and Open"));
     m_save = button(tr("&Save"), "form.save", tr("Save"));
     m_save->setDefault(true);
     setButtonRole(*m_save, ButtonRole::Main);
@@ -119,13 +119,13 @@ void ProfileForm::buildButtons()
     row->addWidget(testing);
     row->addStretch(1);
     row->addWidget(cancel);
-    row->addWidget(open);
+    row->addWidget(m_open);
     row->addWidget(m_save);
     static_cast<QVBoxLayout *>(layout())->addLayout(row);
     connect(paste, &QPushButton::clicked, this, &ProfileForm::importRequested);
     connect(testing, &QPushButton::clicked, this, &ProfileForm::test);
     connect(cancel, &QPushButton::clicked, this, &ProfileForm::reject);
-    connect(open, &QPushButton::clicked, this, [this] { save(true); });
+    connect(m_open, &QPushButton::clicked, this, [this] { save(true); });
     connect(m_save, &QPushButton::clicked, this, [this] { save(false); });
     new FormKeys(*this, [this] { save(false); });
 }
@@ -187,6 +187,11 @@ void ProfileForm::takeSecrets(const ProfileSecrets &secrets)
 {
     for (FormGroup *group : std::as_const(m_groups))
         group->takeSecrets(secrets);
+}
+
+void ProfileForm::hideSaveAndOpen()
+{
+    m_open->hide();
 }
 
 void ProfileForm::setPinned(const QByteArrayList &fingerprints)

@@ -43,6 +43,8 @@ public:
     void take(const Profile &read, const std::optional<QString> &password);
     /// Fills the fields for these secrets, as if the user had typed them.
     void takeSecrets(const ProfileSecrets &secrets);
+    /// For a connection that is open already.
+    void hideSaveAndOpen();
     void setPinned(const QByteArrayList &fingerprints);
     void setKeychainProblem(const QString &problem);
     void showProblem(const QString &text);
@@ -78,6 +80,7 @@ private:
     AuthenticationGroup *m_authentication;
     QList<FormGroup *> m_groups;
     QPushButton *m_save = nullptr;
+    QPushButton *m_open = nullptr;
     bool m_triedToSave = false;
 };
 

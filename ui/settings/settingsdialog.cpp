@@ -206,7 +206,7 @@ void SettingsDialog::addDisk(FormLayout &form, const ProgramSettings &settings)
     m_keepWork->setChecked(settings.keepWork);
     auto *const keepNote = new FieldNote(m_keepWork);
     keepNote->explain(
-        tr("You can also turn this off for a single connection. A change does not affect open tabs."));
+        tr("You can also turn this off for a single connection. Open tabs stop saving at once."));
     m_delete->setObjectName(QStringLiteral("settings.delete"));
     m_delete->setAutoDefault(false);
     m_delete->setEnabled(false);

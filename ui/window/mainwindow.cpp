@@ -119,6 +119,14 @@ SessionView *MainWindow::replaceSession(SessionView *former, std::unique_ptr<Ses
     return view;
 }
 
+void MainWindow::replaceTab(SessionView &former, SessionView &next)
+{
+    m_tabs->bar().moveTab(m_tabs->indexOf(&next), m_tabs->indexOf(&former));
+    if (m_tabs->currentWidget() == &former)
+        m_tabs->setCurrentWidget(&next);
+    closeTab(m_tabs->indexOf(&former));
+}
+
 SessionView *MainWindow::insertSession(int place, std::unique_ptr<Session> session)
 {
     auto *view = new SessionView(std::move(session), m_workspaces, m_actions, m_settings, m_tabs);

@@ -50,6 +50,9 @@ public:
     /// Shows a session in place of `former`, which is closed without a question.
     SessionView *replaceSession(SessionView *former, std::unique_ptr<Session> session);
 
+    /// Moves `next` to the place of `former`, and closes that after confirmLoss().
+    void replaceTab(SessionView &former, SessionView &next);
+
     /// Adds a tab in the background for a session of an earlier run. The session is requested when the user
     /// first shows the tab.
     RestoredPage *addRestored(const QString &name, const Environment &environment);

@@ -243,13 +243,7 @@ void SessionView::setSecret(SecretKind kind, const QString &secret)
 
 QString SessionView::name() const
 {
-    return m_name.isEmpty() ? m_session->name() : m_name;
-}
-
-void SessionView::setName(const QString &name)
-{
-    m_name = name;
-    emit summaryChanged();
+    return m_session->name();
 }
 
 void SessionView::setKept(bool kept)

@@ -113,9 +113,8 @@ public:
     /// Whether the session belongs to a saved connection. If so, the user can edit the connection; otherwise,
     /// the user can save one. False by default.
     void setKept(bool kept);
-    /// The name of the tab: that of the session, unless its connection was saved under a name since.
+    /// The name of the tab.
     [[nodiscard]] QString name() const;
-    void setName(const QString &name);
 
 signals:
     /// Emitted at most ten times a second.
@@ -198,7 +197,6 @@ private:
     std::vector<Entry> m_entries;
     QJsonObject m_states; // of workspaces that do not exist yet
     int m_current = 0;
-    QString m_name; // empty = that of the session
     SessionSummary m_summary;
     QString m_tlsTrouble;                   // technical text of the last TLS problem
     std::optional<QString> m_tunnelTrouble; // what was last said of the tunnel; an empty text = it works

@@ -89,7 +89,7 @@ etcdscope_test_classes(
   ui
   integration)
 etcdscope_test_classes(ui_window CLASSES tour LABELS ui integration TIMEOUT 400)
-etcdscope_test_classes(ui_window CLASSES startlist LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES startlist tabstorage LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES filterwindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES findverb LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES folderwindow LABELS ui integration TIMEOUT 400)

@@ -65,7 +65,7 @@ private slots:
     void aChangedConnectionOpensTheTabThatFailed();
     void aPasswordDoesNotFollowAChangedAddress();
     void anOpenSessionOffersWhatChanged();
-    void aTabSavedAsProductionOffersToOpenAgain();
+    void aTabSavedAsProductionKeepsItsWatches();
     void aPastedLineIsSavedWithItsPassword();
     void whoStoppedIsNotConnectedByAnotherProgram();
     void whatOnlyTheListShowsIsNoChange();
@@ -237,7 +237,7 @@ void TestTabConnections::anOpenSessionOffersWhatChanged()
     QCOMPARE(m_run->window->tabs().size(), 1);
 }
 
-void TestTabConnections::aTabSavedAsProductionOffersToOpenAgain()
+void TestTabConnections::aTabSavedAsProductionKeepsItsWatches()
 {
     CommandLine line;
     line.endpoints = *EndpointSet::parse({m_server.url().toString()});
@@ -256,11 +256,6 @@ void TestTabConnections::aTabSavedAsProductionOffersToOpenAgain()
     environment->setCurrentIndex(environment->findData(int(Environment::Kind::Production)));
     emit environment->activated(environment->currentIndex());
     QVERIFY(click("form.save"));
-    QTRY_VERIFY(part<QAbstractButton>("session.openAgain"));
-    QTRY_VERIFY(m_run->said().contains(u"Saved as"));
-    QCOMPARE(view(), before.data());
-    QTRY_VERIFY(part<QAbstractButton>("session.openAgain")->isVisible());
-    QVERIFY(click("session.openAgain"));
     QTRY_VERIFY_WITH_TIMEOUT(!before && isLive(view()), 30'000);
     QVERIFY(view()->session().settings().environment.isProduction());
     QCOMPARE(m_run->window->tabs().size(), 1);
@@ -284,7 +279,8 @@ void TestTabConnections::aPastedLineIsSavedWithItsPassword()
     QVERIFY(click("form.save"));
     const auto *const tabs = part<QTabWidget>("window.tabs");
     QTRY_COMPARE(tabs->tabText(tabs->currentIndex()), QStringLiteral("lab"));
-    QVERIFY(!m_run->said().contains(u"Saved as")); // a name is no reason to open again
+    QTRY_VERIFY_WITH_TIMEOUT(isLive(view()) && tabs->count() == 1, 30'000);
+    QVERIFY(!view()->session().settings().profile.isNull() && !m_run->said().contains(u"Saved as"));
     m_run->window->showStartPage();
     QTRY_COMPARE(m_run->connections()->model()->rowCount(), 1);
     QCOMPARE(m_run->settings.value("start/recentAddresses").toStringList(), QStringList());

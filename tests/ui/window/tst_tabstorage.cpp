@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/openkey.h"
+#include "core/preferences/preferences.h"
+#include "core/profiles/profilestore.h"
+#include "core/session/session.h"
+#include "core/transfer/copyrun.h"
+#include "tests/support/keysaccess.h"
+#include "tests/support/otherclient.h"
+#include "tests/ui/window/programrun.h"
+#include "ui/keys/keysworkspace.h"
+#include "ui/window/sessionview.h"
+
+#include <QAbstractButton>
+#include <QAction>
+#include <QComboBox>
+#include <QDirIterator>
+#include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QThreadPool>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// What becomes of the work in an open tab when its connection is saved, or local storage is turned off.
+class TestTabStorage : public QObject
+{
+    Q_OBJECT
+
+    EtcdServer m_server;
+    std::optional<QTemporaryDir> m_folder;
+    std::optional<ProgramRun> m_run;
+
+    template<class T = QAbstractButton> T &part(const char *name) const
+    {
+        return *m_run->window->findChild<T *>(QLatin1String(name));
+    }
+    SessionView &view() const { return *m_run->window->currentSession(); }
+    KeySpace &keys() const { return view().session().firstLink()->keys(); }
+    bool isLive() const
+    {
+        return m_run->window->currentSession() && view().summary().level == SessionSummary::Level::Live;
+    }
+    bool hasTheWork() const
+    {
+        return isLive() && keys().drafts().contains("/private") && keys().stage().find("/staged") &&
+               !keys().journal().runs().empty() && keys().preferences().isFavourite("/favourite");
+    }
+    /// The files that only local storage makes, and any other that names the edited key.
+    QStringList storedFiles() const
+    {
+        QStringList names;
+        for (QDirIterator files(m_folder->path(), QDir::Files, QDirIterator::Subdirectories);
+             files.hasNext();) {
+            QFile file(files.next());
+            const QByteArray bytes = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+            if (QStringList{u"work"_s, u"names"_s, u"timelines"_s}.contains(
+                    files.fileInfo().dir().dirName()) ||
+                bytes.contains("/private") || bytes.contains("/private"_ba.toBase64()))
+                names += files.fileName();
+        }
+        return names;
+    }
+    void saveAKey() const
+    {
+        const Write write = Write::create("/saved/" + QUuid::createUuid().toByteArray(), "1");
+        QVERIFY(awaited(keys().writer().outcomeOf(keys().writer().start(write))));
+    }
+    void saveConnection(bool isProduction = false) const
+    {
+        const QPointer<SessionView> before = &view();
+        emit view().keepRequested();
+        QVERIFY(part("form.saveAndOpen").isHidden());
+        part<QLineEdit>("form.name").setText(u"lab"_s);
+        if (isProduction) {
+            auto &environment = part<QComboBox>("form.environment");
+            environment.setCurrentIndex(environment.findData(int(Environment::Kind::Production)));
+            emit environment.activated(environment.currentIndex());
+        }
+        part("form.save").click();
+        ETCDSCOPE_SOON(!before && hasTheWork());
+    }
+    void quit()
+    {
+        m_run.reset();
+        QThreadPool::globalInstance()->waitForDone();
+    }
+
+private slots:
+    void initTestCase()
+    {
+        qputenv("DBUS_SESSION_BUS_ADDRESS", "unix:path=/nowhere"); // no keychain of whoever runs this
+        QVERIFY(m_server.start());
+        m_server.etcdctl({"put", "/private", "1"});
+        for (int batch = 0; batch < 10; ++batch) { // fewer names are not cached
+            QByteArray puts;
+            for (int i = 0; i < 100; ++i)
+                puts += "put /many/" + QByteArray::number(batch * 100 + i) + " 1\n";
+            m_server.etcdctl({"txn"}, '\n' + puts + "\n\n");
+        }
+    }
+    void init()
+    {
+        CommandLine line;
+        line.endpoints = *EndpointSet::parse({m_server.url().toString()});
+        m_run.emplace(m_folder.emplace(), line);
+        ETCDSCOPE_SOON(isLive() && keys().drafts().isKept());
+        const Entry base = *awaited(keys().store().get("/private", {}))->entry;
+        keys().drafts().put({.key = base.key, .base = base, .value = "edited"});
+        selectKey(view(), base.key);
+        keys().stage().put({Write::create("/staged", "1")});
+        keys().preferences().setFavourite("/favourite", true);
+        keys().preferences().noteRecent(base.key);
+        saveAKey();
+        QVERIFY(awaited(keys().workKeeper()->save()));
+    }
+    void cleanup() { quit(); }
+
+    void theTabBecomesTheSavedConnection()
+    {
+        saveConnection();
+        QCOMPARE(m_run->window->tabs().size(), 1);
+        ETCDSCOPE_SOON(view().findChild<KeysWorkspace *>()->current().key() == "/private");
+        ETCDSCOPE_SOON(keys().drafts().isKept());
+        m_run->window->showStartPage();
+        QCOMPARE(m_run->connections()->model()->rowCount(), 1);
+        quit();
+        const QStringList work = storedFiles().filter(u".work"_s);
+        QVERIFY(work.size() == 1 && !work.first().startsWith(u"address"));
+        CommandLine line;
+        line.profile = u"lab"_s;
+        m_run.emplace(*m_folder, line);
+        ETCDSCOPE_SOON(hasTheWork());
+    }
+
+    void productionIsLockedAndLeavesNothingOnDisk()
+    {
+        saveConnection(true);
+        QVERIFY(view().session().isReadOnly() && view().session().settings().environment.isProduction());
+        QCOMPARE(view().unsavedCount(), 2);
+        quit();
+        QCOMPARE(storedFiles(), QStringList());
+    }
+
+    void editsDoNotFollowAnotherAddress()
+    {
+        EtcdServer other;
+        QVERIFY(other.start());
+        SessionView *const before = &view();
+        emit view().keepRequested();
+        part<QPlainTextEdit>("form.endpoints").setPlainText(other.url().toString());
+        part("form.save").click();
+        ETCDSCOPE_SOON(&view() != before && isLive() && keys().drafts().isKept());
+        QVERIFY(keys().drafts().size() == 0 && m_run->window->tabs().size() == 2);
+        m_run->window->bringToFront(before);
+        QVERIFY(hasTheWork());
+    }
+
+    void turningStorageOffStopsSaving_data()
+    {
+        QTest::addColumn<bool>("isForAll");
+        QTest::newRow("in the settings") << true;
+        QTest::newRow("in the connection") << false;
+    }
+    void turningStorageOffStopsSaving()
+    {
+        QFETCH(const bool, isForAll);
+        if (!isForAll)
+            saveConnection();
+        ETCDSCOPE_SOON(keys().drafts().isKept() && !storedFiles().filter(u"tabs.json"_s).isEmpty());
+        QFile job(keys().workPath() + u".copy"_s);
+        QVERIFY(job.open(QIODevice::WriteOnly) && job.write(CopyJob{.run = 1}.toBytes()) > 0 && job.flush());
+        const std::unique_ptr<CopyRun> copy = CopyRun::leftOver(keys());
+        QVERIFY(copy && copy->isOnDisk());
+        saveAKey(); // leaves a write-ahead log
+
+        if (isForAll)
+            part<QAction>("file.settings").trigger();
+        else
+            emit view().editRequested();
+        part(isForAll ? "settings.keepWork" : "form.keepWork").click();
+        part(isForAll ? "settings.save" : "form.save").click();
+        QVERIFY(hasTheWork() && !copy->isOnDisk());
+        QCOMPARE(view().unsavedCount(), 2);
+        QTRY_COMPARE(storedFiles().join(u' '), QString());
+        saveAKey();
+        QCOMPARE(storedFiles(), QStringList());
+        QVERIFY(!m_run->said().contains(u"again"));
+        quit();
+        QCOMPARE(storedFiles(), QStringList());
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestTabStorage, QApplication)
+#include "tst_tabstorage.moc"
