@@ -26,8 +26,12 @@ bool moveWork(KeySpace &from, KeySpace &to)
     for (const QByteArray &key : from.drafts().keys())
         from.drafts().collect(key);
     to.preferences().copyFrom(from.preferences());
-    const SavedWork work = workIn(from);
-    if (!restoreWork(work, to.drafts(), to.journal(), to.stage(), to.templates()) || work.draftsLeftOut > 0)
+    SavedWork work = workIn(from);
+    work.drafts.clear(); // those are only the parts that may be written to disk
+    for (const QByteArray &key : from.drafts().keys())
+        work.drafts += *from.drafts().find(key);
+    work.newKey = from.drafts().newKey();
+    if (!restoreWork(work, to.drafts(), to.journal(), to.stage(), to.templates()))
         return false;
     if (WorkKeeper *const keeper = to.workKeeper())
         (void)keeper->save(); // the tab reports a failure
