@@ -173,7 +173,7 @@ void CodeEditor::updateLook()
 void CodeEditor::updateGutter()
 {
     const auto digits = std::max<qsizetype>(3, QString::number(m_breaks->lineCount()).size());
-    const int numbers = int(digits) * fontMetrics().horizontalAdvance(u'0') + 18 + gutterGap;
+    const int numbers = int(digits) * fontMetrics().horizontalAdvance(u'0') + 23 + gutterGap;
     const QMargins margins(m_syntax == TextSyntax::Facts ? 12 : numbers, 0, 0, 0);
     if (viewportMargins() != margins)
         setViewportMargins(margins);

@@ -28,7 +28,12 @@ class TestValueEditing final : public QObject
         QTRY_VERIFY(!editor().textEditor()->isReadOnly());
     }
     [[nodiscard]] ValueEditor &editor() const { return *f->find<ValueEditor>("valueEditor"); }
-    [[nodiscard]] QString status() const { return f->find<QLabel>("keyTextStatus")->text().simplified(); }
+    [[nodiscard]] QString status() const
+    {
+        return QStringLiteral("%1 %2")
+            .arg(f->find<QLabel>("keyTextStatus")->text(), f->find<QLabel>("keyTextStatus2")->text())
+            .simplified();
+    }
 
     std::unique_ptr<KeysFixture> f;
 

@@ -20,6 +20,7 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QStyle>
+#include <QVBoxLayout>
 
 namespace etcdscope {
 
@@ -49,11 +50,19 @@ KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const KeyActions &
     , m_editor(&editor)
     , m_note(new CutLabel(this))
     , m_status(new CutLabel(this))
+    , m_secondStatus(new CutLabel(this))
 {
     setObjectName(QStringLiteral("keyFooter"));
     m_note->setObjectName(QStringLiteral("keyNote"));
     m_status->setObjectName(QStringLiteral("keyTextStatus"));
-    m_status->setForegroundRole(QPalette::PlaceholderText);
+    m_secondStatus->setObjectName(QStringLiteral("keyTextStatus2"));
+    auto *const status = new QVBoxLayout;
+    status->setSpacing(0);
+    status->setAlignment(Qt::AlignVCenter);
+    for (CutLabel *const line : {m_status, m_secondStatus}) {
+        line->setForegroundRole(QPalette::PlaceholderText);
+        status->addWidget(line);
+    }
     auto *const revert = new QPushButton(tr("Discard"), this);
     revert->setObjectName(QStringLiteral("revertButton"));
     auto *const save = new QPushButton(tr("Save…"), this);
@@ -62,7 +71,7 @@ KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const KeyActions &
     auto *const stage = new QPushButton(tr("Stage"), this);
     stage->setObjectName(QStringLiteral("stageButton"));
     parts().addWidget(m_note, 100); // up to the width of its text; the status gets the rest
-    parts().addWidget(m_status, 1);
+    parts().addLayout(status, 1);
     parts().addWidget(revert);
     parts().addWidget(stage);
     parts().addWidget(save);
@@ -93,8 +102,11 @@ void KeyFooter::setEditor(ValueEditor &editor)
 void KeyFooter::updateStatus()
 {
     const CodeEditor *const text = m_editor->textEditor();
-    if (!text)
-        return m_status->clear();
+    if (!text) {
+        m_status->clear();
+        m_secondStatus->hide();
+        return;
+    }
     const TextPosition cursor = text->positionAt(text->textCursor().position());
     const Indentation indentation = text->indentation();
     QStringList facts{tr("Ln %1, Col %2").arg(cursor.line).arg(cursor.column),
@@ -104,7 +116,18 @@ void KeyFooter::updateStatus()
         facts += charsetName(charsetOf(m_editor->encoding()));
         facts += text->mixesLineEndings() ? tr("Mixed line endings") : lineEndingName(text->lineEnding());
     }
-    m_status->setText(facts.join(QStringLiteral("     ")));
+    // The footer's width decides, and not that of the text, so that nothing jumps while the user types.
+    const qsizetype inFirstLine = width() < 52 * fontMetrics().height() ? 2 : facts.size();
+    const QString gap(4, u' ');
+    m_status->setText(facts.first(inFirstLine).join(gap));
+    m_secondStatus->setText(facts.sliced(inFirstLine).join(gap));
+    m_secondStatus->setVisible(inFirstLine < facts.size());
+}
+
+void KeyFooter::resizeEvent(QResizeEvent *event)
+{
+    FrameRow::resizeEvent(event);
+    m_statusUpdate.start();
 }
 
 /// The button triggers the action, is available with it, and says the same reason when it is not.

@@ -41,6 +41,7 @@ public:
 
 protected:
     void paintEvent(QPaintEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     [[nodiscard]] QString noteText();
@@ -61,6 +62,7 @@ private:
     QTimer m_statusUpdate;
     CutLabel *m_note;
     CutLabel *m_status;
+    CutLabel *m_secondStatus; // the second line in a narrow footer
 };
 
 } // namespace etcdscope
