@@ -62,6 +62,7 @@ SettingsDialog::SettingsDialog(const ProgramSettings &saved, const ProgramSettin
     , m_port(named(new QSpinBox(this), "settings.proxyPort", tr("Port")))
     , m_proxyNote(new FieldNote(m_proxy))
     , m_shell(named(new QComboBox(this), "settings.shell", tr("Shell for copied commands")))
+    , m_editor(named(new QLineEdit(this), "settings.editor", tr("External editor")))
     , m_restores(checkBox(tr("&Restore sessions at start"), "settings.restores", this))
     , m_keepWork(checkBox(tr("&Keep edits, undo and key names"), "settings.keepWork", this))
     , m_delete(new QPushButton(tr("&Delete What Is Kept…"), this))
@@ -198,6 +199,9 @@ void SettingsDialog::addConnections(FormLayout &form, const ProgramSettings &set
     m_shell->addItem(QStringLiteral("PowerShell"), int(Shell::PowerShell));
     chooseData(*m_shell, int(settings.shell));
     form.addRow(tr("Shell for copied &commands:"), m_shell);
+    m_editor->setText(settings.editor);
+    m_editor->setPlaceholderText(tr("System default, or a command such as code"));
+    form.addRow(tr("E&xternal editor:"), m_editor);
 }
 
 void SettingsDialog::addDisk(FormLayout &form, const ProgramSettings &settings)
@@ -241,7 +245,8 @@ ProgramSettings SettingsDialog::chosen() const
                       .port = m_port->value(),
                       .user = {}},
             .keepWork = m_keepWork->isChecked(),
-            .shell = Shell(m_shell->currentData().toInt())};
+            .shell = Shell(m_shell->currentData().toInt()),
+            .editor = m_editor->text().trimmed()};
 }
 
 void SettingsDialog::check()

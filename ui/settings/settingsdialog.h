@@ -71,6 +71,7 @@ private:
     QSpinBox *m_port;
     FieldNote *m_proxyNote;
     QComboBox *m_shell;
+    QLineEdit *m_editor;
     QCheckBox *m_restores;
     QCheckBox *m_keepWork;
     QPushButton *m_delete;

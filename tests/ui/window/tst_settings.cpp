@@ -3,6 +3,7 @@
 #include "tests/support/etcdserver.h"
 #include "tests/support/testproxy.h"
 #include "tests/ui/window/programrun.h"
+#include "ui/keys/external/editorcommand.h"
 #include "ui/settings/programsettings.h"
 #include "ui/transfer/namespace/manifestsavebar.h"
 #include "ui/widgets/palette.h"
@@ -62,6 +63,7 @@ private slots:
             QVERIFY(memberShellNote().isEmpty());
             openPage(run);
             part<QComboBox>(run, "settings.shell")->setCurrentText(QStringLiteral("PowerShell"));
+            part<QLineEdit>(run, "settings.editor")->setText(QStringLiteral("code -n"));
             save(run);
             QCOMPARE(kubectlApplyCommand(path, false), u"kubectl apply -f '/it''s.yaml'");
             QVERIFY(kubectlApplyCommand(QStringLiteral("/a,b.yaml"), false).isEmpty());
@@ -70,6 +72,7 @@ private slots:
         setChosenShell(Shell::Posix);
         const ProgramRun run(folder);
         QCOMPARE(chosenShell(), Shell::PowerShell);
+        QCOMPARE(externalEditorSettings().command, QStringLiteral("code -n"));
         setChosenShell(Shell::Posix);
     }
 
