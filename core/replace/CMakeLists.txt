@@ -8,6 +8,7 @@ etcdscope_room(
   USES
   base
   text
+  kubernetes
   values
   preferences
   store

@@ -1,12 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/replace/keyreplacer.h"
 
+#include "core/kubernetes/secretmarks.h"
 #include "core/values/textconversion.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace etcdscope {
+
+namespace {
+
+/// Whether JSON can be neither binary data nor a Kubernetes object.
+bool isOrdinaryText(QByteArrayView json)
+{
+    return !json.contains('\0') && firstInvalidUtf8(json) < 0 &&
+           asStdView(json).find("uid\":") == std::string_view::npos && !looksLikeSecret(json);
+}
+
+} // namespace
 
 qsizetype KeyMatches::checkedCount() const
 {
@@ -79,15 +91,13 @@ std::optional<KeyMatches> KeyReplacer::search(QByteArrayView key, QByteArrayView
 {
     m_key = {.key = key, .value = value};
     m_value.reset(m_key);
-    // No wrapper begins like this, so most JSON is ruled out without being parsed.
+    // No wrapper begins like this, so most JSON is searched without being parsed.
     const bool isPlainJson =
         value.startsWith("{\"") && !value.contains('\\') && m_value.chosenFormat().isAutomatic();
     if (isPlainJson) {
-        const TextReplacer::Matches matches = m_replacer.findInBytes(value);
-        if (matches.status == TextReplacer::Status::TooSlow)
-            return KeyMatches{.skip = ReplaceSkip::TooSlow};
-        if (matches.items.empty())
-            return std::nullopt;
+        std::optional<KeyMatches> plain = searchText(value);
+        if (!plain || plain->skip || isOrdinaryText(value))
+            return plain;
     }
     std::optional<KeyMatches> found =
         m_value.form() == QueriedValue::Form::Decoded ? searchDecoded() : searchText(value);

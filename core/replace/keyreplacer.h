@@ -47,8 +47,8 @@ struct KeyMatches
     /// Has the value that was searched, which is the staged one if there is one. It keeps the lease and the
     /// TTL.
     Write write = {};
-    Encoding encoding = {};
-    QByteArray text = {}; ///< the value without its compression, as UTF-8
+    Encoding encoding = {}; ///< may be left automatic if there are no wrappers
+    QByteArray text = {};   ///< the value without its compression, as UTF-8
     QList<Match> matches = {};
     std::optional<ReplaceSkip> skip = {};
 

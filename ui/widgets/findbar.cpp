@@ -101,6 +101,12 @@ void FindBar::buildLayout()
 
 void FindBar::arrange()
 {
+    // Both fields end at the same place when they are stacked.
+    const int buttons = m_replace->sizeHint().width() + m_replaceAll->sizeHint().width();
+    m_result->setMinimumWidth(qMax(m_result->minimumWidth(), buttons - m_previous->sizeHint().width() -
+                                                                 m_next->sizeHint().width() - 6));
+    m_replace->setMinimumWidth(m_result->minimumWidth() + m_previous->sizeHint().width() +
+                               m_next->sizeHint().width() + 6 - m_replaceAll->sizeHint().width());
     const bool fits = width() >= m_rows->itemAt(0)->sizeHint().width() + m_replaceRow->sizeHint().width() +
                                      2 * m_close->sizeHint().width();
     m_rows->setDirection(fits ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);

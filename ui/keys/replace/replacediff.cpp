@@ -51,15 +51,16 @@ void ReplaceDiff::present(const KeyMatches *key)
         EncodedValue value = found.replacedValue();
         if (!value.error)
             value.error = damageOf(found.write.value, value.bytes, found.encoding);
-        return value;
-    };
-    m_replacing = onWorker(this, replace, [this, found = *key](const EncodedValue &value) {
         QStringList facts{tr("%Ln replacement(s)", nullptr, int(found.checkedCount()))};
+        const DecodedValue decoded = decodeValue(value.bytes, found.encoding, {.needsTree = false});
         if (value.error)
             facts.prepend(DecodingText::damage(*value.error));
-        else if (!found.encoding.isBare("text"))
-            facts += encodingName(found.encoding);
-        m_change->present(facts.join(QStringLiteral(" · ")), found.write.value, value.bytes, found.encoding);
+        else if (!decoded.error && !decoded.encoding.isBare("text"))
+            facts += encodingName(decoded.encoding);
+        return std::pair(facts.join(QStringLiteral(" · ")), value.bytes);
+    };
+    m_replacing = onWorker(this, replace, [this, found = *key](const std::pair<QString, QByteArray> &result) {
+        m_change->present(result.first, found.write.value, result.second, found.encoding);
     });
 }
 

@@ -39,7 +39,6 @@ public:
                                .adjusted(3, 0, -12, 0);
         painter->save();
         painter->setClipRect(option.rect);
-        painter->setPen(toneText(option.palette, Tone::Muted));
         if (m_model.matchAt(index.row()) < 0)
             paintKey(*painter, option, area, index.row());
         else
@@ -63,9 +62,15 @@ private:
     void paintKey(QPainter &painter, const QStyleOptionViewItem &option, const QRect &area, int row) const
     {
         const KeyMatches &key = m_model.keyAt(row);
-        if (!key.skip)
-            painter.drawText(QRect(4, area.top(), replaceIndent - 4, area.height()), Qt::AlignCenter,
-                             m_model.isExpanded(row) ? QStringLiteral("▾") : QStringLiteral("▸"));
+        if (!key.skip) {
+            QStyleOption arrow = option;
+            arrow.rect = QRect(4, area.top(), replaceIndent - 4, area.height());
+            arrow.state = QStyle::State_Enabled | QStyle::State_Children;
+            arrow.state.setFlag(QStyle::State_Open, m_model.isExpanded(row));
+            option.widget->style()->drawPrimitive(QStyle::PE_IndicatorBranch, &arrow, &painter,
+                                                  option.widget);
+        }
+        painter.setPen(toneText(option.palette, Tone::Muted));
         const QString note = option.fontMetrics.elidedText(key.skip ? ReplaceModel::skipReason(key)
                                                                     : formatNumber(key.matches.size()),
                                                            Qt::ElideRight, area.width() / 2);
@@ -93,7 +98,7 @@ private:
         const KeyMatches::Match &match = m_model.keyAt(row).matches[m_model.matchAt(row)];
         const ReplaceModel::Excerpt excerpt = m_model.excerptAt(row);
         draw(QString::number(match.line).rightJustified(3) + u' ' + excerpt.before, Tone::Muted);
-        draw(excerpt.matched, match.isChecked ? Tone::Removed : Tone::Changed);
+        draw(excerpt.matched, match.isChecked ? Tone::Removed : Tone::Warning);
         if (match.isChecked)
             draw(excerpt.replacement, Tone::Added);
         draw(excerpt.after, Tone::Muted);

@@ -25,14 +25,16 @@ QString excerptText(QByteArrayView bytes)
 
 } // namespace
 
-void ReplaceModel::add(QList<KeyMatches> keys)
+void ReplaceModel::add(const QList<KeyMatches> &keys, bool takesSkipped)
 {
     const auto nameOf = [](const Row &row) -> const QByteArray & { return row.key->write.key; };
     for (qsizetype i = 0; i < keys.size();) {
         const auto next = std::ranges::upper_bound(m_rows, keys[i].write.key, std::less(), nameOf);
         std::vector<Row> rows;
         for (; i < keys.size() && (next == m_rows.end() || keys[i].write.key < nameOf(*next)); ++i) {
-            KeyMatches &key = m_keys.emplace_back(std::move(keys[i]));
+            if (keys[i].skip.has_value() != takesSkipped)
+                continue;
+            KeyMatches &key = m_keys.emplace_back(keys[i]);
             restoreChecks(key);
             ++m_counts.keys;
             m_counts.matches += key.matches.size();
@@ -40,7 +42,8 @@ void ReplaceModel::add(QList<KeyMatches> keys)
             for (int match = -1; match < key.matches.size(); ++match)
                 rows.push_back({&key, match});
         }
-        insert(int(next - m_rows.begin()), rows);
+        if (!rows.empty())
+            insert(int(next - m_rows.begin()), rows);
     }
 }
 

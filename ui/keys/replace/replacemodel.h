@@ -37,8 +37,8 @@ public:
 
     using QAbstractListModel::QAbstractListModel;
 
-    /// Inserts keys, which are in ascending order.
-    void add(QList<KeyMatches> keys);
+    /// Inserts either the skipped keys of an ascending list, or the others.
+    void add(const QList<KeyMatches> &keys, bool takesSkipped);
     /// Removes all rows. A match that was unchecked is unchecked again when it is added again. If its key has
     /// another text by then, all matches of that key are.
     void clear();

@@ -144,8 +144,6 @@ void ReplacePage::keyPressEvent(QKeyEvent *event)
     const bool isInField = qobject_cast<PatternField *>(focusWidget()) != nullptr;
     if (event->key() == Qt::Key_Escape)
         (m_stop->isVisible() ? static_cast<QAbstractButton *>(m_stop) : m_cancel)->click();
-    else if (isEnter && event->modifiers().testFlag(Qt::ControlModifier))
-        m_stage->click();
     else if (isEnter && isInField)
         search();
     else if (event->key() == Qt::Key_Down && isInField)
@@ -192,12 +190,7 @@ void ReplacePage::search()
 void ReplacePage::take(const QList<KeyMatches> &keys)
 {
     for (ReplaceList *const list : {m_matches, m_skipped}) {
-        QList<KeyMatches> own;
-        for (const KeyMatches &key : keys) {
-            if (key.skip.has_value() == (list == m_skipped))
-                own.append(key);
-        }
-        list->keys().add(std::move(own));
+        list->keys().add(keys, list == m_skipped);
         if (!list->currentIndex().isValid())
             list->setCurrentIndex(list->keys().index(0));
     }

@@ -5,6 +5,7 @@
 #include "ui/keys/replace/replacelist.h"
 #include "ui/keys/replace/replacepage.h"
 #include "ui/widgets/cutlabel.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/patternfield.h"
 #include "ui/widgets/plaintext.h"
@@ -51,7 +52,7 @@ ReplacePage::ReplacePage(Link &link, QWidget *parent)
     m_all->setObjectName(QStringLiteral("replaceSelectAll"));
     m_cancel->setObjectName(QStringLiteral("replaceCancel"));
     m_stage->setObjectName(QStringLiteral("replaceStage"));
-    m_stage->setDefault(true);
+    setButtonRole(*m_stage, ButtonRole::Main);
     new StageKey(*this, *m_stage);
     buildLayout();
     connectParts();
