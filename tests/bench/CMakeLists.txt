@@ -98,6 +98,7 @@ etcdscope_bench(bench_estimate Qt6::Network Qt6::Widgets etcdscope_usage etcdsco
 etcdscope_bench(bench_changes Qt6::Network Qt6::Widgets etcdscope_ui_changes)
 etcdscope_bench(bench_time Qt6::Network Qt6::Widgets etcdscope_ui_watch)
 etcdscope_bench(bench_query Qt6::Network Qt6::Widgets etcdscope_ui_keys etcdscope_datadir)
+etcdscope_bench(bench_replace Qt6::Network Qt6::Widgets etcdscope_ui_keys)
 etcdscope_bench(bench_logs Qt6::Network Qt6::Widgets etcdscope_ui_timeline)
 etcdscope_bench(bench_wal Qt6::Network Qt6::Widgets etcdscope_app etcdscope_datadir etcdscope_snapshot etcdscope_ui_window)
 etcdscope_bench(bench_tables Qt6::Network Qt6::Widgets etcdscope_ui_tables)

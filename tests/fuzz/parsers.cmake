@@ -36,7 +36,7 @@ etcdscope_sanitized_sources(
   query bareliteral catalogsampler completion exactdecimal fieldcatalog fieldcomparison fieldfinder fieldtree
   fieldtreejson kubectlcells kubectlcolumns objectfacts
   matchinglines plaintextsearch queriedvalue query querycells querycondition querymatcher querynumber
-  queryparser querysyntax querytally querytext querytree textpattern)
+  queryparser querysyntax querytally querytext querytree textpattern textreplacer)
 etcdscope_sanitized_sources(rpc gatewayjson status)
 etcdscope_sanitized_sources(snapshot boltreader keyorder packedreader packedsnapshot packedstream rawfile scratchfile
                             snapshotcontents snapshotreader storedrecords versionlog boltlayout boltsalvager chosenkeys

@@ -2,6 +2,7 @@
 #include "core/query/completion.h"
 #include "core/query/query.h"
 #include "core/query/querymatcher.h"
+#include "core/query/textreplacer.h"
 #include "core/values/valuedecoder.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/queryprinting.h"
@@ -48,6 +49,27 @@ private slots:
                 return query.kind() == Query::Kind::Condition;
             });
         }
+    }
+
+    void replacementsStayInsideTheValue()
+    {
+        parseMutations("^(?<n>[^b]*)(b|)~$1\\n${n}\\g<2>$$~aü\r\nb😀\rab\n", [](const QByteArray &bytes) {
+            const QByteArrayList parts = bytes.split('~');
+            const QByteArray value = parts.value(2);
+            TextReplacer replacer({.text = QString::fromUtf8(parts.value(0)),
+                                   .replacement = QString::fromUtf8(parts.value(1)),
+                                   .isRegex = true});
+            const TextReplacer::Matches matches = replacer.findInBytes(value);
+            [&] {
+                qsizetype end = 0;
+                for (const TextReplacement &match : matches.items) {
+                    QVERIFY(end <= match.from && match.from <= match.to && match.to <= value.size());
+                    end = match.to;
+                }
+                QVERIFY(replacedBytes(value, matches.items).endsWith(value.sliced(end)));
+            }();
+            return !replacer.mistake();
+        });
     }
 };
 

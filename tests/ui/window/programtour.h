@@ -111,7 +111,8 @@ protected:
         formats.actions().constLast()->trigger();
         look("the format of a key");
         leave();
-        for (const char *id : {"keys.viewHex", "keys.viewDecoded", "keys.viewText", "keys.find"}) {
+        for (const char *id :
+             {"keys.viewHex", "keys.viewDecoded", "keys.viewText", "keys.find", "keys.replace"}) {
             QVERIFY2(trigger(id), id);
             look(id);
         }
@@ -119,6 +120,12 @@ protected:
         m_opened.remove("keys.delete");
         openEverything("keys table", [this] { goTo("/app/users/"); });
         look("a folder");
+        QVERIFY(trigger("keys.replaceInKeys") && waitFor("replaceText"));
+        part("replacePrefix")->setProperty("text", QString());
+        part("replaceText")->setProperty("text", QStringLiteral("0"));
+        QTRY_VERIFY_WITH_TIMEOUT(part("replaceStage")->isEnabled(), 30'000);
+        look("the preview of Replace in Keys");
+        QVERIFY(click("replaceCancel"));
         QVERIFY(trigger("keys.filter"));
         QTest::keyClicks(m_run->window->focusWidget(), QStringLiteral("user"));
         look("a search");
