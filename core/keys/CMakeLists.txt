@@ -73,6 +73,8 @@ etcdscope_room(
   valuepreviews.cpp
   valuepreviews.h
   watchedchanges.h
+  wordsearch.cpp
+  wordsearch.h
   USES
   base
   store

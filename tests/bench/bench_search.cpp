@@ -4,6 +4,7 @@
 #include "core/base/heartbeat.h"
 #include "core/keys/keyindex.h"
 #include "core/keys/keysearch.h"
+#include "core/keys/wordsearch.h"
 #include "tests/bench/benchsupport.h"
 
 #include <QElapsedTimer>
@@ -93,6 +94,26 @@ void measure(KeyIndex &index, const char *name, const KeyPattern &pattern, bool 
             {QStringLiteral("longest_gap_us"), heartbeat.longestGap()}});
 }
 
+void measurePalette(KeyIndex &index, const QString &text)
+{
+    WordSearch search(index, 8);
+    Heartbeat heartbeat;
+    QEventLoop loop;
+    QElapsedTimer clock;
+    QObject::connect(&search, &WordSearch::progressed, &loop, [&] {
+        if (!search.isActive())
+            loop.quit();
+    });
+    heartbeat.start();
+    clock.start();
+    search.start(text);
+    loop.exec();
+    report({{QStringLiteral("bench"), QStringLiteral("palette")},
+            {QStringLiteral("pattern"), text},
+            {QStringLiteral("pass_ms"), double(clock.nsecsElapsed()) / 1e6},
+            {QStringLiteral("longest_gap_us"), heartbeat.longestGap()}});
+}
+
 void measureAll(KeyIndex &index, bool isLive)
 {
     using Kind = KeyPattern::Kind;
@@ -121,6 +142,8 @@ int main(int argc, char **argv)
     QCoreApplication application(argc, argv);
     KeyIndex index;
     load(index);
+    for (const char *text : {"svc099 key000042", "app key"})
+        measurePalette(index, QLatin1String(text));
     measureAll(index, false);
     const Traffic traffic(index);
     measureAll(index, true);

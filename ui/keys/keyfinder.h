@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/keysearch.h"
+#include "core/keys/wordsearch.h"
 #include "ui/workspace/finder.h"
 
 class QWidget;
@@ -28,7 +28,7 @@ private:
     [[nodiscard]] QList<Found> foundQueries(const QString &typed) const;
 
     KeySpace &m_keys;
-    KeySearch m_search;
+    WordSearch m_search;
     const char m_separator;
     const std::function<void(const QByteArray &key)> m_open;
 };

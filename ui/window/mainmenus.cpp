@@ -52,6 +52,19 @@ bool canStep(const QWidget *widget, const char *property)
                                                                 : document->isRedoAvailable());
 }
 
+/// The enabled action of `focus`, or of a widget around it, that has this shortcut; null if there is none.
+QAction *actionAtFocus(const QWidget *focus, const QKeySequence &keys)
+{
+    for (const QWidget *around = focus; around && !around->isWindow(); around = around->parentWidget()) {
+        for (QAction *const action : around->actions()) {
+            if (action->isEnabled() && action->shortcuts().contains(keys) &&
+                (around == focus || action->shortcutContext() != Qt::WidgetShortcut))
+                return action;
+        }
+    }
+    return nullptr;
+}
+
 } // namespace
 
 void MainWindow::buildMenus()
@@ -150,8 +163,8 @@ void MainWindow::updateEditActions()
     const bool isEditable = readOnly.isValid() && !readOnly.toBool();
     offer(m_undo, canStep(field, "undoAvailable"), tr("There is nothing to undo."));
     offer(m_redo, canStep(field, "redoAvailable"), tr("There is nothing to redo."));
-    offer(m_cut, isEditable, tr("No text is being edited."));
-    offer(m_paste, isEditable, tr("No text is being edited."));
+    for (QAction *const action : {m_cut, m_paste})
+        offer(action, isEditable || actionAtFocus(focus, action->shortcut()), tr("No text is being edited."));
 }
 
 void MainWindow::pressAtFocus(const QKeySequence &keys)
@@ -166,19 +179,8 @@ void MainWindow::pressAtFocus(const QKeySequence &keys)
     QKeyEvent wanted(QEvent::ShortcutOverride, key.key(), key.keyboardModifiers());
     wanted.ignore();
     QCoreApplication::sendEvent(focus, &wanted);
-    if (!wanted.isAccepted()) {
-        for (const QWidget *around = focus; around && around != this; around = around->parentWidget()) {
-            const auto actions = around->actions();
-            const auto found = std::ranges::find_if(actions, [&](const QAction *action) {
-                return action->isEnabled() && action->shortcuts().contains(keys) &&
-                       (around == focus || action->shortcutContext() != Qt::WidgetShortcut);
-            });
-            if (found != actions.end()) {
-                (*found)->trigger();
-                return;
-            }
-        }
-    }
+    if (QAction *const action = wanted.isAccepted() ? nullptr : actionAtFocus(focus, keys))
+        return action->trigger();
     QKeyEvent press(QEvent::KeyPress, key.key(), key.keyboardModifiers());
     QCoreApplication::sendEvent(focus, &press);
 }
@@ -217,6 +219,7 @@ void MainWindow::addHelpActions()
         return addWindowAction(id, text, tr("Help"), section, keys);
     };
     QAction *palette = add("help.palette", tr("Command &Palette"), MenuSection::Help, Qt::CTRL | Qt::Key_K);
+    palette->setShortcuts({palette->shortcut(), Qt::CTRL | Qt::Key_P});
     QAction *shortcuts = add("help.shortcuts", tr("&Shortcuts"), MenuSection::Help, Qt::CTRL | Qt::Key_Slash);
     QAction *about = add("help.about", tr("&About Etcdscope"), MenuSection::About);
     about->setMenuRole(QAction::AboutRole);

@@ -303,7 +303,7 @@ void TestMainWindow::shortcutSheetListsThem()
         return !list->findItems(QString::fromLatin1(text), Qt::MatchExactly | Qt::MatchRecursive, 1)
                     .isEmpty();
     };
-    for (const auto *keys : {"Ctrl+Q", "Ctrl+K", "F5", "Ctrl+1", "Ctrl+/"})
+    for (const auto *keys : {"Ctrl+Q", "Ctrl+K; Ctrl+P", "F5", "Ctrl+1", "Ctrl+/"})
         QVERIFY2(shows(keys), keys);
     QCOMPARE(namelessWidgets(*list->window()), QString());
     QTest::keyClick(list, Qt::Key_Escape);

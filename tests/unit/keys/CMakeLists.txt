@@ -14,5 +14,6 @@ etcdscope_test_classes(
   rowdetails
   unlistedkeys
   valuepreviews
+  wordsearch
   LABELS
   unit)

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/slicer.h"
+#include "core/keys/keyhits.h"
+#include "core/keys/keymatcher.h"
+
+#include <QElapsedTimer>
+#include <QObject>
+
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+class KeyIndex;
+
+/// Finds the few keys that best match some words in any order: "svc07 db" finds /app/services/svc07/db. A
+/// word counts most as a whole segment, and in the last segment. All keys are ranked, in slices.
+class WordSearch final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(WordSearch)
+
+public:
+    /// The index is borrowed.
+    WordSearch(KeyIndex &index, size_t maxHits, QObject *parent = nullptr);
+
+    /// Drops the previous search. Words are in printable form, and case is ignored. No words find nothing.
+    void start(const QString &text);
+    [[nodiscard]] const QString &text() const { return m_text; }
+    [[nodiscard]] bool isActive() const { return m_slicer.isActive(); }
+    /// The best keys so far, the best first.
+    [[nodiscard]] const std::vector<KeyHit> &hits() const { return m_hits; }
+
+signals:
+    /// hits() has changed, or the search has ended. Emitted at most 20 times a second.
+    void progressed();
+
+private:
+    [[nodiscard]] bool step();
+    [[nodiscard]] std::optional<int> scoreOf(QByteArrayView key) const;
+    void add(QByteArrayView key, int score);
+
+    KeyIndex &m_index;
+    const size_t m_maxHits;
+    Slicer m_slicer;
+    QString m_text;
+    KeyMatcher m_phrase; // for names that contain spaces
+    std::vector<KeyMatcher> m_words;
+    std::vector<KeyHit> m_hits;
+    QByteArray m_next;
+    QElapsedTimer m_sinceProgress;
+    bool m_hasNewHits = false;
+};
+
+} // namespace etcdscope
