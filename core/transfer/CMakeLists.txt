@@ -1,6 +1,8 @@
 etcdscope_room(
   transfer
   SOURCES
+  copiedkeys.cpp
+  copiedkeys.h
   copyjob.cpp
   copyjob.h
   copyrun.cpp

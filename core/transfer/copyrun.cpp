@@ -312,8 +312,12 @@ Call<void> CopyRun::grantLeases(const std::vector<KeyPair> &pairs)
 void CopyRun::write(const std::vector<KeyPair> &pairs)
 {
     std::vector<std::vector<Write>> groups;
+    m_originals.clear();
     groups.reserve(pairs.size());
     for (const KeyPair &pair : pairs) {
+        if (m_copied)
+            m_originals.emplace_back(pair.source.key,
+                                     CopiedKeys::Version::of(pair.source.modRevision, pair.source.value));
         Write &write = groups.emplace_back().emplace_back(m_job.choices.writeOf(pair));
         if (m_to.leases() && std::exchange(write.timeToLive, TimeToLive::none()).seconds > 0)
             write.lease = LeaseChoice::attach(m_leases[{pair.source.lease.stored(), pair.seconds}].id);
@@ -337,6 +341,10 @@ void CopyRun::repeatPart()
 
 void CopyRun::takeOutcomes()
 {
+    for (quint32 i = 0; i < m_originals.size(); ++i) {
+        if (m_writes->outcomeOf(i) == KeyOutcome::Done)
+            m_copied->add(m_originals[i].first, m_originals[i].second);
+    }
     if (m_hasRested && unknown() == 0 && m_writes->count(KeyOutcome::Refused) > 0)
         return repeatPart();
     if (m_writes->state() != State::Finished) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/edit/writerun.h"
+#include "core/transfer/copiedkeys.h"
 #include "core/transfer/copyjob.h"
 #include "core/transfer/pairing.h"
 
@@ -41,6 +42,10 @@ public:
 
     /// `from` is the key space of the job's source, or null for a file. It may be closed at any time.
     void readFrom(KeySpace *from);
+    /// For a move: collects copied(). Call it before the first resume(). The list is not stored on disk.
+    void recordCopied() { m_copied = std::make_shared<CopiedKeys>(); }
+    /// Null without recordCopied().
+    [[nodiscard]] const std::shared_ptr<CopiedKeys> &copied() const { return m_copied; }
     void resume() override;
     /// Takes at most a second.
     void stop() override;
@@ -100,6 +105,8 @@ private:
     std::unique_ptr<FileClaim> m_claim;
     std::unique_ptr<Pairing> m_pairing;
     std::unique_ptr<WriteRun> m_writes;
+    std::shared_ptr<CopiedKeys> m_copied;
+    std::vector<std::pair<QByteArray, CopiedKeys::Version>> m_originals; // of m_writes, if m_copied is set
     std::map<LeaseName, NewLease> m_leases;
     std::optional<WriteRun::Exception> m_refusal;
     TransferFailure m_failure;

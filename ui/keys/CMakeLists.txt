@@ -18,6 +18,14 @@ etcdscope_room(
   external/externaleditor.h
   external/externalfile.cpp
   external/externalfile.h
+  clipboard/keyclipboard.cpp
+  clipboard/keyclipboard.h
+  clipboard/keydrag.cpp
+  clipboard/keydrag.h
+  clipboard/keymimedata.cpp
+  clipboard/keymimedata.h
+  clipboard/keypaste.cpp
+  clipboard/keypaste.h
   history/keyhistorypage.cpp
   history/keyhistorypage.h
   history/loghistory.cpp
@@ -170,6 +178,8 @@ etcdscope_room(
   search/searchtext.h
   search/switchbutton.cpp
   search/switchbutton.h
+  search/valuehit.cpp
+  search/valuehit.h
   tabs/keytabbar.cpp
   tabs/keytabbar.h
   tabs/keytabs.cpp
@@ -222,6 +232,7 @@ etcdscope_room(
   preferences
   tables
   replace
+  transfer
   coordination
   profiles
   session

@@ -65,6 +65,8 @@ public:
     [[nodiscard]] bool isWide() const;
     /// Whether the field has a condition that is searched for, and not only typed.
     [[nodiscard]] bool isConditionRun() const;
+    /// Whether currentTarget() is a hit of a text search in the values.
+    [[nodiscard]] bool isOnValueHit() const;
     /// Puts a button for `create` beside the field, and one for a menu with the other actions. All are
     /// borrowed.
     void setHeadActions(QAction &create, const QList<QAction *> &more);

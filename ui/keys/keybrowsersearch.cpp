@@ -39,7 +39,8 @@ void KeyBrowser::connectSearch()
     connect(m_load, &LoadLine::needChanged, this, &KeyBrowser::updateHeads);
     connect(m_search, &SearchBar::listRequested, this, &KeyBrowser::focusList);
     connect(m_search, &SearchBar::left, this, &KeyBrowser::focusList);
-    connect(m_results, &FoundKeys::chosen, this, &KeyBrowser::revealResult);
+    connect(m_results, &FoundKeys::chosen, this,
+            [this](const QByteArray &key) { isOnValueHit() ? emit keyActivated(key) : revealResult(key); });
     connect(m_results, &FoundKeys::menuRequested, this, &KeyBrowser::menuRequested);
     connect(m_results, &FoundKeys::fieldRequested, m_search, &SearchBar::focusText);
     connect(m_results, &FoundKeys::left, this, &KeyBrowser::leaveResults);
@@ -47,6 +48,11 @@ void KeyBrowser::connectSearch()
         if (m_stack->currentIndex() == ResultsPage)
             emit targetChanged(target);
     });
+}
+
+bool KeyBrowser::isOnValueHit() const
+{
+    return m_stack->currentIndex() == ResultsPage && m_results->isOnValueHit();
 }
 
 void KeyBrowser::leaveResults()
@@ -128,7 +134,10 @@ void KeyBrowser::enter(bool exactly)
             m_conditions->run();
     } else if (const QByteArray first = m_results->firstKey(); !first.isEmpty()) {
         m_entered.clear();
-        revealResult(first);
+        if (m_found->rowCount() > 0)
+            return revealResult(first);
+        m_results->focusFirst();
+        emit keyActivated(m_results->currentTarget().bytes);
     } else if (m_found->isSearching()) {
         m_entered = m_search->text(); // the first match opens as soon as it is found
     } else if (m_search->query().kind() == Query::Kind::Plain && !m_search->searchesValues()) {

@@ -333,7 +333,8 @@ void KeyPanel::showDelete(const SelectedKeys &selection, const QueryText &query)
     m_delete->focusFirst();
 }
 
-void KeyPanel::showRename(const SelectedKeys &selection, BulkKind kind)
+void KeyPanel::showRename(const SelectedKeys &selection, BulkKind kind,
+                          const std::optional<QByteArray> &pastedAs)
 {
     if (!m_rename) {
         m_rename = new RenameSheet(m_keys, m_target, this);
@@ -353,7 +354,7 @@ void KeyPanel::showRename(const SelectedKeys &selection, BulkKind kind)
             });
         });
     }
-    m_rename->present(selection, kind);
+    m_rename->present(selection, kind, pastedAs);
     show(m_rename);
     m_rename->focusFirst();
 }

@@ -81,8 +81,9 @@ public:
     void showDeleteKey(const QByteArray &key);
     /// What deleting these rows would do, to be confirmed. With a `query`, only the keys that match it.
     void showDelete(const SelectedKeys &selection, const QueryText &query = {});
-    /// The same for renaming or duplicating them.
-    void showRename(const SelectedKeys &selection, BulkKind kind);
+    /// The same for renaming or duplicating them. For `pastedAs`, see RenameSheet::present().
+    void showRename(const SelectedKeys &selection, BulkKind kind,
+                    const std::optional<QByteArray> &pastedAs = {});
     /// Shows a page of another feature, and owns it from the first call on. leavePage() goes back.
     void showPage(QWidget *page);
     void leavePage() { emit sheetLeft(); }

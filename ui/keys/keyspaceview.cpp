@@ -7,6 +7,8 @@
 #include "core/models/keytreemodel.h"
 #include "core/session/session.h"
 #include "ui/keys/bulk/bulktext.h"
+#include "ui/keys/clipboard/keyclipboard.h"
+#include "ui/keys/clipboard/keydrag.h"
 #include "ui/keys/external/externaleditor.h"
 #include "ui/keys/key/conflictresolver.h"
 #include "ui/keys/key/keycopier.h"
@@ -21,6 +23,7 @@
 #include "ui/keys/results/resultbar.h"
 #include "ui/keys/rightstext.h"
 #include "ui/keys/search/searchbar.h"
+#include "ui/keys/search/valuehit.h"
 #include "ui/keys/tabs/keytabbar.h"
 #include "ui/keys/tabs/keytabs.h"
 #include "ui/keys/tree/directoryopener.h"
@@ -87,6 +90,9 @@ KeySpaceView::KeySpaceView(Session &session, Link &link, ActionRegistry &registr
     connectActions();
     new ConflictResolver(*this, registry);
     new ReplaceActions(*this, registry);
+    new KeyClipboard(*this, registry);
+    new KeyDrag(*this);
+    new ValueHit(*this);
     connectResults();
     m_external = new ExternalEditor(*this, session, *m_openKey);
     showDetails();

@@ -213,14 +213,8 @@ void KeySpaceView::startTransfer(TransferRequest::Kind kind)
     if (selected.only.isDirectory()) {
         request->prefix = selected.only.bytes;
     } else if (!selected.parts.empty()) {
-        std::vector<KeyRange> ranges;
-        QByteArray &prefix = request->prefix = selected.parts.front().parent;
-        for (const BulkPart &part : selected.parts) {
-            ranges.push_back(part.range);
-            while (!part.parent.startsWith(prefix))
-                prefix = parentOf(prefix, m_keys.index().separator());
-        }
-        request->selection = KeyRanges(std::move(ranges));
+        request->prefix = selected.commonParent(m_keys.index().separator());
+        request->selection = selected.ranges();
     }
     if (kind == TransferRequest::Kind::Import)
         *request = {kind, &m_keys};

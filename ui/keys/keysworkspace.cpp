@@ -4,6 +4,7 @@
 #include "core/objects/apiserverprefixes.h"
 #include "core/objects/lostnamespaces.h"
 #include "core/session/session.h"
+#include "ui/keys/clipboard/keypaste.h"
 #include "ui/keys/history/timetravelpage.h"
 #include "ui/keys/key/conflictresolver.h"
 #include "ui/keys/keybrowser.h"
@@ -84,6 +85,8 @@ void KeysWorkspace::showItem(const Destination &destination)
         if (link->api() == destination.api)
             openKeySpace(link->keys());
     }
+    if (destination.transfer)
+        return KeyPaste::askToDeleteOriginals(openView(), *destination.transfer);
     if (destination.revision)
         return travel(destination);
     if (destination.query)

@@ -23,7 +23,6 @@ RowCopying::RowCopying(const KeyActions &actions, KeyCopier &copier, const KeyBr
                 (copier.*copy)(keys);
         });
     };
-    onCopy(actions.copyKey, &KeyCopier::copyKeys, true);
     onCopy(actions.copyKeyOnly, &KeyCopier::copyKeys, true);
     onCopy(actions.copyValue, &KeyCopier::copyValues);
     onCopy(actions.copyGet, &KeyCopier::copyGet);
@@ -40,18 +39,22 @@ RowCopying::RowCopying(const KeyActions &actions, KeyCopier &copier, const KeyBr
     onCopy(actions.copyRevision, &KeyCopier::copyRevisions);
 }
 
+QString RowCopying::limitText()
+{
+    return tr("Nothing was copied: the limit is %1 rows").arg(formatNumber(maxRows));
+}
+
 /// Says why when there are none.
 QByteArrayList RowCopying::keysToCopy(bool alsoDirectories)
 {
-    constexpr int mostCopied = 10'000; // rows
     if (m_browser.isElsewhere() || m_browser.selectedRows(2).size() <= 1)
         return {m_current().bytes};
-    if (m_browser.selection().rows > mostCopied) {
-        emit refused(tr("Nothing was copied: the limit is %1 rows").arg(formatNumber(mostCopied)));
+    if (m_browser.selection().rows > maxRows) {
+        emit refused(limitText());
         return {};
     }
     QByteArrayList keys;
-    const auto rows = m_browser.selectedRows(mostCopied);
+    const auto rows = m_browser.selectedRows(maxRows);
     for (const KeyTarget &row : rows) {
         if (row.isKey() || alsoDirectories)
             keys += row.bytes;

@@ -22,6 +22,10 @@ class RowCopying final : public QObject
     Q_DISABLE_COPY_MOVE(RowCopying)
 
 public:
+    static constexpr int maxRows = 10'000;
+    /// Says that more than maxRows are selected.
+    [[nodiscard]] static QString limitText();
+
     /// `current` gives the key to copy unless several rows are selected. `browser` is borrowed.
     RowCopying(const KeyActions &actions, KeyCopier &copier, const KeyBrowser &browser,
                std::function<KeyTarget()> current);

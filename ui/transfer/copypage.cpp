@@ -76,6 +76,7 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
             status().setText(m_source->isReading() ? tr("Reading the file…") : QString());
     });
     connect(m_source, &PlaceForm::changed, this, [this] {
+        m_isPaste = m_isMove = false;
         const bool isImport = m_source->isFile() || m_source->isFolder();
         if (!m_run && isImport && message().severity() == MessageBar::Severity::Error)
             message().dismiss(); // it was about another file, or other options
@@ -85,7 +86,7 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
               [rows = survey()->rows(), chosen = choices()] { return changesOfCopy(rows, chosen); });
     });
     followCard();
-    connect(m_copy, &QPushButton::clicked, this, &CopyPage::ask);
+    connect(m_copy, &QPushButton::clicked, this, [this] { needsQuestion() ? ask() : start(); });
     refresh();
 }
 
@@ -126,13 +127,17 @@ void CopyPage::present(const TransferRequest &request, const KeySpace &to)
         presentRestore(request);
     else
         m_source->present(request);
-    m_destination->choose(&to, request.prefix);
+    m_destination->choose(&to, request.pastedAs.value_or(request.prefix));
     if (!request.file.isEmpty())
         m_source->setFile(request.file);
     if (m_source->keys() && !m_source->keys()->store().features().changes) // restoring is to overwrite
         m_existing->setCurrentIndex(int(CopyChoices::Existing::OverwriteUnchanged));
     if (!request.file.isEmpty() && m_source->isFile() && isVisible()) // a folder still needs its prefix
         m_source->enter();
+    m_isPaste = request.pastedAs.has_value();
+    m_isMove = request.isMove;
+    if (m_isPaste)
+        preview();
 }
 
 void CopyPage::preview()
@@ -218,14 +223,19 @@ QString CopyPage::problem() const
     if (m_source->keys() == keys && from == to && !m_source->choice().at.isValid())
         return tr("Enter another prefix, or an older revision.");
     // Without a history, a copy that is resumed would read what it has written.
-    if (m_source->keys() == keys && to.startsWith(from) && !keys->store().features().history)
+    if (m_source->keys() == keys && to.startsWith(from) && !keys->store().features().history &&
+        !m_source->choice().ranges.within(KeyRange::prefix(to)).isEmpty())
         return tr("The new prefix must not begin with the prefix of the source.");
     return {};
 }
 
 QString CopyPage::effect() const
 {
-    return TransferText::effect(*survey(), choices(), m_destination->keys()->store().features());
+    const QString text =
+        TransferText::effect(*survey(), choices(), m_destination->keys()->store().features());
+    if (!m_isMove)
+        return text;
+    return text + u' ' + tr("Afterwards you are asked to delete the copied keys from %1.").arg(sourceName());
 }
 
 void CopyPage::refresh()
@@ -238,7 +248,7 @@ void CopyPage::refresh()
     m_preview->setVisible(!m_run && !isWorking());
     setButtonRole(*m_preview, taken > 0 ? ButtonRole::Ordinary : ButtonRole::Main);
     setObjection(*m_preview, problem());
-    m_stage->setVisible(taken > 0);
+    m_stage->setVisible(taken > 0 && !m_isMove);
     m_copy->setVisible(taken > 0);
     const QString reading = found ? ImportText::reading(found->sourceFacts().import) : QString();
     m_effect->setText(found && !found->rows().isEmpty() ? QString(reading + u' ' + effect()).trimmed()
@@ -266,7 +276,8 @@ void CopyPage::refresh()
                                ? QString()
                                : tr("At most %1 and %2 can be staged.")
                                      .arg(keysText(Survey::mostRows), formatSize(Survey::mostBytes)));
-    m_copy->setText(tr("Copy %Ln Key(s)…", nullptr, int(taken)));
+    m_copy->setText(needsQuestion() ? tr("Copy %Ln Key(s)…", nullptr, int(taken))
+                                    : tr("Copy %Ln Key(s)", nullptr, int(taken)));
     if (!found->rows().isEmpty() || !found->hasAllRows())
         m_list->showCopy(found->rows(), choices());
     else
@@ -322,13 +333,26 @@ QString CopyPage::sourceName() const
     return from ? m_places.nameOf(*from) : QFileInfo(survey()->choice().file).fileName();
 }
 
+qint64 CopyPage::overwrittenKeys() const
+{
+    CopyChoices onlyNew = choices();
+    onlyNew.existing = CopyChoices::Existing::Skip;
+    return survey()->counts().taken(choices()) - survey()->counts().taken(onlyNew);
+}
+
+/// For a small paste that only creates keys, the preview is the question, as it is within one tree.
+bool CopyPage::needsQuestion() const
+{
+    const WriteTarget &target = *m_destination->place()->target;
+    return !m_isPaste || overwrittenKeys() > 0 || choices().existing == CopyChoices::Existing::Overwrite ||
+           !target.refusal().isEmpty() || target.asksToType(survey()->counts().taken(choices()));
+}
+
 void CopyPage::ask()
 {
     WriteTarget &target = *m_destination->place()->target;
     const PairCounts &counts = survey()->counts();
-    CopyChoices onlyNew = choices();
-    onlyNew.existing = CopyChoices::Existing::Skip;
-    const qint64 overwritten = counts.taken(choices()) - counts.taken(onlyNew);
+    const qint64 overwritten = overwrittenKeys();
     QString sourceText = TransferText::mapping(survey()->mapping());
     if (const Position at = m_source->choice().at; at.isValid())
         sourceText += u' ' + tr("The values are those of revision %1.").arg(formatNumber(at.value));

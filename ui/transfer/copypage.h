@@ -53,6 +53,8 @@ private:
     void offerAnswers(const ImportFault &fault);
     [[nodiscard]] QString question() const;
     [[nodiscard]] QString sourceName() const;
+    [[nodiscard]] qint64 overwrittenKeys() const;
+    [[nodiscard]] bool needsQuestion() const;
     void ask();
 
     // copypagerun.cpp
@@ -65,6 +67,7 @@ private:
     void discard();
     void followRun();
     void addUndoButton(const CopyRun &run);
+    void offerToDeleteOriginals(const CopyRun &run);
     [[nodiscard]] KeySpace *sourceOf(const CopyJob &job) const;
 
     // copypagerestore.cpp
@@ -88,6 +91,8 @@ private:
     CopyRun *m_run = nullptr;
     bool m_prefersDestination = false; // as the side for a query, if the source is a snapshot
     bool m_awaitsSnapshot = false;
+    bool m_isPaste = false;        // until the user changes the source
+    bool m_isMove = false;         // likewise
     bool m_showsEndOfCard = false; // from a preview until the user scrolls
 };
 

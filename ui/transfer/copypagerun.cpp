@@ -9,6 +9,7 @@
 #include "ui/widgets/format.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/errortext.h"
+#include "ui/workspace/transferrequest.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>
@@ -41,6 +42,8 @@ void CopyPage::start()
         return message().showMessage(MessageBar::Severity::Error,
                                      TransferText::failure({TransferFailure::Cause::Closed}));
     adopt(*m_destination->keys(), std::make_unique<CopyRun>(plannedJob(), *m_destination->keys()));
+    if (m_isMove)
+        m_run->recordCopied();
     m_run->readFrom(m_source->keys());
     m_run->resume();
 }
@@ -130,6 +133,35 @@ void CopyPage::addUndoButton(const CopyRun &run)
             [this, undo] { Workspace::lead(this, undo); });
 }
 
+/// The source's own tab asks, so that its lock, its confirmation and its undo apply.
+void CopyPage::offerToDeleteOriginals(const CopyRun &run)
+{
+    const Journal &journal = m_destination->keys()->journal();
+    connect(&journal, &Journal::changed, this,
+            [&journal, id = run.job().run, weak = std::weak_ptr(run.copied())] {
+                const auto copied = weak.lock();
+                if (const JournalRun *const copy = copied ? journal.find(id) : nullptr;
+                    copy && copy->takenBack > 0)
+                    copied->clear();
+            });
+    const auto request =
+        std::make_shared<TransferRequest>(TransferRequest{.kind = TransferRequest::Kind::DeleteOriginals,
+                                                          .selection = run.job().source.ranges,
+                                                          .copied = run.copied()});
+    const auto askInSource = [this, request, source = QPointer<KeySpace>(m_source->keys())] {
+        if (const std::optional<Place> place = m_places.find(source))
+            OpenPlaces::lead(*place, {.workspace = "keys", .item = {}, .transfer = request});
+        else
+            message().showMessage(
+                MessageBar::Severity::Warning,
+                tr("The keys were copied. The originals remain, because their tab was closed."));
+    };
+    connect(message().addButton(tr("Delete Originals…"), QStringLiteral("copyDeleteOriginals")),
+            &QPushButton::clicked, this, askInSource, Qt::QueuedConnection);
+    if (isVisible() && run.job().leftAlone + run.job().refused == 0) // otherwise the outcome comes first
+        askInSource();
+}
+
 void CopyPage::sayUnfinished(const QString &obstacle)
 {
     message().showMessage(m_run->state() == CopyRun::State::Failed ? severityOf(m_run->failure().error)
@@ -168,6 +200,8 @@ void CopyPage::followRun()
         if (m_source->keys() != m_destination->keys() ||
             !run->job().mapping.to.startsWith(run->job().mapping.from) || m_source->choice().at.isValid())
             startSurvey(Survey::Extent::Source, run->job().mapping.unchangedSince);
+        if (run->copied() && !run->copied()->isEmpty())
+            offerToDeleteOriginals(*run);
     }
     refresh();
 }

@@ -123,6 +123,7 @@ public:
     /// Opens the bar that finds text in the viewer; findNext() goes to another match.
     void find();
     void findNext(bool forward);
+    [[nodiscard]] ValueFinder &finder() const { return *m_finder; }
     /// The same as find(), with the controls for replacing.
     void findAndReplace();
 

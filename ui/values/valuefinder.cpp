@@ -31,6 +31,7 @@ ValueFinder::ValueFinder(FindBar &bar, QObject *parent)
     m_pause.setInterval(pause);
     connect(&m_pause, &QTimer::timeout, this, [this] { search(); });
     connect(&bar, &FindBar::changed, this, [this] {
+        m_showsHit = false;
         m_move = Move::Here;
         lookAgain();
     });
@@ -116,6 +117,26 @@ void ValueFinder::open()
     if (m_text && m_bar.searchField().search().isRegex)
         selected = m_text->textCursor() == m_selectedMatch ? QString() : QRegularExpression::escape(selected);
     m_bar.open(selected);
+}
+
+void ValueFinder::showHit(const TextSearch &wanted)
+{
+    m_bar.searchField().setSearch(wanted);
+    m_bar.show();
+    m_showsHit = true;
+    m_move = Move::Here;
+    if (m_text)
+        m_text->moveCursor(QTextCursor::Start);
+    search();
+}
+
+void ValueFinder::endHit()
+{
+    if (!std::exchange(m_showsHit, false))
+        return;
+    m_move = Move::None;
+    m_bar.hide();
+    clear();
 }
 
 void ValueFinder::step(bool forward)
@@ -234,6 +255,10 @@ void ValueFinder::found(std::vector<TextStretch> stretches, std::vector<qsizetyp
     m_stretches = std::move(stretches);
     m_offsets = std::move(offsets);
     m_length = length;
+    // The decoded text, or the rest of a large one, arrives after showHit().
+    if (m_showsHit && m_move == Move::None && m_text && m_text->textCursor().atStart() &&
+        !m_text->document()->isUndoAvailable() && !m_text->document()->isRedoAvailable())
+        m_move = Move::Here;
     m_current = -1;
     if (m_text)
         m_text->setMarks(m_stretches);

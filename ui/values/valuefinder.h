@@ -48,6 +48,11 @@ public:
     void step(bool forward);
     /// Call this when the viewer shows other bytes. Searches again without moving the cursor.
     void lookAgain();
+    /// Opens the bar with `wanted` and selects the first match, also in a value that is still loading. The
+    /// focus stays where it is.
+    void showHit(const TextSearch &wanted);
+    /// Hides the bar that showHit() has opened, unless the user has typed in it.
+    void endHit();
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -82,6 +87,7 @@ private:
     qsizetype m_length = 0;           // in hex
     QTextCursor m_selectedMatch;
     qsizetype m_current = -1;
+    bool m_showsHit = false;
 };
 
 } // namespace etcdscope

@@ -276,6 +276,10 @@ void MainWindow::buildTabs()
     m_tabs->setCornerWidget(m_corner, Qt::TopRightCorner);
     setCentralWidget(m_tabs);
     connect(m_tabs, &QTabWidget::currentChanged, this, &MainWindow::tabChanged);
+    connect(&m_tabs->bar(), &SessionTabBar::keysDraggedOver, this, [this] {
+        if (SessionView *const view = currentSession())
+            view->showWorkspace("keys");
+    });
 }
 
 void MainWindow::followOpenTabs()

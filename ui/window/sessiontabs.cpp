@@ -3,8 +3,11 @@
 
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/workspace/transferrequest.h"
 
+#include <QDragEnterEvent>
 #include <QEvent>
+#include <QMimeData>
 #include <QPainter>
 #include <QStyleOption>
 #include <QToolButton>
@@ -27,6 +30,37 @@ SessionTabBar::SessionTabBar(QWidget *parent)
 {
     setExpanding(false);
     setDrawBase(false);
+    setAcceptDrops(true);
+    m_dragPause.setSingleShot(true);
+    m_dragPause.setInterval(300);
+    connect(&m_dragPause, &QTimer::timeout, this, [this] {
+        if (m_dragTab < 0)
+            return;
+        setCurrentIndex(m_dragTab);
+        emit keysDraggedOver();
+    });
+}
+
+/// QTabBar::changeCurrentOnDrag would also take dragged files away from the window.
+void SessionTabBar::dragEnterEvent(QDragEnterEvent *event)
+{
+    m_dragTab = -1;
+    event->setAccepted(event->mimeData()->hasFormat(keysMimeType));
+}
+
+void SessionTabBar::dragMoveEvent(QDragMoveEvent *event)
+{
+    if (const int tab = tabAt(event->position().toPoint());
+        tab != m_dragTab && event->mimeData()->hasFormat(keysMimeType)) {
+        m_dragTab = tab;
+        m_dragPause.start();
+    }
+    event->ignore();
+}
+
+void SessionTabBar::dragLeaveEvent(QDragLeaveEvent *)
+{
+    m_dragPause.stop();
 }
 
 QSize SessionTabBar::minimumTabSizeHint(int index) const

@@ -3,6 +3,7 @@
 
 #include <QTabBar>
 #include <QTabWidget>
+#include <QTimer>
 
 class QToolButton;
 
@@ -19,10 +20,19 @@ public:
 
 signals:
     void tabsPlaced();
+    /// Keys were dragged over a tab, which is now the current one.
+    void keysDraggedOver();
 
 protected:
     [[nodiscard]] QSize minimumTabSizeHint(int index) const override;
     void tabLayoutChange() override;
+    void dragEnterEvent(QDragEnterEvent *event) override;
+    void dragMoveEvent(QDragMoveEvent *event) override;
+    void dragLeaveEvent(QDragLeaveEvent *event) override;
+
+private:
+    QTimer m_dragPause;
+    int m_dragTab = -1;
 };
 
 /// The tabs of the window. After the last one is a button that adds another.

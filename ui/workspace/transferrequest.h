@@ -7,9 +7,16 @@
 
 #include <QString>
 
+#include <memory>
+#include <optional>
+
 namespace etcdscope {
 
+class CopiedKeys;
 class KeySpace;
+
+/// Marks keys on the clipboard or in a drag.
+inline constexpr QLatin1String keysMimeType("application/x-etcdscope-keys");
 
 /// Keys that the user wants to export, copy or compare; see Destination::transfer.
 struct TransferRequest
@@ -22,6 +29,7 @@ struct TransferRequest
         Compare,
         Restore,          ///< into `keys`, from a snapshot that the user has still to choose
         RestoreNamespace, ///< as manifests; `prefix` is any key or folder of it, or of none
+        DeleteOriginals,  ///< for the Keys workspace: the second half of a move
     };
 
     Kind kind = Kind::Export;
@@ -31,6 +39,10 @@ struct TransferRequest
     QueryText query = {};     ///< only the keys of the source that match; empty = all
     QString file = {};        ///< for Import; empty = the user has still to choose it
     qint64 revision = 0;      ///< of the source; 0 = the newest
+    std::optional<QByteArray> pastedAs =
+        {};              ///< for CopyHere: replaces `prefix`, and the preview starts at once
+    bool isMove = false; ///< with `pastedAs`: DeleteOriginals follows the copy
+    std::shared_ptr<const CopiedKeys> copied = {}; ///< for DeleteOriginals
 };
 
 } // namespace etcdscope

@@ -106,7 +106,7 @@ void BulkPreview::filterNext()
 void BulkPreview::take(quint32 part, const EntryBatch &batch, const std::vector<bool> &taken)
 {
     for (qsizetype i = 0; i < batch.size(); ++i) {
-        if (m_filter && (!taken[size_t(i)] || batch.at(i).kind == Entry::Kind::Directory)) {
+        if (m_filter && !taken[size_t(i)]) {
             ++m_leftOut;
             continue;
         }

@@ -33,10 +33,10 @@ using namespace etcdscope;
 namespace {
 
 /// What every action of the window does to the cluster. One that stands nowhere fails the sweep.
-const QSet<QByteArray> actionsThatWrite{"keys.save",         "keys.new",           "keys.newHere",
-                                        "keys.newDirectory", "keys.delete",        "keys.rename",
-                                        "keys.duplicate",    "keys.setTimeToLive", "changes.apply",
-                                        "changes.undoWrite", "changes.redoWrite"};
+const QSet<QByteArray> actionsThatWrite{
+    "keys.save",         "keys.new",       "keys.newHere",       "keys.newDirectory", "keys.delete",
+    "keys.rename",       "keys.duplicate", "keys.setTimeToLive", "changes.apply",     "changes.undoWrite",
+    "changes.redoWrite", "keys.cut",       "keys.paste"};
 const QSet<QByteArray> actionsThatDoNot{"file.open",
                                         "file.playground",
                                         "file.openFile",

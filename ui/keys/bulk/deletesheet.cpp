@@ -5,6 +5,7 @@
 #include "core/edit/bulk/bulkdelete.h"
 #include "core/preferences/preferences.h"
 #include "core/query/batchmatcher.h"
+#include "core/transfer/copiedkeys.h"
 #include "ui/keys/bulk/bulktext.h"
 #include "ui/keys/bulk/samplerows.h"
 #include "ui/query/querysentences.h"
@@ -87,6 +88,9 @@ void DeleteSheet::present(const SelectedKeys &selection, const QueryText &query)
         boundary.prepend(tr("Understood as: %1.").arg(meaning) + u' ');
     if (!query.isEmpty())
         boundary = (tr("Only keys that match “%1”.").arg(query.pattern.text) + u' ' + boundary).trimmed();
+    if (selection.copied)
+        boundary = tr("The copy is finished. Delete the originals to complete the move. Keys that were not "
+                      "copied, or have changed since, are kept.");
     m_boundary->setText(boundary);
     m_boundary->setVisible(!boundary.isEmpty());
     read();
@@ -98,6 +102,10 @@ void DeleteSheet::read()
     m_tally = {};
     if (!m_query.text().isEmpty())
         filterByQuery();
+    else if (m_selection.copied)
+        m_preview->setFilter([copied = m_selection.copied](const std::shared_ptr<const EntryBatch> &batch) {
+            return answered<std::vector<bool>>(copied->unchangedIn(*batch));
+        });
     connect(m_preview.get(), &BulkPreview::progressed, this, &DeleteSheet::showProgress);
     connect(m_preview.get(), &BulkPreview::finished, this, &DeleteSheet::showPlan);
     m_message->dismiss();
@@ -123,15 +131,16 @@ void DeleteSheet::filterByQuery()
     const auto matcher =
         std::make_shared<BatchMatcher>(m_query, m_keys.preferences().rules(), m_keys.leases());
     connect(m_preview.get(), &BulkPreview::started, this, [this] { m_tally = {}; });
-    m_preview->setFilter([this, matcher](std::shared_ptr<const EntryBatch> batch) {
-        return matcher->match(std::move(batch))
-            .transform([this](const Result<MatchedBatch> &matched) -> Result<std::vector<bool>> {
+    m_preview->setFilter([this, matcher](const std::shared_ptr<const EntryBatch> &batch) {
+        return matcher->match(batch).transform(
+            [this, batch](const Result<MatchedBatch> &matched) -> Result<std::vector<bool>> {
                 if (!matched)
                     return matched.error();
                 m_tally.merge(matched->tally);
                 std::vector<bool> taken;
-                for (const QueryVerdict verdict : matched->verdicts)
-                    taken.push_back(verdict == QueryVerdict::Yes && !m_query.mistake());
+                for (qsizetype i = 0; i < batch->size(); ++i)
+                    taken.push_back(matched->verdicts[size_t(i)] == QueryVerdict::Yes && !m_query.mistake() &&
+                                    batch->at(i).kind != Entry::Kind::Directory);
                 return taken;
             });
     });
@@ -139,6 +148,8 @@ void DeleteSheet::filterByQuery()
 
 QString DeleteSheet::subject() const
 {
+    if (m_selection.copied)
+        return tr("the originals", "to be deleted");
     return m_query.text().isEmpty() ? nameOf(m_selection) : tr("the results", "to be deleted");
 }
 
@@ -208,7 +219,7 @@ void DeleteSheet::showPlan()
     showKeySample(*m_sample, rows);
     m_facts->setText(factsText());
     m_undoNote->expect(m_preview->bytesInJournal());
-    m_whole->setVisible(!m_runner.features().transactions && plan->directories() > 0);
+    m_whole->setVisible(!m_runner.features().transactions && plan->directories() > 0 && !plan->isFiltered());
     m_confirmation->ask(plan->size(),
                         m_selection.only.isDirectory() ? printable(m_selection.only.bytes) : QString());
     if (const QString other = otherRunText(m_runner); !other.isEmpty())
@@ -236,10 +247,10 @@ QString DeleteSheet::factsText() const
         facts += tr("Everything in the directories is deleted, even if it changed after %1. This includes "
                     "hidden keys (names starting with “_”), which cannot be restored.")
                      .arg(at);
-    else if (plan->isFiltered())
+    else if (!m_query.text().isEmpty())
         facts +=
             tr("Preview at %1. Keys changed since then are skipped, and later matches are kept.").arg(at);
-    else if (features.transactions)
+    else if (features.transactions && !plan->isFiltered())
         facts += tr("Preview at %1. Keys changed or created since then are skipped and listed.").arg(at);
     else
         facts += tr("Preview at %1. Keys changed or created since then are skipped.").arg(at);
@@ -297,6 +308,12 @@ QString DeleteSheet::objection() const
 
 void DeleteSheet::confirm()
 {
+    if (m_selection.copied && m_selection.copied->isEmpty()) {
+        confirmButton().setEnabled(false);
+        m_stage->setEnabled(false);
+        return m_message->showMessage(MessageBar::Severity::Warning,
+                                      tr("The copy was undone, so the originals are kept."));
+    }
     if (isUnread()) {
         m_preview.reset();
         emit unreadChosen(m_selection.only.bytes);

@@ -85,7 +85,6 @@ RenameSheet::RenameSheet(KeySpace &keys, WriteTarget &target, QWidget *parent)
     });
 
     m_rest.setSingleShot(true);
-    m_rest.setInterval(typingPause);
     connect(&m_rest, &QTimer::timeout, this, &RenameSheet::lookUp);
     connect(m_name, &QLineEdit::textChanged, this, &RenameSheet::nameChanged);
     connect(this, &Sheet::setAside, this, [this] { m_isSetAside = true; });
@@ -98,18 +97,25 @@ RenameSheet::RenameSheet(KeySpace &keys, WriteTarget &target, QWidget *parent)
     });
 }
 
-void RenameSheet::present(const SelectedKeys &selection, BulkKind kind)
+void RenameSheet::present(const SelectedKeys &selection, BulkKind kind,
+                          const std::optional<QByteArray> &pastedAs)
 {
-    if (m_isSetAside && kind == m_kind && selection.isOne() && m_selection.isOne() &&
-        selection.only.bytes == m_selection.only.bytes) {
+    if (m_isSetAside && pastedAs == m_pastedAs && kind == m_kind && selection.isOne() &&
+        m_selection.isOne() && selection.only.bytes == m_selection.only.bytes) {
         resume();
         return;
     }
     m_isSetAside = false;
     m_selection = selection;
     m_kind = kind;
-    m_nameLabel->setText(selection.isOne() ? tr("&New name:") : tr("Move to fol&der:"));
-    m_name->setAccessibleName(selection.isOne() ? tr("New name") : tr("Move to folder"));
+    m_pastedAs = pastedAs;
+    const bool moves = kind == BulkKind::Rename;
+    m_nameLabel->setText(selection.isOne() ? tr("&New name:")
+                         : moves           ? tr("Move to fol&der:")
+                                           : tr("Copy to fol&der:"));
+    m_name->setAccessibleName(selection.isOne() ? tr("New name")
+                              : moves           ? tr("Move to folder")
+                                                : tr("Copy to folder"));
     m_preview.reset();
     forgetTargets();
     m_name->setText(suggestion());
@@ -128,14 +134,19 @@ QString RenameSheet::typed() const
     return m_name->text() == suggestion() ? QString() : tr("The new name “%1” is kept.").arg(m_name->text());
 }
 
+QString RenameSheet::forOperation(const QString &rename, const QString &duplicate, const QString &move) const
+{
+    return m_kind == BulkKind::Duplicate ? duplicate : m_pastedAs ? move : rename;
+}
+
 QString RenameSheet::suggestion() const
 {
+    if (m_pastedAs)
+        return printable(*m_pastedAs);
     if (!m_selection.isOne())
         return printable(m_selection.parts.empty() ? QByteArray() : m_selection.parts.front().parent);
-    QByteArray name = m_selection.only.bytes;
-    if (m_kind == BulkKind::Duplicate && !isSlotPrefix(name, m_separator))
-        name = m_selection.only.isDirectory() ? name.chopped(1) + "-copy" + m_separator : name + "-copy";
-    return printable(name);
+    return printable(m_kind == BulkKind::Duplicate ? duplicateName(m_selection.only, m_separator)
+                                                   : m_selection.only.bytes);
 }
 
 void RenameSheet::read()
@@ -235,7 +246,7 @@ void RenameSheet::nameChanged()
     showTitle();
     showFacts();
     if (m_mapping && isReady())
-        m_rest.start();
+        m_rest.start(m_name->text() == suggestion() ? 0 : typingPause);
     choicesChanged();
 }
 
@@ -277,11 +288,10 @@ void RenameSheet::lookedUp()
 
 void RenameSheet::showTitle()
 {
-    const bool renames = m_kind == BulkKind::Rename;
     if (!isReady()) {
         const qint64 keys = m_preview ? m_preview->keysRead() : 0;
-        title().setText(renames ? tr("Rename %1 in %2").arg(nameOf(m_selection), target().text())
-                                : tr("Duplicate %1 in %2").arg(nameOf(m_selection), target().text()));
+        title().setText(forOperation(tr("Rename %1 in %2"), tr("Duplicate %1 in %2"), tr("Move %1 in %2"))
+                            .arg(nameOf(m_selection), target().text()));
         m_progress->setVisible(m_preview && m_preview->state() == BulkPreview::State::Reading);
         const qint64 expected = m_preview ? m_preview->keysExpected() : 0;
         m_progress->setRange(0, expected > 0 ? 1'000 : 0);
@@ -290,8 +300,9 @@ void RenameSheet::showTitle()
         return;
     }
     const QString keys = keysText(m_preview->plan()->size());
-    title().setText(renames ? tr("Rename %1 (%2) in %3").arg(nameOf(m_selection), keys, target().text())
-                            : tr("Duplicate %1 (%2) in %3").arg(nameOf(m_selection), keys, target().text()));
+    title().setText(
+        forOperation(tr("Rename %1 (%2) in %3"), tr("Duplicate %1 (%2) in %3"), tr("Move %1 (%2) in %3"))
+            .arg(nameOf(m_selection), keys, target().text()));
     const bool looking = m_targets && !m_lookedUp && !m_targets->error();
     m_progress->setVisible(looking);
     m_progress->setRange(0, int(m_preview->plan()->size()));
@@ -372,8 +383,7 @@ void RenameSheet::choicesChanged()
     const qint64 keys = isReady() ? m_preview->plan()->size() : 0;
     const qint64 occupied = m_lookedUp ? qint64(m_targets->occupied().size()) : 0;
     const QString text = keysText(std::max<qint64>(0, keys - occupied));
-    confirmButton().setText(m_kind == BulkKind::Rename ? tr("Rename %1").arg(text)
-                                                       : tr("Duplicate %1").arg(text));
+    confirmButton().setText(forOperation(tr("Rename %1"), tr("Duplicate %1"), tr("Move %1")).arg(text));
     m_stage->setEnabled(isReady() && m_lookedUp && m_preview->fitsJournal() && keys > occupied &&
                         (occupied == 0 || m_skip->isChecked()));
     if (isReady() && m_lookedUp)

@@ -36,8 +36,10 @@ public:
     /// Both are borrowed and outlive this.
     RenameSheet(KeySpace &keys, WriteTarget &target, QWidget *parent = nullptr);
 
-    /// `kind` is Rename or Duplicate. Reads the preview; suggests a name.
-    void present(const SelectedKeys &selection, BulkKind kind);
+    /// `kind` is Rename or Duplicate. Reads the preview; suggests a name. For a paste, `pastedAs` is that
+    /// name, or the folder for several rows.
+    void present(const SelectedKeys &selection, BulkKind kind,
+                 const std::optional<QByteArray> &pastedAs = {});
     /// Goes on with the name that was typed before the user left the sheet. Reads the preview again.
     void resume();
     /// Drops what is being read.
@@ -71,6 +73,8 @@ private:
     [[nodiscard]] QByteArray typedName(QString *problem) const;
     [[nodiscard]] bool isReady() const;
     [[nodiscard]] QString suggestion() const;
+    [[nodiscard]] QString forOperation(const QString &rename, const QString &duplicate,
+                                       const QString &move) const;
 
     KeySpace &m_keys;
     BulkRunner &m_runner;
@@ -78,6 +82,7 @@ private:
     const char m_separator;
     SelectedKeys m_selection;
     BulkKind m_kind = BulkKind::Rename;
+    std::optional<QByteArray> m_pastedAs;
     std::unique_ptr<BulkPreview> m_preview;
     std::unique_ptr<BulkTargets> m_targets;
     std::optional<BulkMapping> m_mapping; // of the name that is typed, when it is one

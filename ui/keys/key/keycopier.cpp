@@ -72,20 +72,34 @@ KeyCopier::KeyCopier(const Session &session, Link &link, QObject *parent)
 {
 }
 
-void KeyCopier::copyKeys(const QByteArrayList &keys)
+void KeyCopier::setNames(QMimeData &data, const QByteArrayList &keys)
 {
-    if (keys.size() == 1) {
-        const QString text = printable(keys.first());
-        putOnClipboard(keys.first(), text);
-        emit noted((text.toUtf8() == keys.first() ? tr("Key copied: %1")
-                                                  : tr("Key copied, with \\xNN for special bytes: %1"))
-                       .arg(shortName(keys.first())));
-        return;
-    }
     QStringList lines;
     for (const QByteArray &key : keys)
         lines += printable(key);
-    put(lines, tr("%n key(s) copied", nullptr, int(lines.size())));
+    const std::unique_ptr<QMimeData> text(newValueMimeData(lines.join(u'\n')));
+    for (const QString &format : text->formats())
+        data.setData(format, text->data(format));
+    if (keys.size() == 1 && lines.first().toUtf8() != keys.first())
+        data.setData(QStringLiteral("application/octet-stream"), keys.first());
+}
+
+QString KeyCopier::namesNote(const QByteArrayList &keys)
+{
+    if (keys.size() != 1)
+        return tr("%n key(s) copied", nullptr, int(keys.size()));
+    return (printable(keys.first()).toUtf8() == keys.first()
+                ? tr("Key copied: %1")
+                : tr("Key copied, with \\xNN for special bytes: %1"))
+        .arg(shortName(keys.first()));
+}
+
+void KeyCopier::copyKeys(const QByteArrayList &keys)
+{
+    auto *const data = new QMimeData;
+    setNames(*data, keys);
+    QGuiApplication::clipboard()->setMimeData(data);
+    emit noted(namesNote(keys));
 }
 
 void KeyCopier::copyGet(const QByteArrayList &keys)

@@ -13,6 +13,8 @@
 #include <optional>
 #include <vector>
 
+class QMimeData;
+
 namespace etcdscope {
 
 /// Puts keys, values and commands on the clipboard, byte for byte: keys as they are shown and typed, values
@@ -26,6 +28,10 @@ class KeyCopier final : public QObject
 public:
     /// Both are borrowed.
     KeyCopier(const Session &session, Link &link, QObject *parent = nullptr);
+
+    /// What copyKeys() puts on the clipboard, and what it then says.
+    static void setNames(QMimeData &data, const QByteArrayList &keys);
+    [[nodiscard]] static QString namesNote(const QByteArrayList &keys);
 
     void copyKeys(const QByteArrayList &keys);
     void copyGet(const QByteArrayList &keys);

@@ -28,6 +28,8 @@ public:
     /// Both are borrowed.
     FoundKeys(SearchResults &names, ValueMatches &values, QWidget *parent = nullptr);
 
+    /// Whether the current row is a match in a value.
+    [[nodiscard]] bool isOnValueHit() const { return currentList() == m_values.list; }
     [[nodiscard]] ResultList &names() const { return *m_names.list; }
     /// Whether values are searched at all.
     void setValuesShown(bool shown);

@@ -244,20 +244,39 @@ void KeyTreeView::mousePressEvent(QMouseEvent *event)
     executeDelayedItemsLayout();
     const QPoint place = event->position().toPoint();
     const QModelIndex row = indexAt(place).siblingAtColumn(KeyTreeModel::NameColumn);
-    if (row.isValid() && branchRect(row).contains(place))
+    m_dragStart.reset();
+    m_pressed = QModelIndex();
+    if (row.isValid() && branchRect(row).contains(place)) {
         setExpanded(row, !isExpanded(row));
-    else if (row.isValid())
-        goTo(row, reachOf(event->modifiers()));
-    else if (m_selection->hasSelection() && !m_leftBehind)
+    } else if (row.isValid()) {
+        m_dragStart = place;
+        m_pressedReach = reachOf(event->modifiers());
+        if (m_selection->holds(m_model.rowAt(row))) // the user may want to drag the whole selection
+            m_pressed = row;
+        else
+            goTo(row, m_pressedReach);
+    } else if (m_selection->hasSelection() && !m_leftBehind) {
         goTo(currentIndex(), Reach::Only);
+    }
 }
 
-void KeyTreeView::mouseMoveEvent(QMouseEvent *)
+/// Dragging selects nothing, because rows come and go under the pointer.
+void KeyTreeView::mouseMoveEvent(QMouseEvent *event)
 {
-    // Dragging selects nothing: a list that changes while it is pointed at is no place for it.
+    if (!m_dragStart || !event->buttons().testFlag(Qt::LeftButton) ||
+        (event->position().toPoint() - *m_dragStart).manhattanLength() < QApplication::startDragDistance())
+        return;
+    m_dragStart.reset();
+    m_pressed = QModelIndex();
+    emit dragRequested();
 }
 
-void KeyTreeView::mouseReleaseEvent(QMouseEvent *) {}
+void KeyTreeView::mouseReleaseEvent(QMouseEvent *)
+{
+    m_dragStart.reset();
+    if (const QModelIndex row = std::exchange(m_pressed, QModelIndex()); row.isValid())
+        goTo(row, m_pressedReach);
+}
 
 void KeyTreeView::mouseDoubleClickEvent(QMouseEvent *event)
 {

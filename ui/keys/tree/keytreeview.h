@@ -94,6 +94,8 @@ signals:
     /// Enter or a double click on a key.
     void keyActivated(const QByteArray &key);
     void menuRequested(const QPoint &globalPosition);
+    /// The user has begun to drag the selected rows.
+    void dragRequested();
 
 protected:
     // --- layout (keytreelayout.cpp) ---
@@ -191,6 +193,9 @@ private:
     QElapsedTimer m_sinceSettled;
 
     QPersistentModelIndex m_anchor; // where Shift extends from
+    std::optional<QPoint> m_dragStart;
+    QPersistentModelIndex m_pressed; // a selected row, whose click waits for the release
+    Reach m_pressedReach = Reach::Only;
     bool m_extending = false;
     bool m_removing = false;
     bool m_leftBehind = false; // the current row was removed, and the user has not gone elsewhere

@@ -34,11 +34,37 @@ BulkPart partOf(const KeyTarget &target, char separator)
 
 } // namespace
 
+KeyRanges SelectedKeys::ranges() const
+{
+    std::vector<KeyRange> all;
+    for (const BulkPart &part : parts)
+        all.push_back(part.range);
+    return KeyRanges(std::move(all));
+}
+
+QByteArray SelectedKeys::commonParent(char separator) const
+{
+    QByteArray parent = parts.front().parent;
+    for (const BulkPart &part : parts) {
+        while (!part.parent.startsWith(parent))
+            parent = parentOf(parent, separator);
+    }
+    return parent;
+}
+
 SelectedKeys selectionOf(const KeyTarget &target, char separator)
 {
     if (target.kind == KeyTarget::Kind::None || target.isStaged)
         return {};
     return {.parts = {partOf(target, separator)}, .rows = 1, .only = target};
+}
+
+QByteArray duplicateName(const KeyTarget &original, char separator)
+{
+    if (isSlotPrefix(original.bytes, separator))
+        return original.bytes;
+    return original.isDirectory() ? original.bytes.chopped(1) + "-copy" + separator
+                                  : original.bytes + "-copy";
 }
 
 SelectedKeys within(SelectedKeys selection, const KeyRanges &ranges)

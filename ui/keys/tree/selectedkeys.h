@@ -7,11 +7,14 @@
 
 #include <QList>
 
+#include <memory>
 #include <vector>
 
 class QItemSelection;
 
 namespace etcdscope {
+
+class CopiedKeys;
 
 /// The rows that are selected, as ranges of keys. Rows that only the stage has are left out.
 struct SelectedKeys
@@ -22,9 +25,14 @@ struct SelectedKeys
     /// What the list is limited to, when keys below the rows, or between them, lie outside: `parts` are only
     /// what lies inside.
     KeyRanges limit = {};
+    /// For deleting the originals of a move: only these keys of `parts` are meant.
+    std::shared_ptr<const CopiedKeys> copied = {};
 
     [[nodiscard]] bool isEmpty() const { return rows == 0; }
     [[nodiscard]] bool isOne() const { return rows == 1; }
+    [[nodiscard]] KeyRanges ranges() const;
+    /// The innermost folder that contains all rows. Requires `parts`.
+    [[nodiscard]] QByteArray commonParent(char separator) const;
 };
 
 /// Of a KeyTreeModel's rows. What it costs depends on the ranges, not on the rows in them.
@@ -35,5 +43,7 @@ struct SelectedKeys
 [[nodiscard]] QList<KeyTarget> rowsOf(const QItemSelection &selection, int most);
 /// Of the one row a list stands on.
 [[nodiscard]] SelectedKeys selectionOf(const KeyTarget &target, char separator);
+/// The suggested name for a copy beside the original: "/a/b-copy/" for "/a/b/".
+[[nodiscard]] QByteArray duplicateName(const KeyTarget &original, char separator);
 
 } // namespace etcdscope

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QObject>
+#include <QPointer>
+
+namespace etcdscope {
+
+class KeySpaceView;
+class ValueFinder;
+
+/// Hands the text of a value search to the editor when a hit opens, so that the match is selected and F3
+/// continues in the value. The view owns this object.
+class ValueHit final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ValueHit)
+
+public:
+    explicit ValueHit(KeySpaceView &view);
+
+private:
+    void restart();
+    void update();
+
+    KeySpaceView &m_view;
+    QPointer<ValueFinder> m_finder; // that shows the hit
+    QByteArray m_key;
+    bool m_isPending = false; // returning to a key's tab keeps its cursor
+};
+
+} // namespace etcdscope
