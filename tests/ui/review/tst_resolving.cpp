@@ -123,7 +123,8 @@ private slots:
     void aSecretIsHiddenUntilAskedFor()
     {
         const auto secret = [](const QByteArray &word) -> QByteArray {
-            return R"({"kind":"Secret","apiVersion":"v1","stringData":{"p":")" + word + "\"}}";
+            return QByteArray(R"({"kind":"Secret","apiVersion":"v1","stringData":{"p":"?"}})")
+                .replace('?', word);
         };
         resolve(secret("one"), secret("two"), secret("three"));
         QVERIFY(!w->part("resolveResult") && !w->part("resolveMineRows") && w->click("resolveShowValues"));
