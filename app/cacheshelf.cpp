@@ -177,7 +177,9 @@ void CacheShelf::tidy(const QStringList &unwanted)
             for (const QFileInfo &file :
                  QDir(names).entryInfoList(QDir::Files) + QDir(timelines).entryInfoList(QDir::Files)) {
                 const QUuid profile = profileOf(file);
-                const auto isNamed = [&](const QString &name) { return file.baseName().startsWith(name); };
+                const auto isNamed = [&](const QString &name) {
+                    return file.baseName().startsWith(name) && file.suffix() != u"lock";
+                };
                 if (std::ranges::any_of(unwanted, isNamed) || isLeftOver(file) ||
                     (!profile.isNull() && !consenting.contains(profile)))
                     QFile::remove(file.filePath());

@@ -88,13 +88,18 @@ KeySpace *TabHandover::destinationOf(Link &link) const
 bool TabHandover::isReady() const
 {
     Session &former = m_former->session();
-    // The journal of a write that is under way is not complete yet.
-    return m_next.session().firstLink() && !former.jobs().isWriting() &&
-           std::ranges::all_of(former.links(), [this](Link *link) {
-               const bool mayBeLeftOut =
-                   !m_next.session().isLookingForMore() && workIn(link->keys()).isEmpty();
-               return link->keys().writer().writesUnderWay() == 0 && (destinationOf(*link) || mayBeLeftOut);
-           });
+    const Session &next = m_next.session();
+    const auto canMove = [&](Link *link) {
+        KeySpace &from = link->keys();
+        KeySpace *const to = destinationOf(*link);
+        if (from.writer().writesUnderWay() > 0) // their entries in the journal are still to come
+            return false;
+        if (workIn(from).isEmpty())
+            return to || !next.isLookingForMore();
+        // Work that is on disk waits until the new tab can save it too.
+        return to && (to->drafts().isKept() || !from.drafts().isKept());
+    };
+    return next.firstLink() && !former.jobs().isWriting() && std::ranges::all_of(former.links(), canMove);
 }
 
 void TabHandover::finishIfReady()

@@ -152,6 +152,8 @@ WorkKeeper::~WorkKeeper()
 
 void WorkKeeper::start()
 {
+    m_dirty =
+        m_dirty || !workOf(m_drafts, m_journal, m_stage, m_templates).isEmpty(); // older than this keeper
     m_journal.setLog(m_log.get());
     read();
 }

@@ -221,8 +221,9 @@ private slots:
         QFETCH(const QString, release);
         const auto source = KeySource::open({.file = storedPath(release + u"/export.jsonl"_s)}, nullptr);
         QVERIFY(awaited(source->next()));
-        QVERIFY(source->facts().prefix == "/shop/" && source->facts().keys == 2 &&
-                source->facts().position.value == 7);
+        QVERIFY(source->facts().prefix == "/shop/" && source->facts().position.value == 7);
+        if (release == u"1e44c42") // the other file is the output of find, whose head has no count
+            QCOMPARE(source->facts().keys, 2);
         const Result<SharedPart> part = awaited(source->next());
         QVERIFY(part && *part && (*part)->seconds == (std::vector<qint64>{600, 0}));
         const Entry first = (*part)->keys.entry(0);
