@@ -123,7 +123,7 @@ protected:
         QVERIFY(trigger("keys.replaceInKeys") && waitFor("replaceText"));
         part("replacePrefix")->setProperty("text", QString());
         part("replaceText")->setProperty("text", QStringLiteral("0"));
-        QTRY_VERIFY_WITH_TIMEOUT(part("replaceStage")->isEnabled(), 30'000);
+        QVERIFY(waitFor("replaceStage"));
         look("the preview of Replace in Keys");
         QVERIFY(click("replaceCancel"));
         QVERIFY(trigger("keys.filter"));

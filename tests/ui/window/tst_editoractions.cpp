@@ -29,7 +29,8 @@ private slots:
         QTest::keyClick(w->window.focusWidget(), Qt::Key_G, Qt::ControlModifier);
         QTest::keyClicks(w->window.focusWidget(), QStringLiteral("2\r"));
         QTest::keyClick(w->window.focusWidget(), Qt::Key_Slash, Qt::ControlModifier);
-        QVERIFY(w->trigger("editor.moveLinesUp") && w->trigger("keys.save") && w->confirm("save"));
+        w->window.findChild<QAction *>(QStringLiteral("editor.moveLinesUp"))->trigger();
+        QVERIFY(w->trigger("keys.save") && w->confirm("save"));
         ETCDSCOPE_SOON(entry("/y").value == "# b: 2\na: 1\n");
     }
 
