@@ -94,7 +94,7 @@ void KeysWorkspace::showItem(const Destination &destination)
     const DraftStore &drafts = openView().keys().drafts();
     const bool isEdited =
         destination.item.isEmpty() ? !drafts.newKey().isEmpty() : drafts.contains(destination.item);
-    if (isEdited && !destination.wantsHistory)
+    if (isEdited && !destination.wantsHistory && !destination.wantsResolve)
         return openView().resumeEdit(destination.item);
     goToKey(destination.item);
     destination.wantsHistory ? openView().showHistory(destination.item) : focusFirst();

@@ -26,6 +26,7 @@
 
 #include <QKeyEvent>
 #include <QPushButton>
+#include <QShortcut>
 #include <QSplitter>
 #include <QVBoxLayout>
 
@@ -84,9 +85,14 @@ ResolvePage::ResolvePage(const StoreFeatures &features, QWidget *parent)
     m_result->installEventFilter(this);
     new StageKey(*this, *m_stage);
     connect(m_secret, &SecretButton::switched, this, &ResolvePage::updateCover);
-    connect(m_result, &CodeEditor::edited, this, [this] { m_isBegun = m_hasTyped = true; });
+    connect(m_result, &CodeEditor::edited, this, [this] {
+        m_isBegun = m_hasTyped = true;
+        if (!m_pause.isActive())
+            m_pause.start();
+    });
     connect(m_result, &ResultEditor::changed, this, [this] {
         m_isBegun = true;
+        m_message->dismiss();
         m_result->markError(0, 0);
         if (m_hasTyped && !m_pause.isActive())
             m_pause.start();
@@ -119,7 +125,9 @@ QPushButton *ResolvePage::newButton(const QString &text, const char *name, const
     auto *const button = new QPushButton(text, this);
     button->setObjectName(QLatin1String(name));
     button->setAutoDefault(true); // Enter presses it while it has the focus
-    button->setShortcut(shortcut);
+    // A button's own shortcut clicks after an animation, and so after the next keystroke.
+    if (!shortcut.isEmpty())
+        connect(new QShortcut(shortcut, button), &QShortcut::activated, button, &QPushButton::click);
     button->setToolTip(plainToolTip(shortcut.toString(QKeySequence::NativeText)));
     connect(button, &QPushButton::clicked, this, act);
     return button;

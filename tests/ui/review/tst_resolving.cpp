@@ -65,7 +65,9 @@ private slots:
         for (const QString &id : {u"keys.save"_s, u"keys.stage"_s})
             QVERIFY(!w->view->findChild<QAction *>(id)->isEnabled());
         press(Qt::Key_S, Qt::ControlModifier);
-        QVERIFY(w->says("resolveMessage", "Resolve all") && w->click("resolveTheirs"));
+        QVERIFY(w->says("resolveMessage", "Resolve all"));
+        press(Qt::Key_Right, Qt::AltModifier);
+        QVERIFY(w->says("resolveStatus", "No unresolved") && !w->part("resolveMessage"));
         saveAs("my " + theirs);
         QVERIFY(w->part("keyTree"));
     }
@@ -90,7 +92,7 @@ private slots:
                 w->click("resolveSave"));
         ETCDSCOPE_SOON(textOf("resolveTheirRows").contains("+ b3"));
         QVERIFY(w->click("resolveBoth"));
-        saveAs("more typed a\n-\nb1\nb3\n=\nc\n");
+        saveAs("typed more a\n-\nb1\nb3\n=\nc\n");
     }
 
     void undoReopensAConflict()
