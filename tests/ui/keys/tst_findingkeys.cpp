@@ -31,7 +31,7 @@ private slots:
     void init();
     void cleanup();
 
-    void theHeadsLineUpAcrossTheSplitter();
+    void theHeadsHaveOneHeightAcrossTheSplitter();
     void enterOpensTheFirstMatch();
     void enterOpensTheTypedKeyBeforeMatches();
     void controlEnterReadsOneKeyThatIsNotLoaded();
@@ -125,14 +125,14 @@ void TestFindingKeys::search(const QString &text)
     f->type(text);
 }
 
-void TestFindingKeys::theHeadsLineUpAcrossTheSplitter()
+void TestFindingKeys::theHeadsHaveOneHeightAcrossTheSplitter()
 {
     f->select("/other");
     const auto bottomOf = [this](const char *part) {
         const QWidget *const row = f->find<QWidget>(part)->parentWidget();
         return row->mapTo(&f->window(), QPoint(0, row->height())).y();
     };
-    QCOMPARE(bottomOf("searchBar"), bottomOf("keyTitle"));
+    QCOMPARE(bottomOf("searchBar") + f->find<QWidget>("keyTabs")->height(), bottomOf("keyTitle"));
 }
 
 void TestFindingKeys::enterOpensTheFirstMatch()

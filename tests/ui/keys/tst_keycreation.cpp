@@ -143,6 +143,7 @@ void TestKeyCreation::whatCannotBeAKeyIsSaid()
     QFETCH(const QString, lease);
     QFETCH(const QString, said);
     f->press(Qt::Key_N, Qt::ControlModifier);
+    f->find<QLineEdit>("newKeyName")->clear();
     f->type(key);
     f->find<QLineEdit>("newKeyLease")->setFocus();
     f->type(lease);
