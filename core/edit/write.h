@@ -37,7 +37,7 @@ struct Write
     LeaseChoice lease = {};
     TimeToLive timeToLive = {};
     bool quiet = false;   ///< do not notify watchers, see PutStep::quiet
-    bool isTyped = false; ///< the value comes from an editor; not stored
+    bool isTyped = false; ///< the value comes from an editor
     Guard guard = Guard::Revision;
     Position seenAt = {}; ///< the position at which the key did not exist; invalid = unknown
     /// A renaming is two writes: one deletes the old key, one creates the new key. Each names the other key

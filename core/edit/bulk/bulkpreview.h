@@ -39,7 +39,7 @@ public:
                 QObject *parent = nullptr);
     ~BulkPreview() override;
 
-    /// Only for BulkKind::Delete. Directories are left out. Call it before start().
+    /// Only for BulkKind::Delete. Call it before start().
     void setFilter(Filter filter) { m_filter = std::move(filter); }
     /// Starts reading. Called again, it starts over at a newer revision.
     void start();
