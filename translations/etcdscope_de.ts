@@ -985,6 +985,13 @@ Hilfe: &apos;%1 --help&apos;
     </message>
 </context>
 <context>
+    <name>ConflictRows</name>
+    <message>
+        <source>More lines are not shown.</source>
+        <translation>Weitere Zeilen werden nicht angezeigt.</translation>
+    </message>
+</context>
+<context>
     <name>ConnectionTest</name>
     <message>
         <source>This host name was not found.</source>
@@ -6241,6 +6248,14 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>Folders and &amp;Loading</source>
         <translation>O&amp;rdner und Laden</translation>
     </message>
+    <message>
+        <source>E&amp;ditor</source>
+        <translation>Edi&amp;tor</translation>
+    </message>
+    <message>
+        <source>Open Keys</source>
+        <translation>Geöffnete Schlüssel</translation>
+    </message>
 </context>
 <context>
     <name>ObjectAdvice</name>
@@ -9606,6 +9621,17 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     </message>
 </context>
 <context>
+    <name>SelectedLines</name>
+    <message>
+        <source>This format has no comments.</source>
+        <translation>Dieses Format kennt keine Kommentare.</translation>
+    </message>
+    <message>
+        <source>An XML comment cannot contain “--” or another comment.</source>
+        <translation>Ein XML-Kommentar darf weder „--“ noch einen weiteren Kommentar enthalten.</translation>
+    </message>
+</context>
+<context>
     <name>Sentences</name>
     <message>
         <source>%1 %2</source>
@@ -10438,6 +10464,21 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     </message>
 </context>
 <context>
+    <name>TabCapture</name>
+    <message>
+        <source>Escape leaves the editor. Ctrl+M and then Tab moves to the next control.</source>
+        <translation>Esc verlässt den Editor. Strg+M und dann Tab springt zum nächsten Bedienelement.</translation>
+    </message>
+    <message>
+        <source>Tab moves the focus.</source>
+        <translation>Tab bewegt den Fokus.</translation>
+    </message>
+    <message>
+        <source>Tab stays in the editor.</source>
+        <translation>Tab bleibt im Editor.</translation>
+    </message>
+</context>
+<context>
     <name>TerminalSecrets</name>
     <message>
         <source>Passphrase of the client key</source>
@@ -10944,6 +10985,10 @@ older versions.
 Öffnen Sie /config/payments/limits.json. Strg+H zeigt die
 älteren Versionen.
 </translation>
+    </message>
+    <message>
+        <source>Ctrl+P finds a key. Ctrl+Shift+F replaces text in a folder.</source>
+        <translation>Strg+P findet Schlüssel, Strg+Umschalt+F ersetzt im Ordner.</translation>
     </message>
 </context>
 <context>
@@ -13554,10 +13599,6 @@ Nicht verfügbar: %2</translation>
             <numerusform>Sie werden in %Ln Teilen geschrieben. Andere Clients können ein Teilergebnis sehen. Scheitert ein Teil, bleiben die geschriebenen Teile bestehen und der Rest bleibt vorgemerkt.</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Leave Out Conflicts</source>
-        <translation>Konflikte auslassen</translation>
-    </message>
     <message numerus="yes">
         <source>The cluster answers again: %Ln change(s) had been written after all.</source>
         <translation>
@@ -13568,6 +13609,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>A transaction holds at most %1 operations and %2. All keys are checked before the first part, and again as they are written.</source>
         <translation>Eine Transaktion fasst höchstens %1 Operationen und %2. Alle Schlüssel werden vor dem ersten Teil geprüft, und noch einmal beim Schreiben.</translation>
+    </message>
+    <message>
+        <source>Unstage Conflicts</source>
+        <translation>Konflikte herausnehmen</translation>
     </message>
 </context>
 <context>
@@ -13868,10 +13913,6 @@ Nicht verfügbar: %2</translation>
         <translation>An&amp;wenden</translation>
     </message>
     <message>
-        <source>&amp;Leave Out</source>
-        <translation>Aus&amp;lassen</translation>
-    </message>
-    <message>
         <source>&amp;Open in Keys</source>
         <translation>&amp;In „Schlüssel“ öffnen</translation>
     </message>
@@ -13953,6 +13994,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Undo</source>
         <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>U&amp;nstage</source>
+        <translation>Vormerkung aufhebe&amp;n</translation>
     </message>
 </context>
 <context>
@@ -14503,16 +14548,20 @@ Nicht verfügbar: %2</translation>
         <source>Value</source>
         <translation>Wert</translation>
     </message>
-    <message>
-        <source>Tab moves to the next field. After Ctrl+M, Tab inserts a tab. Ctrl+F searches.</source>
-        <translation>Tab springt zum nächsten Feld. Nach Strg+M fügt Tab einen Tabulator ein. Strg+F sucht.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln line(s)</source>
         <translation>
             <numerusform>%Ln Zeile</numerusform>
             <numerusform>%Ln Zeilen</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Ctrl+F searches.</source>
+        <translation>Strg+F sucht.</translation>
+    </message>
+    <message>
+        <source>At most %1 of lines can be changed at once.</source>
+        <translation>Höchstens %1 an Zeilen lassen sich auf einmal ändern.</translation>
     </message>
 </context>
 <context>
@@ -14672,6 +14721,10 @@ Nicht verfügbar: %2</translation>
         <source>disaster recovery, survivors, force-new-cluster, cluster-reset</source>
         <translation>Notfallwiederherstellung, verbliebene Member, force-new-cluster, cluster-reset</translation>
     </message>
+    <message>
+        <source>leave out</source>
+        <translation>weglassen, unstage</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ComparePage</name>
@@ -14746,6 +14799,82 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Enter another key to compare.</source>
         <translation>Anderen Schlüssel eingeben.</translation>
+    </message>
+    <message>
+        <source>%1 · shown with its staged change</source>
+        <translation>%1 · mit vorgemerkter Änderung</translation>
+    </message>
+    <message>
+        <source>Previous</source>
+        <translation>Vorherige</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>Nächste</translation>
+    </message>
+    <message>
+        <source>There is no change to take.</source>
+        <translation>Es gibt keine Änderung zum Übernehmen.</translation>
+    </message>
+    <message>
+        <source>Save or discard your edit first.</source>
+        <translation>Erst Ihre Änderung speichern oder verwerfen.</translation>
+    </message>
+    <message>
+        <source>Apply or unstage the staged change of this key first.</source>
+        <translation>Wenden Sie zuerst die vorgemerkte Änderung dieses Schlüssels an, oder heben Sie die Vormerkung auf.</translation>
+    </message>
+    <message>
+        <source>Choose Show Values first.</source>
+        <translation>Wählen Sie zuerst „Werte zeigen“.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 changes</source>
+        <translation>%1 von %2 Änderungen</translation>
+    </message>
+    <message>
+        <source>Change %1 of %2</source>
+        <translation>Änderung %1 von %2</translation>
+    </message>
+    <message>
+        <source>Take to Left</source>
+        <translation>Nach links übernehmen</translation>
+    </message>
+    <message>
+        <source>Take to Right</source>
+        <translation>Nach rechts übernehmen</translation>
+    </message>
+    <message>
+        <source>Stage Deletion on Left</source>
+        <translation>Löschen links vormerken</translation>
+    </message>
+    <message>
+        <source>Stage Deletion on Right</source>
+        <translation>Löschen rechts vormerken</translation>
+    </message>
+    <message>
+        <source>Collects this in Changes. Nothing is written yet.</source>
+        <translation>Sammelt dies in „Änderungen“. Noch wird nichts geschrieben.</translation>
+    </message>
+    <message>
+        <source>Changes cannot be taken across in this format.</source>
+        <translation>In diesem Format lassen sich keine Änderungen übernehmen.</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. %1. Select several changes to take them together.</source>
+        <translation>Nichts wurde vorgemerkt. %1. Markieren Sie mehrere Änderungen, um sie gemeinsam zu übernehmen.</translation>
+    </message>
+    <message>
+        <source>The data of a Secret can only be taken into another Secret.</source>
+        <translation>Die Daten eines Secrets lassen sich nur in ein anderes Secret übernehmen.</translation>
+    </message>
+    <message>
+        <source>Staged in %1: %2</source>
+        <translation>Vorgemerkt in %1: %2</translation>
+    </message>
+    <message>
+        <source>Review and Apply</source>
+        <translation>Prüfen und anwenden</translation>
     </message>
 </context>
 <context>
@@ -14851,11 +14980,18 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::ConflictSheet</name>
+    <name>etcdscope::ConflictResolver</name>
     <message>
-        <source>Merge by Hand</source>
-        <translation>Von Hand abgleichen</translation>
+        <source>Resolve Conflicts</source>
+        <translation>Konflikte lösen</translation>
     </message>
+    <message>
+        <source>The open key has no conflict.</source>
+        <translation>Der offene Schlüssel hat keinen Konflikt.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ConflictSheet</name>
     <message>
         <source>Take Both Changes</source>
         <translation>Beide übernehmen</translation>
@@ -14912,6 +15048,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Discards your edit. You can undo that.</source>
         <translation>Verwirft Ihre Änderung. Das lässt sich rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Resolve Conflicts</source>
+        <translation>Konflikte lösen</translation>
     </message>
 </context>
 <context>
@@ -15688,6 +15828,25 @@ Nicht verfügbar: %2</translation>
         <source>Only the keys that match this query in %1 are copied: %2.</source>
         <translation>Kopiert werden nur die Treffer dieser Abfrage in %1: %2.</translation>
     </message>
+    <message>
+        <source>Afterwards you are asked to delete the copied keys from %1.</source>
+        <translation>Danach werden Sie gefragt, ob die kopierten Schlüssel aus %1 gelöscht werden sollen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln Key(s)</source>
+        <translation>
+            <numerusform>%Ln Schlüssel kopieren</numerusform>
+            <numerusform>%Ln Schlüssel kopieren</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The keys were copied. The originals remain, because their tab was closed.</source>
+        <translation>Die Schlüssel wurden kopiert. Die Originale bleiben, weil ihr Tab geschlossen wurde.</translation>
+    </message>
+    <message>
+        <source>Delete Originals…</source>
+        <translation>Originale löschen…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CredentialView</name>
@@ -15899,6 +16058,19 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Understood as: %1.</source>
         <translation>Verstanden als: %1.</translation>
+    </message>
+    <message>
+        <source>The copy is finished. Delete the originals to complete the move. Keys that were not copied, or have changed since, are kept.</source>
+        <translation>Die Kopie ist fertig. Löschen Sie die Originale, um das Verschieben abzuschließen. Nicht kopierte und seither geänderte Schlüssel bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>the originals</source>
+        <comment>to be deleted</comment>
+        <translation>Originale</translation>
+    </message>
+    <message>
+        <source>The copy was undone, so the originals are kept.</source>
+        <translation>Die Kopie wurde rückgängig gemacht, daher bleiben die Originale erhalten.</translation>
     </message>
 </context>
 <context>
@@ -16143,20 +16315,8 @@ Nicht verfügbar: %2</translation>
         <translation>Beide Seiten haben dieselben Namen und Werte, und dieselben Schlüssel laufen ab.</translation>
     </message>
     <message>
-        <source>Stage Copy to Left</source>
-        <translation>Nach links vormerken</translation>
-    </message>
-    <message>
-        <source>Stage Copy to Right</source>
-        <translation>Nach rechts vormerken</translation>
-    </message>
-    <message>
         <source>%1 different</source>
         <translation>%1 verschieden</translation>
-    </message>
-    <message>
-        <source>Also stage the &amp;deletion of selected keys that have no file</source>
-        <translation>Ausgewählte Schlüssel ohne Datei z&amp;um Löschen vormerken</translation>
     </message>
     <message>
         <source>Only one side can be a folder of files.</source>
@@ -16221,6 +16381,30 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>A key that such a side lacks may have existed there.</source>
         <translation>Ein Schlüssel, der auf einer solchen Seite fehlt, kann dort existiert haben.</translation>
+    </message>
+    <message>
+        <source>Also stage the &amp;deletion of selected keys that the other side lacks</source>
+        <translation>Ausgewählte Schlüssel ohne Gegenstück z&amp;um Löschen vormerken</translation>
+    </message>
+    <message>
+        <source>Side by Side</source>
+        <translation>Nebeneinander</translation>
+    </message>
+    <message>
+        <source>Stage on Left</source>
+        <translation>Links vormerken</translation>
+    </message>
+    <message>
+        <source>Stage in %1</source>
+        <translation>In %1 vormerken</translation>
+    </message>
+    <message>
+        <source>Stage on Right</source>
+        <translation>Rechts vormerken</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. These keys cannot be copied in this direction, and you have not asked for their deletion.</source>
+        <translation>Nichts wurde vorgemerkt. Diese Schlüssel lassen sich nicht in diese Richtung kopieren, und Sie haben ihr Löschen nicht verlangt.</translation>
     </message>
 </context>
 <context>
@@ -16319,6 +16503,89 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>A member of etcd 3.5 refuses to start while a downgrade is enabled. Do not restart one with 3.5 before you have disabled it.</source>
         <translation>Ein Member mit etcd 3.5 startet nicht, solange ein Downgrade aktiviert ist. Deaktivieren Sie es, bevor Sie einen mit 3.5 neu starten.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::EditorActions</name>
+    <message>
+        <source>Editor</source>
+        <translation>Editor</translation>
+    </message>
+    <message>
+        <source>Go to &amp;Line…</source>
+        <translation>Gehe zu &amp;Zeile…</translation>
+    </message>
+    <message>
+        <source>Go to &amp;Error</source>
+        <translation>Gehe zu &amp;Fehler</translation>
+    </message>
+    <message>
+        <source>Go to &amp;Bracket</source>
+        <translation>Gehe zu K&amp;lammer</translation>
+    </message>
+    <message>
+        <source>&amp;Fold</source>
+        <translation>Ei&amp;nklappen</translation>
+    </message>
+    <message>
+        <source>U&amp;nfold</source>
+        <translation>Auskla&amp;ppen</translation>
+    </message>
+    <message>
+        <source>&amp;Indent Lines</source>
+        <translation>Zeilen &amp;einrücken</translation>
+    </message>
+    <message>
+        <source>&amp;Outdent Lines</source>
+        <translation>Zeilen &amp;ausrücken</translation>
+    </message>
+    <message>
+        <source>Toggle &amp;Comment</source>
+        <translation>&amp;Kommentar umschalten</translation>
+    </message>
+    <message>
+        <source>Move Lines &amp;Up</source>
+        <translation>Zeilen nach &amp;oben verschieben</translation>
+    </message>
+    <message>
+        <source>Move Lines &amp;Down</source>
+        <translation>Zeilen nach &amp;unten verschieben</translation>
+    </message>
+    <message>
+        <source>Du&amp;plicate Lines</source>
+        <translation>Zeilen &amp;duplizieren</translation>
+    </message>
+    <message>
+        <source>Format &amp;JSON</source>
+        <translation>&amp;JSON formatieren</translation>
+    </message>
+    <message>
+        <source>&amp;Minify JSON</source>
+        <translation>JSON &amp;minimieren</translation>
+    </message>
+    <message>
+        <source>&amp;Word Wrap</source>
+        <translation>&amp;Zeilenumbruch</translation>
+    </message>
+    <message>
+        <source>&amp;Show Whitespace</source>
+        <translation>&amp;Leerraum anzeigen</translation>
+    </message>
+    <message>
+        <source>Zoom &amp;In</source>
+        <translation>Ver&amp;größern</translation>
+    </message>
+    <message>
+        <source>Zoom &amp;Out</source>
+        <translation>Ver&amp;kleinern</translation>
+    </message>
+    <message>
+        <source>&amp;Reset Zoom</source>
+        <translation>Zoom zu&amp;rücksetzen</translation>
+    </message>
+    <message>
+        <source>No value is open.</source>
+        <translation>Kein Wert ist geöffnet.</translation>
     </message>
 </context>
 <context>
@@ -17101,6 +17368,101 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::ExternalEditor</name>
+    <message>
+        <source>This value cannot be edited as text. Choose its format, or use Save Value to File.</source>
+        <translation>Dieser Wert lässt sich nicht als Text bearbeiten. Wählen Sie sein Format oder „Wert in Datei speichern“.</translation>
+    </message>
+    <message>
+        <source>Open in External Editor</source>
+        <translation>In externem Editor öffnen</translation>
+    </message>
+    <message>
+        <source>Write the secret %1 from %2 to a temporary file?</source>
+        <translation>Den geheimen Wert %1 aus %2 in eine temporäre Datei schreiben?</translation>
+    </message>
+    <message>
+        <source>Write %1 from the production cluster %2 to a temporary file?</source>
+        <translation>%1 aus dem Produktionscluster %2 in eine temporäre Datei schreiben?</translation>
+    </message>
+    <message>
+        <source>The file is not encrypted, and only you can read it. It is removed when you save or discard the edit. Your editor may keep its own copies.</source>
+        <translation>Die Datei ist unverschlüsselt und nur für Sie lesbar. Sie wird entfernt, wenn Sie die Änderung speichern oder verwerfen. Ihr Editor behält möglicherweise eigene Kopien.</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>The temporary file could not be written: %1</source>
+        <translation>Die temporäre Datei konnte nicht geschrieben werden: %1</translation>
+    </message>
+    <message>
+        <source>No text editor was found. Enter its command in Settings.</source>
+        <translation>Kein Texteditor gefunden. Geben Sie seinen Befehl in den Einstellungen ein.</translation>
+    </message>
+    <message>
+        <source>“%1” could not be started. Check the command in Settings. A terminal editor needs a terminal, as in “xterm -e vim”.</source>
+        <translation>„%1“ konnte nicht gestartet werden. Prüfen Sie den Befehl in den Einstellungen. Ein Terminal-Editor braucht ein Terminal, etwa „xterm -e vim“.</translation>
+    </message>
+    <message>
+        <source>The external edit of %1 was not applied. Open the key for details.</source>
+        <translation>Die externe Änderung von %1 wurde nicht übernommen. Öffnen Sie den Schlüssel für Details.</translation>
+    </message>
+    <message>
+        <source>Recovered the external edit of %1</source>
+        <translation>Externe Änderung von %1 wiederhergestellt</translation>
+    </message>
+    <message>
+        <source>The external file was not applied: it cannot be read, or is too large.</source>
+        <translation>Die externe Datei wurde nicht übernommen: Sie ist nicht lesbar oder zu groß.</translation>
+    </message>
+    <message>
+        <source>The external file was not applied. Save it as UTF-8.</source>
+        <translation>Die externe Datei wurde nicht übernommen. Speichern Sie sie als UTF-8.</translation>
+    </message>
+    <message>
+        <source>The external file was not applied. Fix it and save it again. %1</source>
+        <translation>Die externe Datei wurde nicht übernommen. Korrigieren und speichern Sie sie erneut. %1</translation>
+    </message>
+    <message>
+        <source>The external file was not applied: the same lines were also changed here.</source>
+        <translation>Die externe Datei wurde nicht übernommen: Dieselben Zeilen wurden auch hier geändert.</translation>
+    </message>
+    <message>
+        <source>The external file will be applied once you fix the error in the text here.</source>
+        <translation>Die externe Datei wird übernommen, sobald Sie den Fehler im Text hier beheben.</translation>
+    </message>
+    <message>
+        <source>Open in an external editor. Each save there updates this edit, until you save or discard it here.</source>
+        <translation>In einem externen Editor geöffnet. Jedes Speichern dort aktualisiert diese Änderung, bis Sie sie hier speichern oder verwerfen.</translation>
+    </message>
+    <message>
+        <source>No value is open.</source>
+        <translation>Kein Wert ist geöffnet.</translation>
+    </message>
+    <message>
+        <source>Remove File</source>
+        <translation>Datei entfernen</translation>
+    </message>
+    <message>
+        <source>Use External Lines</source>
+        <translation>Externe Zeilen nehmen</translation>
+    </message>
+    <message>
+        <source>Keep These Lines</source>
+        <translation>Diese Zeilen behalten</translation>
+    </message>
+    <message>
+        <source>Open File</source>
+        <translation>Datei öffnen</translation>
+    </message>
+    <message>
+        <source>Discard File</source>
+        <translation>Datei verwerfen</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::FieldSheet</name>
     <message>
         <source>Fill in the field first.</source>
@@ -17329,24 +17691,12 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::FindBar</name>
     <message>
-        <source>Match case</source>
-        <translation>Groß/klein beachten</translation>
-    </message>
-    <message>
         <source>Find in value</source>
         <translation>Im Wert suchen</translation>
     </message>
     <message>
-        <source>Previous</source>
-        <translation>Zurück</translation>
-    </message>
-    <message>
         <source>Previous match (Shift+F3)</source>
         <translation>Voriger Treffer (Umschalt+F3)</translation>
-    </message>
-    <message>
-        <source>Next</source>
-        <translation>Weiter</translation>
     </message>
     <message>
         <source>Next match (F3)</source>
@@ -17355,6 +17705,26 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Close (Esc)</source>
         <translation>Schließen (Esc)</translation>
+    </message>
+    <message>
+        <source>Replace with</source>
+        <translation>Ersetzen durch</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>Ersetzen</translation>
+    </message>
+    <message>
+        <source>Replace (Enter)</source>
+        <translation>Ersetzen (Eingabe)</translation>
+    </message>
+    <message>
+        <source>Replace All</source>
+        <translation>Alle ersetzen</translation>
+    </message>
+    <message>
+        <source>Replace All (Ctrl+Enter)</source>
+        <translation>Alle ersetzen (Strg+Eingabe)</translation>
     </message>
 </context>
 <context>
@@ -17674,6 +18044,13 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::FullWidthButton</name>
+    <message>
+        <source>Full Width</source>
+        <translation>Volle Breite</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::GeneralGroup</name>
     <message>
         <source>Name</source>
@@ -17798,6 +18175,21 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The files are not encrypted. Without this, edits of a Secret and their undo last until its tab is closed.</source>
         <translation>Die Dateien sind nicht verschlüsselt. Ohne diese Wahl bleiben Änderungen an einem Secret und ihr Rückgängig-Verlauf, bis der Tab geschlossen wird.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::GoToLineBar</name>
+    <message>
+        <source>Go to line</source>
+        <translation>Gehe zu Zeile</translation>
+    </message>
+    <message>
+        <source>Close (Esc)</source>
+        <translation>Schließen (Esc)</translation>
+    </message>
+    <message>
+        <source>1 to %1, or line:column</source>
+        <translation>1 bis %1 oder Zeile:Spalte</translation>
     </message>
 </context>
 <context>
@@ -17926,8 +18318,8 @@ Nicht verfügbar: %2</translation>
         <translation>Wert als Hex</translation>
     </message>
     <message>
-        <source>Ctrl+Left and Ctrl+Right switch between hex and text. Insert turns insert mode on and off. Tab moves to the next field.</source>
-        <translation>Strg+Links und Strg+Rechts wechseln zwischen Hex und Text. Einfg schaltet den Einfügemodus ein und aus. Tab springt zum nächsten Feld.</translation>
+        <source>Ctrl+Left and Ctrl+Right switch between hex and text. Insert turns insert mode on and off.</source>
+        <translation>Strg+Links und Strg+Rechts wechseln zwischen Hex und Text. Einfg schaltet den Einfügemodus ein und aus.</translation>
     </message>
 </context>
 <context>
@@ -18733,6 +19125,10 @@ Nicht verfügbar: %2</translation>
         <source>&amp;Manifest</source>
         <translation>&amp;Manifest</translation>
     </message>
+    <message>
+        <source>Open in &amp;External Editor</source>
+        <translation>In externem Editor öff&amp;nen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyBrowser</name>
@@ -18755,6 +19151,28 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Nothing was copied: some keys are not loaded. Export the results instead.</source>
         <translation>Nichts kopiert: Einige Schlüssel sind nicht geladen. Exportieren Sie die Treffer.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KeyClipboard</name>
+    <message>
+        <source>Cut Key</source>
+        <translation>Schlüssel ausschneiden</translation>
+    </message>
+    <message>
+        <source>Paste Keys</source>
+        <translation>Schlüssel einfügen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s) cut. Paste to move.</source>
+        <translation>
+            <numerusform>%Ln Zeile ausgeschnitten. Zum Verschieben einfügen.</numerusform>
+            <numerusform>%Ln Zeilen ausgeschnitten. Zum Verschieben einfügen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy or cut keys in this window first.</source>
+        <translation>Kopieren Sie zuerst Schlüssel in diesem Fenster, oder schneiden Sie sie aus.</translation>
     </message>
 </context>
 <context>
@@ -18955,16 +19373,31 @@ Nicht verfügbar: %2</translation>
         <translation>Ungespeichert</translation>
     </message>
     <message>
-        <source>Not saved: 1 byte changed</source>
-        <translation>Ungespeichert: 1 Byte</translation>
-    </message>
-    <message>
-        <source>Not saved: %1 bytes changed</source>
-        <translation>Ungespeichert: %1 Bytes</translation>
-    </message>
-    <message>
         <source>Not saved, and kept only in this tab</source>
         <translation>Ungespeichert, nur in diesem Tab</translation>
+    </message>
+    <message>
+        <source>Ln %1, Col %2</source>
+        <translation>Z. %1, Sp. %2</translation>
+    </message>
+    <message>
+        <source>Indent: tabs</source>
+        <translation>Einzug: Tabs</translation>
+    </message>
+    <message>
+        <source>Spaces: %1</source>
+        <translation>Leerzeichen: %1</translation>
+    </message>
+    <message>
+        <source>Mixed line endings</source>
+        <translation>Gemischte Zeilenenden</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln line(s) changed</source>
+        <translation>
+            <numerusform>%Ln Zeile geändert</numerusform>
+            <numerusform>%Ln Zeilen geändert</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -19369,6 +19802,10 @@ Nicht verfügbar: %2</translation>
         <source>Undo</source>
         <translation>Rückgängig</translation>
     </message>
+    <message>
+        <source>Resolve Conflicts</source>
+        <translation>Konflikte lösen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyPage</name>
@@ -19538,6 +19975,29 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::KeyPaste</name>
+    <message>
+        <source>The tab that these keys came from was closed. Open it and copy them again.</source>
+        <translation>Der Tab dieser Schlüssel wurde geschlossen. Öffnen Sie ihn und kopieren Sie sie erneut.</translation>
+    </message>
+    <message>
+        <source>These keys are only staged. Apply them first.</source>
+        <translation>Diese Schlüssel sind nur vorgemerkt. Wenden Sie sie zuerst an.</translation>
+    </message>
+    <message>
+        <source>%1 is read-only. Its keys can be copied, but not moved.</source>
+        <translation>%1 ist schreibgeschützt. Die Schlüssel lassen sich kopieren, aber nicht verschieben.</translation>
+    </message>
+    <message>
+        <source>A folder cannot be moved into itself.</source>
+        <translation>Ein Ordner lässt sich nicht in sich selbst verschieben.</translation>
+    </message>
+    <message>
+        <source>The keys are already in this folder.</source>
+        <translation>Die Schlüssel sind schon in diesem Ordner.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::KeyPlaces</name>
     <message>
         <source>No favourites. Ctrl+D adds one.</source>
@@ -19580,6 +20040,72 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Too many rows are selected</source>
         <translation>Zu viele Zeilen sind ausgewählt</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KeyTabBar</name>
+    <message>
+        <source>Open keys</source>
+        <translation>Geöffnete Schlüssel</translation>
+    </message>
+    <message>
+        <source>%1, unsaved</source>
+        <translation>%1, ungespeichert</translation>
+    </message>
+    <message>
+        <source>%1, preview</source>
+        <translation>%1, Vorschau</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KeyTabs</name>
+    <message>
+        <source>Keys</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>&amp;Next Key</source>
+        <translation>&amp;Nächster Schlüssel</translation>
+    </message>
+    <message>
+        <source>&amp;Previous Key</source>
+        <translation>&amp;Vorheriger Schlüssel</translation>
+    </message>
+    <message>
+        <source>&amp;Keep Key Open</source>
+        <translation>Schlüssel &amp;geöffnet lassen</translation>
+    </message>
+    <message>
+        <source>&amp;Close Key</source>
+        <translation>Schlüssel &amp;schließen</translation>
+    </message>
+    <message>
+        <source>Close &amp;Other Keys</source>
+        <translation>An&amp;dere Schlüssel schließen</translation>
+    </message>
+    <message>
+        <source>Close &amp;All Keys</source>
+        <translation>&amp;Alle Schlüssel schließen</translation>
+    </message>
+    <message>
+        <source>&amp;Reopen Closed Key</source>
+        <translation>Geschlossenen Schlüssel &amp;wieder öffnen</translation>
+    </message>
+    <message>
+        <source>Undo Discard</source>
+        <translation>Verwerfen rückgängig machen</translation>
+    </message>
+    <message>
+        <source>No key is open.</source>
+        <translation>Kein Schlüssel ist geöffnet.</translation>
+    </message>
+    <message>
+        <source>No key was closed.</source>
+        <translation>Es wurde kein Schlüssel geschlossen.</translation>
+    </message>
+    <message>
+        <source>No edit was discarded.</source>
+        <translation>Es wurde keine Änderung verworfen.</translation>
     </message>
 </context>
 <context>
@@ -22320,17 +22846,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::MergePanel</name>
-    <message>
-        <source>Merge both versions in the editor below, then save.</source>
-        <translation>Führen Sie beide Versionen unten im Editor zusammen und speichern Sie dann.</translation>
-    </message>
-    <message>
-        <source>Done Merging</source>
-        <translation>Abgleich fertig</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::MessageBar</name>
     <message>
         <source>Close (Esc)</source>
@@ -23379,6 +23894,10 @@ Nicht verfügbar: %2</translation>
         <source>skipped: TTL unknown</source>
         <translation>übersprungen: TTL unbekannt</translation>
     </message>
+    <message>
+        <source>%1 · − right, + left</source>
+        <translation>%1 · − rechts, + links</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PastKeys</name>
@@ -23424,6 +23943,25 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>No keys at this revision</source>
         <translation>Keine Schlüssel in dieser Revision</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::PatternField</name>
+    <message>
+        <source>With a regular expression, $1 or ${name} inserts a group, and \n a line break.</source>
+        <translation>Bei einem regulären Ausdruck fügt $1 oder ${name} eine Gruppe ein und \n einen Zeilenumbruch.</translation>
+    </message>
+    <message>
+        <source>Match case</source>
+        <translation>Groß-/Kleinschreibung beachten</translation>
+    </message>
+    <message>
+        <source>Whole word</source>
+        <translation>Ganzes Wort</translation>
+    </message>
+    <message>
+        <source>Regular expression</source>
+        <translation>Regulärer Ausdruck</translation>
     </message>
 </context>
 <context>
@@ -23920,6 +24458,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Prefixes, separated by spaces</source>
         <translation>Präfixe, durch Leerzeichen getrennt</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ProblemRow</name>
+    <message>
+        <source>Go to Error (F8)</source>
+        <translation>Zum Fehler (F8)</translation>
     </message>
 </context>
 <context>
@@ -24886,6 +25431,249 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Schlüssel über&amp;springen, deren neue Namen belegt sind</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Copy to fol&amp;der:</source>
+        <translation>In Or&amp;dner kopieren:</translation>
+    </message>
+    <message>
+        <source>Copy to folder</source>
+        <translation>In Ordner kopieren</translation>
+    </message>
+    <message>
+        <source>Move %1 in %2</source>
+        <translation>%1 in %2 verschieben</translation>
+    </message>
+    <message>
+        <source>Move %1 (%2) in %3</source>
+        <translation>%1 (%2) in %3 verschieben</translation>
+    </message>
+    <message>
+        <source>Move %1</source>
+        <translation>%1 verschieben</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ReplaceActions</name>
+    <message>
+        <source>Replace in Value</source>
+        <translation>Im Wert ersetzen</translation>
+    </message>
+    <message>
+        <source>Replace in Keys…</source>
+        <translation>In Schlüsseln ersetzen…</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ReplaceDiff</name>
+    <message>
+        <source>Open Key</source>
+        <translation>Schlüssel öffnen</translation>
+    </message>
+    <message>
+        <source>Replace in Keys</source>
+        <translation>In Schlüsseln ersetzen</translation>
+    </message>
+    <message>
+        <source>Replacements are staged. Nothing is written until you apply them.</source>
+        <translation>Ersetzungen werden vorgemerkt. Geschrieben wird erst, wenn Sie sie anwenden.</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>Übersprungen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln replacement(s)</source>
+        <translation>
+            <numerusform>%Ln Ersetzung</numerusform>
+            <numerusform>%Ln Ersetzungen</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ReplaceModel</name>
+    <message>
+        <source>encrypted value</source>
+        <translation>verschlüsselter Wert</translation>
+    </message>
+    <message>
+        <source>binary, or unknown character set</source>
+        <translation>binär oder unbekannter Zeichensatz</translation>
+    </message>
+    <message>
+        <source>cannot be decoded as %1</source>
+        <translation>nicht als %1 lesbar</translation>
+    </message>
+    <message>
+        <source>regular expression too slow</source>
+        <translation>regulärer Ausdruck zu langsam</translation>
+    </message>
+    <message>
+        <source>masked Secret</source>
+        <translation>maskiertes Secret</translation>
+    </message>
+    <message>
+        <source>binary format (%1)</source>
+        <translation>Binärformat (%1)</translation>
+    </message>
+    <message>
+        <source>the match is written with escapes</source>
+        <translation>Treffer enthält Escape-Sequenzen</translation>
+    </message>
+    <message>
+        <source>too many matches, or result too large</source>
+        <translation>zu viele Treffer oder Ergebnis zu groß</translation>
+    </message>
+    <message>
+        <source>%1 cannot store the replacement</source>
+        <translation>%1 kann den Ersatztext nicht speichern</translation>
+    </message>
+    <message>
+        <source>would break the Kubernetes object</source>
+        <translation>würde das Kubernetes-Objekt beschädigen</translation>
+    </message>
+    <message>
+        <source>has an unsaved edit</source>
+        <translation>hat eine ungespeicherte Änderung</translation>
+    </message>
+    <message>
+        <source>staged for deletion or rename</source>
+        <translation>zum Löschen oder Umbenennen vorgemerkt</translation>
+    </message>
+    <message>
+        <source>has an unresolved staged change</source>
+        <translation>hat eine ungeklärte vorgemerkte Änderung</translation>
+    </message>
+    <message>
+        <source>no write permission</source>
+        <translation>kein Schreibrecht</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln match(es)</source>
+        <translation>
+            <numerusform>%Ln Treffer</numerusform>
+            <numerusform>%Ln Treffer</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Line %1: %2 becomes %3</source>
+        <translation>Zeile %1: %2 wird zu %3</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ReplacePage</name>
+    <message>
+        <source>Nothing was staged. %1: %2</source>
+        <translation>Nichts wurde vorgemerkt. %1: %2</translation>
+    </message>
+    <message>
+        <source>The replacement changes nothing.</source>
+        <translation>Die Ersetzung ändert nichts.</translation>
+    </message>
+    <message>
+        <source>Only selected keys</source>
+        <translation>Nur Auswahl</translation>
+    </message>
+    <message>
+        <source>Only search results</source>
+        <translation>Nur Suchergebnisse</translation>
+    </message>
+    <message>
+        <source>The search was stopped. Press Enter in a field to search again.</source>
+        <translation>Die Suche wurde angehalten. Die Eingabetaste in einem Feld startet sie neu.</translation>
+    </message>
+    <message>
+        <source>The regular expression is too slow, and was stopped.</source>
+        <translation>Der reguläre Ausdruck ist zu langsam und wurde abgebrochen.</translation>
+    </message>
+    <message>
+        <source>There are too many matches for one preview. Choose a smaller folder.</source>
+        <translation>Es gibt zu viele Treffer für eine Vorschau. Wählen Sie einen kleineren Ordner.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 in %Ln key(s)</source>
+        <comment>%1 is a number of matches</comment>
+        <translation>
+            <numerusform>%1 in %Ln Schlüssel</numerusform>
+            <numerusform>%1 in %Ln Schlüsseln</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln match(es)</source>
+        <translation>
+            <numerusform>%Ln Treffer</numerusform>
+            <numerusform>%Ln Treffer</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Searching, %1 read: %2</source>
+        <translation>Suche läuft, %1 gelesen: %2</translation>
+    </message>
+    <message>
+        <source>Incomplete: %1</source>
+        <translation>Unvollständig: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) skipped</source>
+        <translation>
+            <numerusform>%Ln Schlüssel übersprungen</numerusform>
+            <numerusform>%Ln Schlüssel übersprungen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln match(es) selected</source>
+        <translation>
+            <numerusform>%Ln Treffer ausgewählt</numerusform>
+            <numerusform>%Ln Treffer ausgewählt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Staging…</source>
+        <translation>Wird vorgemerkt…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stage %Ln Key(s)</source>
+        <translation>
+            <numerusform>%Ln Schlüssel vormerken</numerusform>
+            <numerusform>%Ln Schlüssel vormerken</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Find in values</source>
+        <translation>In Werten suchen</translation>
+    </message>
+    <message>
+        <source>Replace with</source>
+        <translation>Ersetzen durch</translation>
+    </message>
+    <message>
+        <source>Key prefix</source>
+        <translation>Schlüsselpräfix</translation>
+    </message>
+    <message>
+        <source>Matches</source>
+        <translation>Treffer</translation>
+    </message>
+    <message>
+        <source>Skipped keys</source>
+        <translation>Übersprungene Schlüssel</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>All keys</source>
+        <translation>Alle Schlüssel</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Anhalten</translation>
+    </message>
+    <message>
+        <source>in</source>
+        <comment>before a key prefix</comment>
+        <translation>in</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReplayBar</name>
@@ -25247,6 +26035,111 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::ResolvePage</name>
+    <message>
+        <source>The text is too large to paste.</source>
+        <translation>Der Text ist zu groß zum Einfügen.</translation>
+    </message>
+    <message>
+        <source>Mine</source>
+        <translation>Meine</translation>
+    </message>
+    <message>
+        <source>Accept Mine</source>
+        <translation>Meine übernehmen</translation>
+    </message>
+    <message>
+        <source>Theirs</source>
+        <translation>Fremde</translation>
+    </message>
+    <message>
+        <source>Accept Theirs</source>
+        <translation>Fremde übernehmen</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Mark as Resolved</source>
+        <translation>Als gelöst markieren</translation>
+    </message>
+    <message>
+        <source>Accept Both</source>
+        <translation>Beide übernehmen</translation>
+    </message>
+    <message>
+        <source>Previous</source>
+        <translation>Vorherige</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>Nächste</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Zurück</translation>
+    </message>
+    <message>
+        <source>Stage</source>
+        <translation>Vormerken</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>Speichern…</translation>
+    </message>
+    <message>
+        <source>Resolve Conflicts</source>
+        <translation>Konflikte lösen</translation>
+    </message>
+    <message>
+        <source>Somebody changed this key again. Finish here, and that change is merged next.</source>
+        <translation>Jemand hat diesen Schlüssel erneut geändert. Schließen Sie hier ab; danach wird diese Änderung zusammengeführt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) merged automatically</source>
+        <translation>
+            <numerusform>%Ln Änderung automatisch zusammengeführt</numerusform>
+            <numerusform>%Ln Änderungen automatisch zusammengeführt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Comparing…</source>
+        <translation>Vergleicht…</translation>
+    </message>
+    <message>
+        <source>The values of this Secret are hidden</source>
+        <translation>Die Werte dieses Secrets sind verborgen</translation>
+    </message>
+    <message>
+        <source>Choose Show Values to resolve its conflicts.</source>
+        <translation>Wählen Sie „Werte zeigen“, um die Konflikte zu lösen.</translation>
+    </message>
+    <message>
+        <source>Conflict %1 of %2</source>
+        <translation>Konflikt %1 von %2</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unresolved conflict(s)</source>
+        <translation>
+            <numerusform>%Ln ungelöster Konflikt</numerusform>
+            <numerusform>%Ln ungelöste Konflikte</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No unresolved conflicts</source>
+        <translation>Keine ungelösten Konflikte</translation>
+    </message>
+    <message>
+        <source>This value cannot be merged as text. Accept one side as a whole.</source>
+        <translation>Dieser Wert lässt sich nicht als Text zusammenführen. Übernehmen Sie eine Seite ganz.</translation>
+    </message>
+    <message>
+        <source>Resolve all conflicts first.</source>
+        <translation>Lösen Sie zuerst alle Konflikte.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::RestoreCommandsView</name>
     <message>
         <source>Installation</source>
@@ -25520,6 +26413,21 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>All %1 results:</source>
         <translation>Alle %1 Treffer:</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ResultEditor</name>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>↑ unresolved (added lines)</source>
+        <translation>↑ ungelöst (neue Zeilen)</translation>
+    </message>
+    <message>
+        <source>← unresolved (base value)</source>
+        <translation>← ungelöst (Wert der Basis)</translation>
     </message>
 </context>
 <context>
@@ -26753,10 +27661,6 @@ Nicht verfügbar: %2</translation>
         <translation>Löschen</translation>
     </message>
     <message>
-        <source>You can also turn this off for a single connection. A change does not affect open tabs.</source>
-        <translation>Das lässt sich auch für eine einzelne Verbindung abschalten. Eine Änderung gilt nicht für offene Tabs.</translation>
-    </message>
-    <message>
         <source>Uses %1 in %2. The work of open tabs cannot be deleted.</source>
         <comment>a size, a folder</comment>
         <translation>Belegt %1 in %2. Die Arbeit offener Tabs lässt sich nicht löschen.</translation>
@@ -26773,13 +27677,25 @@ Nicht verfügbar: %2</translation>
         <source>Shell for copied &amp;commands:</source>
         <translation>Shell für kopierte &amp;Befehle:</translation>
     </message>
+    <message>
+        <source>External editor</source>
+        <translation>Externer Editor</translation>
+    </message>
+    <message>
+        <source>System default, or a command such as code</source>
+        <translation>Systemstandard oder ein Befehl wie code</translation>
+    </message>
+    <message>
+        <source>E&amp;xternal editor:</source>
+        <translation>E&amp;xterner Editor:</translation>
+    </message>
+    <message>
+        <source>You can also turn this off for a single connection. Open tabs stop saving at once.</source>
+        <translation>Das lässt sich auch für eine einzelne Verbindung abschalten. Offene Tabs speichern dann sofort nichts mehr.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SettleSheet</name>
-    <message>
-        <source>Merge by Hand…</source>
-        <translation>Von Hand abgleichen…</translation>
-    </message>
     <message>
         <source>Take Both</source>
         <translation>Beide nehmen</translation>
@@ -26801,20 +27717,16 @@ Nicht verfügbar: %2</translation>
         <translation>Neu anlegen</translation>
     </message>
     <message>
-        <source>mine</source>
-        <translation>meine</translation>
-    </message>
-    <message>
-        <source>theirs</source>
-        <translation>fremde</translation>
-    </message>
-    <message>
         <source>Settle the conflict in %1</source>
         <translation>Konflikt in %1 lösen</translation>
     </message>
     <message>
         <source>%1 Your choice is staged, not written.</source>
         <translation>%1 Ihre Wahl wird vorgemerkt, nicht geschrieben.</translation>
+    </message>
+    <message>
+        <source>Resolve Conflicts</source>
+        <translation>Konflikte lösen</translation>
     </message>
 </context>
 <context>
@@ -27405,13 +28317,6 @@ Stoppen Sie zum Wiederherstellen alle Member. Kopieren Sie die Datei auf den Hos
         <source>Nothing is staged</source>
         <translation>Nichts vorgemerkt</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln change(s) left out. A row and its indexes only change together.</source>
-        <translation>
-            <numerusform>%Ln Änderung ausgelassen. Eine Zeile und ihre Indizes ändern sich nur gemeinsam.</numerusform>
-            <numerusform>%Ln Änderungen ausgelassen. Eine Zeile und ihre Indizes ändern sich nur gemeinsam.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>conflict</source>
         <translation>Konflikt</translation>
@@ -27423,10 +28328,6 @@ Stoppen Sie zum Wiederherstellen alle Member. Kopieren Sie die Datei auf den Hos
     <message>
         <source>no permission</source>
         <translation>kein Recht</translation>
-    </message>
-    <message>
-        <source>Leave Out</source>
-        <translation>Auslassen</translation>
     </message>
     <message>
         <source>The lease of this key has ended, or is of another cluster.</source>
@@ -27465,10 +28366,6 @@ Stoppen Sie zum Wiederherstellen alle Member. Kopieren Sie die Datei auf den Hos
         <translation>Keine Lease</translation>
     </message>
     <message>
-        <source>Leave these keys out</source>
-        <translation>Diese Schlüssel auslassen</translation>
-    </message>
-    <message>
         <source>&amp;TTL</source>
         <translation>&amp;TTL</translation>
     </message>
@@ -27495,6 +28392,36 @@ Stoppen Sie zum Wiederherstellen alle Member. Kopieren Sie die Datei auf den Hos
     <message>
         <source>The keys share one new lease, which ends %1 after you apply. Nobody renews it.</source>
         <translation>Die Schlüssel teilen sich eine neue Lease, die %1 nach dem Anwenden endet. Niemand erneuert sie.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Unstaged %Ln change(s).</source>
+        <translation>
+            <numerusform>%Ln Änderung ist nicht mehr vorgemerkt.</numerusform>
+            <numerusform>%Ln Änderungen sind nicht mehr vorgemerkt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A row and its indexes only change together.</source>
+        <translation>Eine Zeile und ihre Indizes ändern sich nur gemeinsam.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) kept as unsaved edits.</source>
+        <translation>
+            <numerusform>%Ln Wert bleibt als ungespeicherte Änderung erhalten.</numerusform>
+            <numerusform>%Ln Werte bleiben als ungespeicherte Änderungen erhalten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>Unstage</source>
+        <translation>Vormerkung aufheben</translation>
+    </message>
+    <message>
+        <source>Unstage these keys</source>
+        <translation>Vormerkung dieser Schlüssel aufheben</translation>
     </message>
 </context>
 <context>
@@ -29728,6 +30655,50 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::UnsavedEdits</name>
+    <message>
+        <source>Stage All</source>
+        <translation>Alle vormerken</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>No key has an unsaved edit.</source>
+        <translation>Kein Schlüssel hat eine ungespeicherte Änderung.</translation>
+    </message>
+    <message>
+        <source>Unsaved edits</source>
+        <translation>Ungespeicherte Änderungen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <translation>
+            <numerusform>%Ln weitere</numerusform>
+            <numerusform>%Ln weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>New key: %1</source>
+        <translation>Neuer Schlüssel: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Staged %Ln edit(s).</source>
+        <translation>
+            <numerusform>%Ln Änderung vorgemerkt.</numerusform>
+            <numerusform>%Ln Änderungen vorgemerkt.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln edit(s) not staged. Open %1 to see why.</source>
+        <translation>
+            <numerusform>%Ln Änderung wurde nicht vorgemerkt. Öffnen Sie %1, um den Grund zu sehen.</numerusform>
+            <numerusform>%Ln Änderungen wurden nicht vorgemerkt. Öffnen Sie %1, um den Grund zu sehen.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::UsageBar</name>
     <message>
         <source>Parts of the database file</source>
@@ -30168,6 +31139,18 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>Certificate</source>
         <translation>Zertifikat</translation>
     </message>
+    <message>
+        <source>No syntax error was found.</source>
+        <translation>Kein Syntaxfehler gefunden.</translation>
+    </message>
+    <message>
+        <source>The value is not shown as text.</source>
+        <translation>Der Wert wird nicht als Text angezeigt.</translation>
+    </message>
+    <message>
+        <source>This text is read-only.</source>
+        <translation>Dieser Text ist schreibgeschützt.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ValueFiles</name>
@@ -30249,6 +31232,34 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>%1 of %2</source>
         <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>There is no group %1. Write $$ for a dollar sign, and \\ for a backslash.</source>
+        <translation>Es gibt keine Gruppe %1. Schreiben Sie $$ für ein Dollarzeichen und \\ für einen Backslash.</translation>
+    </message>
+    <message>
+        <source>Invalid regular expression at character %1: %2</source>
+        <translation>Ungültiger regulärer Ausdruck bei Zeichen %1: %2</translation>
+    </message>
+    <message>
+        <source>Switch to the text view to replace.</source>
+        <translation>Wechseln Sie zum Ersetzen in die Textansicht.</translation>
+    </message>
+    <message>
+        <source>This text is read-only.</source>
+        <translation>Dieser Text ist schreibgeschützt.</translation>
+    </message>
+    <message>
+        <source>The regular expression is too slow, and was stopped.</source>
+        <translation>Der reguläre Ausdruck ist zu langsam und wurde abgebrochen.</translation>
+    </message>
+    <message>
+        <source>Nothing was replaced: there are too many matches, or the result is too large.</source>
+        <translation>Nichts wurde ersetzt: Es gibt zu viele Treffer, oder das Ergebnis ist zu groß.</translation>
+    </message>
+    <message>
+        <source>%1 replaced</source>
+        <translation>%1 ersetzt</translation>
     </message>
 </context>
 <context>

@@ -1173,6 +1173,13 @@
             <numerusform>Copy %Ln keys from %1 to %2?</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Copy %Ln Key(s)</source>
+        <translation>
+            <numerusform>Copy %Ln Key</numerusform>
+            <numerusform>Copy %Ln Keys</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DecryptionAction</name>
@@ -1329,6 +1336,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::KeyClipboard</name>
+    <message numerus="yes">
+        <source>%Ln row(s) cut. Paste to move.</source>
+        <translation>
+            <numerusform>%Ln row cut. Paste to move.</numerusform>
+            <numerusform>%Ln rows cut. Paste to move.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::KeyCopier</name>
     <message numerus="yes">
         <source>%n key(s) copied</source>
@@ -1377,6 +1394,16 @@
         <translation>
             <numerusform>%n key copied as YAML</numerusform>
             <numerusform>%n keys copied as YAML</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KeyFooter</name>
+    <message numerus="yes">
+        <source>%Ln line(s) changed</source>
+        <translation>
+            <numerusform>%Ln line changed</numerusform>
+            <numerusform>%Ln lines changed</numerusform>
         </translation>
     </message>
 </context>
@@ -1701,6 +1728,65 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::ReplaceDiff</name>
+    <message numerus="yes">
+        <source>%Ln replacement(s)</source>
+        <translation>
+            <numerusform>%Ln replacement</numerusform>
+            <numerusform>%Ln replacements</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ReplaceModel</name>
+    <message numerus="yes">
+        <source>%Ln match(es)</source>
+        <translation>
+            <numerusform>%Ln match</numerusform>
+            <numerusform>%Ln matches</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ReplacePage</name>
+    <message numerus="yes">
+        <source>%1 in %Ln key(s)</source>
+        <comment>%1 is a number of matches</comment>
+        <translation>
+            <numerusform>%1 in %Ln key</numerusform>
+            <numerusform>%1 in %Ln keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln match(es)</source>
+        <translation>
+            <numerusform>%Ln match</numerusform>
+            <numerusform>%Ln matches</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) skipped</source>
+        <translation>
+            <numerusform>%Ln key skipped</numerusform>
+            <numerusform>%Ln keys skipped</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln match(es) selected</source>
+        <translation>
+            <numerusform>%Ln match selected</numerusform>
+            <numerusform>%Ln matches selected</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Stage %Ln Key(s)</source>
+        <translation>
+            <numerusform>Stage %Ln Key</numerusform>
+            <numerusform>Stage %Ln Keys</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::RequestList</name>
     <message numerus="yes">
         <source>%Ln request(s)</source>
@@ -1717,6 +1803,23 @@
         <translation>
             <numerusform>%Ln value not read and not ticked, to save memory. Select a key to read its value.</numerusform>
             <numerusform>%Ln values not read and not ticked, to save memory. Select a key to read its value.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ResolvePage</name>
+    <message numerus="yes">
+        <source>%Ln change(s) merged automatically</source>
+        <translation>
+            <numerusform>%Ln change merged automatically</numerusform>
+            <numerusform>%Ln changes merged automatically</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unresolved conflict(s)</source>
+        <translation>
+            <numerusform>%Ln unresolved conflict</numerusform>
+            <numerusform>%Ln unresolved conflicts</numerusform>
         </translation>
     </message>
 </context>
@@ -1777,10 +1880,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln change(s) left out. A row and its indexes only change together.</source>
+        <source>Unstaged %Ln change(s).</source>
         <translation>
-            <numerusform>%Ln change left out. A row and its indexes only change together.</numerusform>
-            <numerusform>%Ln changes left out. A row and its indexes only change together.</numerusform>
+            <numerusform>Unstaged %Ln change.</numerusform>
+            <numerusform>Unstaged %Ln changes.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) kept as unsaved edits.</source>
+        <translation>
+            <numerusform>%Ln value is an unsaved edit again.</numerusform>
+            <numerusform>%Ln values are unsaved edits again.</numerusform>
         </translation>
     </message>
 </context>
@@ -1910,6 +2020,30 @@
         <translation>
             <numerusform>Left out %Ln key whose former value is not known.</numerusform>
             <numerusform>Left out %Ln keys whose former values are not known.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UnsavedEdits</name>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <translation>
+            <numerusform>%Ln more</numerusform>
+            <numerusform>%Ln more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Staged %Ln edit(s).</source>
+        <translation>
+            <numerusform>Staged %Ln edit.</numerusform>
+            <numerusform>Staged %Ln edits.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln edit(s) not staged. Open %1 to see why.</source>
+        <translation>
+            <numerusform>%Ln edit was not staged. Open %1 to see why.</numerusform>
+            <numerusform>%Ln edits were not staged. Open %1 to see why.</numerusform>
         </translation>
     </message>
 </context>

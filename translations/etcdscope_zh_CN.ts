@@ -977,6 +977,13 @@ Try &apos;%1 --help&apos;.
     </message>
 </context>
 <context>
+    <name>ConflictRows</name>
+    <message>
+        <source>More lines are not shown.</source>
+        <translation>其余的行未显示。</translation>
+    </message>
+</context>
+<context>
     <name>ConnectionTest</name>
     <message>
         <source>This host name was not found.</source>
@@ -6195,6 +6202,14 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Folders and &amp;Loading</source>
         <translation>文件夹与加载(&amp;L)</translation>
     </message>
+    <message>
+        <source>E&amp;ditor</source>
+        <translation>编辑器(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Open Keys</source>
+        <translation>打开的键</translation>
+    </message>
 </context>
 <context>
     <name>ObjectAdvice</name>
@@ -9536,6 +9551,17 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
 </context>
 <context>
+    <name>SelectedLines</name>
+    <message>
+        <source>This format has no comments.</source>
+        <translation>此格式不支持注释。</translation>
+    </message>
+    <message>
+        <source>An XML comment cannot contain “--” or another comment.</source>
+        <translation>XML 注释不能包含“--”或其他注释。</translation>
+    </message>
+</context>
+<context>
     <name>Sentences</name>
     <message>
         <source>%1 %2</source>
@@ -10360,6 +10386,21 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
 </context>
 <context>
+    <name>TabCapture</name>
+    <message>
+        <source>Escape leaves the editor. Ctrl+M and then Tab moves to the next control.</source>
+        <translation>按 Esc 离开编辑器。先按 Ctrl+M 再按 Tab 可移到下一个控件。</translation>
+    </message>
+    <message>
+        <source>Tab moves the focus.</source>
+        <translation>Tab 将移动焦点。</translation>
+    </message>
+    <message>
+        <source>Tab stays in the editor.</source>
+        <translation>Tab 将留在编辑器中。</translation>
+    </message>
+</context>
+<context>
     <name>TerminalSecrets</name>
     <message>
         <source>Passphrase of the client key</source>
@@ -10858,6 +10899,10 @@ older versions.
 打开 /config/payments/limits.json。按 Ctrl+H 可查看
 旧版本。
 </translation>
+    </message>
+    <message>
+        <source>Ctrl+P finds a key. Ctrl+Shift+F replaces text in a folder.</source>
+        <translation>Ctrl+P 查找键，Ctrl+Shift+F 在文件夹中替换文本。</translation>
     </message>
 </context>
 <context>
@@ -13428,10 +13473,6 @@ Not available: %2</source>
             <numerusform>将分 %Ln 批写入。其他客户端可能看到不完整的结果。若某批失败，已写入的批次会保留，其余仍在暂存中。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>Leave Out Conflicts</source>
-        <translation>排除冲突项</translation>
-    </message>
     <message numerus="yes">
         <source>The cluster answers again: %Ln change(s) had been written after all.</source>
         <translation>
@@ -13441,6 +13482,10 @@ Not available: %2</source>
     <message>
         <source>A transaction holds at most %1 operations and %2. All keys are checked before the first part, and again as they are written.</source>
         <translation>一个事务最多容纳 %1 个操作和 %2。所有键会在写入第一部分之前检查，写入时再检查一次。</translation>
+    </message>
+    <message>
+        <source>Unstage Conflicts</source>
+        <translation>取消暂存冲突项</translation>
     </message>
 </context>
 <context>
@@ -13741,10 +13786,6 @@ Not available: %2</source>
         <translation>应用(&amp;A)</translation>
     </message>
     <message>
-        <source>&amp;Leave Out</source>
-        <translation>排除(&amp;L)</translation>
-    </message>
-    <message>
         <source>&amp;Open in Keys</source>
         <translation>在“键”中打开(&amp;O)</translation>
     </message>
@@ -13825,6 +13866,10 @@ Not available: %2</source>
     <message>
         <source>Undo</source>
         <translation>撤销</translation>
+    </message>
+    <message>
+        <source>U&amp;nstage</source>
+        <translation>取消暂存(&amp;N)</translation>
     </message>
 </context>
 <context>
@@ -14364,15 +14409,19 @@ Not available: %2</source>
         <source>Value</source>
         <translation>值</translation>
     </message>
-    <message>
-        <source>Tab moves to the next field. After Ctrl+M, Tab inserts a tab. Ctrl+F searches.</source>
-        <translation>按 Tab 移到下一个输入框。按 Ctrl+M 后，Tab 改为插入制表符。按 Ctrl+F 搜索。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln line(s)</source>
         <translation>
             <numerusform>%Ln 行</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Ctrl+F searches.</source>
+        <translation>按 Ctrl+F 搜索。</translation>
+    </message>
+    <message>
+        <source>At most %1 of lines can be changed at once.</source>
+        <translation>一次最多可更改 %1 的行。</translation>
     </message>
 </context>
 <context>
@@ -14531,6 +14580,10 @@ Not available: %2</source>
         <source>disaster recovery, survivors, force-new-cluster, cluster-reset</source>
         <translation>灾难恢复, 幸存成员, force-new-cluster, cluster-reset</translation>
     </message>
+    <message>
+        <source>leave out</source>
+        <translation>排除</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ComparePage</name>
@@ -14605,6 +14658,82 @@ Not available: %2</source>
     <message>
         <source>Enter another key to compare.</source>
         <translation>请输入另一个键进行比较。</translation>
+    </message>
+    <message>
+        <source>%1 · shown with its staged change</source>
+        <translation>%1 · 含已暂存的更改</translation>
+    </message>
+    <message>
+        <source>Previous</source>
+        <translation>上一个</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一个</translation>
+    </message>
+    <message>
+        <source>There is no change to take.</source>
+        <translation>没有可采用的更改。</translation>
+    </message>
+    <message>
+        <source>Save or discard your edit first.</source>
+        <translation>请先保存或丢弃你的编辑。</translation>
+    </message>
+    <message>
+        <source>Apply or unstage the staged change of this key first.</source>
+        <translation>请先应用或取消暂存此键的更改。</translation>
+    </message>
+    <message>
+        <source>Choose Show Values first.</source>
+        <translation>请先选择“显示值”。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 changes</source>
+        <translation>%1 处更改，共 %2 处</translation>
+    </message>
+    <message>
+        <source>Change %1 of %2</source>
+        <translation>第 %1 处更改，共 %2 处</translation>
+    </message>
+    <message>
+        <source>Take to Left</source>
+        <translation>复制到左侧</translation>
+    </message>
+    <message>
+        <source>Take to Right</source>
+        <translation>复制到右侧</translation>
+    </message>
+    <message>
+        <source>Stage Deletion on Left</source>
+        <translation>在左侧暂存删除</translation>
+    </message>
+    <message>
+        <source>Stage Deletion on Right</source>
+        <translation>在右侧暂存删除</translation>
+    </message>
+    <message>
+        <source>Collects this in Changes. Nothing is written yet.</source>
+        <translation>放入“变更”，暂不写入。</translation>
+    </message>
+    <message>
+        <source>Changes cannot be taken across in this format.</source>
+        <translation>此格式不支持把更改复制到另一侧。</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. %1. Select several changes to take them together.</source>
+        <translation>未暂存任何内容。%1。可选中多处更改一并复制。</translation>
+    </message>
+    <message>
+        <source>The data of a Secret can only be taken into another Secret.</source>
+        <translation>Secret 的数据只能复制到另一个 Secret。</translation>
+    </message>
+    <message>
+        <source>Staged in %1: %2</source>
+        <translation>已在 %1 中暂存：%2</translation>
+    </message>
+    <message>
+        <source>Review and Apply</source>
+        <translation>检查并应用</translation>
     </message>
 </context>
 <context>
@@ -14709,11 +14838,18 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::ConflictSheet</name>
+    <name>etcdscope::ConflictResolver</name>
     <message>
-        <source>Merge by Hand</source>
-        <translation>手动合并</translation>
+        <source>Resolve Conflicts</source>
+        <translation>解决冲突</translation>
     </message>
+    <message>
+        <source>The open key has no conflict.</source>
+        <translation>当前键没有冲突。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ConflictSheet</name>
     <message>
         <source>Take Both Changes</source>
         <translation>采用双方的修改</translation>
@@ -14770,6 +14906,10 @@ Not available: %2</source>
     <message>
         <source>Discards your edit. You can undo that.</source>
         <translation>丢弃你的编辑。此操作可以撤销。</translation>
+    </message>
+    <message>
+        <source>Resolve Conflicts</source>
+        <translation>解决冲突</translation>
     </message>
 </context>
 <context>
@@ -15537,6 +15677,24 @@ Not available: %2</source>
         <source>Only the keys that match this query in %1 are copied: %2.</source>
         <translation>仅复制在 %1 中与此查询匹配的键：%2。</translation>
     </message>
+    <message>
+        <source>Afterwards you are asked to delete the copied keys from %1.</source>
+        <translation>之后会询问是否从 %1 删除已复制的键。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copy %Ln Key(s)</source>
+        <translation>
+            <numerusform>复制 %Ln 个键</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The keys were copied. The originals remain, because their tab was closed.</source>
+        <translation>键已复制。原键所在的标签页已关闭，因此原键保留。</translation>
+    </message>
+    <message>
+        <source>Delete Originals…</source>
+        <translation>删除原键…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CredentialView</name>
@@ -15747,6 +15905,19 @@ Not available: %2</source>
     <message>
         <source>Understood as: %1.</source>
         <translation>理解为：%1。</translation>
+    </message>
+    <message>
+        <source>The copy is finished. Delete the originals to complete the move. Keys that were not copied, or have changed since, are kept.</source>
+        <translation>复制已完成。删除原键即可完成移动。未复制或之后已更改的键会保留。</translation>
+    </message>
+    <message>
+        <source>the originals</source>
+        <comment>to be deleted</comment>
+        <translation>原键</translation>
+    </message>
+    <message>
+        <source>The copy was undone, so the originals are kept.</source>
+        <translation>复制已撤销，因此保留原键。</translation>
     </message>
 </context>
 <context>
@@ -15991,20 +16162,8 @@ Not available: %2</source>
         <translation>两侧的名称和值相同，会过期的键也相同。</translation>
     </message>
     <message>
-        <source>Stage Copy to Left</source>
-        <translation>暂存到左侧</translation>
-    </message>
-    <message>
-        <source>Stage Copy to Right</source>
-        <translation>暂存到右侧</translation>
-    </message>
-    <message>
         <source>%1 different</source>
         <translation>%1 个不同</translation>
-    </message>
-    <message>
-        <source>Also stage the &amp;deletion of selected keys that have no file</source>
-        <translation>同时暂存删除没有对应文件的所选键(&amp;D)</translation>
     </message>
     <message>
         <source>Only one side can be a folder of files.</source>
@@ -16069,6 +16228,30 @@ Not available: %2</source>
     <message>
         <source>A key that such a side lacks may have existed there.</source>
         <translation>这样的一侧缺少的键可能曾存在于该侧。</translation>
+    </message>
+    <message>
+        <source>Also stage the &amp;deletion of selected keys that the other side lacks</source>
+        <translation>同时暂存删除另一侧没有的所选键(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Side by Side</source>
+        <translation>并排视图</translation>
+    </message>
+    <message>
+        <source>Stage on Left</source>
+        <translation>暂存到左侧</translation>
+    </message>
+    <message>
+        <source>Stage in %1</source>
+        <translation>暂存到 %1</translation>
+    </message>
+    <message>
+        <source>Stage on Right</source>
+        <translation>暂存到右侧</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. These keys cannot be copied in this direction, and you have not asked for their deletion.</source>
+        <translation>未暂存任何内容。这些键无法朝此方向复制，你也没有要求删除它们。</translation>
     </message>
 </context>
 <context>
@@ -16167,6 +16350,89 @@ Not available: %2</source>
     <message>
         <source>A member of etcd 3.5 refuses to start while a downgrade is enabled. Do not restart one with 3.5 before you have disabled it.</source>
         <translation>降级启用期间，etcd 3.5 的成员会拒绝启动。停用降级之前，请勿用 3.5 重启成员。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::EditorActions</name>
+    <message>
+        <source>Editor</source>
+        <translation>编辑器</translation>
+    </message>
+    <message>
+        <source>Go to &amp;Line…</source>
+        <translation>转到行(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>Go to &amp;Error</source>
+        <translation>转到错误处(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Go to &amp;Bracket</source>
+        <translation>转到括号(&amp;B)</translation>
+    </message>
+    <message>
+        <source>&amp;Fold</source>
+        <translation>折叠(&amp;F)</translation>
+    </message>
+    <message>
+        <source>U&amp;nfold</source>
+        <translation>展开(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Indent Lines</source>
+        <translation>增加缩进(&amp;I)</translation>
+    </message>
+    <message>
+        <source>&amp;Outdent Lines</source>
+        <translation>减少缩进(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Toggle &amp;Comment</source>
+        <translation>切换注释(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Move Lines &amp;Up</source>
+        <translation>上移行(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Move Lines &amp;Down</source>
+        <translation>下移行(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Du&amp;plicate Lines</source>
+        <translation>重复行(&amp;P)</translation>
+    </message>
+    <message>
+        <source>Format &amp;JSON</source>
+        <translation>格式化 JSON(&amp;J)</translation>
+    </message>
+    <message>
+        <source>&amp;Minify JSON</source>
+        <translation>最小化 JSON(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;Word Wrap</source>
+        <translation>自动换行(&amp;W)</translation>
+    </message>
+    <message>
+        <source>&amp;Show Whitespace</source>
+        <translation>显示空白字符(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Zoom &amp;In</source>
+        <translation>放大(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Zoom &amp;Out</source>
+        <translation>缩小(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Reset Zoom</source>
+        <translation>重置缩放(&amp;R)</translation>
+    </message>
+    <message>
+        <source>No value is open.</source>
+        <translation>没有打开的值。</translation>
     </message>
 </context>
 <context>
@@ -16945,6 +17211,101 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::ExternalEditor</name>
+    <message>
+        <source>This value cannot be edited as text. Choose its format, or use Save Value to File.</source>
+        <translation>此值无法作为文本编辑。请选择其格式，或使用“将值保存到文件”。</translation>
+    </message>
+    <message>
+        <source>Open in External Editor</source>
+        <translation>在外部编辑器中打开</translation>
+    </message>
+    <message>
+        <source>Write the secret %1 from %2 to a temporary file?</source>
+        <translation>要将 %2 中的机密值 %1 写入临时文件吗？</translation>
+    </message>
+    <message>
+        <source>Write %1 from the production cluster %2 to a temporary file?</source>
+        <translation>要将生产集群 %2 中的 %1 写入临时文件吗？</translation>
+    </message>
+    <message>
+        <source>The file is not encrypted, and only you can read it. It is removed when you save or discard the edit. Your editor may keep its own copies.</source>
+        <translation>该文件未加密，仅您可读。保存或丢弃编辑后，文件即被删除。您的编辑器可能会保留自己的副本。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>The temporary file could not be written: %1</source>
+        <translation>无法写入临时文件：%1</translation>
+    </message>
+    <message>
+        <source>No text editor was found. Enter its command in Settings.</source>
+        <translation>未找到文本编辑器。请在设置中输入其命令。</translation>
+    </message>
+    <message>
+        <source>“%1” could not be started. Check the command in Settings. A terminal editor needs a terminal, as in “xterm -e vim”.</source>
+        <translation>无法启动“%1”。请检查设置中的命令。终端编辑器需要终端，例如“xterm -e vim”。</translation>
+    </message>
+    <message>
+        <source>The external edit of %1 was not applied. Open the key for details.</source>
+        <translation>%1 的外部编辑未被应用。打开该键可查看详情。</translation>
+    </message>
+    <message>
+        <source>Recovered the external edit of %1</source>
+        <translation>已恢复 %1 的外部编辑</translation>
+    </message>
+    <message>
+        <source>The external file was not applied: it cannot be read, or is too large.</source>
+        <translation>外部文件未被应用：文件无法读取或过大。</translation>
+    </message>
+    <message>
+        <source>The external file was not applied. Save it as UTF-8.</source>
+        <translation>外部文件未被应用。请将其保存为 UTF-8。</translation>
+    </message>
+    <message>
+        <source>The external file was not applied. Fix it and save it again. %1</source>
+        <translation>外部文件未被应用。请修正后重新保存。%1</translation>
+    </message>
+    <message>
+        <source>The external file was not applied: the same lines were also changed here.</source>
+        <translation>外部文件未被应用：相同的行在此处也被修改了。</translation>
+    </message>
+    <message>
+        <source>The external file will be applied once you fix the error in the text here.</source>
+        <translation>修正此处文本中的错误后，将应用外部文件。</translation>
+    </message>
+    <message>
+        <source>Open in an external editor. Each save there updates this edit, until you save or discard it here.</source>
+        <translation>已在外部编辑器中打开。在那里每次保存都会更新此编辑，直到您在此处保存或丢弃它。</translation>
+    </message>
+    <message>
+        <source>No value is open.</source>
+        <translation>没有打开的值。</translation>
+    </message>
+    <message>
+        <source>Remove File</source>
+        <translation>移除文件</translation>
+    </message>
+    <message>
+        <source>Use External Lines</source>
+        <translation>使用外部的行</translation>
+    </message>
+    <message>
+        <source>Keep These Lines</source>
+        <translation>保留此处的行</translation>
+    </message>
+    <message>
+        <source>Open File</source>
+        <translation>打开文件</translation>
+    </message>
+    <message>
+        <source>Discard File</source>
+        <translation>丢弃文件</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::FieldSheet</name>
     <message>
         <source>Fill in the field first.</source>
@@ -17172,24 +17533,12 @@ Not available: %2</source>
 <context>
     <name>etcdscope::FindBar</name>
     <message>
-        <source>Match case</source>
-        <translation>区分大小写</translation>
-    </message>
-    <message>
         <source>Find in value</source>
         <translation>在值中查找</translation>
     </message>
     <message>
-        <source>Previous</source>
-        <translation>上一个</translation>
-    </message>
-    <message>
         <source>Previous match (Shift+F3)</source>
         <translation>上一个匹配项（Shift+F3）</translation>
-    </message>
-    <message>
-        <source>Next</source>
-        <translation>下一个</translation>
     </message>
     <message>
         <source>Next match (F3)</source>
@@ -17198,6 +17547,26 @@ Not available: %2</source>
     <message>
         <source>Close (Esc)</source>
         <translation>关闭（Esc）</translation>
+    </message>
+    <message>
+        <source>Replace with</source>
+        <translation>替换为</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>替换</translation>
+    </message>
+    <message>
+        <source>Replace (Enter)</source>
+        <translation>替换（Enter）</translation>
+    </message>
+    <message>
+        <source>Replace All</source>
+        <translation>全部替换</translation>
+    </message>
+    <message>
+        <source>Replace All (Ctrl+Enter)</source>
+        <translation>全部替换（Ctrl+Enter）</translation>
     </message>
 </context>
 <context>
@@ -17507,6 +17876,13 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::FullWidthButton</name>
+    <message>
+        <source>Full Width</source>
+        <translation>全宽</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::GeneralGroup</name>
     <message>
         <source>Name</source>
@@ -17631,6 +18007,21 @@ Not available: %2</source>
     <message>
         <source>The files are not encrypted. Without this, edits of a Secret and their undo last until its tab is closed.</source>
         <translation>这些文件未加密。不选此项时，对 Secret 的编辑及其撤销仅保留到标签页关闭。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::GoToLineBar</name>
+    <message>
+        <source>Go to line</source>
+        <translation>转到行</translation>
+    </message>
+    <message>
+        <source>Close (Esc)</source>
+        <translation>关闭（Esc）</translation>
+    </message>
+    <message>
+        <source>1 to %1, or line:column</source>
+        <translation>1 到 %1，或 行:列</translation>
     </message>
 </context>
 <context>
@@ -17759,8 +18150,8 @@ Not available: %2</source>
         <translation>值的十六进制形式</translation>
     </message>
     <message>
-        <source>Ctrl+Left and Ctrl+Right switch between hex and text. Insert turns insert mode on and off. Tab moves to the next field.</source>
-        <translation>按 Ctrl+Left 和 Ctrl+Right 在十六进制与文本间切换。按 Insert 开关插入模式。按 Tab 移到下一个输入框。</translation>
+        <source>Ctrl+Left and Ctrl+Right switch between hex and text. Insert turns insert mode on and off.</source>
+        <translation>按 Ctrl+Left 和 Ctrl+Right 在十六进制与文本间切换。按 Insert 开关插入模式。</translation>
     </message>
 </context>
 <context>
@@ -18563,6 +18954,10 @@ Not available: %2</source>
         <source>&amp;Manifest</source>
         <translation>清单(&amp;M)</translation>
     </message>
+    <message>
+        <source>Open in &amp;External Editor</source>
+        <translation>在外部编辑器中打开(&amp;E)</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyBrowser</name>
@@ -18585,6 +18980,27 @@ Not available: %2</source>
     <message>
         <source>Nothing was copied: some keys are not loaded. Export the results instead.</source>
         <translation>未复制任何内容：部分键尚未加载。请改为导出结果。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KeyClipboard</name>
+    <message>
+        <source>Cut Key</source>
+        <translation>剪切键</translation>
+    </message>
+    <message>
+        <source>Paste Keys</source>
+        <translation>粘贴键</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s) cut. Paste to move.</source>
+        <translation>
+            <numerusform>已剪切 %Ln 行。粘贴即可移动。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copy or cut keys in this window first.</source>
+        <translation>请先在此窗口中复制或剪切键。</translation>
     </message>
 </context>
 <context>
@@ -18778,16 +19194,30 @@ Not available: %2</source>
         <translation>未保存</translation>
     </message>
     <message>
-        <source>Not saved: 1 byte changed</source>
-        <translation>未保存：更改了 1 字节</translation>
-    </message>
-    <message>
-        <source>Not saved: %1 bytes changed</source>
-        <translation>未保存：更改了 %1 字节</translation>
-    </message>
-    <message>
         <source>Not saved, and kept only in this tab</source>
         <translation>未保存，仅保留在此标签页中</translation>
+    </message>
+    <message>
+        <source>Ln %1, Col %2</source>
+        <translation>行 %1，列 %2</translation>
+    </message>
+    <message>
+        <source>Indent: tabs</source>
+        <translation>缩进：制表符</translation>
+    </message>
+    <message>
+        <source>Spaces: %1</source>
+        <translation>空格：%1</translation>
+    </message>
+    <message>
+        <source>Mixed line endings</source>
+        <translation>混合换行符</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln line(s) changed</source>
+        <translation>
+            <numerusform>已更改 %Ln 行</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -19192,6 +19622,10 @@ Not available: %2</source>
         <source>Undo</source>
         <translation>撤销</translation>
     </message>
+    <message>
+        <source>Resolve Conflicts</source>
+        <translation>解决冲突</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyPage</name>
@@ -19360,6 +19794,29 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::KeyPaste</name>
+    <message>
+        <source>The tab that these keys came from was closed. Open it and copy them again.</source>
+        <translation>这些键所在的标签页已关闭。请打开后重新复制。</translation>
+    </message>
+    <message>
+        <source>These keys are only staged. Apply them first.</source>
+        <translation>这些键仅已暂存。请先应用。</translation>
+    </message>
+    <message>
+        <source>%1 is read-only. Its keys can be copied, but not moved.</source>
+        <translation>%1 为只读。其中的键可以复制，但不能移动。</translation>
+    </message>
+    <message>
+        <source>A folder cannot be moved into itself.</source>
+        <translation>不能将文件夹移动到其自身中。</translation>
+    </message>
+    <message>
+        <source>The keys are already in this folder.</source>
+        <translation>这些键已在此文件夹中。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::KeyPlaces</name>
     <message>
         <source>No favourites. Ctrl+D adds one.</source>
@@ -19402,6 +19859,72 @@ Not available: %2</source>
     <message>
         <source>Too many rows are selected</source>
         <translation>所选的行过多</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KeyTabBar</name>
+    <message>
+        <source>Open keys</source>
+        <translation>打开的键</translation>
+    </message>
+    <message>
+        <source>%1, unsaved</source>
+        <translation>%1，未保存</translation>
+    </message>
+    <message>
+        <source>%1, preview</source>
+        <translation>%1，预览</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KeyTabs</name>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>&amp;Next Key</source>
+        <translation>下一个键(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Previous Key</source>
+        <translation>上一个键(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Keep Key Open</source>
+        <translation>保持键打开(&amp;K)</translation>
+    </message>
+    <message>
+        <source>&amp;Close Key</source>
+        <translation>关闭键(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Close &amp;Other Keys</source>
+        <translation>关闭其他键(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Close &amp;All Keys</source>
+        <translation>关闭所有键(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Reopen Closed Key</source>
+        <translation>重新打开已关闭的键(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Undo Discard</source>
+        <translation>撤销丢弃</translation>
+    </message>
+    <message>
+        <source>No key is open.</source>
+        <translation>没有打开的键。</translation>
+    </message>
+    <message>
+        <source>No key was closed.</source>
+        <translation>没有已关闭的键。</translation>
+    </message>
+    <message>
+        <source>No edit was discarded.</source>
+        <translation>没有已丢弃的编辑。</translation>
     </message>
 </context>
 <context>
@@ -22129,17 +22652,6 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::MergePanel</name>
-    <message>
-        <source>Merge both versions in the editor below, then save.</source>
-        <translation>请在下方编辑器中合并两个版本，然后保存。</translation>
-    </message>
-    <message>
-        <source>Done Merging</source>
-        <translation>完成合并</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::MessageBar</name>
     <message>
         <source>Close (Esc)</source>
@@ -23180,6 +23692,10 @@ Not available: %2</source>
         <source>skipped: TTL unknown</source>
         <translation>已跳过：TTL 未知</translation>
     </message>
+    <message>
+        <source>%1 · − right, + left</source>
+        <translation>%1 · − 右侧，+ 左侧</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PastKeys</name>
@@ -23225,6 +23741,25 @@ Not available: %2</source>
     <message>
         <source>No keys at this revision</source>
         <translation>此修订版本没有键</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::PatternField</name>
+    <message>
+        <source>With a regular expression, $1 or ${name} inserts a group, and \n a line break.</source>
+        <translation>使用正则表达式时，$1 或 ${name} 插入分组，\n 插入换行。</translation>
+    </message>
+    <message>
+        <source>Match case</source>
+        <translation>区分大小写</translation>
+    </message>
+    <message>
+        <source>Whole word</source>
+        <translation>全字匹配</translation>
+    </message>
+    <message>
+        <source>Regular expression</source>
+        <translation>正则表达式</translation>
     </message>
 </context>
 <context>
@@ -23720,6 +24255,13 @@ Not available: %2</source>
     <message>
         <source>Prefixes, separated by spaces</source>
         <translation>前缀，以空格分隔</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ProblemRow</name>
+    <message>
+        <source>Go to Error (F8)</source>
+        <translation>转到错误处（F8）</translation>
     </message>
 </context>
 <context>
@@ -24672,6 +25214,242 @@ Not available: %2</source>
             <numerusform>跳过 %Ln 个新名称已被占用的键(&amp;S)</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Copy to fol&amp;der:</source>
+        <translation>复制到文件夹(&amp;D)：</translation>
+    </message>
+    <message>
+        <source>Copy to folder</source>
+        <translation>复制到文件夹</translation>
+    </message>
+    <message>
+        <source>Move %1 in %2</source>
+        <translation>在 %2 中移动 %1</translation>
+    </message>
+    <message>
+        <source>Move %1 (%2) in %3</source>
+        <translation>在 %3 中移动 %1（%2）</translation>
+    </message>
+    <message>
+        <source>Move %1</source>
+        <translation>移动 %1</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ReplaceActions</name>
+    <message>
+        <source>Replace in Value</source>
+        <translation>在值中替换</translation>
+    </message>
+    <message>
+        <source>Replace in Keys…</source>
+        <translation>在多个键中替换…</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ReplaceDiff</name>
+    <message>
+        <source>Open Key</source>
+        <translation>打开键</translation>
+    </message>
+    <message>
+        <source>Replace in Keys</source>
+        <translation>在多个键中替换</translation>
+    </message>
+    <message>
+        <source>Replacements are staged. Nothing is written until you apply them.</source>
+        <translation>替换会先暂存，应用之前不会写入任何内容。</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>已跳过</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln replacement(s)</source>
+        <translation>
+            <numerusform>%Ln 处替换</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ReplaceModel</name>
+    <message>
+        <source>encrypted value</source>
+        <translation>加密的值</translation>
+    </message>
+    <message>
+        <source>binary, or unknown character set</source>
+        <translation>二进制或字符集未知</translation>
+    </message>
+    <message>
+        <source>cannot be decoded as %1</source>
+        <translation>无法按 %1 解码</translation>
+    </message>
+    <message>
+        <source>regular expression too slow</source>
+        <translation>正则表达式太慢</translation>
+    </message>
+    <message>
+        <source>masked Secret</source>
+        <translation>已遮盖的 Secret</translation>
+    </message>
+    <message>
+        <source>binary format (%1)</source>
+        <translation>二进制格式（%1）</translation>
+    </message>
+    <message>
+        <source>the match is written with escapes</source>
+        <translation>匹配内容含转义序列</translation>
+    </message>
+    <message>
+        <source>too many matches, or result too large</source>
+        <translation>匹配项过多或结果过大</translation>
+    </message>
+    <message>
+        <source>%1 cannot store the replacement</source>
+        <translation>%1 无法存储替换文本</translation>
+    </message>
+    <message>
+        <source>would break the Kubernetes object</source>
+        <translation>会损坏 Kubernetes 对象</translation>
+    </message>
+    <message>
+        <source>has an unsaved edit</source>
+        <translation>有未保存的编辑</translation>
+    </message>
+    <message>
+        <source>staged for deletion or rename</source>
+        <translation>已暂存删除或重命名</translation>
+    </message>
+    <message>
+        <source>has an unresolved staged change</source>
+        <translation>有未解决的暂存变更</translation>
+    </message>
+    <message>
+        <source>no write permission</source>
+        <translation>没有写权限</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln match(es)</source>
+        <translation>
+            <numerusform>%Ln 处匹配</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Line %1: %2 becomes %3</source>
+        <translation>第 %1 行：%2 变为 %3</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ReplacePage</name>
+    <message>
+        <source>Nothing was staged. %1: %2</source>
+        <translation>未暂存任何内容。%1：%2</translation>
+    </message>
+    <message>
+        <source>The replacement changes nothing.</source>
+        <translation>此替换不会改变任何内容。</translation>
+    </message>
+    <message>
+        <source>Only selected keys</source>
+        <translation>仅所选的键</translation>
+    </message>
+    <message>
+        <source>Only search results</source>
+        <translation>仅搜索结果</translation>
+    </message>
+    <message>
+        <source>The search was stopped. Press Enter in a field to search again.</source>
+        <translation>搜索已停止。在输入框中按 Enter 可重新搜索。</translation>
+    </message>
+    <message>
+        <source>The regular expression is too slow, and was stopped.</source>
+        <translation>正则表达式太慢，已停止。</translation>
+    </message>
+    <message>
+        <source>There are too many matches for one preview. Choose a smaller folder.</source>
+        <translation>匹配项过多，无法一次预览。请选择更小的文件夹。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 in %Ln key(s)</source>
+        <comment>%1 is a number of matches</comment>
+        <translation>
+            <numerusform>%Ln 个键中有 %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln match(es)</source>
+        <translation>
+            <numerusform>%Ln 处匹配</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Searching, %1 read: %2</source>
+        <translation>正在搜索，已读取 %1 个：%2</translation>
+    </message>
+    <message>
+        <source>Incomplete: %1</source>
+        <translation>不完整：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) skipped</source>
+        <translation>
+            <numerusform>已跳过 %Ln 个键</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln match(es) selected</source>
+        <translation>
+            <numerusform>已选择 %Ln 处匹配</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Staging…</source>
+        <translation>正在暂存…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stage %Ln Key(s)</source>
+        <translation>
+            <numerusform>暂存 %Ln 个键</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Find in values</source>
+        <translation>在值中查找</translation>
+    </message>
+    <message>
+        <source>Replace with</source>
+        <translation>替换为</translation>
+    </message>
+    <message>
+        <source>Key prefix</source>
+        <translation>键前缀</translation>
+    </message>
+    <message>
+        <source>Matches</source>
+        <translation>匹配项</translation>
+    </message>
+    <message>
+        <source>Skipped keys</source>
+        <translation>跳过的键</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>All keys</source>
+        <translation>所有键</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>in</source>
+        <comment>before a key prefix</comment>
+        <translation>范围</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReplayBar</name>
@@ -25031,6 +25809,109 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::ResolvePage</name>
+    <message>
+        <source>The text is too large to paste.</source>
+        <translation>文本太大，无法粘贴。</translation>
+    </message>
+    <message>
+        <source>Mine</source>
+        <translation>我的</translation>
+    </message>
+    <message>
+        <source>Accept Mine</source>
+        <translation>采用我的</translation>
+    </message>
+    <message>
+        <source>Theirs</source>
+        <translation>对方的</translation>
+    </message>
+    <message>
+        <source>Accept Theirs</source>
+        <translation>采用对方的</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Mark as Resolved</source>
+        <translation>标记为已解决</translation>
+    </message>
+    <message>
+        <source>Accept Both</source>
+        <translation>两者都采用</translation>
+    </message>
+    <message>
+        <source>Previous</source>
+        <translation>上一个</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一个</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
+    <message>
+        <source>Stage</source>
+        <translation>暂存</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>保存…</translation>
+    </message>
+    <message>
+        <source>Resolve Conflicts</source>
+        <translation>解决冲突</translation>
+    </message>
+    <message>
+        <source>Somebody changed this key again. Finish here, and that change is merged next.</source>
+        <translation>有人再次修改了此键。请先在此完成，随后再合并该修改。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) merged automatically</source>
+        <translation>
+            <numerusform>已自动合并 %Ln 处更改</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Comparing…</source>
+        <translation>正在比较…</translation>
+    </message>
+    <message>
+        <source>The values of this Secret are hidden</source>
+        <translation>此 Secret 的值已隐藏</translation>
+    </message>
+    <message>
+        <source>Choose Show Values to resolve its conflicts.</source>
+        <translation>选择“显示值”以解决冲突。</translation>
+    </message>
+    <message>
+        <source>Conflict %1 of %2</source>
+        <translation>第 %1 个冲突，共 %2 个</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln unresolved conflict(s)</source>
+        <translation>
+            <numerusform>%Ln 个未解决的冲突</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No unresolved conflicts</source>
+        <translation>没有未解决的冲突</translation>
+    </message>
+    <message>
+        <source>This value cannot be merged as text. Accept one side as a whole.</source>
+        <translation>此值无法按文本合并。请整体采用其中一方。</translation>
+    </message>
+    <message>
+        <source>Resolve all conflicts first.</source>
+        <translation>请先解决所有冲突。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::RestoreCommandsView</name>
     <message>
         <source>Installation</source>
@@ -25301,6 +26182,21 @@ Not available: %2</source>
     <message>
         <source>All %1 results:</source>
         <translation>全部 %1 个结果：</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ResultEditor</name>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>↑ unresolved (added lines)</source>
+        <translation>↑ 未解决（新增的行）</translation>
+    </message>
+    <message>
+        <source>← unresolved (base value)</source>
+        <translation>← 未解决（基准值）</translation>
     </message>
 </context>
 <context>
@@ -26533,10 +27429,6 @@ Not available: %2</source>
         <translation>删除</translation>
     </message>
     <message>
-        <source>You can also turn this off for a single connection. A change does not affect open tabs.</source>
-        <translation>也可以只为单个连接关闭此项。更改不影响已打开的标签页。</translation>
-    </message>
-    <message>
         <source>Uses %1 in %2. The work of open tabs cannot be deleted.</source>
         <comment>a size, a folder</comment>
         <translation>在 %2 中占用 %1。无法删除已打开标签页的工作。</translation>
@@ -26553,13 +27445,25 @@ Not available: %2</source>
         <source>Shell for copied &amp;commands:</source>
         <translation>复制命令所用的 shell(&amp;C)：</translation>
     </message>
+    <message>
+        <source>External editor</source>
+        <translation>外部编辑器</translation>
+    </message>
+    <message>
+        <source>System default, or a command such as code</source>
+        <translation>系统默认，或输入命令，如 code</translation>
+    </message>
+    <message>
+        <source>E&amp;xternal editor:</source>
+        <translation>外部编辑器(&amp;X)：</translation>
+    </message>
+    <message>
+        <source>You can also turn this off for a single connection. Open tabs stop saving at once.</source>
+        <translation>也可以只为单个连接关闭此项。已打开的标签页会立即停止保存。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SettleSheet</name>
-    <message>
-        <source>Merge by Hand…</source>
-        <translation>手动合并…</translation>
-    </message>
     <message>
         <source>Take Both</source>
         <translation>两者都采用</translation>
@@ -26581,20 +27485,16 @@ Not available: %2</source>
         <translation>重新创建</translation>
     </message>
     <message>
-        <source>mine</source>
-        <translation>我的</translation>
-    </message>
-    <message>
-        <source>theirs</source>
-        <translation>对方的</translation>
-    </message>
-    <message>
         <source>Settle the conflict in %1</source>
         <translation>解决 %1 的冲突</translation>
     </message>
     <message>
         <source>%1 Your choice is staged, not written.</source>
         <translation>%1你的选择会被暂存，而不会写入。</translation>
+    </message>
+    <message>
+        <source>Resolve Conflicts</source>
+        <translation>解决冲突</translation>
     </message>
 </context>
 <context>
@@ -27183,12 +28083,6 @@ To restore it, stop all members. Copy the file to the host of each member, run i
         <source>Nothing is staged</source>
         <translation>没有暂存的变更</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln change(s) left out. A row and its indexes only change together.</source>
-        <translation>
-            <numerusform>已排除 %Ln 项变更。行与其索引只能一起变更。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>conflict</source>
         <translation>冲突</translation>
@@ -27200,10 +28094,6 @@ To restore it, stop all members. Copy the file to the host of each member, run i
     <message>
         <source>no permission</source>
         <translation>无权限</translation>
-    </message>
-    <message>
-        <source>Leave Out</source>
-        <translation>排除</translation>
     </message>
     <message>
         <source>The lease of this key has ended, or is of another cluster.</source>
@@ -27242,10 +28132,6 @@ To restore it, stop all members. Copy the file to the host of each member, run i
         <translation>无租约</translation>
     </message>
     <message>
-        <source>Leave these keys out</source>
-        <translation>排除这些键</translation>
-    </message>
-    <message>
         <source>&amp;TTL</source>
         <translation>&amp;TTL</translation>
     </message>
@@ -27272,6 +28158,34 @@ To restore it, stop all members. Copy the file to the host of each member, run i
     <message>
         <source>The keys share one new lease, which ends %1 after you apply. Nobody renews it.</source>
         <translation>这些键共用一个新租约，它在应用后 %1 结束。没有人为它续约。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Unstaged %Ln change(s).</source>
+        <translation>
+            <numerusform>已取消暂存 %Ln 项变更。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A row and its indexes only change together.</source>
+        <translation>行及其索引只能一起更改。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) kept as unsaved edits.</source>
+        <translation>
+            <numerusform>%Ln 个值已保留为未保存的编辑。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Unstage</source>
+        <translation>取消暂存</translation>
+    </message>
+    <message>
+        <source>Unstage these keys</source>
+        <translation>取消暂存这些键</translation>
     </message>
 </context>
 <context>
@@ -29490,6 +30404,47 @@ The certificate claims, without proof: %3</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::UnsavedEdits</name>
+    <message>
+        <source>Stage All</source>
+        <translation>全部暂存</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>No key has an unsaved edit.</source>
+        <translation>没有键有未保存的编辑。</translation>
+    </message>
+    <message>
+        <source>Unsaved edits</source>
+        <translation>有未保存的编辑</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <translation>
+            <numerusform>还有 %Ln 项</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>New key: %1</source>
+        <translation>新键：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>Staged %Ln edit(s).</source>
+        <translation>
+            <numerusform>已暂存 %Ln 项编辑。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln edit(s) not staged. Open %1 to see why.</source>
+        <translation>
+            <numerusform>%Ln 项编辑未暂存。打开 %1 查看原因。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::UsageBar</name>
     <message>
         <source>Parts of the database file</source>
@@ -29930,6 +30885,18 @@ The certificate claims, without proof: %3</source>
         <source>Certificate</source>
         <translation>证书</translation>
     </message>
+    <message>
+        <source>No syntax error was found.</source>
+        <translation>未发现语法错误。</translation>
+    </message>
+    <message>
+        <source>The value is not shown as text.</source>
+        <translation>该值未以文本显示。</translation>
+    </message>
+    <message>
+        <source>This text is read-only.</source>
+        <translation>此文本为只读。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ValueFiles</name>
@@ -30011,6 +30978,34 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>There is no group %1. Write $$ for a dollar sign, and \\ for a backslash.</source>
+        <translation>没有分组 %1。美元符号请写作 $$，反斜杠请写作 \\。</translation>
+    </message>
+    <message>
+        <source>Invalid regular expression at character %1: %2</source>
+        <translation>正则表达式在第 %1 个字符处无效：%2</translation>
+    </message>
+    <message>
+        <source>Switch to the text view to replace.</source>
+        <translation>请切换到文本视图再替换。</translation>
+    </message>
+    <message>
+        <source>This text is read-only.</source>
+        <translation>此文本为只读。</translation>
+    </message>
+    <message>
+        <source>The regular expression is too slow, and was stopped.</source>
+        <translation>正则表达式太慢，已停止。</translation>
+    </message>
+    <message>
+        <source>Nothing was replaced: there are too many matches, or the result is too large.</source>
+        <translation>未替换任何内容：匹配项过多或结果过大。</translation>
+    </message>
+    <message>
+        <source>%1 replaced</source>
+        <translation>已替换 %1 处</translation>
     </message>
 </context>
 <context>
