@@ -47,7 +47,8 @@ TourStop keysStop(const QString &folder)
             .title = Tour::tr("Keys"),
             .hint = Tour::tr("Open /config/payments/limits.json. Change a number and\n"
                              "press Ctrl+S. Ctrl+H shows the older versions.") +
-                    u'\n' + Tour::tr("Below /registry, follow a Pod of shop to its owners.") + u'\n' +
+                    u'\n' + Tour::tr("Ctrl+P finds a key. Ctrl+Shift+F replaces text in a folder.") + u'\n' +
+                    Tour::tr("Below /registry, follow a Pod of shop to its owners.") + u'\n' +
                     Tour::tr("Type this into the search field, and press Enter:\n%1")
                         .arg(QLatin1String("  zone = north and weight >= 50")),
             .keys = std::move(keys),

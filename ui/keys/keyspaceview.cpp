@@ -204,8 +204,8 @@ void KeySpaceView::connectTabs()
         m_isOffList = m_browser->search().isActive(); // revealing the key would end the search
         m_isOffList ? openKey(key) : goToKey(key);
         m_parts->turnToPage();
-        if (focusesValue)
-            m_panel->focusValue();
+        if (focusesValue) // passing a Secret's tab is no request to see its values
+            m_panel->page().focusValue(false);
     });
     connect(m_tabs, &KeyTabs::lastClosed, this, [this] {
         m_isOffList = false;

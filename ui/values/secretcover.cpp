@@ -85,6 +85,14 @@ void SecretCover::uncover()
         m_button->click();
 }
 
+bool SecretCover::focusMasked()
+{
+    const bool isMasked = m_stack->currentWidget() == m_rows;
+    if (isMasked)
+        m_rows->setFocus(Qt::OtherFocusReason);
+    return isMasked;
+}
+
 void SecretCover::reset()
 {
     m_covering.cancel();

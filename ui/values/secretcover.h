@@ -35,6 +35,8 @@ public:
     void present(const QByteArray &value, const Encoding &encoding);
     /// The user wants the editor.
     void uncover();
+    /// Gives the focus to the masked lines. False if the editor is shown instead.
+    [[nodiscard]] bool focusMasked();
     /// Puts a widget at the far end of the row of Show Values, and owns it.
     void addTool(QWidget *tool);
     /// Another key is opened.

@@ -112,8 +112,7 @@ void CodeEditor::colourVisible()
 void CodeEditor::paintMarks()
 {
     QPainter painter(viewport());
-    const QColor colour =
-        blended(palette().color(QPalette::Base), palette().color(QPalette::Highlight), 0.35);
+    const QColor colour = toneEmphasis(palette(), Tone::Warning); // the current match has the selection's
     QPointF at = contentOffset();
     QTextBlock block = firstVisibleBlock();
     auto mark = std::lower_bound(m_marks.begin(), m_marks.end(), block.position(),
@@ -150,6 +149,10 @@ void CodeEditor::resizeEvent(QResizeEvent *event)
     const bool wraps = lineWrapMode() != QPlainTextEdit::NoWrap;
     QResizeEvent sameWidth(event->size(), QSize(event->size().width(), event->oldSize().height()));
     QPlainTextEdit::resizeEvent(wraps ? event : &sameWidth);
+    // A row that appears, such as that of a syntax error, must not cover what is being typed.
+    if (const int bottom = hasFocus() ? cursorRect().bottom() : -1;
+        bottom >= event->size().height() && bottom < event->oldSize().height())
+        ensureCursorVisible();
     placeGutter();
 }
 

@@ -86,6 +86,20 @@ private slots:
         QCOMPARE(m_f->text()->bytes(), "theirs");
     }
 
+    void switchingTabsLeavesASecretMasked()
+    {
+        m_f->store->put("/secret",
+                        "{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"metadata\":{\"name\":\"db\"},"
+                        "\"data\":{\"password\":\"aHVudGVyMg==\"}}");
+        edit("/a/db", u"two"_s);
+        QTRY_VERIFY(m_f->indexOf("/secret").isValid());
+        m_f->select("/secret");
+        m_f->press(Qt::Key_PageDown, Qt::ControlModifier);
+        QVERIFY(m_f->text()->hasFocus());
+        m_f->press(Qt::Key_PageDown, Qt::ControlModifier);
+        QVERIFY(m_f->isShown("keyCoveredRows") && !m_f->isShown("valueEditor"));
+    }
+
     void closingATabKeepsItsEdit()
     {
         edit("/a/db", u"two"_s);

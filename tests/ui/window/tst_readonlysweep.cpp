@@ -12,6 +12,7 @@
 #include "ui/changes/changesworkspace.h"
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/connections/connectionspage.h"
+#include "ui/keys/external/editorcommand.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/leases/leasesworkspace.h"
 #include "ui/locks/locksworkspace.h"
@@ -37,6 +38,15 @@ const QSet<QByteArray> actionsThatWrite{
     "keys.save",         "keys.new",       "keys.newHere",       "keys.newDirectory", "keys.delete",
     "keys.rename",       "keys.duplicate", "keys.setTimeToLive", "changes.apply",     "changes.undoWrite",
     "changes.redoWrite", "keys.cut",       "keys.paste"};
+const QSet<QByteArray> editorActionsThatDoNot{
+    "editor.duplicateLines", "editor.fold",          "editor.formatJson",   "editor.goToBracket",
+    "editor.goToError",      "editor.goToLine",      "editor.indent",       "editor.minifyJson",
+    "editor.moveLinesDown",  "editor.moveLinesUp",   "editor.outdent",      "editor.resetZoom",
+    "editor.showWhitespace", "editor.toggleComment", "editor.unfold",       "editor.wordWrap",
+    "editor.zoomIn",         "editor.zoomOut",       "keys.closeAllTabs",   "keys.closeOtherTabs",
+    "keys.closeTab",         "keys.nextTab",         "keys.openExternally", "keys.pinTab",
+    "keys.previousTab",      "keys.reopenTab",       "keys.replace",        "keys.replaceInKeys",
+    "keys.resolve",          "keys.undoDiscard",     "session.stageAll"};
 const QSet<QByteArray> actionsThatDoNot{"file.open",
                                         "file.playground",
                                         "file.openFile",
@@ -398,8 +408,9 @@ void TestReadOnlySweep::noActionWrites()
     const Positions before = positions();
     QVERIFY(before.first > 0 && (!m_hasV2 || before.second > 0));
     const QSet<QByteArray> writing = actionsThatWrite + coordinationThatWrites + clusterActionsThatWrite;
-    const QSet<QByteArray> harmless =
-        actionsThatDoNot + actionsOfTheStartPage + coordinationThatDoesNot + clusterActionsThatDoNot;
+    const QSet<QByteArray> harmless = actionsThatDoNot + editorActionsThatDoNot + actionsOfTheStartPage +
+                                      coordinationThatDoesNot + clusterActionsThatDoNot;
+    externalEditorSettings().command = QStringLiteral("no-such-editor"); // or the desktop's would open
     QSet<QByteArray> seen;
     const auto actions = m_window->actions().actions();
     for (const QPointer<QAction> action : actions) {

@@ -470,7 +470,7 @@ void KeyPage::putAside()
     m_refusal->dismiss();
     backToEditor();
     showKey();
-    focusValue();
+    focusValue(false);
 }
 
 void KeyPage::bringBack()
@@ -502,9 +502,12 @@ void KeyPage::releaseEditor(const QByteArray &key)
     m_editors->release(key);
 }
 
-void KeyPage::focusValue()
+void KeyPage::focusValue(bool unmasks)
 {
+    m_unmasksWhenRead = unmasks;
     if (m_body->currentIndex() == EditorPage) {
+        if (!unmasks && m_cover->focusMasked())
+            return;
         m_cover->uncover();
         return m_editor->focusViewer();
     }

@@ -58,8 +58,8 @@ public:
     void releaseEditor(const QByteArray &key);
     /// Adds a bar above the value, for the messages of another feature. The page owns it.
     [[nodiscard]] MessageBar *addMessageBar(const QString &name);
-    /// Also shows the values of a Secret.
-    void focusValue();
+    /// Also shows the values of a Secret, unless `unmasks` is false.
+    void focusValue(bool unmasks = true);
     /// The editor of the open key. Each tab has its own, so do not keep the reference.
     [[nodiscard]] ValueEditor &editor() { return *m_editor; }
 
@@ -106,6 +106,7 @@ private:
     KeyActions &m_actions;
     QHash<QByteArray, QByteArray> m_viewers; // the id of the viewer that the person chose, by key
     bool m_focusWhenRead = false;
+    bool m_unmasksWhenRead = true;
     bool m_hasLog = false; // of a data directory, where a key that is gone may still be found
 
     KeyHeader *m_header;

@@ -52,7 +52,7 @@ void KeyPage::openEditor()
     if (takesFocus) {
         // Orca is silent about a text whose cursor has moved before it got the focus.
         m_body->setCurrentIndex(EditorPage);
-        focusValue();
+        focusValue(m_unmasksWhenRead);
     }
     if (isKnown)
         m_editor->setEncoding(m_format->encoding());
@@ -61,7 +61,7 @@ void KeyPage::openEditor()
     m_body->setCurrentIndex(EditorPage);
     showDraft();
     if (takesFocus)
-        focusValue();
+        focusValue(m_unmasksWhenRead);
 }
 
 /// Brings the editor up to date. A draft that was changed elsewhere is one step of its undo.
