@@ -19739,10 +19739,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nicht gespeichert. Öffnen Sie den Schlüssel, um den Grund zu sehen: %1</translation>
     </message>
     <message>
-        <source>Somebody else changed this key at %1. Your edit, based on %2, is kept.</source>
-        <translation>Jemand anderes hat diesen Schlüssel bei %1 geändert. Ihre Änderung auf Basis von %2 bleibt erhalten.</translation>
-    </message>
-    <message>
         <source>Compare</source>
         <translation>Vergleichen</translation>
     </message>
@@ -19805,6 +19801,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Resolve Conflicts</source>
         <translation>Konflikte lösen</translation>
+    </message>
+    <message>
+        <source>This key was changed at %1. Your edit, based on %2, is kept.</source>
+        <translation>Dieser Schlüssel wurde bei %1 geändert. Ihre Änderung auf Basis von %2 bleibt erhalten.</translation>
     </message>
 </context>
 <context>
@@ -25673,6 +25673,10 @@ Nicht verfügbar: %2</translation>
         <source>in</source>
         <comment>before a key prefix</comment>
         <translation>in</translation>
+    </message>
+    <message>
+        <source>Only keys below %1 were searched. Clear that field to search all keys.</source>
+        <translation>Nur Schlüssel unter %1 wurden durchsucht. Leeren Sie dieses Feld, um alle zu durchsuchen.</translation>
     </message>
 </context>
 <context>

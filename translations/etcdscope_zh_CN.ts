@@ -19559,10 +19559,6 @@ Not available: %2</source>
         <translation>未保存。打开此键可查看原因：%1</translation>
     </message>
     <message>
-        <source>Somebody else changed this key at %1. Your edit, based on %2, is kept.</source>
-        <translation>他人在%1 修改了此键。你基于%2 的编辑仍保留。</translation>
-    </message>
-    <message>
         <source>Compare</source>
         <translation>比较</translation>
     </message>
@@ -19625,6 +19621,10 @@ Not available: %2</source>
     <message>
         <source>Resolve Conflicts</source>
         <translation>解决冲突</translation>
+    </message>
+    <message>
+        <source>This key was changed at %1. Your edit, based on %2, is kept.</source>
+        <translation>此键已在 %1 被修改。你基于 %2 的编辑已保留。</translation>
     </message>
 </context>
 <context>
@@ -25449,6 +25449,10 @@ Not available: %2</source>
         <source>in</source>
         <comment>before a key prefix</comment>
         <translation>范围</translation>
+    </message>
+    <message>
+        <source>Only keys below %1 were searched. Clear that field to search all keys.</source>
+        <translation>只搜索了 %1 下的键。清空该字段即可搜索所有键。</translation>
     </message>
 </context>
 <context>

@@ -28,7 +28,7 @@ def hear_key_value_and_conflict(me):
         me.types("1")
         me.sees_value("18080")
         me.somebody_writes("port", "9090")
-        orca.says("*Warning: Somebody else changed this key at *")
+        orca.says("*Warning: This key was changed at *")
         me.presses("ctrl+s")
         orca.says("Somebody else changed this key. You edited *", "Back to the Editor*", "*Mine: 18080. Theirs, *")
         for words in ("Resolve Conflicts*", "Take Theirs*", "9090*", "18080*", "8080*"):

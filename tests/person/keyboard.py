@@ -31,7 +31,8 @@ class Keyboard:
         elif role == "menu item":
             self.desk.press("alt+" + name[0].lower())
         elif self.reaches(name, role).role in PRESSED | {"table"}:  # a table selects its current row
-            self.desk.press("space")
+            # Space does not press a Save button that has got the focus by itself.
+            self.desk.press("Return" if name.startswith(("Save to", "Save Anyway")) else "space")
 
     def reaches(self, name, role=None):
         """Moves the focus to a control: with Tab, and with an arrow inside a group of buttons of which one is chosen.

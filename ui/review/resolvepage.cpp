@@ -322,6 +322,8 @@ void ResolvePage::updateState()
     const Resolution &result = m_result->resolution();
     const qsizetype count = result.conflicts().size();
     const int open = result.openCount();
+    if (open == 0 && m_message->text() == tr("Resolve all conflicts first."))
+        m_message->dismiss();
     m_position->setText(count > 0
                             ? tr("Conflict %1 of %2").arg(formatNumber(m_current + 1), formatNumber(count))
                             : QString());

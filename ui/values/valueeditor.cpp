@@ -200,15 +200,37 @@ bool ValueEditor::hasEarlier() const
     return !m_earlier.empty() || (m_saved && m_saved != m_value);
 }
 
+/// Another value ends the viewer's own redo steps. So they are done now, and the latest text can come back.
+void ValueEditor::keepRedoOfViewer()
+{
+    const bool isHex = m_viewer.id == hexViewer;
+    const auto canRedoThere = [&] {
+        return isHex ? m_hex->canRedo() : shownText()->document()->isRedoAvailable();
+    };
+    if (!canRedoThere())
+        return;
+    {
+        const QSignalBlocker quiet(shownWidget());
+        while (canRedoThere())
+            isHex ? m_hex->redo() : shownText()->document()->redo();
+    }
+    hold(0);
+    flush();
+}
+
 void ValueEditor::undoReplacement()
 {
     flush();
     if (!hasEarlier() || !m_editable)
         return;
     const QByteArray earlier = m_earlier.empty() ? *m_saved : m_earlier.back();
-    if (!m_earlier.empty())
+    keepRedoOfViewer();
+    if (m_earlier.empty())
+        emit undoingAll();
+    else
         m_earlier.pop_back();
     m_later.push_back(m_value);
+    unblock();
     present(earlier);
     emit edited(m_value);
 }

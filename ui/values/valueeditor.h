@@ -94,6 +94,8 @@ public:
     void replaceValue(const QByteArray &value);
     void undoReplacement();
     void redoReplacement();
+    /// Lets the next undoReplacement() bring this value.
+    void addUndoStep(const QByteArray &value) { m_earlier.push_back(value); }
     /// The value that was edited, as it is saved now. Undo ends there, also when the editor was opened with
     /// an edit from earlier.
     void setSaved(const QByteArray &value);
@@ -138,6 +140,8 @@ signals:
     void edited(const QByteArray &value);
     /// The editor begins to hold an edit back: isHolding() is true now.
     void holding();
+    /// Undo is about to drop an edit as a whole, because its single steps are not known.
+    void undoingAll();
     /// The user dropped a file on the value. This comes only while the value is editable.
     void fileDropped(const QString &path);
     /// The user wants the value in a file.
@@ -189,6 +193,7 @@ private:
     void present(const QByteArray &value);
     void take(const QByteArray &value);
     void keepForUndo();
+    void keepRedoOfViewer();
     [[nodiscard]] bool hasEarlier() const;
     void updateNote();
     void updateDetection();

@@ -3,6 +3,7 @@
 
 #include "ui/values/valuereader.h"
 
+#include <QCoreApplication>
 #include <QDropEvent>
 #include <QKeyEvent>
 #include <QMimeData>
@@ -54,6 +55,13 @@ bool ValueEditor::handleKey(QKeyEvent &event)
         event.accept();
         if (event.type() == QEvent::KeyPress)
             run(*command);
+        return true;
+    }
+    if (event.keyCombination() == (Qt::CTRL | Qt::Key_Y) && !event.matches(QKeySequence::Redo) &&
+        shownWidget()->hasFocus()) {
+        QKeyEvent redo(event.type(), Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
+        event.accept();
+        QCoreApplication::sendEvent(shownWidget(), &redo);
         return true;
     }
     // Outside of an editor, Ctrl+Z takes back a write. One press too many must not do that.

@@ -40,7 +40,11 @@ ValueFinder::ValueFinder(FindBar &bar, QObject *parent)
     connect(&bar, &FindBar::replaceAllRequested, this, [this] { search(Replace::All); });
     connect(&bar, &FindBar::nextRequested, this, [this] { step(true); });
     connect(&bar, &FindBar::previousRequested, this, [this] { step(false); });
-    connect(&bar, &FindBar::closed, this, &ValueFinder::clear);
+    connect(&bar, &FindBar::closed, this, [this] {
+        if (m_pause.isActive() && m_move == Move::Here) // Escape came right after the last letter
+            search();
+        clear();
+    });
 }
 
 ValueFinder::~ValueFinder()

@@ -290,6 +290,7 @@ void ActionRegistry::explain(const QAction &action, MessageBar &bar)
         refuser ? refuser->property(RemedyProperty).value<QPointer<QAction>>() : QPointer<QAction>();
     if (remedy) {
         QPushButton *button = bar.addButton(remedy->text(), QStringLiteral("explainRemedy"));
+        button->setFocusPolicy(Qt::TabFocus); // so that the refused shortcut can be pressed again
         connect(button, &QPushButton::clicked, remedy, &QAction::trigger);
     }
     // The bar is about this moment: it goes when the reason does, or when another action is chosen.

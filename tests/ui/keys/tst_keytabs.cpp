@@ -130,6 +130,59 @@ private slots:
         QVERIFY(!m_f->action("keys.undoDiscard")->isEnabled());
     }
 
+    void undoingTooOftenLosesNothing()
+    {
+        edit("/a/db", u"two"_s);
+        m_f->click("revertButton");
+        m_f->press(Qt::Key_Z, Qt::ControlModifier);
+        QCOMPARE(m_f->text()->bytes(), "two");
+        m_f->press(Qt::Key_End);
+        m_f->type(u" more"_s);
+        for (const Qt::Key key : {Qt::Key_Z, Qt::Key_Y, Qt::Key_Z}) {
+            for (int i = 0; i < 6; ++i)
+                m_f->press(key, Qt::ControlModifier);
+            QCOMPARE(m_f->text()->bytes(), key == Qt::Key_Z ? "one" : "two more");
+        }
+        m_f->press(Qt::Key_W, Qt::ControlModifier);
+        m_f->action("keys.undoDiscard")->trigger();
+        QCOMPARE(m_f->text()->bytes(), "two more");
+    }
+
+    void typingOnAfterCtrlSWritesNothing()
+    {
+        edit("/a/db", u"two"_s);
+        m_f->press(Qt::Key_S, Qt::ControlModifier);
+        QTRY_VERIFY(m_f->find<QWidget>("saveConfirm")->hasFocus());
+        for (const QChar letter : u"  and more"_s)
+            m_f->type(letter);
+        QCOMPARE(m_f->text()->bytes(), "two  and more");
+        QVERIFY(!m_f->workspace->current().isWriting() && m_f->store->commits().empty());
+    }
+
+    void escapeRightAfterTypingStillSelectsTheMatch()
+    {
+        m_f->select("/a/db");
+        m_f->press(Qt::Key_Return);
+        m_f->press(Qt::Key_F, Qt::ControlModifier);
+        m_f->type(u"ne"_s);
+        m_f->press(Qt::Key_Escape);
+        QCOMPARE(m_f->text()->textCursor().selectedText(), u"ne"_s);
+    }
+
+    void aTabFollowsItsRenamedKey()
+    {
+        edit("/a/db", u"two"_s);
+        edit("/b/db", u"three"_s);
+        m_f->select("/a/db");
+        m_f->press(Qt::Key_F2);
+        m_f->press(Qt::Key_A, Qt::ControlModifier);
+        m_f->type(u"/a/new"_s);
+        QTRY_VERIFY(m_f->find<QWidget>("renameConfirm")->isEnabled());
+        m_f->press(Qt::Key_Return);
+        QTRY_COMPARE(bar().pinnedKeys().join(' '), "/a/new /b/db");
+        QCOMPARE(m_f->keys->drafts().find("/a/new")->value, "two");
+    }
+
     void newKeyStartsInTheSelectedFolder()
     {
         m_f->select("/b/db");

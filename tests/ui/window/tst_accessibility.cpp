@@ -78,7 +78,7 @@ private slots:
         QVERIFY(trigger("keys.save") && click("saveConfirm") && hears("Saved at revision"));
         QTest::keyClicks(m_run->window->focusWidget(), QStringLiteral("3"));
         ctl("put /app/port 9");
-        QVERIFY(hears("Warning: Somebody else changed this key"));
+        QVERIFY(hears("Warning: This key was changed"));
         QVERIFY(trigger("keys.save") && hears(": 9.") && hears("Mine: 231."));
         QVERIFY(click("conflictReload") && hears("Your edit was discarded."));
         ctl("del /app/port");

@@ -4,6 +4,7 @@
 #include "core/query/querymatcher.h"
 #include "core/transfer/exportformat.h"
 #include "core/transfer/keysource.h"
+#include "core/values/conflicts.h"
 #include "core/values/changeline.h"
 #include "core/values/fields.h"
 #include "core/values/valuemerge.h"

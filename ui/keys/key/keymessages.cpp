@@ -129,7 +129,7 @@ void KeyMessages::say(const Message &message)
         break;
     case Topic::Overtaken:
         m_bar.showMessage(MessageBar::Severity::Warning,
-                          tr("Somebody else changed this key at %1. Your edit, based on %2, is kept.")
+                          tr("This key was changed at %1. Your edit, based on %2, is kept.")
                               .arg(at(message.revision), at(m_key.base().modRevision)));
         offer(tr("Compare"), "compareButton", &KeyMessages::compareRequested);
         offer(tr("Resolve Conflicts"), "resolveButton", &KeyMessages::resolveRequested);

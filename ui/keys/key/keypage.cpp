@@ -154,6 +154,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
             m_key.reload();
     });
     connect(m_save, &SaveSheet::cancelled, this, &KeyPage::backToEditor);
+    connect(m_save, &SaveSheet::textTyped, this, &KeyPage::resumeTyping);
     connect(m_save, &SaveSheet::staged, this, &KeyPage::stage);
     connect(m_save, &SaveSheet::confirmed, this, [this] { confirmSave(m_save->warnsOfApiServer()); });
     connect(&key.keys().preferences(), &Preferences::changed, this, &KeyPage::coverSecret);
@@ -465,11 +466,15 @@ void KeyPage::putAside()
     flush();
     if (!m_key.draft())
         return;
+    const Draft discarded = *m_key.draft();
+    const bool isPlain = !m_key.isOvertaken() && !discarded.isNew && !discarded.unencodedText;
     m_key.discard();
     m_editor->unblock();
     m_refusal->dismiss();
     backToEditor();
     showKey();
+    if (isPlain) // the editor's undo knows only values, so it would hide a conflict
+        m_editor->addUndoStep(discarded.value);
     focusValue(false);
 }
 

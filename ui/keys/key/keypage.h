@@ -83,6 +83,7 @@ private:
     void equipEditor(ValueEditor &editor);
     void connectEditor();
     void showDraft();
+    void resumeTyping(const QString &text);
     void showValue();
     void coverSecret();
     void showFacts();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/key/keypage.h"
 
+#include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
 #include "ui/keys/key/editorstack.h"
 #include "ui/keys/key/keyfooter.h"
@@ -8,11 +9,14 @@
 #include "ui/keys/key/keyheader.h"
 #include "ui/keys/key/keymessages.h"
 #include "ui/keys/keyactions.h"
+#include "ui/widgets/codeeditor.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/taborder.h"
 
 #include <QAction>
+#include <QCoreApplication>
+#include <QKeyEvent>
 #include <QStackedWidget>
 
 #include <utility>
@@ -38,6 +42,7 @@ void KeyPage::connectEditor()
         m_key.startEdit();
         updateFooter(); // it can be saved at once
     });
+    connect(m_editor, &ValueEditor::undoingAll, this, [this] { m_key.keys().drafts().discard(m_key.key()); });
     connect(m_editor, &ValueEditor::problemChanged, this, &KeyPage::updateFooter);
     connect(m_editor, &ValueEditor::viewerChosen, this,
             [this](const QByteArray &viewer) { m_viewers.insert(m_key.key(), viewer); });
@@ -62,6 +67,14 @@ void KeyPage::openEditor()
     showDraft();
     if (takesFocus)
         focusValue(m_unmasksWhenRead);
+}
+
+void KeyPage::resumeTyping(const QString &text)
+{
+    backToEditor();
+    QKeyEvent typed(QEvent::KeyPress, Qt::Key_unknown, Qt::NoModifier, text);
+    if (CodeEditor *const editor = m_editor->textEditor())
+        QCoreApplication::sendEvent(editor, &typed);
 }
 
 /// Brings the editor up to date. A draft that was changed elsewhere is one step of its undo.

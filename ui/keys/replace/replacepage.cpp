@@ -221,6 +221,10 @@ QString ReplacePage::problem() const
     case ReplaceScan::State::TooLarge:
         return tr("There are too many matches for one preview. Choose a smaller folder.");
     default:
+        if (m_scan->state() == ReplaceScan::State::Complete && m_matches->keys().rowCount() == 0 &&
+            !m_prefix->text().isEmpty())
+            return tr("Only keys below %1 were searched. Clear that field to search all keys.")
+                .arg(m_prefix->text());
         return missingText(m_link.rights());
     }
 }

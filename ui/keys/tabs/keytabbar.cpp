@@ -113,6 +113,14 @@ void KeyTabBar::remove(const QByteArray &key)
     emit countChanged();
 }
 
+void KeyTabBar::rename(const QByteArray &from, const QByteArray &to)
+{
+    const QScopedValueRollback changing(m_isChanging, true);
+    pin(to);
+    moveTab(indexOf(to), indexOf(from));
+    remove(from);
+}
+
 void KeyTabBar::setActive(bool isActive)
 {
     m_isActive = isActive;

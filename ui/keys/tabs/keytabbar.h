@@ -29,6 +29,8 @@ public:
     /// Gives the key a tab that browsing does not take over.
     void pin(const QByteArray &key);
     void remove(const QByteArray &key);
+    /// The tab of `to` takes the place of that of `from`.
+    void rename(const QByteArray &from, const QByteArray &to);
     /// While the panel shows no key, no tab looks selected.
     void setActive(bool isActive);
     [[nodiscard]] bool isActive() const { return m_isActive; }

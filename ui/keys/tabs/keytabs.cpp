@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/tabs/keytabs.h"
 
+#include "core/edit/bulk/bulkcopy.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
 #include "ui/keys/key/keypage.h"
@@ -47,6 +48,11 @@ KeyTabs::KeyTabs(KeySpaceView &view, OpenKey &key, ActionRegistry &registry)
     connect(&key.keys().feed(), &LiveFeed::stateChanged, this, [this] {
         for (std::optional<Entry> &entry : m_entries)
             entry.reset(); // a restored backup can have other values at the same revisions
+    });
+
+    connect(&key.keys().bulk(), &BulkRunner::currentChanged, this, [this] {
+        if (const BulkRun *const run = m_key.keys().bulk().current(); run && run->kind() == BulkKind::Rename)
+            connect(run, &Job::finished, this, [this, run] { followRename(*run); });
     });
 
     const DraftStore *const drafts = &key.keys().drafts();
@@ -149,6 +155,22 @@ void KeyTabs::close(const QByteArrayList &keys)
         emit showRequested(m_bar.keyAt(m_bar.currentIndex()), true);
     else
         emit lastClosed();
+}
+
+void KeyTabs::followRename(const BulkRun &run)
+{
+    const BulkPlan &plan = run.plan();
+    const QByteArrayList pinned = m_bar.pinnedKeys();
+    for (const QByteArray &key : pinned) {
+        const quint32 number = plan.lowerBound(key);
+        if (number == plan.size() || plan.key(number) != key || run.outcomeOf(number) != KeyOutcome::Done ||
+            m_key.keys().drafts().contains(key))
+            continue;
+        const QByteArray newName = static_cast<const BulkCopy &>(run).mapping().nameFor(plan, number);
+        m_bar.rename(key, newName);
+        if (key == m_key.key())
+            m_bar.isActive() ? emit showRequested(newName, false) : open(newName);
+    }
 }
 
 /// Takes the open key if it has a discarded edit and no newer one, else the key that was discarded last.

@@ -14,6 +14,7 @@ class QAction;
 namespace etcdscope {
 
 class ActionRegistry;
+class BulkRun;
 class KeySpaceView;
 class KeyTabBar;
 class OpenKey;
@@ -46,6 +47,7 @@ private:
     void step(int offset);
     void close(const QByteArrayList &keys);
     void undoDiscard();
+    void followRename(const BulkRun &run);
 
     OpenKey &m_key;
     KeyTabBar &m_bar;
