@@ -1,0 +1,123 @@
+# SPDX-License-Identifier: Apache-2.0
+"""One round: a fresh cluster, its events, the oracle, and the judgement of each observer."""
+import collections
+import contextlib
+import subprocess
+import time
+
+from cluster import Cluster
+from events import Events
+from judge import mismatch
+from load import start_load
+from observers import DISK_WINDOW, WARNINGS, Watcher, report
+from oracle import Oracle
+from processes import SetupError, pause
+
+# The watcher polls every 5 s. Before two polls it may still show the state before the event, or a restart that was part of it.
+TWO_POLLS = 11
+# How long a verdict may stay wrong after things have settled. The time that a failure takes to show is reported separately.
+PATIENCE = 20
+
+
+def start_cluster(cleanup, plan):
+    cluster = Cluster(cleanup, plan.tls, plan.authentication)
+    if plan.load:
+        start_load(cluster)
+    return cluster
+
+
+def cause_events(cluster, plan):
+    events = Events(cluster)
+    for name, rank in plan.events:
+        if not events.touched:
+            ranked = cluster.leader_first()
+        events.cause(name, ranked[rank])
+    return events
+
+
+def has_settled(oracle, events):
+    """Each fault has its effect, and a remaining majority works again."""
+    if len(events.broken) > 1:
+        return events.broken <= set(oracle.failed)
+    hashes_as_expected = events.changed <= set(oracle.hash_failed) if events.changed else not oracle.hash_failed
+    delayed = all("DELAYED" in member.trace.read_text() for member in events.slow)
+    return events.broken == set(oracle.failed) and hashes_as_expected and delayed
+
+
+def settle(cluster, events):
+    # The timeouts grow, so that an election or a busy machine does not count as a failure.
+    for seconds in (3, 3, 3, 5, 10, 15):
+        oracle = Oracle(cluster, seconds)
+        for member in set(cluster.members) - events.silent:
+            member.require_running()
+        if has_settled(oracle, events):
+            return oracle
+        pause(0.5)
+    raise SetupError(f"the events do not have their effect; the oracle finds: {str(oracle) or 'nothing'}")
+
+
+def watch(watcher, accepts, deadline):
+    while not accepts(observation := watcher.latest()) and time.monotonic() < deadline:
+        pause(0.2)
+    return observation
+
+
+class Round:
+    """Plays the plan. Either program can be None."""
+
+    def __init__(self, plan, etcdscope, watcher):
+        self.plan = plan
+        self.counts = collections.Counter(["rounds"])
+        self.summary, self.problems = [str(plan)], []
+        self.delays = {}
+        began = time.monotonic()
+        try:
+            with contextlib.ExitStack() as cleanup:
+                self.cluster = start_cluster(cleanup, plan)
+                self.play(etcdscope, watcher and Watcher(watcher, self.cluster))
+        except (SetupError, subprocess.SubprocessError) as error:
+            self.counts["setup errors"] += 1
+            self.problems.append(f"setup error: {error} {getattr(error, 'stderr', '')}")
+        self.summary.append(f"{time.monotonic() - began:.0f} s")
+
+    def play(self, etcdscope, watcher):
+        if watcher:
+            first = watch(watcher, lambda seen: seen.health == "healthy", time.monotonic() + 2 * PATIENCE)
+            if first.health != "healthy":
+                raise SetupError("\n      ".join([f"before any event, the watcher says {first.health}", *first.details()]))
+        began = time.monotonic()
+        self.events = cause_events(self.cluster, self.plan)
+        first_write = time.monotonic()
+        self.oracle = settle(self.cluster, self.events)
+        reasons = [str(self.oracle), *sorted(f"{member.name} slow disk" for member in self.events.slow)]
+        self.counts["oracle failed" if any(reasons) else "oracle sound"] += 1
+        self.summary.append("oracle: " + (", ".join(filter(None, reasons)) or "sound"))
+        if self.events.slow:
+            pause(first_write + DISK_WINDOW - time.monotonic())
+        settled = time.monotonic()
+        if etcdscope:
+            self.record("report", report(etcdscope, self.cluster, self.plan.hashes), self.plan.hashes)
+        if watcher:
+            pause(first_write + TWO_POLLS - time.monotonic())
+            last = watch(watcher, lambda seen: not self.mismatch(seen, hashes=False), settled + PATIENCE)
+            self.record("watcher", last, hashes=False)
+            if any(reasons) and (since := watcher.warning_since()):
+                delay = max(since - first_write, 0)
+                self.delays["a failure" if self.oracle.failed else "a slow disk"] = delay
+                self.summary[-1] += f" after {delay:.0f} s"
+            warned = any(seen.health in WARNINGS for seen in watcher.seen if seen.time > began)
+            if warned and not any(reasons) and last.health == "healthy":
+                self.counts["transient warnings"] += 1
+                self.summary[-1] += " after a transient warning"
+
+    def mismatch(self, observation, hashes):
+        return mismatch(observation, self.oracle, self.events, self.plan.load, hashes)
+
+    def record(self, observer, observation, hashes):
+        self.summary.append(f"{observer}: {observation.health}")
+        self.counts[observer, observation.health] += 1
+        if problem := self.mismatch(observation, hashes):
+            self.counts[observer, problem] += 1
+            members = ", ".join(f"{member.name} {member.endpoint}{' (touched)' if member in self.events.touched else ''}"
+                                for member in self.cluster.members)
+            self.problems += [f"{observer}: {problem}; {members}", *(f"  {line}" for line in observation.details())]
