@@ -80,6 +80,7 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     layout->addWidget(m_objectNote);
     m_objectNote->setContentsMargins(16, 4, 12, 4);
     layout->addWidget(m_findBar);
+    m_stack->setMinimumHeight(2 * fontMetrics().lineSpacing()); // in a low window, the rows below still fit
     layout->addWidget(m_stack, 1);
     layout->addWidget(m_problemRow);
     layout->addWidget(m_inspector);

@@ -414,7 +414,7 @@ private slots:
         ETCDSCOPE_SOON(shows("only right") && part("differencesRows"));
         part<QAbstractItemView>("differencesRows")->selectAll();
         QVERIFY(!part("differencesDelete") && click("differencesToRight"));
-        ETCDSCOPE_SOON(shows("a copy never deletes keys"));
+        ETCDSCOPE_SOON(shows("Nothing was staged"));
 
         const KeySpace *const salvaged = &keys();
         m_run->window->bringToFront(cluster);

@@ -254,7 +254,7 @@ void TestKeysWorkspace::aDraftSurvivesAWatchEvent()
     f->replaceText(QStringLiteral("mine"));
     const qint64 theirs = f->store->put("/app/a", "theirs");
     QTRY_VERIFY(f->message()->isVisible());
-    QVERIFY(f->message()->text().contains(QStringLiteral("changed this key at revision %1").arg(theirs)));
+    QVERIFY(f->message()->text().contains(QStringLiteral("was changed at revision %1").arg(theirs)));
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("mine"));
     f->click("compareButton");
     QTRY_VERIFY(f->isShown("conflictReload"));
@@ -348,7 +348,7 @@ void TestKeysWorkspace::aFailedSaveHidesNoChangeOfOthers()
     f->saveByKeyboard();
     QTRY_VERIFY(f->message()->isVisible());
     const qint64 theirs = f->store->put("/app/a", "theirs");
-    const QString news = QStringLiteral("changed this key at revision %1").arg(theirs);
+    const QString news = QStringLiteral("was changed at revision %1").arg(theirs);
     QTRY_VERIFY(f->message()->text().contains(news));
     f->click("compareButton"); // there the old failure has no place
     QTRY_VERIFY(f->isShown("conflictReload"));

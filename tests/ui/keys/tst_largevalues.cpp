@@ -121,6 +121,7 @@ private slots:
         m_keys->replaceText(QStringLiteral("[2]"));
         m_keys->action(view.constData())->trigger();
         m_keys->select("/app/other");
+        m_keys->action("keys.closeOtherTabs")->trigger(); // an open tab keeps its undo steps
         m_keys->select(key);
         auto *const editor = m_keys->find<ValueEditor>("valueEditor");
         QCOMPARE(editor->value(), QByteArray("[2]"));
@@ -140,7 +141,7 @@ private slots:
         m_keys->press(Qt::Key_Z, Qt::ControlModifier);
         QCOMPARE(editor->value(), QByteArray("[3]"));
         QCOMPARE(m_keys->keys->drafts().size(), 0);
-        QVERIFY(!m_keys->message()->isVisible());
+        QVERIFY2(m_keys->message()->text().contains(u"discarded"), qPrintable(m_keys->message()->text()));
     }
 
     void theButtonUndoesIt()

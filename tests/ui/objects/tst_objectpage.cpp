@@ -30,7 +30,9 @@ class TestObjectPage : public QObject, ObjectPageFixture
     /// Shows the object anew, with the cursor behind "managedFields:".
     [[nodiscard]] bool openFolded() const
     {
-        if (!goTo("/other") || !goTo(widgetKey) || !shows("manager: helm"))
+        // An open tab keeps its folds.
+        if (!goTo("/other") || !w->trigger("keys.closeOtherTabs") || !goTo(widgetKey) ||
+            !shows("manager: helm"))
             return false;
         QTextCursor cursor(line(u"managedFields:"_s));
         cursor.movePosition(QTextCursor::EndOfBlock);
