@@ -175,7 +175,7 @@ private:
     void judgeUnreached(MemberState &one) const;
     void recordWhenAnswered(int waitsLeft);
     void record();
-    [[nodiscard]] Call<KeysHash> hashKeys(const QUrl &address, Position at, bool isIdle);
+    [[nodiscard]] Call<KeysHash> hashKeys(const MemberAddress &address, Position at, bool isIdle);
     [[nodiscard]] Call<void> settle(const MemberChange &change, const Error &error, int attempts);
 
     const ClusterSources m_sources;

@@ -55,7 +55,7 @@ void ClusterMonitor::compareHashes()
     check.open = int(voters.size());
     for (const MemberState *one : voters) {
         const quint64 id = one->member.id;
-        const QUrl address = one->endpoint;
+        const MemberAddress address{one->endpoint, id};
         const auto ofKeys = [this, isIdle, &check, id, address] {
             return withoutValue(hashKeys(address, check.at, isIdle),
                                 [&check, id](const KeysHash &hash) { check.hashes[id] = hash; });
@@ -77,7 +77,7 @@ void ClusterMonitor::compareHashes()
 
 /// An idle cluster may be compacted to its newest revision. Asked for that revision by number, etcd refuses,
 /// or gives the hash from before the compaction.
-Call<KeysHash> ClusterMonitor::hashKeys(const QUrl &address, Position at, bool isIdle)
+Call<KeysHash> ClusterMonitor::hashKeys(const MemberAddress &address, Position at, bool isIdle)
 {
     return chained<KeysHash>(m_sources.maintenance.hashKeys(address, isIdle ? Position() : at), this,
                              [=, this](const Result<KeysHash> &hash) {

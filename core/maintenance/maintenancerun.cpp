@@ -56,7 +56,10 @@ void MaintenanceRun::begin()
     case StepKind::AwaitCompaction:
         return work(forEachCall(m_voters.size(), 1, this, [this](size_t i) {
             m_awaited = m_voters[i].id;
-            return m_maintenance.awaitCompaction(m_voters[i].endpoint, m_plan.position);
+            // Waiting changes nothing, so a user who is refused the member's ID may wait too.
+            const MemberState *const one = m_cluster.find(m_awaited);
+            return m_maintenance.awaitCompaction({m_voters[i].endpoint, one && one->status ? m_awaited : 0},
+                                                 m_plan.position);
         }));
     case StepKind::Defragment:
         return awaitHealth(StepState::Checking);
@@ -174,7 +177,7 @@ void MaintenanceRun::defragment()
     if (hasMore && voterOfStep().status.leaderId == step().memberId)
         std::swap(step().memberId, m_plan.steps[m_next + 1].memberId);
     step().sizeBefore = voterOfStep().status.databaseSize;
-    work(m_maintenance.defragment(voterOfStep().endpoint));
+    work(m_maintenance.defragment({voterOfStep().endpoint, step().memberId}));
 }
 
 // --- the end of NOSPACE ---

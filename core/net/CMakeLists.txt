@@ -4,6 +4,8 @@ etcdscope_room(
   callinfo.cpp
   callpermit.h
   callpolicy.h
+  clusteridentity.cpp
+  clusteridentity.h
   connectiontiming.h
   endpointcandidates.cpp
   endpointcandidates.h
@@ -32,6 +34,7 @@ etcdscope_room(
   outgoingstream.h
   pathprefix.cpp
   pathprefix.h
+  pinnedconnection.h
   redirects.h
   refusedreply.cpp
   refusedreply.h

@@ -15,6 +15,8 @@
 
 namespace etcdscope {
 
+class PinnedConnection;
+
 /// Describes what a request is for. The layer that makes the request (rpc, v2) fills it in, and it travels
 /// with the QNetworkRequest, so that policy and log need not parse bodies.
 struct CallInfo
@@ -29,6 +31,7 @@ struct CallInfo
     bool onlyRemovesKey = false;                   ///< a Txn whose only step deletes `key`
     std::shared_ptr<const TxnNote> txn = {};       ///< null for other methods
     ConnectionKind connection = ConnectionKind::Usual;
+    std::shared_ptr<PinnedConnection> pinned = {}; ///< usually null
 
     /// Stores this in a request, or reads it from one. A request without CallInfo counts as mutating and has
     /// no method.

@@ -5,6 +5,7 @@
 #include "core/net/http2session.h"
 #include "core/net/onceonlybody.h"
 #include "core/net/operationtap.h"
+#include "core/net/pinnedconnection.h"
 #include "core/net/refusedreply.h"
 #include "core/net/tlscause.h"
 #include "core/net/unixendpoint.h"
@@ -179,6 +180,12 @@ void NetworkAccess::dropConnections()
         lane->dropConnections();
 }
 
+void NetworkAccess::dropSilentConnection(const QUrl &url)
+{
+    if (Http2Session *const session = m_sessions.value(originOf(url)); session && session->isSilentFor(1'000))
+        session->close();
+}
+
 NetworkAccess &NetworkAccess::lane()
 {
     if (hasRoom())
@@ -230,7 +237,29 @@ QNetworkReply *NetworkAccess::createRequest(Operation operation, const QNetworkR
 
 QNetworkReply *NetworkAccess::openStream(const QNetworkRequest &request, QIODevice *outgoingData)
 {
-    return sessionFor(request.url(), CallInfo::of(request).connection)->open(request, outgoingData, this);
+    const CallInfo call = CallInfo::of(request);
+    if (!call.pinned)
+        return sessionFor(request.url(), call.connection)->open(request, outgoingData, this);
+
+    QPointer<Http2Session> &session = call.pinned->m_session;
+    if (session && session->acceptsRequests())
+        return session->open(request, outgoingData, this);
+    session = newSession(request.url(), call.connection);
+    connect(session, &Http2Session::ended, session, &QObject::deleteLater);
+    QNetworkReply *const reply = session->open(request, outgoingData, this);
+    if (std::exchange(call.pinned->m_wasOpened, true))
+        session->close(); // the first connection is lost, so the reply fails before anything is sent
+    return reply;
+}
+
+Http2Session *NetworkAccess::newSession(const QUrl &url, ConnectionKind kind)
+{
+    ConnectionTiming timing = m_timing;
+    if (kind == ConnectionKind::Download)
+        timing.readPause = 4;
+    else if (kind == ConnectionKind::Patient)
+        timing.pingAnswer = 7 * 24 * 3'600'000; // TCP still notices a host that is gone
+    return new Http2Session(url, tlsFor(url), timing, proxyFor(url), this);
 }
 
 Http2Session *NetworkAccess::sessionFor(const QUrl &url, ConnectionKind kind)
@@ -241,13 +270,8 @@ Http2Session *NetworkAccess::sessionFor(const QUrl &url, ConnectionKind kind)
     if (session && session->acceptsRequests())
         return session;
 
-    ConnectionTiming timing = m_timing;
-    if (kind == ConnectionKind::Download)
-        timing.readPause = 4;
-    else if (kind == ConnectionKind::Patient)
-        timing.pingAnswer = 7 * 24 * 3'600'000; // TCP still notices a host that is gone
     // One that takes no more lives on until its last stream has ended.
-    session = new Http2Session(url, tlsFor(url), timing, proxyFor(url), this);
+    session = newSession(url, kind);
     m_sessions.insert(origin, session);
     connect(session, &Http2Session::ended, this, [this, session, origin] {
         if (m_sessions.value(origin) == session)

@@ -68,6 +68,8 @@ public:
     /// Closes the HTTP/2 connections to all origins, and the idle connections of Qt's HTTP; those of all
     /// lanes too.
     void dropConnections();
+    /// Closes the usual HTTP/2 connection to this origin, unless it has received bytes in the last second.
+    void dropSilentConnection(const QUrl &url);
 
     /// Returns the NetworkAccess to use for a long request, such as a long poll, over Qt's HTTP. Qt opens at
     /// most six connections to a host, and further requests wait unsent. Returns this object while it has
@@ -96,6 +98,7 @@ private:
     /// Empty for an address without TLS.
     [[nodiscard]] std::optional<TlsIdentity> tlsFor(const QUrl &url);
     Http2Session *sessionFor(const QUrl &url, ConnectionKind kind);
+    Http2Session *newSession(const QUrl &url, ConnectionKind kind);
     [[nodiscard]] bool hasRoom() const;
     [[nodiscard]] QNetworkProxy proxyFor(const QUrl &url) const;
 

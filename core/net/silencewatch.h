@@ -24,6 +24,11 @@ public:
     /// Starts or stops the watch. Each start begins a new time of silence. A stopped watch costs nothing.
     void setActive(bool active);
 
+    [[nodiscard]] bool hasLasted(qint64 milliseconds) const
+    {
+        return m_quiet.isValid() && m_quiet.hasExpired(milliseconds);
+    }
+
 signals:
     void pingDue();
     void silent(qint64 milliseconds);

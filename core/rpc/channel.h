@@ -19,6 +19,7 @@
 namespace etcdscope {
 
 class CallPermit;
+class PinnedConnection;
 
 struct CallOptions
 {
@@ -38,6 +39,7 @@ struct CallOptions
     /// The call goes to this address and to no other, with credentials as for Channel::at(). Empty = to the
     /// endpoint in use, with failover.
     QUrl member = {};
+    std::shared_ptr<PinnedConnection> pinned = {}; ///< only with `member`; the gateway ignores it
 };
 
 /// In nanoseconds. A stream that has passed bytes to its sink for this long lets the event loop run before it

@@ -76,10 +76,16 @@ Call<bool> ClusterChannel::isServing(const QUrl &endpoint) const
     options.deadline = m_callTimeout;
     return channelTo(endpoint)
         .call<etcdserverpb::StatusResponse>(methods::status, etcdserverpb::StatusRequest(), options)
-        .transform([](const Result<etcdserverpb::StatusResponse> &status) -> Result<bool> {
+        .transform([identity = m_identity,
+                    endpoint](const Result<etcdserverpb::StatusResponse> &status) -> Result<bool> {
             // A refusal is an answer too.
-            if (!status && (status.error().grpcCode < 0 || status.error().kind == ErrorKind::Unavailable))
+            if (!status && (status.error().grpcCode < 0 || status.error().kind == ErrorKind::Unavailable)) {
+                if (identity)
+                    identity->noteFailure(endpoint, status.error());
                 return status.error();
+            }
+            if (identity && !identity->verify(endpoint, status ? status->header().cluster_id() : 0))
+                return ClusterIdentity::mismatch(RequestFate::NotSent);
             return true;
         });
 }

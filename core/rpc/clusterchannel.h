@@ -2,12 +2,14 @@
 #pragma once
 
 #include "core/base/firstanswer.h"
+#include "core/net/clusteridentity.h"
 #include "core/net/endpointset.h"
 #include "core/rpc/authenticator.h"
 #include "core/rpc/channel.h"
 
 #include <QDeadlineTimer>
 #include <QHash>
+#include <QPointer>
 #include <QSet>
 
 #include <functional>
@@ -49,6 +51,9 @@ public:
     bool addEndpoint(const QUrl &endpoint) { return m_endpoints.add(endpoint); }
     /// Sets the deadline, in milliseconds, of calls whose options leave it at the default.
     void setCallTimeout(int milliseconds) { m_callTimeout = milliseconds; }
+
+    /// From now on, an endpoint of another cluster counts as failed. `identity` is borrowed.
+    void setIdentity(ClusterIdentity *identity) { m_identity = identity; }
 
     /// Reports that `endpoint` does not work. If it was in use, another endpoint is used from now on.
     void fail(const QUrl &endpoint);
@@ -94,6 +99,7 @@ private:
 
     EndpointSet m_endpoints;
     Connect m_connect;
+    QPointer<ClusterIdentity> m_identity;
     Authenticator m_authenticator;
     mutable QHash<QUrl, std::shared_ptr<Channel>> m_channels;
     QHash<QUrl, std::shared_ptr<Channel>> m_strangers; // without credentials

@@ -56,9 +56,23 @@ bool ClusterStream::isAuthenticated() const
     return &m_method != &methods::authenticate;
 }
 
+/// Null for a call to one member, which may ask any cluster.
+ClusterIdentity *ClusterStream::identity() const
+{
+    return m_channel && m_options.member.isEmpty() ? m_channel->m_identity.get() : nullptr;
+}
+
+/// Other calls are verified by the header of their answer. A snapshot has none.
+bool ClusterStream::awaitsVerifying() const
+{
+    const bool writes = m_method.mutates && !m_options.readOnly && isAuthenticated();
+    return (writes || &m_method == &methods::snapshot) && identity() &&
+           identity()->needsVerifying(m_channel->endpoint());
+}
+
 void ClusterStream::begin()
 {
-    if (m_channel->isInDoubt() && m_options.member.isEmpty()) {
+    if ((m_channel->isInDoubt() && m_options.member.isEmpty()) || awaitsVerifying()) {
         awaitChoice();
         return;
     }
@@ -76,7 +90,7 @@ void ClusterStream::begin()
             disconnect(m_waiting);
             const Authenticator &settled = m_channel->authenticator();
             const std::optional<Error> &error = settled.error();
-            if (settled.isReady())
+            if (settled.isReady() && !awaitsVerifying())
                 attempt();
             else if (!error || (mayAskAgain(settled) && ++m_tokens <= mostTokens))
                 begin();
@@ -176,6 +190,8 @@ bool ClusterStream::goesOn(const Error &error)
         authenticator.suspect(m_token);
     if (!error.isOfEndpoint() || !m_options.member.isEmpty())
         return false;
+    if (identity())
+        identity()->noteFailure(m_endpoint, error);
     m_channel->fail(m_endpoint);
     return m_channel && mayGoElsewhere(error);
 }
@@ -239,6 +255,7 @@ void ClusterStream::setRevision(qint64 revision)
 
 std::optional<QString> ClusterStream::messageStarted(qint64 size)
 {
+    m_isAtHeader = true;
     m_holdsFirst = m_holdsFirst && size <= longestFirst;
     if (m_holdsFirst)
         return std::nullopt;
@@ -248,6 +265,11 @@ std::optional<QString> ClusterStream::messageStarted(qint64 size)
 
 std::optional<QString> ClusterStream::messageData(QByteArrayView bytes)
 {
+    const quint64 clusterId = std::exchange(m_isAtHeader, false) ? headerClusterId(bytes) : 0;
+    if (clusterId != 0 && identity() && !identity()->verify(m_endpoint, clusterId)) {
+        m_refusal = ClusterIdentity::mismatch(RequestFate::MaybeSent);
+        return m_refusal->detail;
+    }
     if (!m_holdsFirst)
         return m_sink.messageData(bytes);
     m_first.append(bytes);

@@ -15,6 +15,7 @@
 namespace etcdscope {
 
 class ClusterChannel;
+class ClusterIdentity;
 
 /// One call of a ClusterChannel, made in one or more attempts, one after the other. May outlive the channel;
 /// then it starts no further attempt.
@@ -39,6 +40,8 @@ private:
     [[nodiscard]] std::optional<QString> messageData(QByteArrayView bytes) override;
     [[nodiscard]] std::optional<QString> messageEnded() override;
 
+    [[nodiscard]] ClusterIdentity *identity() const;
+    [[nodiscard]] bool awaitsVerifying() const;
     void begin();
     void awaitChoice();
     void attempt();
@@ -64,12 +67,13 @@ private:
     QUrl m_endpoint;
     QByteArray m_token;
     QByteArray m_first;             // first message of a watch: says whether the server accepts it
-    std::optional<Error> m_refusal; // found in m_first
+    std::optional<Error> m_refusal; // found in an answer
     std::optional<Error> m_end;
     qsizetype m_left = 0; // endpoints that failed
     int m_tokens = 0;     // tokens that the endpoint refused
     bool m_wentElsewhere = false;
     bool m_holdsFirst = false;
+    bool m_isAtHeader = false;
     bool m_handed = false; // the sink has got bytes, so the call cannot be restarted
     bool m_paused = false;
 };

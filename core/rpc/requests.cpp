@@ -16,7 +16,8 @@ CallInfo callInfo(const Method &method, const CallOptions &options)
             .lease = options.lease,
             .onlyRemovesKey = options.onlyRemovesKey,
             .txn = options.txn,
-            .connection = options.connection};
+            .connection = options.connection,
+            .pinned = options.pinned};
 }
 
 QByteArray userAgent()

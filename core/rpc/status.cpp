@@ -5,6 +5,7 @@
 #include "core/base/wire.h"
 
 #include <array>
+#include <google/protobuf/io/coded_stream.h>
 #include <optional>
 
 namespace etcdscope {
@@ -265,6 +266,25 @@ qint64 headerRevision(QByteArrayView message)
         !findField(header, 3, wire::Type::Varint, head, unused))
         return 0;
     return qint64(head.value);
+}
+
+quint64 headerClusterId(QByteArrayView start)
+{
+    // The ID is the first field of the header, which is the first field of the answer. RangeStream wraps its
+    // answer in one more message.
+    constexpr uint32_t firstMessage = 0x0a;
+    constexpr uint32_t firstNumber = 0x08;
+    google::protobuf::io::CodedInputStream input(reinterpret_cast<const uint8_t *>(start.data()),
+                                                 int(std::min<qsizetype>(start.size(), 32)));
+    for (int depth = 0; depth < 3; ++depth) {
+        const uint32_t tag = input.ReadTag();
+        uint64_t number = 0;
+        if (!input.ReadVarint64(&number) || number == 0)
+            break;
+        if (tag != firstMessage)
+            return tag == firstNumber && depth > 0 ? number : 0;
+    }
+    return 0;
 }
 
 } // namespace etcdscope

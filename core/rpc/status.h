@@ -51,4 +51,7 @@ enum class GrpcCode {
 /// when there is none.
 [[nodiscard]] qint64 headerRevision(QByteArrayView message);
 
+/// Returns the cluster ID in the header of an answer, given its first bytes; 0 if they have none.
+[[nodiscard]] quint64 headerClusterId(QByteArrayView start);
+
 } // namespace etcdscope

@@ -16,6 +16,7 @@
 namespace etcdscope {
 
 class ClockProbe;
+class ClusterIdentity;
 class EndpointSet;
 class LeaseBoard;
 class LockObserver;
@@ -35,6 +36,7 @@ public:
             {}; ///< only keys that start with one of these; empty = all that the user may read
         char separator = '/';
         std::function<QByteArray()> user = {}; ///< the user that the cluster sees; empty = nobody
+        ClusterIdentity *identity = nullptr;   ///< borrowed; null = any cluster may answer
     };
 
     Link(Services services, const Scope &scope, QObject *parent = nullptr);

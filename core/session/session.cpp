@@ -3,6 +3,7 @@
 
 #include "core/cluster/clustermonitor.h"
 #include "core/keys/indexcache.h"
+#include "core/net/clusteridentity.h"
 #include "core/net/token.h"
 #include "core/session/clustersources.h"
 #include "core/session/v2finder.h"
@@ -26,6 +27,7 @@ constexpr int longestRenewalWait = 500; // milliseconds; a random wait, so that 
 Session::Session(SessionSettings settings, QObject *parent)
     : QObject(parent)
     , m_settings(std::move(settings))
+    , m_identity(std::make_unique<ClusterIdentity>())
     , m_network(m_policy)
     , m_v3(std::make_unique<V3Finder>(m_network.calls()))
 {
@@ -257,6 +259,13 @@ void Session::renewConnections()
         forEachOpenLink([](Link &link) { link.reconnect(); });
         forEachOpenLink([](Link &link) { link.pulse().beat(); });
     }
+}
+
+void Session::switchToCluster(quint64 clusterId)
+{
+    setReadOnly(true);
+    m_identity->switchTo(clusterId);
+    renewConnections();
 }
 
 Call<QList<QUrl>> Session::learnEndpoints()

@@ -83,6 +83,11 @@ public:
     [[nodiscard]] Call<QList<QUrl>> learnEndpoints();
     /// Drops all connections and makes new ones, for instance after the computer slept.
     void renewConnections();
+    /// The session stays with the cluster that it has opened, and fails over only within it.
+    [[nodiscard]] ClusterIdentity &identity() const { return *m_identity; }
+    /// Continues with one of ClusterIdentity::foreign(). The session becomes read-only, so that no waiting
+    /// write reaches a cluster that it was not meant for.
+    void switchToCluster(quint64 clusterId);
     /// A read-only session sends only calls that are known to change nothing. It refuses all others with
     /// ErrorKind::ReadOnly. Writes that are under way are not stopped, but streams that go on writing are
     /// ended. A lock that was acquired before is still renewed, and can still be released. A lease that is
@@ -181,6 +186,7 @@ private:
 
     SessionSettings m_settings;
     SessionPolicy m_policy; // declared before the network, which uses it to the end
+    std::unique_ptr<ClusterIdentity> m_identity;
     std::unique_ptr<Tunnel> m_tunnel;
     SessionNetwork m_network;
     std::unique_ptr<V3Finder> m_v3;

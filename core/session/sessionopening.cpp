@@ -173,7 +173,8 @@ Link::Scope Session::scopeOf(Api api) const
     const bool isV2 = api == Api::V2;
     return {.prefixes = isV2 ? V2Finder::rooted(m_settings.prefixes) : m_settings.prefixes,
             .separator = isV2 ? '/' : m_settings.separator,
-            .user = [this] { return user(); }};
+            .user = [this] { return user(); },
+            .identity = m_identity.get()};
 }
 
 void Session::addV2()

@@ -11,6 +11,7 @@ V2Link::V2Link(std::shared_ptr<v2::Client> client, const Scope &scope, QObject *
     : Link(v2Services(client), scope, parent)
     , m_client(std::move(client))
 {
+    m_client->setIdentity(scope.identity);
     connect(m_client.get(), &v2::Client::endpointChanged, this, &Link::endpointChanged, Qt::QueuedConnection);
 }
 

@@ -15,6 +15,7 @@ V3Link::V3Link(std::shared_ptr<ClusterChannel> channel, const Scope &scope, QObj
     : Link(v3Services(channel), scope, parent)
     , m_channel(std::move(channel))
 {
+    m_channel->setIdentity(scope.identity);
     connect(&m_channel->authenticator(), &Authenticator::refused, this, &Link::loginRefused);
     connect(m_channel.get(), &ClusterChannel::endpointChanged, this, &Link::endpointChanged,
             Qt::QueuedConnection);

@@ -53,6 +53,20 @@ struct MemberStatus
     QByteArray downgradeTarget; ///< while a downgrade is enabled; since etcd 3.6
 };
 
+/// The target of an action on one member. The action is sent only on a connection on which that member has
+/// shown its ID. If there is none, as can happen behind a load balancer, it fails with isOtherMember().
+struct MemberAddress
+{
+    QUrl endpoint = {};
+    quint64 id = 0; ///< 0 = whichever member answers there
+
+    [[nodiscard]] static Error otherMember() { return Error::local(QStringLiteral("member ID mismatch")); }
+    [[nodiscard]] static bool isOtherMember(const Error &error)
+    {
+        return error.detail == otherMember().detail;
+    }
+};
+
 enum class DowngradeAction { Validate, Enable, Cancel };
 
 /// Maintenance of a cluster.
@@ -68,12 +82,18 @@ public:
     /// Asks any address for its status, such as one that a member advertises. The login of the session goes
     /// only to its own endpoints, and to addresses that the user trusts.
     [[nodiscard]] virtual Call<MemberStatus> probe(const QUrl &endpoint) = 0;
+    /// Succeeds if the member at this address completes a linearizable read. The login goes where that of
+    /// probe() does. Only the v2 API adds an entry to the raft log for this.
+    [[nodiscard]] virtual Call<void> probeRead(const QUrl &) { return unsupported<void>(); }
     /// The user allows the login to go to this address too. The address is not used for failover.
     virtual void trust(const QUrl &) {}
     /// Needs a quorum, and adds an entry to the raft log.
     [[nodiscard]] virtual Call<std::vector<Alarm>> alarms() { return unsupported<std::vector<Alarm>>(); }
     /// The member reads its whole database for this. Needs root. An invalid position is the newest.
-    [[nodiscard]] virtual Call<KeysHash> hashKeys(const QUrl &, Position) { return unsupported<KeysHash>(); }
+    [[nodiscard]] virtual Call<KeysHash> hashKeys(const MemberAddress &, Position)
+    {
+        return unsupported<KeysHash>();
+    }
     /// What the v2 API says of the member, of its store, and, if it leads, of its followers.
     [[nodiscard]] virtual Call<Statistics> statistics(const QUrl &) { return unsupported<Statistics>(); }
     /// Discards the history before `position`. With `physical`, the answer comes only when this is on disk.
@@ -81,16 +101,19 @@ public:
     [[nodiscard]] virtual Call<Position> compact(Position position, bool physical) = 0;
     /// Answers when this member has carried out the compaction to `position`, which was ordered before. No
     /// deadline.
-    [[nodiscard]] virtual Call<void> awaitCompaction(const QUrl &, Position) { return unsupported<void>(); }
+    [[nodiscard]] virtual Call<void> awaitCompaction(const MemberAddress &, Position)
+    {
+        return unsupported<void>();
+    }
     /// The member serves nothing meanwhile. No deadline, also if the member is silent.
-    [[nodiscard]] virtual Call<void> defragment(const QUrl &) { return unsupported<void>(); }
+    [[nodiscard]] virtual Call<void> defragment(const MemberAddress &) { return unsupported<void>(); }
     /// Raises or disarms exactly this alarm.
     [[nodiscard]] virtual Call<void> setAlarm(const Alarm &, bool /*isRaised*/)
     {
         return unsupported<void>();
     }
     /// The hash of a member's whole database as it is now, with users and leases.
-    [[nodiscard]] virtual Call<quint32> hashDatabase(const QUrl &) { return unsupported<quint32>(); }
+    [[nodiscard]] virtual Call<quint32> hashDatabase(const MemberAddress &) { return unsupported<quint32>(); }
     /// `version` is like "3.5". Since etcd 3.5. ErrorKind::Conflict: a downgrade is enabled already.
     [[nodiscard]] virtual Call<void> downgrade(DowngradeAction, const QByteArray & /*version*/)
     {

@@ -41,7 +41,7 @@ class Members
 public:
     virtual ~Members() = default;
 
-    /// Asks `endpoint` as Maintenance::probe() would; empty = the endpoint in use, which v2 always asks.
+    /// Asks `endpoint` as Maintenance::probe() would; empty = the endpoint in use.
     [[nodiscard]] virtual Call<std::vector<Member>> list(const QUrl &endpoint = {}) = 0;
     /// Sends the change once, to `endpoint` as Maintenance::probe() would; empty = the endpoint in use.
     /// MoveLeader must go to the leader. The v2 API has only AddVoter, Update and Remove.

@@ -62,6 +62,16 @@ void Client::doubtEndpoint()
     m_state->doubt();
 }
 
+void Client::setIdentity(ClusterIdentity *identity)
+{
+    m_state->identity = identity;
+}
+
+bool Client::verify(const QUrl &endpoint, quint64 clusterId)
+{
+    return m_state->verify(endpoint, clusterId);
+}
+
 quint64 Client::clusterId() const
 {
     return m_state->clusterId;

@@ -15,6 +15,7 @@
 namespace etcdscope {
 
 class CallPermit;
+class ClusterIdentity;
 class NetworkAccess;
 
 namespace v2 {
@@ -113,6 +114,10 @@ public:
     /// authentication. The password is kept only in memory.
     void setCredentials(const QString &user, const QString &password);
     void setRedirects(Redirects redirects);
+    /// From now on, an endpoint of another cluster counts as failed. `identity` is borrowed.
+    void setIdentity(ClusterIdentity *identity);
+    /// See ClusterIdentity::verify(). Requests with an endpoint of their own are not verified otherwise.
+    [[nodiscard]] bool verify(const QUrl &endpoint, quint64 clusterId);
 
     [[nodiscard]] QUrl endpoint() const;
     [[nodiscard]] const EndpointSet &endpoints() const;

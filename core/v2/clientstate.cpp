@@ -46,6 +46,8 @@ Error ClientState::failed(const QUrl &endpoint, const Headers &headers, Error er
     }
     if (!error.isOfEndpoint())
         return error;
+    if (identity)
+        identity->noteFailure(endpoint, error);
     route.endpoints.markFailed(endpoint);
     if (endpoint == route.endpoints.current() && route.endpoints.size() > 1 && !m_choice.isActive()) {
         (void)route.endpoints.next();
@@ -82,14 +84,17 @@ void ClientState::choose()
 Call<bool> ClientState::isServing(const QUrl &endpoint)
 {
     Request request;
-    request.path = "/version";
-    request.isBelowVersion = false;
+    request.isBelowVersion = identity && identity->id() != 0; // /version has no cluster ID
+    request.path = request.isBelowVersion ? "/members" : "/version";
     request.endpoint = endpoint;
-    return Delivery::start(*this, request).transform([](const Result<Response> &answer) -> Result<bool> {
-        if (!answer && (answer.error().httpStatus == 0 || answer.error().httpStatus >= 500))
-            return answer.error();
-        return true;
-    });
+    return Delivery::start(*this, request)
+        .transform([known = identity, endpoint](const Result<Response> &answer) -> Result<bool> {
+            if (!answer && (answer.error().httpStatus == 0 || answer.error().httpStatus >= 500))
+                return answer.error();
+            if (known && !known->verify(endpoint, answer ? answer->headers.clusterId : 0))
+                return ClusterIdentity::mismatch(RequestFate::NotSent);
+            return true;
+        });
 }
 
 } // namespace etcdscope::v2

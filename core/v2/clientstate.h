@@ -2,7 +2,10 @@
 #pragma once
 
 #include "core/base/firstanswer.h"
+#include "core/net/clusteridentity.h"
 #include "core/v2/exchange.h"
+
+#include <QPointer>
 
 namespace etcdscope::v2 {
 
@@ -18,6 +21,11 @@ public:
 
     void setAuthorization(const QByteArray &header);
 
+    /// False if an answer with this cluster ID must not be used.
+    [[nodiscard]] bool verify(const QUrl &endpoint, quint64 id) const
+    {
+        return !identity || id == 0 || identity->verify(endpoint, id);
+    }
     /// Notes that `endpoint` works.
     void answered(const QUrl &endpoint, const Headers &headers);
     /// Notes that an exchange with `endpoint` failed. Another endpoint is chosen if that may help. Returns
@@ -35,6 +43,7 @@ public:
     NetworkAccess &polls;
     Route route;
     quint64 clusterId = 0;
+    QPointer<ClusterIdentity> identity;
 
 signals:
     void endpointChanged();

@@ -55,7 +55,9 @@ Delivery::~Delivery()
 
 void Delivery::begin()
 {
-    if (m_request.endpoint.isEmpty() && m_state.isInDoubt())
+    const bool awaitsVerifying = m_request.verb != Request::Verb::Get && m_state.identity &&
+                                 m_state.identity->needsVerifying(m_state.route.endpoints.current());
+    if (m_request.endpoint.isEmpty() && (m_state.isInDoubt() || awaitsVerifying))
         awaitChoice();
     else
         attempt();
@@ -96,13 +98,17 @@ void Delivery::attempt()
 
 void Delivery::attemptFinished(const Result<Response> &response)
 {
-    if (response) {
+    const bool isForeign =
+        m_request.endpoint.isEmpty() && !m_state.verify(m_endpoint, m_exchange->headers().clusterId);
+    if (response && !isForeign) {
         m_state.answered(m_endpoint, m_exchange->headers());
         end(response);
         return;
     }
     const QPointer<Delivery> self(this);
-    const Error error = m_state.failed(m_endpoint, m_exchange->headers(), response.error());
+    const Error error =
+        m_state.failed(m_endpoint, m_exchange->headers(),
+                       isForeign ? ClusterIdentity::mismatch(RequestFate::MaybeSent) : response.error());
     if (!self || m_promise.ended())
         return;
     if (!mayGoElsewhere(error)) {

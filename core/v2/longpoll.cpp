@@ -45,6 +45,10 @@ void LongPoll::begin(const Request &request)
     m_exchange = std::make_unique<Exchange>(m_state->polls.lane(), m_state->route, m_endpoint, request, 0,
                                             pollConnectTime);
     connect(m_exchange.get(), &Exchange::opened, this, [this](const Headers &headers) {
+        if (m_state && !m_state->verify(m_endpoint, headers.clusterId)) {
+            m_exchange->disconnect(this);
+            return exchangeFinished(ClusterIdentity::mismatch(RequestFate::Answered), false);
+        }
         m_isOpen = true;
         emit opened(headers);
     });

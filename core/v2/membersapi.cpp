@@ -27,9 +27,9 @@ Result<Member> memberOfAnswer(const Result<Response> &response)
 
 } // namespace
 
-Call<std::vector<Member>> MembersApi::list() const
+Call<std::vector<Member>> MembersApi::list(const QUrl &endpoint) const
 {
-    return m_client->send({.path = "/members"})
+    return m_client->send({.path = "/members", .endpoint = endpoint})
         .transform([](const Result<Response> &response) -> Result<std::vector<Member>> {
             const auto object = objectOf(response);
             if (!object)

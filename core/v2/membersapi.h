@@ -30,7 +30,8 @@ public:
     {
     }
 
-    [[nodiscard]] Call<std::vector<Member>> list() const;
+    /// An empty `endpoint` means the one in use.
+    [[nodiscard]] Call<std::vector<Member>> list(const QUrl &endpoint = {}) const;
     /// Unavailable while there is no leader. For a second or two after a leader has died, the answer may
     /// still name it.
     [[nodiscard]] Call<Member> leader() const;

@@ -2,6 +2,7 @@
 #include "core/v2/v2maintenance.h"
 
 #include "core/base/chained.h"
+#include "core/net/clusteridentity.h"
 #include "core/net/unixendpoint.h"
 #include "core/v2/answers.h"
 #include "core/v2/statsapi.h"
@@ -79,7 +80,28 @@ Call<MemberStatus> V2Maintenance::status(const QUrl &endpoint)
     if (!endpoint.isEmpty() && !m_client->endpoints().urls().contains(endpoint))
         return answered<MemberStatus>(
             Error::local(QStringLiteral("%1 is no endpoint of this session").arg(endpointText(endpoint))));
-    return V2Status::ask(m_client, endpoint.isEmpty() ? m_client->endpoint() : endpoint, &m_context);
+    if (!endpoint.isEmpty())
+        return probe(endpoint);
+    const QUrl inUse = m_client->endpoint();
+    return probe(inUse).transform([client = std::weak_ptr(m_client), inUse](Result<MemberStatus> status) {
+        if (const auto alive = client.lock(); alive && status && !alive->verify(inUse, status->clusterId))
+            status = ClusterIdentity::mismatch(RequestFate::Answered);
+        return status;
+    });
+}
+
+/// The v2 API checks the login first, so a refusal proves nothing.
+Call<void> V2Maintenance::probeRead(const QUrl &endpoint)
+{
+    return m_client
+        ->send({.path = "/keys/_",
+                .query = "quorum=true",
+                .wantAbsence = true,
+                .endpoint = endpoint,
+                .isAutomatic = true})
+        .transform([](const Result<v2::Response> &response) {
+            return response ? Result<void>() : response.error();
+        });
 }
 
 Call<Position> V2Maintenance::compact(Position, bool)

@@ -23,6 +23,7 @@ public:
     /// permissions.
     [[nodiscard]] Call<MemberStatus> status(const QUrl &endpoint = {}) override;
     [[nodiscard]] Call<MemberStatus> probe(const QUrl &endpoint) override;
+    [[nodiscard]] Call<void> probeRead(const QUrl &endpoint) override;
     [[nodiscard]] Call<Statistics> statistics(const QUrl &endpoint) override;
     [[nodiscard]] Call<Position> compact(Position position, bool physical) override;
 

@@ -3,9 +3,9 @@
 
 namespace etcdscope {
 
-Call<std::vector<Member>> V2Members::list(const QUrl &)
+Call<std::vector<Member>> V2Members::list(const QUrl &endpoint)
 {
-    return m_members.list().transform(
+    return m_members.list(endpoint).transform(
         [](const Result<std::vector<v2::Member>> &listed) -> Result<std::vector<Member>> {
             if (!listed)
                 return listed.error();

@@ -55,6 +55,8 @@ void V2Status::send(const QByteArray &path, bool isBelowVersion,
     request.endpoint = m_endpoint;
     m_calls.push_back(m_client->send(request));
     m_calls.back().then(this, [this, answered](const Result<v2::Response> &response) {
+        if (response && response->headers.clusterId != 0)
+            m_status.clusterId = response->headers.clusterId;
         (this->*answered)(response);
         settle();
     });
@@ -92,7 +94,6 @@ void V2Status::settle()
 {
     if (++m_answers < questions)
         return;
-    m_status.clusterId = m_client->clusterId();
     deleteLater();
     const auto promise = m_promise;
     if (m_error)

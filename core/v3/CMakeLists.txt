@@ -5,6 +5,8 @@ etcdscope_room(
   kv.h
   maintenance.cpp
   maintenance.h
+  membercall.cpp
+  membercall.h
   olderservers.cpp
   olderservers.h
   range.cpp

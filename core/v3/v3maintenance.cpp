@@ -7,6 +7,7 @@
 #include "core/rpc/methods.h"
 #include "core/v3/kv.h"
 #include "core/v3/maintenance.h"
+#include "core/v3/membercall.h"
 #include "core/v3/v3snapshotstream.h"
 
 #include <QPointer>
@@ -18,16 +19,6 @@ namespace etcdscope {
 namespace {
 
 constexpr int timeToHash = 120'000; // milliseconds
-
-/// `deadline` 0 = the call waits as long as it takes.
-CallOptions onlyAt(const QUrl &member, int deadline)
-{
-    CallOptions options;
-    options.member = member;
-    options.deadline = deadline;
-    options.connection = deadline == 0 ? ConnectionKind::Patient : ConnectionKind::Usual;
-    return options;
-}
 
 Call<void> sendDowngrade(Channel &channel, DowngradeAction action, const QByteArray &version)
 {
@@ -134,6 +125,26 @@ Call<MemberStatus> V3Maintenance::probe(const QUrl &endpoint)
         });
 }
 
+/// etcd waits for the read index before it checks the login, so a refusal is proof too.
+Call<void> V3Maintenance::probeRead(const QUrl &endpoint)
+{
+    etcdserverpb::RangeRequest request;
+    request.set_key("health"); // as `etcdctl endpoint health` does
+    request.set_count_only(true);
+    CallOptions options;
+    options.isAutomatic = true;
+    return m_channel->at(endpoint)
+        .call<etcdserverpb::RangeResponse>(methods::range, request, options)
+        .transform([](const Result<etcdserverpb::RangeResponse> &response) -> Result<void> {
+            if (response)
+                return {};
+            const Error &error = response.error();
+            const bool isRefusal =
+                error.kind == ErrorKind::Unauthenticated || error.kind == ErrorKind::PermissionDenied;
+            return isRefusal && error.grpcCode >= 0 ? Result<void>() : error;
+        });
+}
+
 void V3Maintenance::trust(const QUrl &endpoint)
 {
     m_channel->trust(endpoint);
@@ -156,12 +167,12 @@ Call<std::vector<Alarm>> V3Maintenance::alarms()
         });
 }
 
-Call<KeysHash> V3Maintenance::hashKeys(const QUrl &endpoint, Position at)
+Call<KeysHash> V3Maintenance::hashKeys(const MemberAddress &member, Position at)
 {
     etcdserverpb::HashKVRequest request;
     request.set_revision(at.value);
-    return m_channel
-        ->call<etcdserverpb::HashKVResponse>(methods::hashKv, request, onlyAt(endpoint, timeToHash))
+    return v3::callMember<etcdserverpb::HashKVResponse>(*m_channel, member, methods::hashKv, request,
+                                                        timeToHash)
         .transform([](const Result<etcdserverpb::HashKVResponse> &response) -> Result<KeysHash> {
             if (!response)
                 return response.error();
@@ -169,33 +180,32 @@ Call<KeysHash> V3Maintenance::hashKeys(const QUrl &endpoint, Position at)
         });
 }
 
-Call<quint32> V3Maintenance::hashDatabase(const QUrl &endpoint)
+Call<quint32> V3Maintenance::hashDatabase(const MemberAddress &member)
 {
-    return m_channel
-        ->call<etcdserverpb::HashResponse>(methods::hash, etcdserverpb::HashRequest(),
-                                           onlyAt(endpoint, timeToHash))
+    return v3::callMember<etcdserverpb::HashResponse>(*m_channel, member, methods::hash,
+                                                      etcdserverpb::HashRequest(), timeToHash)
         .transform([](const Result<etcdserverpb::HashResponse> &response) {
             return response ? Result<quint32>(response->hash()) : response.error();
         });
 }
 
 /// A member refuses the same physical compaction a second time, but only after it has finished the first.
-Call<void> V3Maintenance::awaitCompaction(const QUrl &endpoint, Position position)
+Call<void> V3Maintenance::awaitCompaction(const MemberAddress &member, Position position)
 {
     etcdserverpb::CompactionRequest request;
     request.set_revision(position.value);
     request.set_physical(true);
-    return m_channel->call<etcdserverpb::CompactionResponse>(methods::compact, request, onlyAt(endpoint, 0))
+    return v3::callMember<etcdserverpb::CompactionResponse>(*m_channel, member, methods::compact, request, 0)
         .transform([](const Result<etcdserverpb::CompactionResponse> &response) {
             return response || response.error().kind == ErrorKind::Compacted ? Result<void>()
                                                                              : response.error();
         });
 }
 
-Call<void> V3Maintenance::defragment(const QUrl &endpoint)
+Call<void> V3Maintenance::defragment(const MemberAddress &member)
 {
-    return withoutValue(m_channel->call<etcdserverpb::DefragmentResponse>(
-        methods::defragment, etcdserverpb::DefragmentRequest(), onlyAt(endpoint, 0)));
+    return withoutValue(v3::callMember<etcdserverpb::DefragmentResponse>(
+        *m_channel, member, methods::defragment, etcdserverpb::DefragmentRequest(), 0));
 }
 
 Call<void> V3Maintenance::setAlarm(const Alarm &alarm, bool isRaised)

@@ -25,14 +25,15 @@ public:
 
     [[nodiscard]] Call<MemberStatus> status(const QUrl &endpoint = {}) override;
     [[nodiscard]] Call<MemberStatus> probe(const QUrl &endpoint) override;
+    [[nodiscard]] Call<void> probeRead(const QUrl &endpoint) override;
     void trust(const QUrl &endpoint) override;
     [[nodiscard]] Call<std::vector<Alarm>> alarms() override;
-    [[nodiscard]] Call<KeysHash> hashKeys(const QUrl &endpoint, Position at) override;
+    [[nodiscard]] Call<KeysHash> hashKeys(const MemberAddress &member, Position at) override;
     [[nodiscard]] Call<Position> compact(Position position, bool physical) override;
-    [[nodiscard]] Call<void> awaitCompaction(const QUrl &endpoint, Position position) override;
-    [[nodiscard]] Call<void> defragment(const QUrl &endpoint) override;
+    [[nodiscard]] Call<void> awaitCompaction(const MemberAddress &member, Position position) override;
+    [[nodiscard]] Call<void> defragment(const MemberAddress &member) override;
     [[nodiscard]] Call<void> setAlarm(const Alarm &alarm, bool isRaised) override;
-    [[nodiscard]] Call<quint32> hashDatabase(const QUrl &endpoint) override;
+    [[nodiscard]] Call<quint32> hashDatabase(const MemberAddress &member) override;
     [[nodiscard]] Call<void> downgrade(DowngradeAction action, const QByteArray &version) override;
     [[nodiscard]] std::unique_ptr<SnapshotStream> snapshot() override;
 

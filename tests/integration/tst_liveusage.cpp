@@ -78,7 +78,7 @@ class TestLiveUsage final : public QObject
     [[nodiscard]] MemberStatus settled()
     {
         for (int i = 0; i < 3; ++i)
-            (void)awaited(maintenance().hashDatabase(m_server->url()));
+            (void)awaited(maintenance().hashDatabase({m_server->url()}));
         return *awaited(maintenance().status());
     }
 
@@ -200,7 +200,7 @@ private slots:
 
         if (report.oldest < report.at)
             QVERIFY(compact(report.at));
-        QVERIFY(awaited(maintenance().defragment(m_server->url())));
+        QVERIFY(awaited(maintenance().defragment({m_server->url()})));
         const qint64 freed = before.databaseSize - settled().databaseSize;
         const qint64 predicted = report.fileBytes - report.sizeAfterDefragmenting(report.at.value).value();
         QVERIFY2(std::abs(predicted - freed) <= std::max(freed / 10, report.fileBytes / 50),
@@ -226,7 +226,7 @@ private slots:
     {
         QVERIFY(begin() && fill("/app/", 3, 300) && rewrite("/hot", 60, 100'000) && compact(newest()));
         const qint64 before = settled().databaseSize;
-        QVERIFY(look() && estimated() && awaited(maintenance().defragment(m_server->url())));
+        QVERIFY(look() && estimated() && awaited(maintenance().defragment({m_server->url()})));
         const qint64 freed = before - settled().databaseSize;
         const qint64 predicted = before - m_usage->whole()->sizeAfterDefragmenting().value_or(before);
         QVERIFY2(std::abs(predicted - freed) <= freed / 10,

@@ -88,6 +88,7 @@ etcdscope_room(
   ui_workspace
   ui_values
   ui_datadirtext
+  ui_datadir
   ui_log
   ui_connections
   LIBRARIES

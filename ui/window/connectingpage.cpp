@@ -5,6 +5,7 @@
 #include "core/session/session.h"
 #include "core/tunnel/tunnel.h"
 #include "ui/widgets/emptyview.h"
+#include "ui/workspace/errortext.h"
 #include "ui/workspace/tunneltext.h"
 
 #include <QBoxLayout>
@@ -36,6 +37,7 @@ ConnectingPage::ConnectingPage(QWidget *parent)
     , m_diagnose(new QPushButton(tr("&Diagnose…"), this))
     , m_edit(new QPushButton(tr("&Edit Connection…"), this))
     , m_secret(new QPushButton(this))
+    , m_recover(new QPushButton(tr("Recover from Lost Quorum…"), this))
 {
     setObjectName(QStringLiteral("session.connecting"));
     m_cancel->setObjectName(QStringLiteral("session.cancel"));
@@ -49,6 +51,8 @@ ConnectingPage::ConnectingPage(QWidget *parent)
     m_edit->setAccessibleName(tr("Edit Connection…"));
     connect(m_diagnose, &QPushButton::clicked, this, &ConnectingPage::diagnosisRequested);
     connect(m_edit, &QPushButton::clicked, this, &ConnectingPage::editRequested);
+    m_recover->setObjectName(QStringLiteral("session.recoverQuorum"));
+    connect(m_recover, &QPushButton::clicked, this, &ConnectingPage::recoveryRequested);
     m_secret->setObjectName(QStringLiteral("session.enterSecret"));
     connect(m_secret, &QPushButton::clicked, this, [this] {
         if (m_wanted)
@@ -62,7 +66,7 @@ ConnectingPage::ConnectingPage(QWidget *parent)
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(8);
     buttons->addStretch(1);
-    for (QPushButton *button : {m_secret, m_cancel, m_diagnose, m_edit})
+    for (QPushButton *button : {m_secret, m_cancel, m_diagnose, m_edit, m_recover})
         buttons->addWidget(button);
     buttons->addStretch(1);
     layout->addLayout(buttons);
@@ -72,7 +76,11 @@ ConnectingPage::ConnectingPage(QWidget *parent)
 void ConnectingPage::showState(const Session &session)
 {
     const QString endpoint = endpointVia(session);
-    const auto why = [&session] {
+    const QString hint = session.lastError() ? lostQuorumHint(*session.lastError()) : QString();
+    m_recover->setVisible(!hint.isEmpty());
+    const auto why = [&session, &hint]() -> QString {
+        if (!hint.isEmpty())
+            return connectingFailureText(session) + u' ' + hint;
         return session.lastError() ? connectingFailureText(session) : tr("No attempt yet.");
     };
     const bool isTunnelStarting = session.tunnel() && session.tunnel()->state() == Tunnel::State::Starting;

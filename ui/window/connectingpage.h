@@ -33,6 +33,8 @@ signals:
     void cancelRequested();
     /// The user wants to know why the connection fails: start a ConnectionTest.
     void diagnosisRequested();
+    /// The user wants the guide for a lost quorum.
+    void recoveryRequested();
     /// Only emitted if the session was opened from a saved connection.
     void editRequested();
     /// The user wants to enter a secret of this kind, because the present one does not work.
@@ -46,6 +48,7 @@ private:
     QPushButton *m_diagnose;
     QPushButton *m_edit;
     QPushButton *m_secret;
+    QPushButton *m_recover;
     std::optional<SecretKind> m_wanted;
     bool m_editable = false;
 };

@@ -2,6 +2,8 @@
 //
 // What a SessionView says of its session as a whole, above its workspaces.
 #include "core/base/refusingalarm.h"
+#include "core/net/clusteridentity.h"
+#include "core/net/unixendpoint.h"
 #include "core/session/session.h"
 #include "core/tunnel/tunnel.h"
 #include "ui/connections/tlstext.h"
@@ -36,6 +38,7 @@ constexpr char size[] = "size";
 constexpr char cache[] = "cache";
 constexpr char checksum[] = "checksum";
 constexpr char alarm[] = "alarm";
+constexpr char identity[] = "identity";
 constexpr char blocked[] = "blocked";
 } // namespace topic
 
@@ -108,6 +111,34 @@ void SessionView::sayTlsTrouble()
                                    .arg(QDir::toNativeSeparators(file), own.text)
                              : errorText(*trouble);
     m_messages->show(topic::tls, {.severity = MessageBar::Severity::Error, .text = text, .details = words});
+}
+
+/// Asks only when no endpoint of the session's own cluster is left.
+void SessionView::askAboutOtherCluster()
+{
+    const ClusterIdentity &identity = m_session->identity();
+    const bool isStranded =
+        !identity.foreign().isEmpty() && identity.needsVerifying(m_session->endpointInUse()) &&
+        (m_session->lastError() || identity.foreign().contains(m_session->endpointInUse()));
+    const QUrl endpoint = isStranded ? identity.foreign().begin().key() : QUrl();
+    if (std::exchange(m_foreignEndpoint, endpoint) == endpoint && isStranded)
+        return;
+    if (!isStranded)
+        return m_messages->dismiss(topic::identity);
+    const quint64 other = identity.foreign().value(endpoint);
+    m_messages->show(
+        topic::identity,
+        {.severity = MessageBar::Severity::Error,
+         .text = tr("A different cluster answers at %1. This tab neither reads nor writes there unless you "
+                    "switch.")
+                     .arg(endpointText(endpoint)),
+         .details = other == identity.id()
+                        ? tr("It has the same cluster ID, but other members.")
+                        : tr("Its cluster ID is %1. This tab was opened on %2.")
+                              .arg(QString::number(other, 16), QString::number(identity.id(), 16)),
+         .buttons = {{.text = tr("Switch to It, Read-Only"),
+                      .objectName = QStringLiteral("session.switchCluster"),
+                      .clicked = [this, other] { m_session->switchToCluster(other); }}}});
 }
 
 /// Before the session is open, the connecting page tells of the tunnel.

@@ -3,6 +3,7 @@
 
 #include "core/models/operationlogmodel.h"
 #include "core/session/session.h"
+#include "ui/datadir/quorumguide.h"
 #include "ui/log/logpanel.h"
 #include "ui/log/logworkspace.h"
 #include "ui/log/operationtext.h"
@@ -302,6 +303,9 @@ void SessionView::buildLayout()
     connect(m_connecting, &ConnectingPage::retryRequested, m_session.get(), &Session::refresh);
     connect(m_connecting, &ConnectingPage::cancelRequested, m_session.get(), &Session::close);
     connect(m_connecting, &ConnectingPage::diagnosisRequested, this, &SessionView::diagnosisRequested);
+    connect(m_connecting, &ConnectingPage::recoveryRequested, this,
+            [this] { showQuorumGuide(*m_session, m_connecting); });
+    connect(m_session.get(), &Session::refreshed, this, [this] { m_foreignEndpoint.clear(); }); // asks again
     connect(m_connecting, &ConnectingPage::editRequested, this, &SessionView::editRequested);
     connect(m_connecting, &ConnectingPage::secretRequested, this, &SessionView::secretRequested);
 }
@@ -562,6 +566,7 @@ void SessionView::updateNow()
         m_ageing.stop();
     m_connecting->showState(*m_session);
     sayTlsTrouble();
+    askAboutOtherCluster();
     sayTunnelTrouble();
     emit summaryChanged();
 }

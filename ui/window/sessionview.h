@@ -10,6 +10,7 @@
 #include <QJsonObject>
 
 #include <QTimer>
+#include <QUrl>
 #include <QWidget>
 
 #include <memory>
@@ -169,6 +170,7 @@ private:
     void showChecksum();
     void showRefusedLogin(const Error &error);
     void sayTlsTrouble();
+    void askAboutOtherCluster();
     void sayTunnelTrouble();
     void showRefusingMember(const QUrl &endpoint, const Error &error);
 
@@ -198,6 +200,7 @@ private:
     QJsonObject m_states; // of workspaces that do not exist yet
     int m_current = 0;
     SessionSummary m_summary;
+    QUrl m_foreignEndpoint;                 // that the user was last asked about
     QString m_tlsTrouble;                   // technical text of the last TLS problem
     std::optional<QString> m_tunnelTrouble; // what was last said of the tunnel; an empty text = it works
     bool m_proposesOnDemand = false;

@@ -4,7 +4,9 @@
 #include "core/base/error.h"
 #include "core/base/refusingalarm.h"
 #include "core/edit/guard/writeguard.h"
+#include "core/net/clusteridentity.h"
 #include "core/net/transporterror.h"
+#include "core/store/maintenance.h"
 
 #include <QCoreApplication>
 
@@ -192,6 +194,10 @@ QString errorSentence(const Error &error)
 {
     if (isDeclined(error))
         return ErrorText::tr("Not written, as you chose.");
+    if (ClusterIdentity::isMismatch(error))
+        return ErrorText::tr("A different cluster answers at this address.");
+    if (MemberAddress::isOtherMember(error))
+        return ErrorText::tr("Another member answers at this member's address, so nothing was sent.");
     if (isForeignAnswer(error)) // its words are a page of HTML
         return ErrorText::foreignSummary(error);
     const QString ofTls = error.kind == ErrorKind::Tls ? tlsSentence(error.tlsCause) : QString();
@@ -210,6 +216,10 @@ QString errorSentence(const Error &error)
 
 QString errorRemedy(const Error &error)
 {
+    if (ClusterIdentity::isMismatch(error))
+        return ErrorText::tr("Check the endpoints of this connection.");
+    if (MemberAddress::isOtherMember(error))
+        return ErrorText::tr("Connect to the members directly, not through a load balancer.");
     if (error.isOfLearner())
         return ErrorText::tr(
             "Add another member's address, or promote this member. Etcdscope reconnects by itself.");
@@ -224,6 +234,15 @@ QString errorRemedy(const Error &error)
                              "members is running and not overloaded.");
     const QString ofTls = error.kind == ErrorKind::Tls ? tlsRemedy(error.tlsCause) : QString();
     return ofTls.isEmpty() ? ErrorText::remedy(error.kind) : ofTls;
+}
+
+QString lostQuorumHint(const Error &error)
+{
+    const bool isSilent = error.kind == ErrorKind::Timeout || error.silence > 0;
+    if (!isSilent || error.detail.contains(u"no connection within"))
+        return {};
+    return ErrorText::tr(
+        "A member that was restarted without a quorum accepts connections, but does not answer.");
 }
 
 QString redirectRemedy()

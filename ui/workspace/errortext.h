@@ -41,4 +41,7 @@ namespace etcdscope {
 [[nodiscard]] QString tlsSentence(TlsCause cause);
 [[nodiscard]] QString tlsRemedy(TlsCause cause);
 
+/// A sentence for a server that has accepted the connection and then stayed silent; empty for other errors.
+[[nodiscard]] QString lostQuorumHint(const Error &error);
+
 } // namespace etcdscope

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/v3/membercall.h"
+
+#include "core/base/foreachcall.h"
+#include "core/net/pinnedconnection.h"
+#include "core/rpc/methods.h"
+
+#include "rpc.pb.h"
+
+#include <QSet>
+
+#include <memory>
+
+namespace etcdscope::v3 {
+
+namespace {
+
+// Each new connection through a TCP balancer is another chance to reach the member.
+constexpr int maxConnections = 20;
+// Several requests at once expose a proxy that balances each request. For the gateway, which cannot pin a
+// connection, they also cover all six connections of Qt's pool.
+constexpr size_t statusRequests = 6;
+
+Call<CallOptions> tryConnection(Channel &channel, quint64 memberId, CallOptions options, int attempt)
+{
+    using etcdserverpb::StatusResponse;
+    options.pinned = std::make_shared<PinnedConnection>();
+    const auto seen = std::make_shared<QSet<quint64>>();
+    const auto ask = [&channel, options, seen](size_t) {
+        return withoutValue(
+            channel.call<StatusResponse>(methods::status, etcdserverpb::StatusRequest(), options),
+            [seen](const StatusResponse &status) { seen->insert(status.header().member_id()); });
+    };
+    const auto judge = [&channel, memberId, options, seen, attempt](const Result<void> &asked) {
+        if (!asked) {
+            Error error = asked.error();
+            error.fate = RequestFate::NotSent; // of the action itself
+            return answered<CallOptions>(error);
+        }
+        if (*seen == QSet{memberId})
+            return answered<CallOptions>(options);
+        if (seen->size() > 1 || attempt == maxConnections)
+            return answered<CallOptions>(MemberAddress::otherMember());
+        return tryConnection(channel, memberId, options, attempt + 1);
+    };
+    return chained<CallOptions>(forEachCall(statusRequests, statusRequests, &channel, ask), &channel, judge);
+}
+
+} // namespace
+
+Call<CallOptions> connectToMember(Channel &channel, const MemberAddress &member, int deadline)
+{
+    CallOptions options;
+    options.member = member.endpoint;
+    options.deadline = deadline;
+    options.connection = deadline == 0 ? ConnectionKind::Patient : ConnectionKind::Usual;
+    return member.id == 0 ? answered<CallOptions>(options) : tryConnection(channel, member.id, options, 1);
+}
+
+} // namespace etcdscope::v3
