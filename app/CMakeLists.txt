@@ -74,6 +74,8 @@ add_library(
   tour/troublemenu.h
   verbs/console.cpp
   verbs/console.h
+  verbs/endpointagreement.cpp
+  verbs/endpointagreement.h
   verbs/find.cpp
   verbs/find.h
   verbs/findtext.cpp

@@ -13,6 +13,7 @@
 #include "core/tunnel/tunnelfailure.h"
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/clustertext/alerttext.h"
+#include "ui/clustertext/healthtext.h"
 #include "ui/connections/connections.h"
 #include "ui/window/sessionview.h"
 #include "ui/workspace/errortext.h"
@@ -36,7 +37,10 @@ KnownHealth healthOfState(const ClusterState &state)
     KnownHealth health = KnownHealth::of(state, now);
     if (health.verdict == KnownHealth::Verdict::Warning || health.verdict == KnownHealth::Verdict::Critical) {
         const Alert worst = AlertText::of(state, now, false);
-        health.words = (worst ? worst : AlertText::ofForecast(state, now)).summary;
+        health.words = HealthText::verdict(Health::of(state)) + QStringLiteral(" · ") +
+                       (worst ? worst : AlertText::ofForecast(state, now)).summary;
+    } else if (health.verdict == KnownHealth::Verdict::Partial) {
+        health.words = HealthText::verdict(Health::of(state));
     }
     return health;
 }

@@ -244,6 +244,38 @@
         <source>it can lose data</source>
         <translation>Daten können verloren gehen</translation>
     </message>
+    <message>
+        <source>Split</source>
+        <translation>Gespalten</translation>
+    </message>
+    <message>
+        <source>the endpoints are different clusters</source>
+        <translation>die Endpunkte sind verschiedene Cluster</translation>
+    </message>
+    <message>
+        <source>Invalid certificate</source>
+        <translation>Zertifikat ungültig</translation>
+    </message>
+    <message>
+        <source>Cut off</source>
+        <translation>Abgeschnitten</translation>
+    </message>
+    <message>
+        <source>Reads fail</source>
+        <translation>Lesen scheitert</translation>
+    </message>
+    <message>
+        <source>Stalled</source>
+        <translation>Stockt</translation>
+    </message>
+    <message>
+        <source>Members differ</source>
+        <translation>Member weichen ab</translation>
+    </message>
+    <message>
+        <source>Dead endpoint</source>
+        <translation>Toter Endpunkt</translation>
+    </message>
 </context>
 <context>
     <name>BulkText</name>
@@ -2545,6 +2577,26 @@ Hilfe: &apos;%1 --help&apos;
         <source>Check that the cluster trusts its authority, and that its file includes any intermediate certificates.</source>
         <translation>Prüfen Sie, dass der Cluster seiner Zertifizierungsstelle vertraut und seine Datei alle Zwischenzertifikate enthält.</translation>
     </message>
+    <message>
+        <source>A different cluster answers at this address.</source>
+        <translation>Unter dieser Adresse antwortet ein anderer Cluster.</translation>
+    </message>
+    <message>
+        <source>Another member answers at this member&apos;s address, so nothing was sent.</source>
+        <translation>Unter der Adresse dieses Members antwortet ein anderer, daher wurde nichts gesendet.</translation>
+    </message>
+    <message>
+        <source>Check the endpoints of this connection.</source>
+        <translation>Prüfen Sie die Endpunkte dieser Verbindung.</translation>
+    </message>
+    <message>
+        <source>Connect to the members directly, not through a load balancer.</source>
+        <translation>Verbinden Sie sich direkt mit den Membern, nicht über einen Load Balancer.</translation>
+    </message>
+    <message>
+        <source>A member that was restarted without a quorum accepts connections, but does not answer.</source>
+        <translation>Ein Member, der ohne Quorum neu gestartet wurde, nimmt Verbindungen an, antwortet aber nicht.</translation>
+    </message>
 </context>
 <context>
     <name>EventWords</name>
@@ -2880,6 +2932,18 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>The election may have been earlier. The leader&apos;s own log has its time.</source>
         <translation>Die Wahl kann früher gewesen sein. Ihre Zeit steht im Log des Leaders.</translation>
+    </message>
+    <message>
+        <source>%1 failed the check “%2”</source>
+        <translation>%1 hat die Prüfung „%2“ nicht bestanden</translation>
+    </message>
+    <message>
+        <source>A different cluster answers</source>
+        <translation>Ein anderer Cluster antwortet</translation>
+    </message>
+    <message>
+        <source>The cluster ID has changed. Revisions of earlier events no longer apply.</source>
+        <translation>Die Cluster-ID hat sich geändert. Revisionen früherer Ereignisse gelten nicht mehr.</translation>
     </message>
 </context>
 <context>
@@ -4029,6 +4093,114 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <source>%1 Nothing can be written, and keys that are read may be stale. Start the missing members. If they are lost, compare the survivors, and go on from the one that keeps the most. Restore a snapshot only if none can go on.</source>
         <translation>%1 Nichts lässt sich schreiben, und gelesene Schlüssel können veraltet sein. Starten Sie die fehlenden Member. Sind sie verloren, vergleichen Sie die verbliebenen, und machen Sie mit dem weiter, der am meisten erhält. Stellen Sie einen Snapshot nur wieder her, wenn keiner weitermachen kann.</translation>
     </message>
+    <message>
+        <source>Show Alarms</source>
+        <translation>Alarme anzeigen</translation>
+    </message>
+    <message>
+        <source>%1 has different data than the other members.</source>
+        <translation>%1 hat andere Daten als die übrigen Member.</translation>
+    </message>
+    <message>
+        <source>The NOSPACE alarm of the removed member %1 is still raised.</source>
+        <translation>Der Alarm NOSPACE des entfernten Members %1 besteht noch.</translation>
+    </message>
+    <message>
+        <source>The cluster only reads and deletes. The current members have room, so disarm the alarm.</source>
+        <translation>Der Cluster liest und löscht nur. Die jetzigen Member haben Platz, heben Sie also den Alarm auf.</translation>
+    </message>
+    <message>
+        <source>The CORRUPT alarm of the removed member %1 is still raised.</source>
+        <translation>Der Alarm CORRUPT des entfernten Members %1 besteht noch.</translation>
+    </message>
+    <message>
+        <source>The same applies to %1.</source>
+        <translation>Dasselbe gilt für %1.</translation>
+    </message>
+    <message>
+        <source>%1 belongs to a different cluster.</source>
+        <translation>%1 gehört zu einem anderen Cluster.</translation>
+    </message>
+    <message>
+        <source>Clients of %1 see other data.</source>
+        <translation>Clients von %1 sehen andere Daten.</translation>
+    </message>
+    <message>
+        <source>%1 has a leader and a member list of its own.</source>
+        <translation>%1 hat einen eigenen Leader und eine eigene Memberliste.</translation>
+    </message>
+    <message>
+        <source>%1 reports the cluster ID %2.</source>
+        <translation>%1 meldet die Cluster-ID %2.</translation>
+    </message>
+    <message>
+        <source>Decide which side has the data that you need, and save a snapshot of both. Then stop the other side. While this cluster has a quorum, remove the member and add it again with an empty data directory.</source>
+        <translation>Entscheiden Sie, welche Seite die benötigten Daten hat, und speichern Sie von beiden einen Snapshot. Stoppen Sie dann die andere Seite. Solange dieser Cluster ein Quorum hat, entfernen Sie den Member und fügen ihn mit leerem Datenverzeichnis wieder hinzu.</translation>
+    </message>
+    <message>
+        <source>If these clusters are meant to be separate, give each its own connection. Otherwise save a snapshot of each, keep one, and add the other servers to it as new members.</source>
+        <translation>Sollen diese Cluster getrennt sein, legen Sie für jeden eine eigene Verbindung an. Speichern Sie andernfalls von jedem einen Snapshot, behalten Sie einen und fügen Sie ihm die anderen Server als neue Member hinzu.</translation>
+    </message>
+    <message>
+        <source>No member of this cluster answers at %1.</source>
+        <translation>Unter %1 antwortet kein Member dieses Clusters.</translation>
+    </message>
+    <message>
+        <source>If its member was removed, also remove the endpoint from your connections and clients. After --force-new-cluster, do not start the former members with their old data.</source>
+        <translation>Wurde der Member entfernt, entfernen Sie auch den Endpunkt aus Ihren Verbindungen und Clients. Starten Sie nach --force-new-cluster die früheren Member nicht mit ihren alten Daten.</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 is not valid yet.</source>
+        <translation>Das Zertifikat von %1 ist noch nicht gültig.</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 has expired.</source>
+        <translation>Das Zertifikat von %1 ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>Clients cannot connect to it. Renew the certificate, or check the clocks.</source>
+        <translation>Clients können sich nicht verbinden. Erneuern Sie das Zertifikat oder prüfen Sie die Uhren.</translation>
+    </message>
+    <message>
+        <source>Its revision %1 at applied index %2 does not match theirs. Find the differing keys, then replace the member that is wrong.</source>
+        <translation>Seine Revision %1 beim Applied Index %2 passt nicht zu ihrer. Suchen Sie die abweichenden Schlüssel und ersetzen Sie dann den fehlerhaften Member.</translation>
+    </message>
+    <message>
+        <source>%1 is cut off from the leader.</source>
+        <translation>%1 ist vom Leader abgeschnitten.</translation>
+    </message>
+    <message>
+        <source>Check the network between the members in both directions, and this member&apos;s log.</source>
+        <translation>Prüfen Sie das Netzwerk zwischen den Membern in beiden Richtungen und das Log dieses Members.</translation>
+    </message>
+    <message>
+        <source>%1 does not serve linearizable reads.</source>
+        <translation>%1 beantwortet keine linearisierbaren Lesezugriffe.</translation>
+    </message>
+    <message>
+        <source>It reports its status, but client requests hang. Check for a stuck disk, a running defragmentation, or a broken link to the leader.</source>
+        <translation>Er meldet seinen Status, aber Anfragen von Clients hängen. Suchen Sie nach einem hängenden Datenträger, einer laufenden Defragmentierung oder einer gestörten Verbindung zum Leader.</translation>
+    </message>
+    <message>
+        <source>%1 has stopped applying changes.</source>
+        <translation>%1 wendet keine Änderungen mehr an.</translation>
+    </message>
+    <message>
+        <source>It stays at applied index %1. Check its disk and its link to the leader.</source>
+        <translation>Er bleibt beim Applied Index %1. Prüfen Sie seinen Datenträger und seine Verbindung zum Leader.</translation>
+    </message>
+    <message>
+        <source>%1 has a different member list.</source>
+        <translation>%1 hat eine andere Memberliste.</translation>
+    </message>
+    <message>
+        <source>Compare “etcdctl member list” on each endpoint before you change any member.</source>
+        <translation>Vergleichen Sie „etcdctl member list“ an jedem Endpunkt, bevor Sie Member ändern.</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 is %1, and has stayed above 100 ms. Give etcd a faster disk, or one of its own.</source>
+        <translation>WAL-fsync p99 beträgt %1 und liegt anhaltend über 100 ms. Geben Sie etcd einen schnelleren oder einen eigenen Datenträger.</translation>
+    </message>
 </context>
 <context>
     <name>Format</name>
@@ -4217,6 +4389,212 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>%1: not reached, so its data is not known</source>
         <translation>%1: nicht erreicht, seine Daten sind daher unbekannt</translation>
+    </message>
+</context>
+<context>
+    <name>HealthText</name>
+    <message>
+        <source>Checking…</source>
+        <translation>Wird geprüft…</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>Fehlerfrei</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>Beeinträchtigt</translation>
+    </message>
+    <message>
+        <source>Unhealthy</source>
+        <translation>Gestört</translation>
+    </message>
+    <message>
+        <source>Members not checked</source>
+        <translation>Member nicht geprüft</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n member(s) checked</source>
+        <translation>
+            <numerusform>%1 von %n Member geprüft</numerusform>
+            <numerusform>%1 von %n Membern geprüft</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reachable</source>
+        <translation>Erreichbar</translation>
+    </message>
+    <message>
+        <source>One cluster</source>
+        <translation>Ein Cluster</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>Lesen</translation>
+    </message>
+    <message>
+        <source>Replication</source>
+        <translation>Replikation</translation>
+    </message>
+    <message>
+        <source>Revisions</source>
+        <translation>Revisionen</translation>
+    </message>
+    <message>
+        <source>Alarms</source>
+        <translation>Alarme</translation>
+    </message>
+    <message>
+        <source>Space</source>
+        <translation>Platz</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>Datenträger</translation>
+    </message>
+    <message>
+        <source>Hashes</source>
+        <translation>Hashes</translation>
+    </message>
+    <message>
+        <source>Every member and every endpoint of this connection must answer.</source>
+        <translation>Jeder Member und jeder Endpunkt dieser Verbindung muss antworten.</translation>
+    </message>
+    <message>
+        <source>All endpoints must report the same cluster ID and the same members.</source>
+        <translation>Alle Endpunkte müssen dieselbe Cluster-ID und dieselben Member melden.</translation>
+    </message>
+    <message>
+        <source>All members must follow the same leader.</source>
+        <translation>Alle Member müssen demselben Leader folgen.</translation>
+    </message>
+    <message>
+        <source>Every voting member must complete a linearizable read.</source>
+        <translation>Jeder Voter muss einen linearisierbaren Lesezugriff abschließen.</translation>
+    </message>
+    <message>
+        <source>Every member must apply what the cluster has committed.</source>
+        <translation>Jeder Member muss anwenden, was der Cluster committet hat.</translation>
+    </message>
+    <message>
+        <source>Members must have the same revision at the same applied index.</source>
+        <translation>Member müssen beim selben Applied Index dieselbe Revision haben.</translation>
+    </message>
+    <message>
+        <source>No alarm may be raised.</source>
+        <translation>Es darf kein Alarm ausgelöst sein.</translation>
+    </message>
+    <message>
+        <source>Every database must have room below its quota.</source>
+        <translation>Jede Datenbank muss unter ihrer Quota noch Platz haben.</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 must not stay above 100 ms for a minute.</source>
+        <translation>WAL-fsync p99 darf nicht eine Minute lang über 100 ms liegen.</translation>
+    </message>
+    <message>
+        <source>The members&apos; keys must have the same hash. This is only checked by Compare Hashes.</source>
+        <translation>Die Schlüssel der Member müssen denselben Hash haben. Das prüft nur „Hashes vergleichen“.</translation>
+    </message>
+    <message>
+        <source>not applicable</source>
+        <translation>entfällt</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <translation>OK</translation>
+    </message>
+    <message>
+        <source>not checked</source>
+        <translation>nicht geprüft</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>Fehler</translation>
+    </message>
+    <message>
+        <source>Cluster ID %1</source>
+        <translation>Cluster-ID %1</translation>
+    </message>
+    <message>
+        <source>Leader %1</source>
+        <translation>Leader %1</translation>
+    </message>
+    <message>
+        <source>Read completed</source>
+        <translation>Lesezugriff abgeschlossen</translation>
+    </message>
+    <message>
+        <source>Applied index %1</source>
+        <translation>Applied Index %1</translation>
+    </message>
+    <message>
+        <source>Revision %1 at applied index %2</source>
+        <translation>Revision %1 beim Applied Index %2</translation>
+    </message>
+    <message>
+        <source>No alarm of this member</source>
+        <translation>Kein Alarm dieses Members</translation>
+    </message>
+    <message>
+        <source>DB size %1, quota %2</source>
+        <translation>DB-Größe %1, Quota %2</translation>
+    </message>
+    <message>
+        <source>No recent writes</source>
+        <translation>Zuletzt keine Schreibzugriffe</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 %1</source>
+        <translation>WAL-fsync p99 %1</translation>
+    </message>
+    <message>
+        <source>Hash %1 at revision %2</source>
+        <translation>Hash %1 bei Revision %2</translation>
+    </message>
+    <message>
+        <source>A different cluster answers at its address</source>
+        <translation>Unter seiner Adresse antwortet ein anderer Cluster</translation>
+    </message>
+    <message>
+        <source>Not reachable from here</source>
+        <translation>Von hier nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>Not compared</source>
+        <translation>Nicht verglichen</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 was %1, but not yet for a minute of writes</source>
+        <translation>WAL-fsync p99 betrug %1, aber noch nicht über eine Minute mit Schreibzugriffen</translation>
+    </message>
+    <message>
+        <source>No metrics</source>
+        <translation>Keine Metriken</translation>
+    </message>
+    <message>
+        <source>The member refuses the request</source>
+        <translation>Der Member lehnt die Anfrage ab</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>Kein Leader</translation>
+    </message>
+    <message>
+        <source>No result yet</source>
+        <translation>Noch kein Ergebnis</translation>
+    </message>
+    <message>
+        <source>%1 s ago</source>
+        <translation>vor %1 s</translation>
+    </message>
+    <message>
+        <source>%1 min ago</source>
+        <translation>vor %1 Min.</translation>
     </message>
 </context>
 <context>
@@ -5994,10 +6372,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Version</translation>
     </message>
     <message>
-        <source>Behind</source>
-        <translation>Rückstand</translation>
-    </message>
-    <message>
         <source>Database</source>
         <translation>Datenbank</translation>
     </message>
@@ -6030,20 +6404,8 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>hier nicht erreichbar</translation>
     </message>
     <message>
-        <source>never started</source>
-        <translation>nie gestartet</translation>
-    </message>
-    <message>
-        <source>Not reached</source>
-        <translation>Nicht erreicht</translation>
-    </message>
-    <message>
         <source>for %1</source>
         <translation>seit %1</translation>
-    </message>
-    <message>
-        <source>has no leader</source>
-        <translation>ohne Leader</translation>
     </message>
     <message>
         <source>term %1</source>
@@ -6074,20 +6436,8 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>unter %1 nicht erreichbar</translation>
     </message>
     <message>
-        <source>up to date</source>
-        <translation>aktuell</translation>
-    </message>
-    <message>
         <source>has %1 % of the log</source>
         <translation>hat %1 % des Logs</translation>
-    </message>
-    <message>
-        <source>index %1</source>
-        <translation>Index %1</translation>
-    </message>
-    <message>
-        <source>no writes</source>
-        <translation>kein Schreiben</translation>
     </message>
     <message>
         <source>ID</source>
@@ -6182,10 +6532,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>%1 Das ist kein Quorum. Solange nicht mehr laufen, kann nichts geschrieben werden.</translation>
     </message>
     <message>
-        <source>nor by the other members</source>
-        <translation>auch nicht von Peers</translation>
-    </message>
-    <message>
         <source>Role unknown</source>
         <translation>Rolle unbekannt</translation>
     </message>
@@ -6216,6 +6562,50 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>Its authority expires</source>
         <translation>Dessen CA läuft ab</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99</source>
+        <translation>WAL-fsync p99</translation>
+    </message>
+    <message>
+        <source>Different cluster</source>
+        <translation>Anderer Cluster</translation>
+    </message>
+    <message>
+        <source>Cluster ID mismatch</source>
+        <translation>Andere Cluster-ID</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>Nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>Kein Leader</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>Fehlerfrei</translation>
+    </message>
+    <message>
+        <source>Partly checked</source>
+        <translation>Teilweise geprüft</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>Nicht geprüft</translation>
+    </message>
+    <message>
+        <source>answers in %1</source>
+        <translation>antwortet in %1</translation>
+    </message>
+    <message>
+        <source>%1 behind</source>
+        <translation>%1 zurück</translation>
     </message>
 </context>
 <context>
@@ -7595,6 +7985,29 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     </message>
 </context>
 <context>
+    <name>ReportCheckText</name>
+    <message>
+        <source>Health: %1</source>
+        <translation>Zustand: %1</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>Prüfung</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Details</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1: %2.</translation>
+    </message>
+</context>
+<context>
     <name>ReportFilesText</name>
     <message>
         <source>The SHA-256 does not match. The file is damaged.</source>
@@ -7917,6 +8330,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>Members</source>
         <translation>Member</translation>
     </message>
+    <message>
+        <source>different cluster</source>
+        <translation>anderer Cluster</translation>
+    </message>
 </context>
 <context>
     <name>ReportText</name>
@@ -8036,10 +8453,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Der Cluster wurde unter %1 erreicht.</translation>
     </message>
     <message>
-        <source>This is one reading, so rates, latencies and growth were not checked.</source>
-        <translation>Dies ist eine einzelne Messung, daher wurden Raten, Latenzen und Wachstum nicht geprüft.</translation>
-    </message>
-    <message>
         <source>The headline is about the present. Events in the timeline that were a warning or worse: %1.</source>
         <translation>Die Überschrift gilt für die Gegenwart. Ereignisse in der Zeitleiste, die eine Warnung oder schlimmer waren: %1.</translation>
     </message>
@@ -8054,6 +8467,14 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>No fault was found that stops the member</source>
         <translation>Es wurde kein Fehler gefunden, der den Member aufhält</translation>
+    </message>
+    <message>
+        <source>Some health checks have no result.</source>
+        <translation>Einige Prüfungen haben kein Ergebnis.</translation>
+    </message>
+    <message>
+        <source>This is a short reading, so rates, network latencies and growth were not checked.</source>
+        <translation>Dies ist eine kurze Messung, daher wurden Raten, Netzwerklatenzen und Wachstum nicht geprüft.</translation>
     </message>
 </context>
 <context>
@@ -8341,10 +8762,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Nennt Schlüssel bis zu so vielen Ebenen. Die Vorgabe ist 2, und 0 nennt keine.</translation>
     </message>
     <message>
-        <source>Prints one JSON object with the findings.</source>
-        <translation>Gibt ein JSON-Objekt mit den Befunden aus.</translation>
-    </message>
-    <message>
         <source>Prints the health of a cluster, and what its logs say.</source>
         <translation>Gibt den Zustand eines Clusters aus, und was seine Logs sagen.</translation>
     </message>
@@ -8367,6 +8784,34 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>Adds an estimate of what fills the database. That reads all keys.</source>
         <translation>Ergänzt eine Schätzung, was die Datenbank füllt. Dafür werden alle Schlüssel gelesen.</translation>
+    </message>
+    <message>
+        <source>Timing a slow disk for up to a minute…</source>
+        <translation>Ein langsamer Datenträger wird bis zu einer Minute lang gemessen…</translation>
+    </message>
+    <message>
+        <source>--compare-hashes needs the v3 API.</source>
+        <translation>--compare-hashes braucht die v3-API.</translation>
+    </message>
+    <message>
+        <source>Comparing hashes…</source>
+        <translation>Hashes werden verglichen…</translation>
+    </message>
+    <message>
+        <source>Not all hashes could be read. That needs the role root, and each member in --endpoints. %1</source>
+        <translation>Nicht alle Hashes konnten gelesen werden. Das braucht die Rolle root und jeden Member in --endpoints. %1</translation>
+    </message>
+    <message>
+        <source>--compare-hashes needs a running cluster.</source>
+        <translation>--compare-hashes braucht einen laufenden Cluster.</translation>
+    </message>
+    <message>
+        <source>Compares the members&apos; data. Each member reads its whole database.</source>
+        <translation>Vergleicht die Daten der Member. Jeder Member liest seine ganze Datenbank.</translation>
+    </message>
+    <message>
+        <source>Prints one JSON object with the health checks and the findings.</source>
+        <translation>Gibt ein JSON-Objekt mit den Prüfungen und Befunden aus.</translation>
     </message>
 </context>
 <context>
@@ -9384,18 +9829,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>%1 von %2</translation>
     </message>
     <message>
-        <source>All is well</source>
-        <translation>Alles in Ordnung</translation>
-    </message>
-    <message>
-        <source>All was well</source>
-        <translation>Alles war in Ordnung</translation>
-    </message>
-    <message>
-        <source>Only partly known</source>
-        <translation>Nur teilweise bekannt</translation>
-    </message>
-    <message>
         <source>No answer</source>
         <translation>Keine Antwort</translation>
     </message>
@@ -9460,6 +9893,18 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>, </source>
         <translation>, </translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>Fehlerfrei</translation>
+    </message>
+    <message>
+        <source>Was healthy</source>
+        <translation>War fehlerfrei</translation>
+    </message>
+    <message>
+        <source>Partly checked</source>
+        <translation>Teilweise geprüft</translation>
     </message>
 </context>
 <context>
@@ -14145,25 +14590,41 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::CheckUpPanel</name>
+    <name>etcdscope::CheckStrip</name>
     <message>
-        <source>Check-up: %1</source>
-        <translation>Check-up: %1</translation>
+        <source>Member</source>
+        <translation>Member</translation>
     </message>
     <message>
-        <source>Show Advice and Sources</source>
-        <translation>Empfehlungen und Quellen zeigen</translation>
+        <source>Result</source>
+        <translation>Ergebnis</translation>
     </message>
     <message>
-        <source>Hide Advice</source>
-        <translation>Empfehlungen ausblenden</translation>
+        <source>Age</source>
+        <translation>Alter</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>Beleg</translation>
+    </message>
+    <message>
+        <source>%1: %2 of %3</source>
+        <translation>%1: %2 von %3</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
     <message numerus="yes">
-        <source>etcd %1 has %n rare fault(s).</source>
+        <source>%n note(s)</source>
         <translation>
-            <numerusform>etcd %1 hat %n seltenen Fehler.</numerusform>
-            <numerusform>etcd %1 hat %n seltene Fehler.</numerusform>
+            <numerusform>%n Hinweis</numerusform>
+            <numerusform>%n Hinweise</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
     </message>
 </context>
 <context>
@@ -14217,40 +14678,6 @@ Nicht verfügbar: %2</translation>
         <translation>Adresse festlegen…</translation>
     </message>
     <message>
-        <source>1 thing needs attention</source>
-        <translation>1 Punkt ist zu prüfen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n thing(s) need attention</source>
-        <translation>
-            <numerusform>%n Punkt ist zu prüfen</numerusform>
-            <numerusform>%n Punkte sind zu prüfen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Asking the members…</source>
-        <translation>Member werden abgefragt…</translation>
-    </message>
-    <message>
-        <source>All is well</source>
-        <translation>Alles in Ordnung</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n member(s), %1 with a vote</source>
-        <translation>
-            <numerusform>%n Member, %1 Voter</numerusform>
-            <numerusform>%n Member, %1 Voter</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>leader %1</source>
-        <translation>Leader %1</translation>
-    </message>
-    <message>
-        <source>no alarms</source>
-        <translation>keine Alarme</translation>
-    </message>
-    <message>
         <source>changing members needs the role root, which this user lacks</source>
         <translation>Member ändern erfordert die Rolle root, die diesem Benutzer fehlt</translation>
     </message>
@@ -14267,12 +14694,20 @@ Nicht verfügbar: %2</translation>
         <translation>Metrik-Adressen, durch Leerzeichen getrennt, etwa http://10.0.0.3:2381</translation>
     </message>
     <message>
-        <source>Not all members can be checked</source>
-        <translation>Nicht alle Member sind prüfbar</translation>
-    </message>
-    <message>
         <source>The tunnel does not reach the cluster. Any figures below are old.</source>
         <translation>Der Tunnel erreicht den Cluster nicht. Alle Zahlen unten sind alt.</translation>
+    </message>
+    <message>
+        <source>checked %1</source>
+        <comment>2 s ago</comment>
+        <translation>geprüft %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n voting member(s)</source>
+        <translation>
+            <numerusform>%n Voter</numerusform>
+            <numerusform>%n Voter</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -14348,6 +14783,20 @@ Nicht verfügbar: %2</translation>
         <translation>
             <numerusform>%n Verbindungsabbruch</numerusform>
             <numerusform>%n Verbindungsabbrüche</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s) of the cluster ID</source>
+        <translation>
+            <numerusform>%n Wechsel der Cluster-ID</numerusform>
+            <numerusform>%n Wechsel der Cluster-ID</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n failed check(s)</source>
+        <translation>
+            <numerusform>%n nicht bestandene Prüfung</numerusform>
+            <numerusform>%n nicht bestandene Prüfungen</numerusform>
         </translation>
     </message>
 </context>
@@ -15214,6 +15663,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Enter Proxy Password…</source>
         <translation>Proxy-Passwort eingeben…</translation>
+    </message>
+    <message>
+        <source>Recover from Lost Quorum…</source>
+        <translation>Nach Quorumverlust wiederherstellen…</translation>
     </message>
 </context>
 <context>
@@ -16647,6 +17100,17 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::EndpointAgreement</name>
+    <message>
+        <source>Warning: %1 does not accept the login of %2. It may be a different cluster.</source>
+        <translation>Warnung: %1 akzeptiert die Anmeldung von %2 nicht. Es kann ein anderer Cluster sein.</translation>
+    </message>
+    <message>
+        <source>Warning: %1 and %2 are different clusters. Keys are read from %1.</source>
+        <translation>Warnung: %1 und %2 sind verschiedene Cluster. Schlüssel werden von %1 gelesen.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::EndpointLearning</name>
     <message>
         <source>&amp;Update Endpoints from Member List</source>
@@ -17730,12 +18194,12 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::FindingList</name>
     <message>
-        <source>Show fewer</source>
-        <translation>Weniger</translation>
+        <source>Details</source>
+        <translation>Details</translation>
     </message>
     <message>
-        <source>%1 more</source>
-        <translation>%1 weitere</translation>
+        <source>How to Fix</source>
+        <translation>Abhilfe</translation>
     </message>
 </context>
 <context>
@@ -27495,6 +27959,22 @@ Nicht verfügbar: %2</translation>
         <source>Recover from Lost Quorum…</source>
         <translation>Nach Quorumverlust wiederherstellen…</translation>
     </message>
+    <message>
+        <source>A different cluster answers at %1. This tab neither reads nor writes there unless you switch.</source>
+        <translation>Unter %1 antwortet ein anderer Cluster. Dieser Tab liest und schreibt dort nur, wenn Sie wechseln.</translation>
+    </message>
+    <message>
+        <source>It has the same cluster ID, but other members.</source>
+        <translation>Er hat dieselbe Cluster-ID, aber andere Member.</translation>
+    </message>
+    <message>
+        <source>Its cluster ID is %1. This tab was opened on %2.</source>
+        <translation>Seine Cluster-ID ist %1. Dieser Tab wurde mit %2 geöffnet.</translation>
+    </message>
+    <message>
+        <source>Switch to It, Read-Only</source>
+        <translation>Schreibgeschützt wechseln</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SettingsDialog</name>
@@ -30225,6 +30705,38 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Stop the leader first.</source>
         <translation>Stoppen Sie zuerst den Leader.</translation>
+    </message>
+    <message>
+        <source>S&amp;plit the Cluster</source>
+        <translation>Cluster s&amp;palten</translation>
+    </message>
+    <message>
+        <source>&amp;Undo the Split</source>
+        <translation>Spaltung a&amp;ufheben</translation>
+    </message>
+    <message>
+        <source>You have restarted %1 alone, with an empty data directory.</source>
+        <translation>Sie haben %1 allein neu gestartet, mit leerem Datenverzeichnis.</translation>
+    </message>
+    <message>
+        <source>Show Health</source>
+        <translation>Zustand anzeigen</translation>
+    </message>
+    <message>
+        <source>Undo the Split</source>
+        <translation>Spaltung aufheben</translation>
+    </message>
+    <message>
+        <source>This needs three members.</source>
+        <translation>Das braucht drei Member.</translation>
+    </message>
+    <message>
+        <source>The cluster is split already.</source>
+        <translation>Der Cluster ist schon gespalten.</translation>
+    </message>
+    <message>
+        <source>The cluster is not split.</source>
+        <translation>Der Cluster ist nicht gespalten.</translation>
     </message>
 </context>
 <context>

@@ -160,6 +160,16 @@
     </message>
 </context>
 <context>
+    <name>HealthText</name>
+    <message numerus="yes">
+        <source>%1 of %n member(s) checked</source>
+        <translation>
+            <numerusform>%1 of %n member checked</numerusform>
+            <numerusform>%1 of %n members checked</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ImportText</name>
     <message numerus="yes">
         <source>Left out %Ln title row(s) above the header.</source>
@@ -990,29 +1000,22 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::CheckUpPanel</name>
+    <name>etcdscope::CheckStrip</name>
     <message numerus="yes">
-        <source>etcd %1 has %n rare fault(s).</source>
+        <source>%n note(s)</source>
         <translation>
-            <numerusform>etcd %1 has %n rare fault.</numerusform>
-            <numerusform>etcd %1 has %n rare faults.</numerusform>
+            <numerusform>%n note</numerusform>
+            <numerusform>%n notes</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>etcdscope::ClusterBoard</name>
     <message numerus="yes">
-        <source>%n thing(s) need attention</source>
+        <source>%n voting member(s)</source>
         <translation>
-            <numerusform>%n thing needs attention</numerusform>
-            <numerusform>%n things need attention</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n member(s), %1 with a vote</source>
-        <translation>
-            <numerusform>%n member, %1 with a vote</numerusform>
-            <numerusform>%n members, %1 with a vote</numerusform>
+            <numerusform>%n voting member</numerusform>
+            <numerusform>%n voting members</numerusform>
         </translation>
     </message>
 </context>
@@ -1065,6 +1068,20 @@
         <translation>
             <numerusform>%n lost connection</numerusform>
             <numerusform>%n lost connections</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s) of the cluster ID</source>
+        <translation>
+            <numerusform>%n change of the cluster ID</numerusform>
+            <numerusform>%n changes of the cluster ID</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n failed check(s)</source>
+        <translation>
+            <numerusform>%n failed check</numerusform>
+            <numerusform>%n failed checks</numerusform>
         </translation>
     </message>
 </context>

@@ -244,6 +244,38 @@
         <source>it can lose data</source>
         <translation>可能丢失数据</translation>
     </message>
+    <message>
+        <source>Split</source>
+        <translation>脑裂</translation>
+    </message>
+    <message>
+        <source>the endpoints are different clusters</source>
+        <translation>各端点属于不同的集群</translation>
+    </message>
+    <message>
+        <source>Invalid certificate</source>
+        <translation>证书无效</translation>
+    </message>
+    <message>
+        <source>Cut off</source>
+        <translation>已隔离</translation>
+    </message>
+    <message>
+        <source>Reads fail</source>
+        <translation>读取失败</translation>
+    </message>
+    <message>
+        <source>Stalled</source>
+        <translation>已停滞</translation>
+    </message>
+    <message>
+        <source>Members differ</source>
+        <translation>成员列表不同</translation>
+    </message>
+    <message>
+        <source>Dead endpoint</source>
+        <translation>端点失效</translation>
+    </message>
 </context>
 <context>
     <name>BulkText</name>
@@ -2533,6 +2565,26 @@ Try &apos;%1 --help&apos;.
         <source>Check that the cluster trusts its authority, and that its file includes any intermediate certificates.</source>
         <translation>请确认集群信任签发它的 CA，且其文件包含所有中间证书。</translation>
     </message>
+    <message>
+        <source>A different cluster answers at this address.</source>
+        <translation>此地址上响应的是另一个集群。</translation>
+    </message>
+    <message>
+        <source>Another member answers at this member&apos;s address, so nothing was sent.</source>
+        <translation>此成员的地址上响应的是另一个成员，因此未发送任何内容。</translation>
+    </message>
+    <message>
+        <source>Check the endpoints of this connection.</source>
+        <translation>请检查此连接的端点。</translation>
+    </message>
+    <message>
+        <source>Connect to the members directly, not through a load balancer.</source>
+        <translation>请直接连接各成员，不要经过负载均衡器。</translation>
+    </message>
+    <message>
+        <source>A member that was restarted without a quorum accepts connections, but does not answer.</source>
+        <translation>在没有法定人数时重启的成员会接受连接，但不响应。</translation>
+    </message>
 </context>
 <context>
     <name>EventWords</name>
@@ -2865,6 +2917,18 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>The election may have been earlier. The leader&apos;s own log has its time.</source>
         <translation>选举可能发生得更早。Leader 自己的日志中有其时间。</translation>
+    </message>
+    <message>
+        <source>%1 failed the check “%2”</source>
+        <translation>%1 未通过“%2”检查</translation>
+    </message>
+    <message>
+        <source>A different cluster answers</source>
+        <translation>响应的是另一个集群</translation>
+    </message>
+    <message>
+        <source>The cluster ID has changed. Revisions of earlier events no longer apply.</source>
+        <translation>集群 ID 已改变。之前事件的修订版本不再适用。</translation>
     </message>
 </context>
 <context>
@@ -4010,6 +4074,114 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <source>%1 Nothing can be written, and keys that are read may be stale. Start the missing members. If they are lost, compare the survivors, and go on from the one that keeps the most. Restore a snapshot only if none can go on.</source>
         <translation>%1无法写入，读到的键可能已过时。请启动缺失的成员。如果它们已丢失，请比较幸存成员，并从保留数据最多的成员继续。只有在没有成员能继续时，才从快照恢复。</translation>
     </message>
+    <message>
+        <source>Show Alarms</source>
+        <translation>显示告警</translation>
+    </message>
+    <message>
+        <source>%1 has different data than the other members.</source>
+        <translation>%1 的数据与其他成员不同。</translation>
+    </message>
+    <message>
+        <source>The NOSPACE alarm of the removed member %1 is still raised.</source>
+        <translation>已移除成员 %1 的 NOSPACE 告警仍未解除。</translation>
+    </message>
+    <message>
+        <source>The cluster only reads and deletes. The current members have room, so disarm the alarm.</source>
+        <translation>集群只能读取和删除。当前成员仍有空间，请解除告警。</translation>
+    </message>
+    <message>
+        <source>The CORRUPT alarm of the removed member %1 is still raised.</source>
+        <translation>已移除成员 %1 的 CORRUPT 告警仍未解除。</translation>
+    </message>
+    <message>
+        <source>The same applies to %1.</source>
+        <translation>%1 也是如此。</translation>
+    </message>
+    <message>
+        <source>%1 belongs to a different cluster.</source>
+        <translation>%1 属于另一个集群。</translation>
+    </message>
+    <message>
+        <source>Clients of %1 see other data.</source>
+        <translation>%1 的客户端看到的是不同的数据。</translation>
+    </message>
+    <message>
+        <source>%1 has a leader and a member list of its own.</source>
+        <translation>%1 有自己的 Leader 和成员列表。</translation>
+    </message>
+    <message>
+        <source>%1 reports the cluster ID %2.</source>
+        <translation>%1 报告的集群 ID 为 %2。</translation>
+    </message>
+    <message>
+        <source>Decide which side has the data that you need, and save a snapshot of both. Then stop the other side. While this cluster has a quorum, remove the member and add it again with an empty data directory.</source>
+        <translation>请确定哪一方有所需的数据，并为双方各保存一份快照，然后停止另一方。在此集群仍有法定人数时，移除该成员，再用空的数据目录重新添加。</translation>
+    </message>
+    <message>
+        <source>If these clusters are meant to be separate, give each its own connection. Otherwise save a snapshot of each, keep one, and add the other servers to it as new members.</source>
+        <translation>如果这些集群本应相互独立，请为每个集群单独建立连接。否则请为每个集群保存快照，保留其中一个，并将其他服务器作为新成员加入。</translation>
+    </message>
+    <message>
+        <source>No member of this cluster answers at %1.</source>
+        <translation>%1 上没有此集群的成员响应。</translation>
+    </message>
+    <message>
+        <source>If its member was removed, also remove the endpoint from your connections and clients. After --force-new-cluster, do not start the former members with their old data.</source>
+        <translation>如果该成员已被移除，请同时从连接和客户端中移除此端点。使用 --force-new-cluster 后，不要用旧数据启动原来的成员。</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 is not valid yet.</source>
+        <translation>%1 的证书尚未生效。</translation>
+    </message>
+    <message>
+        <source>The certificate of %1 has expired.</source>
+        <translation>%1 的证书已过期。</translation>
+    </message>
+    <message>
+        <source>Clients cannot connect to it. Renew the certificate, or check the clocks.</source>
+        <translation>客户端无法连接。请更新证书或检查时钟。</translation>
+    </message>
+    <message>
+        <source>Its revision %1 at applied index %2 does not match theirs. Find the differing keys, then replace the member that is wrong.</source>
+        <translation>它在已应用索引 %2 处的修订版本 %1 与其他成员不符。请查找不同的键，然后替换出错的成员。</translation>
+    </message>
+    <message>
+        <source>%1 is cut off from the leader.</source>
+        <translation>%1 与 Leader 失去联系。</translation>
+    </message>
+    <message>
+        <source>Check the network between the members in both directions, and this member&apos;s log.</source>
+        <translation>请检查成员之间的双向网络以及此成员的日志。</translation>
+    </message>
+    <message>
+        <source>%1 does not serve linearizable reads.</source>
+        <translation>%1 无法完成线性一致读。</translation>
+    </message>
+    <message>
+        <source>It reports its status, but client requests hang. Check for a stuck disk, a running defragmentation, or a broken link to the leader.</source>
+        <translation>它能报告状态，但客户端请求会挂起。请检查磁盘是否卡住、是否正在整理碎片，或与 Leader 的连接是否中断。</translation>
+    </message>
+    <message>
+        <source>%1 has stopped applying changes.</source>
+        <translation>%1 已停止应用变更。</translation>
+    </message>
+    <message>
+        <source>It stays at applied index %1. Check its disk and its link to the leader.</source>
+        <translation>它停在已应用索引 %1。请检查其磁盘以及与 Leader 的连接。</translation>
+    </message>
+    <message>
+        <source>%1 has a different member list.</source>
+        <translation>%1 的成员列表不同。</translation>
+    </message>
+    <message>
+        <source>Compare “etcdctl member list” on each endpoint before you change any member.</source>
+        <translation>更改任何成员之前，请比较各端点上“etcdctl member list”的结果。</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 is %1, and has stayed above 100 ms. Give etcd a faster disk, or one of its own.</source>
+        <translation>WAL fsync p99 为 %1，且持续高于 100 ms。请为 etcd 提供更快的或专用的磁盘。</translation>
+    </message>
 </context>
 <context>
     <name>Format</name>
@@ -4198,6 +4370,211 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>%1: not reached, so its data is not known</source>
         <translation>%1：无法访问，因此其数据未知</translation>
+    </message>
+</context>
+<context>
+    <name>HealthText</name>
+    <message>
+        <source>Checking…</source>
+        <translation>正在检查…</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>健康</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>降级</translation>
+    </message>
+    <message>
+        <source>Unhealthy</source>
+        <translation>不健康</translation>
+    </message>
+    <message>
+        <source>Members not checked</source>
+        <translation>成员未检查</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n member(s) checked</source>
+        <translation>
+            <numerusform>已检查 %n 个成员中的 %1 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reachable</source>
+        <translation>可达</translation>
+    </message>
+    <message>
+        <source>One cluster</source>
+        <translation>同一集群</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>Replication</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>Revisions</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>Alarms</source>
+        <translation>告警</translation>
+    </message>
+    <message>
+        <source>Space</source>
+        <translation>空间</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>磁盘</translation>
+    </message>
+    <message>
+        <source>Hashes</source>
+        <translation>哈希</translation>
+    </message>
+    <message>
+        <source>Every member and every endpoint of this connection must answer.</source>
+        <translation>每个成员以及此连接的每个端点都必须响应。</translation>
+    </message>
+    <message>
+        <source>All endpoints must report the same cluster ID and the same members.</source>
+        <translation>所有端点必须报告相同的集群 ID 和成员。</translation>
+    </message>
+    <message>
+        <source>All members must follow the same leader.</source>
+        <translation>所有成员必须跟随同一个 Leader。</translation>
+    </message>
+    <message>
+        <source>Every voting member must complete a linearizable read.</source>
+        <translation>每个投票成员都必须能完成线性一致读。</translation>
+    </message>
+    <message>
+        <source>Every member must apply what the cluster has committed.</source>
+        <translation>每个成员都必须应用集群已提交的内容。</translation>
+    </message>
+    <message>
+        <source>Members must have the same revision at the same applied index.</source>
+        <translation>已应用索引相同时，各成员的修订版本必须相同。</translation>
+    </message>
+    <message>
+        <source>No alarm may be raised.</source>
+        <translation>不得存在告警。</translation>
+    </message>
+    <message>
+        <source>Every database must have room below its quota.</source>
+        <translation>每个数据库在配额内都必须有剩余空间。</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 must not stay above 100 ms for a minute.</source>
+        <translation>WAL fsync p99 不得持续一分钟高于 100 ms。</translation>
+    </message>
+    <message>
+        <source>The members&apos; keys must have the same hash. This is only checked by Compare Hashes.</source>
+        <translation>各成员的键必须具有相同的哈希。仅在“比较哈希”时检查。</translation>
+    </message>
+    <message>
+        <source>not applicable</source>
+        <translation>不适用</translation>
+    </message>
+    <message>
+        <source>passed</source>
+        <translation>通过</translation>
+    </message>
+    <message>
+        <source>not checked</source>
+        <translation>未检查</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>失败</translation>
+    </message>
+    <message>
+        <source>Cluster ID %1</source>
+        <translation>集群 ID %1</translation>
+    </message>
+    <message>
+        <source>Leader %1</source>
+        <translation>Leader %1</translation>
+    </message>
+    <message>
+        <source>Read completed</source>
+        <translation>读取已完成</translation>
+    </message>
+    <message>
+        <source>Applied index %1</source>
+        <translation>已应用索引 %1</translation>
+    </message>
+    <message>
+        <source>Revision %1 at applied index %2</source>
+        <translation>修订版本 %1，已应用索引 %2</translation>
+    </message>
+    <message>
+        <source>No alarm of this member</source>
+        <translation>此成员没有告警</translation>
+    </message>
+    <message>
+        <source>DB size %1, quota %2</source>
+        <translation>数据库大小 %1，配额 %2</translation>
+    </message>
+    <message>
+        <source>No recent writes</source>
+        <translation>最近没有写入</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 %1</source>
+        <translation>WAL fsync p99 %1</translation>
+    </message>
+    <message>
+        <source>Hash %1 at revision %2</source>
+        <translation>修订版本 %2 的哈希为 %1</translation>
+    </message>
+    <message>
+        <source>A different cluster answers at its address</source>
+        <translation>其地址上响应的是另一个集群</translation>
+    </message>
+    <message>
+        <source>Not reachable from here</source>
+        <translation>从此处不可达</translation>
+    </message>
+    <message>
+        <source>Not compared</source>
+        <translation>未比较</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 was %1, but not yet for a minute of writes</source>
+        <translation>WAL fsync p99 为 %1，但写入尚未持续一分钟</translation>
+    </message>
+    <message>
+        <source>No metrics</source>
+        <translation>没有指标</translation>
+    </message>
+    <message>
+        <source>The member refuses the request</source>
+        <translation>该成员拒绝此请求</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>没有 Leader</translation>
+    </message>
+    <message>
+        <source>No result yet</source>
+        <translation>尚无结果</translation>
+    </message>
+    <message>
+        <source>%1 s ago</source>
+        <translation>%1 秒前</translation>
+    </message>
+    <message>
+        <source>%1 min ago</source>
+        <translation>%1 分钟前</translation>
     </message>
 </context>
 <context>
@@ -5948,10 +6325,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>版本</translation>
     </message>
     <message>
-        <source>Behind</source>
-        <translation>落后</translation>
-    </message>
-    <message>
         <source>Database</source>
         <translation>数据库</translation>
     </message>
@@ -5984,20 +6357,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>本机无法访问</translation>
     </message>
     <message>
-        <source>never started</source>
-        <translation>从未启动</translation>
-    </message>
-    <message>
-        <source>Not reached</source>
-        <translation>未连通</translation>
-    </message>
-    <message>
         <source>for %1</source>
         <translation>已持续 %1</translation>
-    </message>
-    <message>
-        <source>has no leader</source>
-        <translation>没有 Leader</translation>
     </message>
     <message>
         <source>term %1</source>
@@ -6028,20 +6389,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>无法通过 %1 访问</translation>
     </message>
     <message>
-        <source>up to date</source>
-        <translation>已同步</translation>
-    </message>
-    <message>
         <source>has %1 % of the log</source>
         <translation>已同步日志的 %1%</translation>
-    </message>
-    <message>
-        <source>index %1</source>
-        <translation>索引 %1</translation>
-    </message>
-    <message>
-        <source>no writes</source>
-        <translation>无写入</translation>
     </message>
     <message>
         <source>ID</source>
@@ -6136,10 +6485,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>%1 未达到法定人数，除非有更多成员运行，否则无法写入。</translation>
     </message>
     <message>
-        <source>nor by the other members</source>
-        <translation>其他成员也连不上</translation>
-    </message>
-    <message>
         <source>Role unknown</source>
         <translation>角色未知</translation>
     </message>
@@ -6170,6 +6515,50 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Its authority expires</source>
         <translation>其 CA 到期</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99</source>
+        <translation>WAL fsync p99</translation>
+    </message>
+    <message>
+        <source>Different cluster</source>
+        <translation>另一个集群</translation>
+    </message>
+    <message>
+        <source>Cluster ID mismatch</source>
+        <translation>集群 ID 不符</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>不可达</translation>
+    </message>
+    <message>
+        <source>No leader</source>
+        <translation>没有 Leader</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>健康</translation>
+    </message>
+    <message>
+        <source>Partly checked</source>
+        <translation>部分已检查</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>未检查</translation>
+    </message>
+    <message>
+        <source>answers in %1</source>
+        <translation>响应用时 %1</translation>
+    </message>
+    <message>
+        <source>%1 behind</source>
+        <translation>落后 %1</translation>
     </message>
 </context>
 <context>
@@ -7540,6 +7929,29 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     </message>
 </context>
 <context>
+    <name>ReportCheckText</name>
+    <message>
+        <source>Health: %1</source>
+        <translation>健康状况：%1</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>检查项</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>结果</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation>%1：%2。</translation>
+    </message>
+</context>
+<context>
     <name>ReportFilesText</name>
     <message>
         <source>The SHA-256 does not match. The file is damaged.</source>
@@ -7862,6 +8274,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Members</source>
         <translation>成员</translation>
     </message>
+    <message>
+        <source>different cluster</source>
+        <translation>另一个集群</translation>
+    </message>
 </context>
 <context>
     <name>ReportText</name>
@@ -7980,10 +8396,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>通过 %1 连接到集群。</translation>
     </message>
     <message>
-        <source>This is one reading, so rates, latencies and growth were not checked.</source>
-        <translation>这只是一次读数，因此未检查速率、延迟和增长。</translation>
-    </message>
-    <message>
         <source>The headline is about the present. Events in the timeline that were a warning or worse: %1.</source>
         <translation>标题反映的是当前状况。时间线中警告或更严重的事件：%1。</translation>
     </message>
@@ -7998,6 +8410,14 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>No fault was found that stops the member</source>
         <translation>未发现会阻止该成员启动的故障</translation>
+    </message>
+    <message>
+        <source>Some health checks have no result.</source>
+        <translation>部分健康检查没有结果。</translation>
+    </message>
+    <message>
+        <source>This is a short reading, so rates, network latencies and growth were not checked.</source>
+        <translation>这只是短时读数，因此未检查速率、网络延迟和增长。</translation>
     </message>
 </context>
 <context>
@@ -8285,10 +8705,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>键名只显示到这么多层。默认为 2，0 表示不显示。</translation>
     </message>
     <message>
-        <source>Prints one JSON object with the findings.</source>
-        <translation>输出一个包含检查结果的 JSON 对象。</translation>
-    </message>
-    <message>
         <source>Prints the health of a cluster, and what its logs say.</source>
         <translation>输出集群的健康状况及其日志的要点。</translation>
     </message>
@@ -8311,6 +8727,34 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Adds an estimate of what fills the database. That reads all keys.</source>
         <translation>添加数据库空间占用的估算。这会读取所有键。</translation>
+    </message>
+    <message>
+        <source>Timing a slow disk for up to a minute…</source>
+        <translation>正在测量较慢的磁盘，最多一分钟…</translation>
+    </message>
+    <message>
+        <source>--compare-hashes needs the v3 API.</source>
+        <translation>--compare-hashes 需要 v3 API。</translation>
+    </message>
+    <message>
+        <source>Comparing hashes…</source>
+        <translation>正在比较哈希…</translation>
+    </message>
+    <message>
+        <source>Not all hashes could be read. That needs the role root, and each member in --endpoints. %1</source>
+        <translation>未能读取所有哈希。这需要 root 角色，并在 --endpoints 中列出每个成员。%1</translation>
+    </message>
+    <message>
+        <source>--compare-hashes needs a running cluster.</source>
+        <translation>--compare-hashes 需要正在运行的集群。</translation>
+    </message>
+    <message>
+        <source>Compares the members&apos; data. Each member reads its whole database.</source>
+        <translation>比较各成员的数据。每个成员都会读取其整个数据库。</translation>
+    </message>
+    <message>
+        <source>Prints one JSON object with the health checks and the findings.</source>
+        <translation>输出一个包含健康检查和检查结果的 JSON 对象。</translation>
     </message>
 </context>
 <context>
@@ -9318,18 +9762,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>%1 / %2</translation>
     </message>
     <message>
-        <source>All is well</source>
-        <translation>一切正常</translation>
-    </message>
-    <message>
-        <source>All was well</source>
-        <translation>当时一切正常</translation>
-    </message>
-    <message>
-        <source>Only partly known</source>
-        <translation>仅部分已知</translation>
-    </message>
-    <message>
         <source>No answer</source>
         <translation>无响应</translation>
     </message>
@@ -9390,6 +9822,18 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>, </source>
         <translation>，</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>健康</translation>
+    </message>
+    <message>
+        <source>Was healthy</source>
+        <translation>曾为健康</translation>
+    </message>
+    <message>
+        <source>Partly checked</source>
+        <translation>部分已检查</translation>
     </message>
 </context>
 <context>
@@ -14016,24 +14460,40 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::CheckUpPanel</name>
+    <name>etcdscope::CheckStrip</name>
     <message>
-        <source>Check-up: %1</source>
-        <translation>体检：%1</translation>
+        <source>Member</source>
+        <translation>成员</translation>
     </message>
     <message>
-        <source>Show Advice and Sources</source>
-        <translation>显示建议和来源</translation>
+        <source>Result</source>
+        <translation>结果</translation>
     </message>
     <message>
-        <source>Hide Advice</source>
-        <translation>隐藏建议</translation>
+        <source>Age</source>
+        <translation>距今</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>依据</translation>
+    </message>
+    <message>
+        <source>%1: %2 of %3</source>
+        <translation>%1：%2/%3</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
     <message numerus="yes">
-        <source>etcd %1 has %n rare fault(s).</source>
+        <source>%n note(s)</source>
         <translation>
-            <numerusform>etcd %1 存在 %n 个罕见缺陷。</numerusform>
+            <numerusform>%n 条提示</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
     </message>
 </context>
 <context>
@@ -14087,38 +14547,6 @@ Not available: %2</source>
         <translation>设置地址…</translation>
     </message>
     <message>
-        <source>1 thing needs attention</source>
-        <translation>1 项需要关注</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n thing(s) need attention</source>
-        <translation>
-            <numerusform>%n 项需要关注</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Asking the members…</source>
-        <translation>正在查询成员…</translation>
-    </message>
-    <message>
-        <source>All is well</source>
-        <translation>一切正常</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n member(s), %1 with a vote</source>
-        <translation>
-            <numerusform>%n 个成员，%1 个有投票权</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>leader %1</source>
-        <translation>Leader 为 %1</translation>
-    </message>
-    <message>
-        <source>no alarms</source>
-        <translation>无告警</translation>
-    </message>
-    <message>
         <source>changing members needs the role root, which this user lacks</source>
         <translation>变更成员需要 root 角色，此用户没有该角色</translation>
     </message>
@@ -14135,12 +14563,19 @@ Not available: %2</source>
         <translation>指标地址，以空格分隔，例如 http://10.0.0.3:2381</translation>
     </message>
     <message>
-        <source>Not all members can be checked</source>
-        <translation>无法检查所有成员</translation>
-    </message>
-    <message>
         <source>The tunnel does not reach the cluster. Any figures below are old.</source>
         <translation>隧道无法到达集群。下方的数据均已过时。</translation>
+    </message>
+    <message>
+        <source>checked %1</source>
+        <comment>2 s ago</comment>
+        <translation>检查于 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n voting member(s)</source>
+        <translation>
+            <numerusform>%n 个投票成员</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -14209,6 +14644,18 @@ Not available: %2</source>
         <source>%n lost connection(s)</source>
         <translation>
             <numerusform>%n 次连接中断</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s) of the cluster ID</source>
+        <translation>
+            <numerusform>%n 次集群 ID 变更</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n failed check(s)</source>
+        <translation>
+            <numerusform>%n 项检查未通过</numerusform>
         </translation>
     </message>
 </context>
@@ -15071,6 +15518,10 @@ Not available: %2</source>
     <message>
         <source>Enter Proxy Password…</source>
         <translation>输入代理密码…</translation>
+    </message>
+    <message>
+        <source>Recover from Lost Quorum…</source>
+        <translation>从法定人数丢失中恢复…</translation>
     </message>
 </context>
 <context>
@@ -16494,6 +16945,17 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::EndpointAgreement</name>
+    <message>
+        <source>Warning: %1 does not accept the login of %2. It may be a different cluster.</source>
+        <translation>警告：%1 不接受 %2 的登录。它可能是另一个集群。</translation>
+    </message>
+    <message>
+        <source>Warning: %1 and %2 are different clusters. Keys are read from %1.</source>
+        <translation>警告：%1 和 %2 是不同的集群。键从 %1 读取。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::EndpointLearning</name>
     <message>
         <source>&amp;Update Endpoints from Member List</source>
@@ -17572,12 +18034,12 @@ Not available: %2</source>
 <context>
     <name>etcdscope::FindingList</name>
     <message>
-        <source>Show fewer</source>
-        <translation>收起</translation>
+        <source>Details</source>
+        <translation>详情</translation>
     </message>
     <message>
-        <source>%1 more</source>
-        <translation>还有 %1 项</translation>
+        <source>How to Fix</source>
+        <translation>如何修复</translation>
     </message>
 </context>
 <context>
@@ -27263,6 +27725,22 @@ Not available: %2</source>
         <source>Recover from Lost Quorum…</source>
         <translation>从法定人数丢失中恢复…</translation>
     </message>
+    <message>
+        <source>A different cluster answers at %1. This tab neither reads nor writes there unless you switch.</source>
+        <translation>%1 上响应的是另一个集群。除非切换，否则此标签页不会在那里读写。</translation>
+    </message>
+    <message>
+        <source>It has the same cluster ID, but other members.</source>
+        <translation>它的集群 ID 相同，但成员不同。</translation>
+    </message>
+    <message>
+        <source>Its cluster ID is %1. This tab was opened on %2.</source>
+        <translation>它的集群 ID 为 %1。此标签页打开的是 %2。</translation>
+    </message>
+    <message>
+        <source>Switch to It, Read-Only</source>
+        <translation>以只读方式切换</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SettingsDialog</name>
@@ -29978,6 +30456,38 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Stop the leader first.</source>
         <translation>请先停止 Leader。</translation>
+    </message>
+    <message>
+        <source>S&amp;plit the Cluster</source>
+        <translation>制造脑裂(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Undo the Split</source>
+        <translation>撤销脑裂(&amp;U)</translation>
+    </message>
+    <message>
+        <source>You have restarted %1 alone, with an empty data directory.</source>
+        <translation>已用空的数据目录单独重启 %1。</translation>
+    </message>
+    <message>
+        <source>Show Health</source>
+        <translation>显示健康状况</translation>
+    </message>
+    <message>
+        <source>Undo the Split</source>
+        <translation>撤销脑裂</translation>
+    </message>
+    <message>
+        <source>This needs three members.</source>
+        <translation>这需要三个成员。</translation>
+    </message>
+    <message>
+        <source>The cluster is split already.</source>
+        <translation>集群已处于脑裂状态。</translation>
+    </message>
+    <message>
+        <source>The cluster is not split.</source>
+        <translation>集群未处于脑裂状态。</translation>
     </message>
 </context>
 <context>

@@ -29,6 +29,7 @@ namespace {
 // Topics of messages.
 constexpr char leaderTopic[] = "playground.leader";
 constexpr char membersTopic[] = "playground.members";
+constexpr char splitTopic[] = "playground.split";
 constexpr char quotaTopic[] = "playground.quota";
 constexpr char runawayTopic[] = "playground.runaway";
 
@@ -73,6 +74,8 @@ TroubleMenu::TroubleMenu(MainWindow &window, SessionView &view, Playground &play
             if (m_lastEnded)
                 emit m_view.snapshotRequested(m_lastEnded->dataFolder());
         });
+    m_split = add("playground.split", tr("S&plit the Cluster"), Effect::Writes, [this] { setSplit(true); });
+    m_rejoin = add("playground.rejoin", tr("&Undo the Split"), Effect::Local, [this] { setSplit(false); });
     m_fillQuota = add("playground.fillQuota", tr("Fill the &Quota"), Effect::Writes, &TroubleMenu::fillQuota);
     m_startRunaway = add("playground.startRunaway", tr("Start a &Runaway Writer"), Effect::Writes,
                          &TroubleMenu::startRunaway);
@@ -114,7 +117,8 @@ void TroubleMenu::addButton(MainWindow &window)
     auto *const menu = new QMenu(m_button);
     menu->setAccessibleName(m_button->text());
     menu->setToolTipsVisible(true); // they say why something is not available
-    menu->addActions({m_stopLeader, m_startMembers, m_openFiles, m_fillQuota, m_startRunaway, m_stopRunaway});
+    menu->addActions({m_stopLeader, m_startMembers, m_openFiles, m_split, m_rejoin, m_fillQuota,
+                      m_startRunaway, m_stopRunaway});
     m_button->setMenu(menu);
     window.addCornerButton(*m_button, m_view);
 }
@@ -126,7 +130,7 @@ void TroubleMenu::stopLeader()
     const auto leader = std::make_shared<QPointer<const PlaygroundMember>>();
     const auto ask = [this, members, leader](size_t index) {
         const QPointer<const PlaygroundMember> member = members[qsizetype(index)];
-        if (!member->isRunning())
+        if (!member->isRunning() || member->isAlone())
             return answered<void>({});
         return m_writer.link()
             .maintenance()
@@ -180,6 +184,22 @@ void TroubleMenu::startMembers()
     m_view.messages().dismiss(membersTopic);
     m_view.messages().dismiss(leaderTopic);
     updateActions();
+}
+
+void TroubleMenu::setSplit(bool isSplit)
+{
+    m_playground.setSplit(isSplit);
+    updateActions();
+    if (!m_playground.isSplit())
+        return m_view.messages().dismiss(splitTopic);
+    m_view.messages().show(splitTopic,
+                           {.severity = MessageBar::Severity::Warning,
+                            .text = tr("You have restarted %1 alone, with an empty data directory.")
+                                        .arg(m_playground.members().constLast()->name()),
+                            .buttons = {{tr("Show Health"), QStringLiteral("playground.showHealth"),
+                                         [view = &m_view] { view->showFindings(); }},
+                                        {tr("Undo the Split"), QStringLiteral("playground.undoSplit"),
+                                         [action = m_rejoin] { action->trigger(); }}}});
 }
 
 /// One key is overwritten again and again. So its history fills the database, and compaction and
@@ -282,6 +302,11 @@ void TroubleMenu::updateActions()
                                      {isGone, {running == members.size(), tr("All members are running.")}});
     ActionRegistry::setUnavailableIf(
         m_openFiles, {isGone, {!m_lastEnded || m_lastEnded->isRunning(), tr("Stop the leader first.")}});
+    ActionRegistry::setUnavailableIf(m_split, {isGone,
+                                               {members.size() < 3, tr("This needs three members.")},
+                                               {m_playground.isSplit(), tr("The cluster is split already.")},
+                                               {running < members.size(), hasNoQuorum.second}});
+    ActionRegistry::setUnavailableIf(m_rejoin, {{!m_playground.isSplit(), tr("The cluster is not split.")}});
     const std::pair isFull{m_isFull, tr("The quota is full already.")};
     ActionRegistry::setUnavailableIf(m_fillQuota, {isGone, hasNoQuorum, isFilling, isFull});
     ActionRegistry::setUnavailableIf(m_startRunaway,

@@ -35,6 +35,7 @@ private:
     void addButton(MainWindow &window);
     void stopLeader();
     void startMembers();
+    void setSplit(bool isSplit);
     void fillQuota();
     void startRunaway();
     void writeRunaway();
@@ -49,6 +50,8 @@ private:
     QAction *m_stopLeader = nullptr;
     QAction *m_startMembers = nullptr;
     QAction *m_openFiles = nullptr;
+    QAction *m_split = nullptr;
+    QAction *m_rejoin = nullptr;
     QAction *m_fillQuota = nullptr;
     QAction *m_startRunaway = nullptr;
     QAction *m_stopRunaway = nullptr;

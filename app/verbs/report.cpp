@@ -11,6 +11,7 @@
 #include "core/base/onworker.h"
 #include "core/base/printable.h"
 #include "core/base/result.h"
+#include "core/base/steadytime.h"
 #include "core/cluster/clustermonitor.h"
 #include "core/cluster/clusterstate.h"
 #include "core/logs/logdigest.h"
@@ -23,13 +24,13 @@
 #include "ui/report/reportoutput.h"
 #include "ui/widgets/format.h"
 #include "ui/widgets/textfaultsentence.h"
+#include "ui/workspace/errortext.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
 #include <QElapsedTimer>
 #include <QObject>
 #include <QProcessEnvironment>
-#include <QUrl>
 
 #include <algorithm>
 #include <atomic>
@@ -43,23 +44,6 @@ namespace etcdscope {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-/// The window calls a member down when it stops answering. A report has not seen it answer before, and the
-/// peers of a frozen member stay connected for some seconds. So a member counts as down where the network is
-/// no excuse: at an endpoint that the user gave, or silent on the host of such an endpoint.
-void markSilentMembers(ClusterState &state, const QList<QUrl> &endpoints)
-{
-    using enum MemberState::Reach;
-    for (MemberState &one : state.members) {
-        const bool isSilent = one.error && one.error->kind == ErrorKind::Timeout;
-        const auto shouldAnswer = [&](const QUrl &given) {
-            return given == one.endpoint || (isSilent && given.host() == one.endpoint.host());
-        };
-        if ((one.reach == Hidden || one.reach == Unknown) && one.error &&
-            std::ranges::any_of(endpoints, shouldAnswer))
-            one.reach = Down;
-    }
-}
 
 /// Reads the logs, then asks the cluster or reads the files, surveys its keys, and prints the report.
 class ReportRun final : public QObject
@@ -75,6 +59,7 @@ public:
         int keyLevels = KeyLevel().levels;
         bool withUsage = false;
         bool isJson = false;
+        bool comparesHashes = false;
     };
 
     ReportRun(Choice choice, Console &console)
@@ -139,26 +124,51 @@ private:
         m_monitor = m_source->session().monitor();
         if (!m_monitor)
             return m_console.fail(m_source->failureText({.kind = ErrorKind::Unsupported}));
-        m_console.showProgress([] { return tr("Asking the members…"); });
+        m_console.showProgress([this] {
+            return isTimingDisk() ? tr("Timing a slow disk for up to a minute…") : tr("Asking the members…");
+        });
         // An active, watched monitor emits this at least once a second.
         connect(m_monitor, &ClusterMonitor::changed, this, [this] {
             if (hasHeardEnough())
-                takeCluster();
+                m_choice.comparesHashes ? compareHashes() : takeCluster();
         });
         m_asking.start();
         m_monitor->setActive(true);
         m_monitor->setWatched(true);
     }
 
+    /// Slow fsyncs are being seen, but not yet for long enough. A report of an outage does not wait for that.
+    [[nodiscard]] bool isTimingDisk() const
+    {
+        constexpr qint64 slack = 2 * ClusterMonitor::readingInterval + 1'000;
+        const std::vector<MemberState> &members = m_monitor->state().members;
+        return m_asking.elapsed() < DiskTrend::window() + slack &&
+               m_monitor->state().missingVoters().empty() &&
+               std::ranges::any_of(members, [](const MemberState &one) {
+                   return one.disk.isLatestSlow && !one.disk.isSinceStart && !one.disk.isConfirmed() &&
+                          steadyNow() - one.disk.slowUntil < slack;
+               });
+    }
+
+    void compareHashes()
+    {
+        m_monitor->disconnect(this);
+        if (m_monitor->state().isV2)
+            return m_console.fail(tr("--compare-hashes needs the v3 API."));
+        if (m_monitor->state().runningVoters().empty())
+            return takeCluster();
+        m_console.showProgress([] { return tr("Comparing hashes…"); });
+        m_monitor->setActive(false);
+        connect(m_monitor, &ClusterMonitor::hashesCompared, this, &ReportRun::takeCluster);
+        m_monitor->compareHashes();
+    }
+
     [[nodiscard]] bool hasHeardEnough() const
     {
         const ClusterState &state = m_monitor->state();
-        const auto withoutMetrics = m_monitor->metricsErrors();
-        // The metrics have the quota, and say whether a member that is not reached runs.
-        const bool isWaiting = std::ranges::any_of(state.members, [&withoutMetrics](const MemberState &one) {
-            return one.reach == MemberState::Reach::Asking ||
-                   (one.isKnownToRun() && one.metrics.empty() && !withoutMetrics.contains(one.endpoint));
-        });
+        if (isTimingDisk())
+            return false;
+        const bool isWaiting = !m_monitor->isSettled();
         if (m_asking.elapsed() < patience)
             return !isWaiting && state.isListed && state.leaderId != 0 &&
                    state.authentication != AuthenticationState::Asking &&
@@ -184,7 +194,12 @@ private:
         if (const ClusterState &state = m_monitor->state(); !hasAnswer(state))
             return m_console.fail(m_source->failureText(
                 session.lastError().value_or(state.listError.value_or(Error{.kind = ErrorKind::Timeout}))));
-        markSilentMembers(*m_facts.cluster, session.settings().endpoints.urls());
+        HashCheck &hashes = m_facts.cluster->hashes;
+        hashes.isRequired = m_choice.comparesHashes;
+        if (hashes.error)
+            m_console.say(tr("Not all hashes could be read. That needs the role root, and each member in "
+                             "--endpoints. %1")
+                              .arg(errorSentence(*hashes.error)));
         m_choice.withUsage &&m_facts.isV3 ? survey() : print();
     }
 
@@ -239,8 +254,10 @@ Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
     QStringList logs = parser.values(u"log"_s);
     for (QString &log : logs)
         log = pathOfArgument(log);
-    ReportRun::Choice choice{
-        .logs = logs, .withUsage = parser.isSet(u"usage"_s), .isJson = parser.isSet(u"json"_s)};
+    ReportRun::Choice choice{.logs = logs,
+                             .withUsage = parser.isSet(u"usage"_s),
+                             .isJson = parser.isSet(u"json"_s),
+                             .comparesHashes = parser.isSet(u"compare-hashes"_s)};
     choice.logs.removeDuplicates();
     if (parser.positionalArguments().size() > 1) // not repeated: it may be a password
         return Error::local(ReportRun::tr("report takes only options. Give each log with --log."));
@@ -256,10 +273,13 @@ Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
             return Error::local(ReportRun::tr("--key-levels needs a number from 0 on."));
     }
     const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    if (choice.logs.isEmpty() || choice.withUsage || isSourceGiven(parser, environment)) {
+    if (choice.logs.isEmpty() || choice.withUsage || choice.comparesHashes ||
+        isSourceGiven(parser, environment)) {
         Result<SourceRequest> request = readSourceOptions(parser, environment);
         if (!request)
             return request.error();
+        if (choice.comparesHashes && !request->snapshot.isEmpty())
+            return Error::local(ReportRun::tr("--compare-hashes needs a running cluster."));
         request->readsKeys = choice.withUsage;
         request->choice.salvages = true; // damage is a finding
         request->tellsOfRecovery = false;
@@ -287,7 +307,9 @@ Verb reportVerb()
         {u"key-levels"_s,
          ReportRun::tr("Names keys down to this many levels. The default is 2, and 0 names none."), u"N"_s},
         {u"usage"_s, ReportRun::tr("Adds an estimate of what fills the database. That reads all keys.")},
-        {u"json"_s, ReportRun::tr("Prints one JSON object with the findings.")}};
+        {u"compare-hashes"_s,
+         ReportRun::tr("Compares the members' data. Each member reads its whole database.")},
+        {u"json"_s, ReportRun::tr("Prints one JSON object with the health checks and the findings.")}};
     const QStringList refused{u"prefix"_s, u"rev"_s}; // known, to be refused clearly
     for (QCommandLineOption option : sourceOptions()) {
         if (refused.contains(option.names().constFirst()))

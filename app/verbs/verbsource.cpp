@@ -3,10 +3,12 @@
 
 #include "app/snapshotfaultsentence.h"
 #include "app/verbs/console.h"
+#include "app/verbs/endpointagreement.h"
 #include "app/verbs/terminalsecrets.h"
 #include "app/workshelf.h"
 #include "core/base/printable.h"
 #include "core/base/result.h"
+#include "core/base/steadytime.h"
 #include "core/datadir/lonefile.h"
 #include "core/datadir/memberfiles.h"
 #include "core/datadir/snapshotopening.h"
@@ -235,6 +237,10 @@ void VerbSource::connectToCluster()
 {
     m_session = std::make_unique<Session>(m_settings);
     m_session->setSshAnswerer(m_secrets);
+    connect(m_session.get(), &Session::opened, this, [this, began = steadyNow()] {
+        if (m_session->settings().endpoints.size() > 1)
+            m_agreement = std::make_unique<EndpointAgreement>(link(), m_console, steadyNow() - began);
+    });
     connect(m_session.get(), &Session::opened, this, &VerbSource::chooseRanges, Qt::QueuedConnection);
     connect(m_session.get(), &Session::stateChanged, this, &VerbSource::followSession);
     connect(m_session.get(), &Session::loginRefused, this,
@@ -401,6 +407,8 @@ QString VerbSource::failureText(const Error &error) const
         return endpointVia(*m_session) + QStringLiteral(": ") + refusal;
     // The remedies of errorText() are about the window.
     QString text = endpointVia(*m_session) + QStringLiteral(": ") + errorSentence(error);
+    if (const QString hint = lostQuorumHint(error); !hint.isEmpty() && !m_session->firstLink())
+        text += u' ' + hint;
     if (!m_request.profile.id.isNull())
         return text;
     if (error.tlsCause == TlsCause::UnknownAuthority || error.tlsCause == TlsCause::SelfSigned)
@@ -425,6 +433,8 @@ void VerbSource::whenVerified(const std::function<void()> &proceed)
         m_console.say(tr("%1 is damaged or has changed: its checksum does not fit. The result may be wrong.")
                           .arg(m_request.snapshot));
         m_console.finish(ExitStatus::Error);
+    } else if (m_agreement && !m_agreement->isDone()) {
+        connect(m_agreement.get(), &EndpointAgreement::done, this, proceed);
     } else {
         proceed();
     }

@@ -25,6 +25,7 @@
 namespace etcdscope {
 
 class Console;
+class EndpointAgreement;
 class Link;
 class Session;
 class SnapshotOpening;
@@ -55,7 +56,8 @@ public:
     [[nodiscard]] QStringList omissions() const;
     /// Why a read has failed, in sentences.
     [[nodiscard]] QString failureText(const Error &error) const;
-    /// Calls `proceed`, unless the checksum of a snapshot turns out not to fit. Then the verb fails.
+    /// Calls `proceed`, unless the checksum of a snapshot turns out not to fit. Then the verb fails. For a
+    /// cluster, first lets the endpoints be compared.
     void whenVerified(const std::function<void()> &proceed);
 
 signals:
@@ -83,6 +85,7 @@ private:
     std::shared_ptr<TerminalSecrets> m_secrets;
     std::unique_ptr<SnapshotOpening> m_snapshot;
     std::unique_ptr<Session> m_session;
+    std::unique_ptr<EndpointAgreement> m_agreement; // null for a single endpoint
     KeyRanges m_ranges;
     std::optional<KeyRanges> m_readable; // by the roles of a user who may not read everything
     bool m_isLimitedByRights = false;

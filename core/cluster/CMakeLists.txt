@@ -1,20 +1,29 @@
 etcdscope_room(
   cluster
   SOURCES
+  causes.cpp
+  causes.h
   checkup.cpp
   checkup.h
   clustermonitor.cpp
   clustermonitor.h
+  clustermonitorchecks.cpp
   clustermonitorrequests.cpp
   clustermonitorstate.cpp
   clusterstate.cpp
   clusterstate.h
   differingkeys.cpp
   differingkeys.h
+  endpointview.cpp
+  endpointview.h
+  evidence.cpp
+  evidence.h
   findings.cpp
   findings.h
   forecast.cpp
   forecast.h
+  health.cpp
+  health.h
   memberdiff.cpp
   memberdiff.h
   metrics.cpp

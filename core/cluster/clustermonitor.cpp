@@ -13,7 +13,7 @@ namespace etcdscope {
 ClusterMonitor::ClusterMonitor(ClusterSources sources)
     : m_sources(std::move(sources))
 {
-    m_state.listHidesLearners = m_sources.listHidesLearners;
+    m_state.isV2 = m_state.listHidesLearners = m_sources.isV2;
     m_tick.setInterval(tickInterval);
     connect(&m_tick, &QTimer::timeout, this, &ClusterMonitor::tick);
     m_soon.setSingleShot(true);
@@ -57,25 +57,27 @@ void ClusterMonitor::tick()
         if (number % 2 == 0)
             list();
         askAll();
-    } else if (records) {
+    } else if (records || isInDoubt()) {
         askSparingly();
     } else {
         askNew();
         if (std::ranges::none_of(m_probes, [](const auto &one) { return one.second.call.isActive(); }))
             return;
     }
-    if (records)
+    if (records || (!m_isWatched && isInDoubt()))
         scrapeAll();
 
     // The status of etcd 3.3 has no alarms. Asking for them adds to the raft log.
     const auto isOld = [](const MemberState &one) {
         return one.answers() && one.status->databaseSize > 0 && one.status->databaseInUse == 0;
     };
-    if (!needsHealth() && (!m_isWatched || std::ranges::none_of(m_state.members, isOld)))
+    if (!needsHealth() && (!m_isWatched || std::ranges::none_of(m_state.members, isOld))) {
         m_askedAlarms.clear();
-    else if (records && m_isWatched)
+        m_state.alarmsAskedAt = 0;
+    } else if (records && m_isWatched) {
         takeAlarms(needsHealth() ? m_sources.fetchAlarms(m_sources.endpoints().value(0))
                                  : m_sources.maintenance.alarms());
+    }
 
     QTimer::singleShot(timeToAnswer, this, [this, records] {
         conclude();
@@ -89,31 +91,31 @@ void ClusterMonitor::askSparingly()
 {
     const bool isListStale = m_state.listError ? m_state.listError->mayPass()
                                                : !m_state.isListed || membershipMark() != m_listedMark;
-    const bool lists = isListStale && !m_state.isProxy && !m_hasJustListed;
-    m_hasJustListed = lists;
-    const QUrl inUse = m_sources.endpoints().value(0);
-    const bool isInUseKnown = (lists || needsHealth()) && takePulse();
-    askAll([&](const QUrl &address) { return !isInUseKnown || address != inUse; });
-    if (lists)
+    askAll();
+    if (!m_state.isProxy && (isListStale || isInDoubt()))
         list();
-    else if (needsHealth())
-        takeAlarms(m_sources.fetchAlarms(inUse));
+    if (needsHealth())
+        takeAlarms(m_sources.fetchAlarms(m_sources.endpoints().value(0)));
 }
 
-/// Lets the pulse answer for the endpoint in use. False if that has to be asked all the same.
-bool ClusterMonitor::takePulse()
+bool ClusterMonitor::isInDoubt() const
 {
-    const auto found = m_probes.find(m_sources.endpoints().value(0));
-    if (found == m_probes.end())
-        return false;
-    Probe &probe = found->second;
-    Result<MemberStatus> pulse = m_sources.pulse();
-    if (!pulse)
-        return pulse.error().kind == ErrorKind::PermissionDenied && probe.isRefused();
-    if (probe.error || !probe.status || probe.memberId != pulse->memberId)
-        return false;
-    probe.status = std::move(*pulse); // `answeredAt` stays, so its index is not compared with newer ones
-    return true;
+    return std::ranges::any_of(m_state.members,
+                               [](const MemberState &one) { return one.evidence.isInDoubt(); }) ||
+           std::ranges::any_of(m_probes, [](const auto &one) {
+               return one.second.unlisted.isSuspected() || one.second.twin.isSuspected();
+           });
+}
+
+bool ClusterMonitor::isSettled() const
+{
+    const auto withoutMetrics = metricsErrors();
+    // Two readings of the metrics show how the disk is now.
+    const auto isAwaited = [&withoutMetrics](const MemberState &one) {
+        return one.reach == MemberState::Reach::Asking ||
+               (one.isKnownToRun() && one.metrics.size() < 2 && !withoutMetrics.contains(one.endpoint));
+    };
+    return !m_state.isCheckingEndpoints && !isInDoubt() && std::ranges::none_of(m_state.members, isAwaited);
 }
 
 /// A number that changes when the members may have changed. Each such change is an entry in the raft log that
@@ -141,6 +143,7 @@ bool ClusterMonitor::needsHealth() const
 void ClusterMonitor::takeAlarms(Call<std::vector<Alarm>> call)
 {
     m_alarming = std::move(call).then(this, [this](const Result<std::vector<Alarm>> &alarms) {
+        m_state.alarmsAskedAt = alarms ? steadyNow() : 0;
         if (alarms && std::exchange(m_askedAlarms, *alarms) != *alarms)
             concludeSoon();
     });
@@ -152,7 +155,7 @@ void ClusterMonitor::list()
         return;
     m_listedMark = membershipMark();
     const MemberState *const substitute = m_state.find(m_state.substituteId);
-    m_listing = m_sources.members.list(substitute ? substitute->endpoint : QUrl())
+    m_listing = m_sources.members.list(substitute ? substitute->endpoint : m_listSource)
                     .then(this, [this, sentAt = steadyNow()](Result<std::vector<Member>> members) {
                         m_state.listError = members ? std::nullopt : std::optional(members.error());
                         if (!members)
@@ -186,9 +189,11 @@ void ClusterMonitor::takeList(std::vector<Member> members)
     conclude();
 }
 
-/// While nobody looks, a member that runs is asked at one address only.
+/// While nobody looks, a member that runs is asked at one address only, unless the user has given several.
 bool ClusterMonitor::isNeeded(const QUrl &address) const
 {
+    if (m_sources.configured.contains(address))
+        return true;
     const auto probe = m_probes.find(address);
     const bool works = probe != m_probes.end() && (!probe->second.error || probe->second.isRefused());
     if (const MemberState *owner = works ? m_state.find(probe->second.memberId) : nullptr;
@@ -214,7 +219,7 @@ void ClusterMonitor::askNew()
 
 void ClusterMonitor::askAll(const std::function<bool(const QUrl &)> &isDue)
 {
-    QList<QUrl> addresses = m_sources.endpoints();
+    QList<QUrl> addresses = m_sources.endpoints() + m_sources.configured;
     for (const MemberState &one : m_state.members) {
         for (const QString &url : one.member.clientUrls.mid(0, maxUrls))
             addresses += m_sources.addressOf(url);
@@ -239,28 +244,39 @@ void ClusterMonitor::ask(const QUrl &address)
     QElapsedTimer clock;
     clock.start();
     probe.sentAt = steadyNow();
-    probe.call =
-        m_sources.maintenance.probe(address).then(this, [this, &probe, clock](Result<MemberStatus> status) {
+    probe.call = m_sources.maintenance.probe(address).then(
+        this, [this, &probe, address, clock](Result<MemberStatus> status) {
             const bool wasIdle = std::exchange(probe.isIdle, false);
             const bool isNews = status ? wasIdle || probe.error || !probe.status ||
                                              probe.status->leaderId != status->leaderId ||
                                              probe.status->alarms != status->alarms
-                                       : !probe.error;
+                                       : wasIdle || !probe.error || probe.error->kind != status.error().kind;
             probe.error = status ? std::nullopt : std::optional(status.error());
             if (status || probe.isRefused()) {
                 probe.answeredAt = steadyNow();
+                probe.isRetried = false;
             } else {
                 probe.unansweredAt = probe.sentAt;
                 if (isNews && probe.memberId != 0)
                     list(); // the member may have been removed
             }
             if (status) {
+                if (probe.status && status->raftIndex < probe.status->raftIndex &&
+                    status->memberId == probe.memberId)
+                    m_lastLeader = 0; // it was restored
+                if (isNews || probe.memberId != status->memberId || probe.status->term != status->term)
+                    probe.members.reset();
                 probe.memberId = status->memberId;
                 probe.roundTrip = double(clock.nsecsElapsed()) / 1e9;
                 probe.status = std::move(*status);
             }
-            if (isNews)
-                concludeSoon();
+            checkReads(address, probe);
+            checkList(address, probe);
+            if (!isNews)
+                return;
+            if (const auto scrape = m_scrapes.find(address); scrape != m_scrapes.end())
+                scrape->second.sentAt = 0;
+            concludeSoon();
         });
 }
 
@@ -287,6 +303,34 @@ QList<QUrl> ClusterMonitor::scrapedAddresses() const
     return addresses;
 }
 
+/// How often a hidden page reads metrics, in milliseconds. Without new raft entries there are no fsyncs, so
+/// little is to be learned.
+qint64 ClusterMonitor::metricsInterval(const MemberState *one) const
+{
+    const qint64 busy = DiskTrend::window() / 4;
+    const auto any = [this](const auto &holds) { return std::ranges::any_of(m_state.members, holds); };
+    if (any([](const MemberState &other) { return other.evidence.otherLeader.isSuspected(); }))
+        return 0;
+    if (!one || one->metrics.empty())
+        return readingInterval;
+    if (one->metrics.size() < 2 || m_ticks <= 3)
+        return 0;
+    const Metrics &last = one->metrics.back().second;
+    if (one->disk.isLatestSlow || one->evidence.failingReads.isConfirmed || last.hasLeader == 0 ||
+        last.failedCalls > one->metrics.front().second.failedCalls)
+        return readingInterval;
+    // The metrics of one member tell whether it is connected to those that cannot be reached from here.
+    if (one == &*std::ranges::find_if(m_state.members, &MemberState::isKnownToRun) &&
+        any([](const MemberState &other) {
+            return !other.isKnownToRun() || other.evidence.otherLeader.isConfirmed;
+        }))
+        return 2 * readingInterval;
+    const bool hasNewEntries = any([&last](const MemberState &other) {
+        return other.answers() && double(other.status->raftIndex) != last.committed;
+    });
+    return hasNewEntries || needsHealth() ? busy : DiskTrend::window();
+}
+
 void ClusterMonitor::scrapeAll()
 {
     const QList<QUrl> addresses = scrapedAddresses();
@@ -296,7 +340,10 @@ void ClusterMonitor::scrapeAll()
         const auto atEndpoint = std::ranges::find(m_state.members, address, &MemberState::endpoint);
         const quint64 id =
             atEndpoint == m_state.members.end() ? m_scrapes[address].memberId : atEndpoint->member.id;
-        if (m_isWatched || id == 0 || !asked.contains(id))
+        const MemberState *const one = m_state.find(id);
+        const qint64 age = steadyNow() - m_scrapes[address].sentAt + tickInterval / 2;
+        const bool isDue = age >= metricsInterval(one && one->isKnownToRun() ? one : nullptr);
+        if (m_isWatched || (isDue && (id == 0 || !asked.contains(id))))
             scrape(address);
         asked.insert(id);
     }
@@ -307,6 +354,7 @@ void ClusterMonitor::scrape(const QUrl &address)
     Scrape &scrape = m_scrapes[address];
     if (scrape.call.isActive())
         return;
+    scrape.sentAt = steadyNow();
     scrape.call =
         m_sources.fetchMetrics(address).then(this, [this, &scrape, address](Result<MetricsPage> page) {
             const auto asked = std::ranges::find(m_state.members, address, &MemberState::endpoint);
@@ -334,7 +382,7 @@ void ClusterMonitor::scrape(const QUrl &address)
                           .detail = QStringLiteral("the metrics are of no member of this cluster")};
             else
                 owner->takeMetrics(std::move(*page->metrics), steadyNow());
-            if (m_ticks == 0 || !m_isWatched)
+            if (m_ticks <= 1 || !m_isWatched)
                 concludeSoon();
         });
 }

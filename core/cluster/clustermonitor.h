@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/cluster/clusterstate.h"
+#include "core/cluster/endpointview.h"
 
 #include <QList>
 #include <QObject>
@@ -38,24 +39,29 @@ struct ClusterSources
     std::function<Call<MetricsPage>(const QUrl &address)> fetchMetrics;
     /// Reads the alarm that /health names. That needs no login.
     std::function<Call<std::vector<Alarm>>(const QUrl &endpoint)> fetchAlarms;
-    /// The last answer that the session's pulse got from the endpoint in use.
-    std::function<Result<MemberStatus>()> pulse;
+    /// The endpoints that the user has given.
+    QList<QUrl> configured;
+    /// The ID of the cluster that the session is tied to; 0 = not known yet.
+    std::function<quint64()> clusterId;
+    /// The addresses with that ID that the session must not fail over to. The monitor keeps this up to date.
+    QSet<QUrl> &splitOff;
+    /// Gives up a silent connection, so that the next request opens a new one.
+    std::function<void(const QUrl &address)> reconnect;
     std::function<bool()> hasLogin;
     /// See ClusterState::endpoint and ClusterState::showsCertificate.
     std::function<QString()> endpointText;
     std::function<bool()> showsCertificate;
     /// See Access::isRequired(). It fails if a client certificate may stand for a user.
     std::function<Call<bool>()> isAuthenticationRequired;
-    bool listHidesLearners = false;
+    bool isV2 = false;
 };
 
 /// Keeps a ClusterState up to date. Each address is asked on its own, so a silent member delays nobody. An
 /// address belongs to the member whose id it answers with, whatever the members advertise.
 ///
-/// While somebody looks, every address is asked for its status each second. Otherwise a member gets two
-/// requests in five seconds, at one address: status and metrics. Neither adds to the raft log. When the
-/// members have to be listed, or /health to be read, that takes the place of the status that the pulse brings
-/// anyway. One extra round soon after the first gives the charts their first rates.
+/// While somebody looks, or a symptom has to be confirmed, the status is polled each second, and otherwise
+/// every five seconds. Each voter gets a linearizable read every five seconds. Metrics are large, so see
+/// metricsInterval(). With the v3 API, none of this adds to the raft log.
 class ClusterMonitor final : public QObject
 {
     Q_OBJECT
@@ -77,6 +83,9 @@ public:
     /// Like refresh(), and changed() follows even if no answer has news.
     void confirm();
     [[nodiscard]] const ClusterState &state() const { return m_state; }
+    /// Each member that is listed has been checked as far as it can be, and nothing waits to be confirmed. A
+    /// disk that seems slow does not count, because that takes a minute.
+    [[nodiscard]] bool isSettled() const;
 
     /// Further addresses with metrics, such as those of --listen-metrics-urls. The metrics say whose they
     /// are.
@@ -127,7 +136,27 @@ private:
         bool isIdle = false;  ///< it is not asked, so `status` is old
         std::optional<MemberStatus> status; ///< the last one
         std::optional<Error> error;
+        bool isRetried = false; ///< on a new connection, since its last answer
 
+        Call<void> read;
+        qint64 readAt = 0;
+        Symptom failingReads;
+        bool areReadsRefused = false;
+
+        Call<std::vector<Member>> listing;
+        std::optional<std::vector<Member>> members; ///< as listed at this address; none if that is refused
+        Symptom otherList;
+        Symptom unlisted;     ///< the cluster does not list the member that answers here
+        Symptom twin;         ///< the same member has a longer log at another address
+        qint64 twinIndex = 0; ///< the raft index that this address has to reach
+        bool isForeign = false;
+
+        [[nodiscard]] bool answers() const { return status && !error && !isIdle; }
+        [[nodiscard]] bool isSilent() const { return error && !isRefused(); }
+        [[nodiscard]] EndpointView view() const
+        {
+            return {status.value_or(MemberStatus()), members.value_or(std::vector<Member>())};
+        }
         [[nodiscard]] bool isRefused() const
         {
             return error &&
@@ -138,6 +167,7 @@ private:
     {
         Call<MetricsPage> call;
         quint64 memberId = 0; ///< whose metrics came last
+        qint64 sentAt = 0;    ///< 0 = it is due
         std::optional<Error> error;
     };
 
@@ -152,7 +182,7 @@ private:
 
     void tick();
     void askSparingly();
-    [[nodiscard]] bool takePulse();
+    [[nodiscard]] bool isInDoubt() const;
     [[nodiscard]] double membershipMark() const;
     [[nodiscard]] bool needsHealth() const;
     void takeAlarms(Call<std::vector<Alarm>> call);
@@ -163,6 +193,7 @@ private:
     void askNew();
     void ask(const QUrl &address);
     [[nodiscard]] QList<QUrl> scrapedAddresses() const;
+    [[nodiscard]] qint64 metricsInterval(const MemberState *one) const;
     void scrapeAll();
     void addUnlisted(quint64 id, bool isLearner);
     void scrape(const QUrl &address);
@@ -178,6 +209,14 @@ private:
     [[nodiscard]] Call<KeysHash> hashKeys(const MemberAddress &address, Position at, bool isIdle);
     [[nodiscard]] Call<void> settle(const MemberChange &change, const Error &error, int attempts);
 
+    // clustermonitorchecks.cpp
+    void checkReads(const QUrl &address, Probe &probe);
+    void checkList(const QUrl &address, Probe &probe);
+    void retrySilent();
+    void findTwins();
+    void findForeign();
+    void findStrays();
+
     const ClusterSources m_sources;
     ClusterState m_state;
     std::map<QUrl, Probe> m_probes;
@@ -192,8 +231,10 @@ private:
     std::vector<Call<void>> m_hashing;
     quint64 m_lastLeader = 0;
     qint64 m_ticks = 0;
-    double m_listedMark = 0; // membershipMark() when the members were last listed
-    bool m_hasJustListed = false;
+    double m_listedMark = 0;         // membershipMark() when the members were last listed
+    bool m_wasCutOff = false;        // no address has answered
+    bool m_hasSparseMetrics = false; // the page was hidden at the last reading
+    QUrl m_listSource;               // where the members are listed if the endpoint in use is foreign
     bool m_isWatched = false;
     QTimer m_tick;
     QTimer m_soon;

@@ -3,6 +3,7 @@
 // What a ClusterMonitor does when the user asks for it.
 #include "core/base/chained.h"
 #include "core/base/foreachcall.h"
+#include "core/base/steadytime.h"
 #include "core/cluster/clustermonitor.h"
 
 #include <algorithm>
@@ -43,6 +44,7 @@ void ClusterMonitor::compareHashes()
 {
     m_hashing.clear();
     HashCheck &check = m_state.hashes = {};
+    check.time = steadyNow();
     // A voter that refuses its status is asked too. It answers with its hash, or says why it does not.
     const std::vector<const MemberState *> voters = m_state.runningVoters();
     for (const MemberState *one : voters) {

@@ -36,6 +36,13 @@ void ClusterMonitor::conclude()
             probe.error = Error{.kind = ErrorKind::Timeout, .fate = RequestFate::MaybeSent};
             probe.unansweredAt = probe.sentAt;
         }
+    }
+    retrySilent();
+    findTwins();
+    findForeign();
+    for (const auto &[address, probe] : m_probes) {
+        if (probe.isForeign)
+            continue;
         if (probe.status && (m_state.listError || probe.status->leaderId == 0))
             addUnlisted(probe.memberId, probe.status->isLearner);
         m_state.isEndpointRefusing |= probe.isRefused() && m_sources.endpoints().contains(address);
@@ -50,9 +57,10 @@ void ClusterMonitor::conclude()
 
     const MemberState *const leader = m_state.find(m_state.leaderId);
     m_state.alarms = m_askedAlarms;
+    const qint64 metricsLife = 2 * readingInterval + (m_hasSparseMetrics ? DiskTrend::window() : 0);
     for (MemberState &one : m_state.members) {
         if (one.reach != MemberState::Reach::Down && !one.metrics.empty() &&
-            one.metrics.back().first < now - 2 * readingInterval)
+            one.metrics.back().first < now - metricsLife)
             one.forgetMetrics();
         if (one.reach == MemberState::Reach::Unknown)
             judgeUnreached(one);
@@ -62,23 +70,20 @@ void ClusterMonitor::conclude()
             one.now[Figure::Behind] = qQNaN();
             continue;
         }
-        // v2 tells only the index of its store.
-        const auto indexOf = [](const MemberStatus &status) {
-            return double(status.appliedIndex > 0 ? status.appliedIndex
-                          : status.raftIndex > 0  ? status.raftIndex
-                                                  : status.position.value);
-        };
-        if (!leader || !leader->answers() || indexOf(*one.status) <= 0)
+        if (!leader || !leader->answers() || one.appliedIndex() <= 0)
             one.now[Figure::Behind] = qQNaN();
         else if (std::abs(leader->answeredAt - one.answeredAt) < timeToAnswer)
-            one.now[Figure::Behind] = std::max(indexOf(*leader->status) - indexOf(*one.status), 0.0);
+            one.now[Figure::Behind] =
+                double(std::max<qint64>(leader->appliedIndex() - one.appliedIndex(), 0));
         for (const Alarm &alarm : one.status->alarms) {
             if (std::ranges::count(m_state.alarms, alarm) == 0 && m_state.alarms.size() < maxMembers)
                 m_state.alarms.push_back(alarm);
         }
     }
+    findStrays();
+    compareMembers(m_state);
     for (const QUrl &address : scrapedAddresses()) {
-        if (!m_scrapes.contains(address))
+        if (m_scrapes[address].sentAt == 0)
             scrape(address);
     }
     askAuthentication();
@@ -114,7 +119,7 @@ void ClusterMonitor::locate(MemberState &one) const
     const auto reachAt = [&](const QUrl &address, bool isAdvertised) {
         const auto found = m_probes.find(address);
         const Probe *const probe = found == m_probes.end() ? nullptr : &found->second;
-        if (!probe ||
+        if (!probe || probe->isForeign ||
             (probe->status || probe->memberId != 0 ? probe->memberId != one.member.id : !isAdvertised))
             return Unknown;
         if (probe->error && !probe->isRefused())
@@ -145,8 +150,14 @@ void ClusterMonitor::locate(MemberState &one) const
     const auto probe = m_probes.find(one.endpoint);
     one.error = probe == m_probes.end() ? std::nullopt : probe->second.error;
     one.unansweredAt = probe == m_probes.end() ? 0 : probe->second.unansweredAt;
-    if (one.isKnownToRun())
+    if (one.hasInvalidCertificate())
+        one.reach = Unknown; // its process runs
+    if (one.isKnownToRun()) {
         one.answeredAt = probe->second.answeredAt;
+        one.evidence.failingReads = probe->second.failingReads;
+        one.evidence.areReadsRefused = probe->second.areReadsRefused;
+        one.evidence.otherList = probe->second.otherList;
+    }
     if (!one.answers())
         return;
     one.status = probe->second.status;
@@ -174,6 +185,10 @@ void ClusterMonitor::findLeader()
         }
     }
     const qint64 now = steadyNow();
+    if (!m_state.find(m_lastLeader)) { // the changes were those of another cluster, or of a removed member
+        m_lastLeader = 0;
+        m_state.leaderChanges.clear();
+    }
     if (m_state.leaderId != 0 && m_state.leaderId != m_lastLeader &&
         std::exchange(m_lastLeader, m_state.leaderId) != 0)
         m_state.leaderChanges.push_back(now);
@@ -184,7 +199,7 @@ void ClusterMonitor::findSubstitute()
 {
     const bool isLost = std::ranges::all_of(m_sources.endpoints(), [this](const QUrl &address) {
         const auto probe = m_probes.find(address);
-        return probe != m_probes.end() && probe->second.error && !probe->second.isRefused();
+        return probe != m_probes.end() && (probe->second.isSilent() || probe->second.isForeign);
     });
     const auto other = std::ranges::find_if(m_state.members, [](const MemberState &one) {
         return !one.member.isLearner && (one.answers() || one.reach == MemberState::Reach::Refuses);
@@ -199,9 +214,21 @@ void ClusterMonitor::judgeUnreached(MemberState &one) const
         one.reach = NeverStarted;
         return;
     }
+    // The peers of a frozen member stay connected to it. So silence counts where the network is no excuse: at
+    // an endpoint that the user has given, or on the host of one.
+    const auto shouldAnswer = [&one](const QUrl &given) {
+        return given == one.endpoint ||
+               (one.error->kind == ErrorKind::Timeout && given.host() == one.endpoint.host());
+    };
+    if (one.error && one.error->isOfEndpoint() && !one.hasInvalidCertificate() &&
+        std::ranges::any_of(m_sources.configured, shouldAnswer)) {
+        one.reach = Down;
+        return;
+    }
+    const qint64 recent = steadyNow() - 3 * readingInterval;
     for (const MemberState &witness : m_state.members) {
         // Servers that do not name themselves do not name their peers either.
-        if (witness.isKnownToRun() && !witness.metrics.empty() &&
+        if (witness.isKnownToRun() && !witness.metrics.empty() && witness.metrics.back().first > recent &&
             witness.metrics.back().second.memberId != 0 && one.reach != Hidden)
             one.reach = witness.metrics.back().second.activePeers.contains(one.member.id) ? Hidden : Down;
     }
@@ -225,9 +252,12 @@ void ClusterMonitor::record()
     for (MemberState &one : m_state.members) {
         const auto probe = m_probes.find(one.endpoint);
         one.record(now, probe != m_probes.end() && probe->second.call.isActive());
+        if (m_hasSparseMetrics)
+            one.fillMetricsInterval();
         while (one.history.front().time < now - historySpan)
             one.history.pop_front();
     }
+    m_hasSparseMetrics = !m_isWatched;
     m_state.quotaWarning = quotaWarning(m_state, now);
     emit recorded();
 }

@@ -67,8 +67,35 @@ std::vector<CallRate> ClusterState::callsByKind() const
     return mostFrequentFirst(rates);
 }
 
+qint64 MemberState::appliedIndex() const
+{
+    if (!status)
+        return 0;
+    return status->appliedIndex > 0 ? status->appliedIndex
+           : status->raftIndex > 0  ? status->raftIndex
+                                    : status->position.value;
+}
+
+bool MemberState::hasInvalidCertificate() const
+{
+    return error && (error->tlsCause == TlsCause::Expired || error->tlsCause == TlsCause::NotYetValid);
+}
+
+void MemberState::fillMetricsInterval()
+{
+    if (metrics.size() < 2 || history.empty() || qIsNaN(history.back()[Figure::Calls]))
+        return;
+    const auto &figures = history.back().values;
+    const qint64 begin = std::max(metrics[metrics.size() - 2].first, unansweredAt);
+    for (auto one = history.rbegin() + 1;
+         one != history.rend() && one->time > begin && qIsNaN((*one)[Figure::Streams]); ++one)
+        std::copy(figures.begin() + size_t(Figure::Calls), figures.end(),
+                  one->values.begin() + size_t(Figure::Calls));
+}
+
 void MemberState::forgetMetrics()
 {
+    disk = {};
     metrics.clear();
     std::fill(now.values.begin() + size_t(Figure::Calls), now.values.end(), qQNaN());
 }
@@ -104,7 +131,9 @@ void MemberState::takeMetrics(Metrics answer, qint64 time)
     if (!metrics.empty() && (std::abs(answer.startTime - metrics.back().second.startTime) > 1 ||
                              answer.calls < metrics.back().second.calls))
         forgetMetrics(); // the member has restarted
-    while (!metrics.empty() && metrics.front().first < time - 62'000)
+    if (metrics.empty())
+        disk.begin(answer, time);
+    while (metrics.size() > 1 && metrics.front().first < time - 62'000)
         metrics.pop_front();
     if (answer.quota > 0 && !(status && status->quota > 0))
         now[Quota] = answer.quota;
@@ -127,6 +156,7 @@ void MemberState::takeMetrics(Metrics answer, qint64 time)
                                               {Sent, &Metrics::sentBytes},
                                               {Received, &Metrics::receivedBytes}})
             now[figure] = std::max(answer.*counter - metrics.back().second.*counter, 0.0) / seconds;
+        disk.add(metrics.back().second.logSync, answer.logSync, time - metrics.back().first, time);
         const Metrics &first = metrics.front().second;
         now[FailedShare] =
             (answer.failedCalls - first.failedCalls) / std::max(answer.calls - first.calls, 1.0);
@@ -135,6 +165,18 @@ void MemberState::takeMetrics(Metrics answer, qint64 time)
         now[PeerRoundTrip] = percentile99(first.peerRoundTrip, answer.peerRoundTrip);
     }
     metrics.emplace_back(time, std::move(answer));
+}
+
+quint64 HashCheck::oddMember() const
+{
+    std::map<quint32, std::vector<quint64>> members; // by hash
+    for (const auto &[id, one] : hashes)
+        members[one.hash].push_back(id);
+    const auto odd =
+        std::ranges::find_if(members, [](const auto &group) { return group.second.size() == 1; });
+    return isComparable() && hashes.size() > 2 && members.size() == 2 && odd != members.end()
+               ? odd->second.front()
+               : 0;
 }
 
 bool HashCheck::differs() const
@@ -155,6 +197,12 @@ const MemberState *ClusterState::find(quint64 id) const
 {
     const auto found = std::ranges::find(members, id, [](const MemberState &one) { return one.member.id; });
     return found == members.end() ? nullptr : &*found;
+}
+
+const StrayEndpoint *ClusterState::strayOf(quint64 id) const
+{
+    const auto found = std::ranges::find(strays, id, &StrayEndpoint::memberId);
+    return id == 0 || found == strays.end() ? nullptr : &*found;
 }
 
 std::vector<const MemberState *> ClusterState::runningVoters() const

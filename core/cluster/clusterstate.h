@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/cluster/evidence.h"
 #include "core/cluster/metrics.h"
 #include "core/store/maintenance.h"
 #include "core/store/members.h"
@@ -109,7 +110,13 @@ struct MemberState
     std::deque<Reading> history;                    ///< oldest first
     std::deque<std::pair<qint64, Metrics>> metrics; ///< the answers of the last minute
     std::vector<CertificateDate> certificates;      ///< its chain at `endpoint`, its own first
+    MemberEvidence evidence;
+    DiskTrend disk;
 
+    /// Its applied index. etcd before 3.4 calls it the raft index, and v2 tells only the index of its store.
+    [[nodiscard]] qint64 appliedIndex() const;
+    /// Its address could not be asked, because the certificate there has expired or is not valid yet.
+    [[nodiscard]] bool hasInvalidCertificate() const;
     [[nodiscard]] bool answers() const { return reach == Reach::Answers; }
     [[nodiscard]] bool isKnownToRun() const { return answers() || reach == Reach::Refuses; }
     /// The calls of the last minute, the most frequent first. Empty before the second answer of /metrics.
@@ -119,9 +126,23 @@ struct MemberState
     /// Adds to the history the figures that were measured since its last reading. The others are NaN there.
     /// `isStatusPending`: the last question for the status has no answer yet.
     void record(qint64 time, bool isStatusPending);
+    /// Copies the last reading's figures from /metrics to the earlier readings of the interval that they
+    /// cover.
+    void fillMetricsInterval();
     void forgetMetrics();
     /// Forgets the figures that say what the member is doing: its rates and times, and how far it is behind.
     void forgetActivity();
+};
+
+/// An address that should lead to a member of the cluster, but does not.
+struct StrayEndpoint
+{
+    QUrl endpoint = {};
+    quint64 memberId = 0;   ///< the member that is expected there; 0 = none
+    bool isForeign = false; ///< a different cluster answers there
+    std::optional<MemberStatus> status = {};
+    std::optional<Error> error = {};
+    qint64 time = 0; ///< as steadyNow()
 };
 
 /// How many members vote, and how many of them are known to run.
@@ -142,7 +163,11 @@ struct HashCheck
     std::map<quint64, KeysHash> hashes;   ///< by member
     std::map<quint64, quint32> databases; ///< see Maintenance::hashDatabase()
     std::optional<Error> error;           ///< why a member is missing
+    qint64 time = 0;                      ///< when they were asked for, as steadyNow()
+    bool isRequired = false;              ///< the cluster does not count as checked without them
 
+    /// The member that alone differs from two or more others; 0 = there is none.
+    [[nodiscard]] quint64 oddMember() const;
     [[nodiscard]] bool differs() const;
     [[nodiscard]] bool isComparable() const; ///< all have compacted to the same revision
 };
@@ -173,6 +198,10 @@ struct ClusterState
     std::vector<Alarm> alarms;         ///< the member is 0 where only /health has told of an alarm
     bool hasLogin = false;             ///< the session signs in with a password
     bool isEndpointRefusing = false;   ///< an endpoint of the session answers, but does not tell its status
+    bool isV2 = false;
+    bool isCheckingEndpoints = false; ///< it is not known yet where each configured endpoint leads
+    std::vector<StrayEndpoint> strays;
+    qint64 alarmsAskedAt = 0; ///< for servers whose status has none
     HashCheck hashes;
     std::vector<CertificateDate> clientCertificates; ///< this program's chain, its own first
     QString endpoint;                                ///< the one in use, as users write it
@@ -185,6 +214,8 @@ struct ClusterState
     {
         return const_cast<MemberState *>(std::as_const(*this).find(id));
     }
+    /// What answers in place of this member; null = nothing.
+    [[nodiscard]] const StrayEndpoint *strayOf(quint64 id) const;
     /// The sum of MemberState::callsByKind(). Members whose metrics cannot be read are missing in it.
     [[nodiscard]] std::vector<CallRate> callsByKind() const;
     /// The voters that answer from here, if only with a refusal.

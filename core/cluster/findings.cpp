@@ -58,14 +58,19 @@ public:
     {
         if (m_state.isProxy)
             return {{Proxy, Note}};
+        addresses();
         const bool isAsking = count(Reach::Asking) > 0 || (!m_state.isListed && !m_state.listError);
         if (count(Reach::Answers) + count(Reach::Refuses) == 0 && !isAsking && !m_state.isEndpointRefusing &&
-            (!m_state.listError || m_state.listError->mayPass()))
-            return {{NothingAnswers, Critical}};
+            (!m_state.listError || m_state.listError->isOfEndpoint() || m_state.listError->mayPass())) {
+            std::erase_if(m_found, [](const ClusterFinding &one) { return one.kind == EndpointStrays; });
+            add(true, {NothingAnswers, Critical});
+            return m_found;
+        }
         quorum();
         cluster();
         for (const MemberState &one : m_state.members) {
             reach(one);
+            symptoms(one);
             if (one.isKnownToRun())
                 figures(one);
             if (one.answers())
@@ -86,6 +91,39 @@ private:
     {
         if (isSo)
             m_found.push_back(finding);
+    }
+
+    void addresses()
+    {
+        const auto own = std::ranges::find_if(m_state.members,
+                                              [](const MemberState &one) { return one.status.has_value(); });
+        for (const StrayEndpoint &stray : m_state.strays) {
+            const bool hasOtherId = stray.status && own != m_state.members.end() &&
+                                    stray.status->clusterId != own->status->clusterId;
+            add(true, {.kind = stray.isForeign ? Split : EndpointStrays,
+                       .severity = stray.isForeign ? Critical : Warning,
+                       .memberId = stray.memberId,
+                       .words = hasOtherId ? QString::number(stray.status->clusterId, 16) : QString(),
+                       .endpoint = stray.endpoint});
+        }
+        for (const MemberState &one : m_state.members)
+            add(one.hasInvalidCertificate(), {CertificateInvalid, Critical, one.member.id});
+    }
+
+    void symptoms(const MemberState &one)
+    {
+        const quint64 id = one.member.id;
+        const MemberEvidence &evidence = one.evidence;
+        const bool doesAnyServe = std::ranges::any_of(m_state.runningVoters(), [](const MemberState *voter) {
+            return !voter->evidence.failingReads.isConfirmed;
+        });
+        add(evidence.diverged.isConfirmed, {Diverged, Critical, id});
+        add(evidence.otherLeader.isConfirmed, {CutOff, Warning, id});
+        add(evidence.failingReads.isConfirmed, {ReadsFail, doesAnyServe ? Warning : Critical, id});
+        add(evidence.stalled.isConfirmed, {Stalled, Warning, id});
+        add(evidence.otherList.isConfirmed, {ListDiffers, Warning, id});
+        add(one.isKnownToRun() && one.metrics.size() > 1 && one.disk.isConfirmed(),
+            {SlowDisk, Warning, id, one.disk.p99});
     }
 
     void quorum()
@@ -127,7 +165,7 @@ private:
                  .memberId = soon->memberId,
                  .figure = soon->secondsLeft,
                  .rate = soon->bytesPerSecond});
-        add(m_state.hashes.differs(), {HashesDiffer, Critical});
+        add(m_state.hashes.differs(), {HashesDiffer, Critical, m_state.hashes.oddMember()});
         add(m_state.leaderChanges.size() >= alertLimits::leaderChanges,
             {LeaderChanges, Warning, 0, double(m_state.leaderChanges.size())});
 
@@ -152,6 +190,8 @@ private:
     void reach(const MemberState &one)
     {
         const quint64 id = one.member.id;
+        if (m_state.strayOf(id) || one.hasInvalidCertificate())
+            return;
         add(one.reach == Reach::Down, {MemberDown, Warning, id});
         add(one.reach == Reach::NeverStarted, {NeverStarted, Warning, id});
         // NotListed tells of a refused login, once for all members.
@@ -200,7 +240,7 @@ private:
     void errors(const MemberState &one)
     {
         for (const QByteArray &error : one.status->errors)
-            add(!error.contains("alarm:") && !(error.contains("no leader") && m_state.leaderId == 0),
+            add(!error.contains("alarm:") && !error.contains("no leader"),
                 {MemberError, Warning, one.member.id, 0, QString::fromUtf8(error)});
     }
 

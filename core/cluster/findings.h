@@ -28,6 +28,8 @@ struct ClusterFinding
 {
     /// In the order of their harm. The comments say what `figure` is.
     enum class Kind {
+        Split, ///< a different cluster answers at `endpoint`; `words` is its ID, if that is known to differ
+        CertificateInvalid,
         NothingAnswers,
         EndpointLost, ///< its member is one that answers
         NoSignIn,     ///< there is no leader, so etcd checks no password
@@ -36,13 +38,20 @@ struct ClusterFinding
         Corrupt,
         NoSpace,
         HashesDiffer,
+        Diverged,
         QuorumAtRisk,
         TwoVoters,
         MemberDown,
+        CutOff,
+        ReadsFail,
+        Stalled,
+        ListDiffers,
+        EndpointStrays,  ///< `endpoint` is configured, but leads to no member
         FillsUp,         ///< seconds until the quota is reached
         NearQuota,       ///< share of the quota
         CertificateEnds, ///< seconds left of `certificate`; no member = the client's or an authority's
         KnownFault,      ///< index in Releases::faults; `words` is the oldest version that has it
+        SlowDisk,        ///< p99
         SlowLog,         ///< p99
         SlowCommit,      ///< p99
         SlowPeers,       ///< p99
@@ -86,6 +95,7 @@ struct ClusterFinding
     bool isFolder = false;
     double rate = 0; ///< a second: bytes for FillsUp, writes for BusyWriter
     CertificateDate certificate = {};
+    QUrl endpoint = {};
 
     /// It tells how the cluster is set up, not how it runs now.
     [[nodiscard]] bool isCheckUpNote() const { return kind >= Kind::NoAuthentication; }

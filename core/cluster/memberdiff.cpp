@@ -53,6 +53,8 @@ MemberDiff::Plan MemberDiff::Plan::of(const ClusterState &state)
         member.id = one.member.id;
         member.name = one.member.name.isEmpty() ? QString::number(one.member.id, 16) : one.member.name;
         member.address = one.endpoint;
+        // At the revision of a diverged member, the others lack the keys that it has missed.
+        plan.usesOwnRevisions |= one.evidence.diverged.isConfirmed;
         if (!one.isKnownToRun() || one.endpoint.isEmpty())
             member.error = one.error.value_or(Error{.kind = ErrorKind::Network});
     }

@@ -86,7 +86,6 @@ void HealthCheck::examine()
     m_monitor->refresh();
 }
 
-/// The metrics are awaited too: they have the quota, and say whether a member that is not reached runs.
 bool HealthCheck::isComplete() const
 {
     const ClusterState &state = m_monitor->state();
@@ -96,11 +95,7 @@ bool HealthCheck::isComplete() const
         return false;
     if (!state.isListed && (!state.listError || (state.members.empty() && !state.isEndpointRefusing)))
         return false;
-    const auto withoutMetrics = m_monitor->metricsErrors();
-    return std::ranges::none_of(state.members, [&withoutMetrics](const MemberState &one) {
-        return one.reach == MemberState::Reach::Asking ||
-               (one.isKnownToRun() && one.metrics.empty() && !withoutMetrics.contains(one.endpoint));
-    });
+    return m_monitor->isSettled();
 }
 
 void HealthCheck::finish()

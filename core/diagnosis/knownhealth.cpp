@@ -4,6 +4,7 @@
 #include "core/base/error.h"
 #include "core/cluster/clusterstate.h"
 #include "core/cluster/findings.h"
+#include "core/cluster/health.h"
 
 #include <QJsonValue>
 #include <QStringList>
@@ -24,12 +25,6 @@ QStringList verdictNames()
     return {u"unknown"_s, u"well"_s, u"partial"_s, u"warning"_s, u"critical"_s, u"noAnswer"_s, u"refused"_s};
 }
 
-/// The status of etcd 3.3 names no alarms. It is known by a database without a size in use.
-bool hasToldEverything(const MemberState &one)
-{
-    return one.answers() && (one.status->databaseSize == 0 || one.status->databaseInUse > 0);
-}
-
 KnownHealth::Verdict verdictOn(const ClusterState &state, const QDateTime &now)
 {
     using enum KnownHealth::Verdict;
@@ -38,14 +33,10 @@ KnownHealth::Verdict verdictOn(const ClusterState &state, const QDateTime &now)
         return NoAnswer;
     if (!findings.empty() && findings.front().severity != ClusterFinding::Severity::Note)
         return findings.front().severity == ClusterFinding::Severity::Critical ? Critical : Warning;
-    if (state.isProxy)
-        return Partial;
-    if ((!state.isListed && !state.listError) ||
-        std::ranges::count(state.members, MemberState::Reach::Asking, &MemberState::reach) > 0)
-        return Unknown;
-    const bool isComplete = state.isListed && !state.listError && state.leaderId != 0 &&
-                            std::ranges::all_of(state.members, hasToldEverything);
-    return isComplete ? Well : Partial;
+    const Health::Verdict verdict = Health::of(state, findings).verdict;
+    return verdict == Health::Verdict::Healthy    ? Well
+           : verdict == Health::Verdict::Checking ? Unknown
+                                                  : Partial;
 }
 
 qint64 bytesOrZero(double figure)

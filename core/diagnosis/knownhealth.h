@@ -15,7 +15,7 @@ struct KnownHealth
 {
     enum class Verdict {
         Unknown,  ///< never seen
-        Well,     ///< every member has told its status, and there is no finding
+        Well,     ///< every member has passed every check
         Partial,  ///< there is no finding, but a part of the cluster could not be examined
         Warning,  ///< the severity of the worst finding
         Critical, ///< likewise
@@ -33,7 +33,7 @@ struct KnownHealth
     qint64 quota = 0;        ///< bytes, of that database; 0 = unknown
     QString version;         ///< the newest one
 
-    /// Judges by findingsOf(). The verdict is Unknown while answers are missing and no finding is known.
+    /// Judges as Health does. The verdict is Unknown while answers are missing and no finding is known.
     [[nodiscard]] static KnownHealth of(const ClusterState &state, const QDateTime &now);
     /// For a cluster that could not be opened.
     [[nodiscard]] static KnownHealth of(const Error &error, const QDateTime &now);

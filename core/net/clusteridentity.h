@@ -32,7 +32,7 @@ public:
         return m_id != 0 && !m_verified.contains(endpoint);
     }
     /// These are foreign whatever ID they show: --force-new-cluster keeps the ID.
-    void setSplitOff(const QSet<QUrl> &endpoints) { m_splitOff = endpoints; }
+    [[nodiscard]] QSet<QUrl> &splitOff() { return m_splitOff; }
 
     /// The endpoints that were rejected, with their cluster IDs.
     [[nodiscard]] const QHash<QUrl, quint64> &foreign() const { return m_foreign; }

@@ -241,10 +241,10 @@ QNetworkReply *NetworkAccess::openStream(const QNetworkRequest &request, QIODevi
     if (!call.pinned)
         return sessionFor(request.url(), call.connection)->open(request, outgoingData, this);
 
-    QPointer<Http2Session> &session = call.pinned->m_session;
+    auto *session = qobject_cast<Http2Session *>(call.pinned->m_session);
     if (session && session->acceptsRequests())
         return session->open(request, outgoingData, this);
-    session = newSession(request.url(), call.connection);
+    call.pinned->m_session = session = newSession(request.url(), call.connection);
     connect(session, &Http2Session::ended, session, &QObject::deleteLater);
     QNetworkReply *const reply = session->open(request, outgoingData, this);
     if (std::exchange(call.pinned->m_wasOpened, true))

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/net/http2session.h"
-
+#include <QObject>
 #include <QPointer>
 
 namespace etcdscope {
@@ -24,7 +23,7 @@ public:
 private:
     friend class NetworkAccess;
 
-    QPointer<Http2Session> m_session;
+    QPointer<QObject> m_session; // an Http2Session
     bool m_wasOpened = false;
 };
 

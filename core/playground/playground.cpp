@@ -147,8 +147,10 @@ void Playground::launch()
 void Playground::startMember(PlaygroundMember &member)
 {
     QStringList cluster;
-    for (const auto &one : m_members)
-        cluster += one->name() + u'=' + one->peerUrl().toString();
+    for (const auto &one : m_members) {
+        if (!member.isAlone() || one.get() == &member)
+            cluster += one->name() + u'=' + one->peerUrl().toString();
+    }
     member.start(m_program, cluster.join(u','));
 }
 
@@ -197,6 +199,21 @@ void Playground::startMembers()
     }
 }
 
+void Playground::setSplit(bool isSplit)
+{
+    if (m_state != State::Running)
+        return;
+    PlaygroundMember &last = *m_members.back();
+    last.setAlone(isSplit);
+    m_isRestartingLast = last.isRunning();
+    last.isRunning() ? last.kill() : startMember(last);
+}
+
+bool Playground::isSplit() const
+{
+    return !m_members.empty() && m_members.back()->isAlone();
+}
+
 bool Playground::isAnyRunning() const
 {
     return std::ranges::any_of(m_members, [](const auto &member) { return member->isRunning(); });
@@ -209,6 +226,9 @@ void Playground::noteEnd(const PlaygroundMember &member)
             becomeStopped();
         return;
     }
+    if (m_state == State::Running && &member == m_members.back().get() &&
+        std::exchange(m_isRestartingLast, false))
+        return startMember(*m_members.back());
     const QString words = member.lastWords();
     if (m_state == State::Starting) {
         if (m_attempt < launchAttempts && words.contains(QLatin1String(portIsTaken)))

@@ -55,6 +55,9 @@ public:
     void stopMember(const PlaygroundMember &member);
     /// While Running, starts the members again that have ended.
     void startMembers();
+    /// While Running, restarts the last member as a cluster of its own, or with its former data.
+    void setSplit(bool isSplit);
+    [[nodiscard]] bool isSplit() const;
 
     [[nodiscard]] State state() const { return m_state; }
     /// All members, also those that have ended; none unless Starting or Running.
@@ -90,6 +93,7 @@ private:
     QTimer m_patience;
     int m_wantedMembers = 1;
     int m_attempt = 0;
+    bool m_isRestartingLast = false;
 };
 
 } // namespace etcdscope

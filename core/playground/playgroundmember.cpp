@@ -56,28 +56,28 @@ PlaygroundMember::~PlaygroundMember()
 void PlaygroundMember::start(const QString &program, const QString &cluster)
 {
     m_wasKilled = false;
-    m_process.start(program,
-                    {
-                        QStringLiteral("--name=") + m_name,
-                        QStringLiteral("--data-dir=") + m_dataFolder,
-                        QStringLiteral("--listen-client-urls=") + m_endpoint.toString(),
-                        QStringLiteral("--advertise-client-urls=") + m_endpoint.toString(),
-                        QStringLiteral("--listen-peer-urls=") + m_peerUrl.toString(),
-                        QStringLiteral("--initial-advertise-peer-urls=") + m_peerUrl.toString(),
-                        QStringLiteral("--initial-cluster=") + cluster,
-                        // Half of the default, for a quick start. With pre-vote, a member that comes back
-                        // causes no election.
-                        QStringLiteral("--election-timeout=500"),
-                        QStringLiteral("--pre-vote=true"),
-                        QStringLiteral("--bcrypt-cost=4"),
-                        QStringLiteral("--quota-backend-bytes=%1").arg(quota),
-                        // Something changes in it every second, for days if nobody closes the window.
-                        QStringLiteral("--auto-compaction-mode=revision"),
-                        QStringLiteral("--auto-compaction-retention=10000"),
-                        QStringLiteral("--logger=zap"),
-                        QStringLiteral("--log-outputs=stderr"),
-                        QStringLiteral("--log-level=error"),
-                    });
+    m_process.start(
+        program, {
+                     QStringLiteral("--name=") + m_name,
+                     QStringLiteral("--data-dir=") + m_dataFolder + QLatin1String(m_isAlone ? "-alone" : ""),
+                     QStringLiteral("--listen-client-urls=") + m_endpoint.toString(),
+                     QStringLiteral("--advertise-client-urls=") + m_endpoint.toString(),
+                     QStringLiteral("--listen-peer-urls=") + m_peerUrl.toString(),
+                     QStringLiteral("--initial-advertise-peer-urls=") + m_peerUrl.toString(),
+                     QStringLiteral("--initial-cluster=") + cluster,
+                     // Half of the default, for a quick start. With pre-vote, a member that comes back
+                     // causes no election.
+                     QStringLiteral("--election-timeout=500"),
+                     QStringLiteral("--pre-vote=true"),
+                     QStringLiteral("--bcrypt-cost=4"),
+                     QStringLiteral("--quota-backend-bytes=%1").arg(quota),
+                     // Something changes in it every second, for days if nobody closes the window.
+                     QStringLiteral("--auto-compaction-mode=revision"),
+                     QStringLiteral("--auto-compaction-retention=10000"),
+                     QStringLiteral("--logger=zap"),
+                     QStringLiteral("--log-outputs=stderr"),
+                     QStringLiteral("--log-level=error"),
+                 });
 }
 
 void PlaygroundMember::kill()

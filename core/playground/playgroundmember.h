@@ -25,6 +25,9 @@ public:
 
     /// `cluster` is etcd's --initial-cluster. A member that has run before goes on with its data.
     void start(const QString &program, const QString &cluster);
+    /// From its next start on, the member is a cluster of its own with an empty data folder, or itself again.
+    void setAlone(bool isAlone) { m_isAlone = isAlone; }
+    [[nodiscard]] bool isAlone() const { return m_isAlone; }
     /// Ends the process as a crash would. ended() follows.
     void kill();
 
@@ -52,6 +55,7 @@ private:
     const QUrl m_peerUrl;
     QProcess m_process;
     bool m_wasKilled = false;
+    bool m_isAlone = false;
 };
 
 } // namespace etcdscope

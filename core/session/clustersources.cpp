@@ -2,6 +2,7 @@
 #include "core/session/clustersources.h"
 
 #include "core/base/background.h"
+#include "core/net/clusteridentity.h"
 #include "core/net/tlschain.h"
 #include "core/net/transporterror.h"
 #include "core/net/unixendpoint.h"
@@ -154,11 +155,10 @@ ClusterSources clusterSourcesOf(Session &session)
                 url.setQuery(QStringLiteral("serializable=true")); // asks no other member
                 return fetchPage(session.network(), url, "GET /health", readHealth);
             },
-        .pulse = [&pulse = link.pulse()]() -> Result<MemberStatus> {
-            if (pulse.error() || !pulse.status())
-                return pulse.error().value_or(pulse.refusal().value_or(Error()));
-            return *pulse.status();
-        },
+        .configured = session.settings().endpoints.urls(),
+        .clusterId = [&session] { return session.identity().id(); },
+        .splitOff = session.identity().splitOff(),
+        .reconnect = [&session](const QUrl &address) { session.network().dropSilentConnection(address); },
         .hasLogin = [&session, &link] { return link.api() == Api::V3 && session.settings().login.isSet(); },
         .endpointText = [&link] { return endpointText(link.endpoint()); },
         .showsCertificate = showsCertificate,
@@ -175,7 +175,7 @@ ClusterSources clusterSourcesOf(Session &session)
                         return isRequired;
                     });
             },
-        .listHidesLearners = link.api() == Api::V2};
+        .isV2 = link.api() == Api::V2};
 }
 
 } // namespace etcdscope

@@ -2,6 +2,7 @@
 #include "core/timeline/clusterobserver.h"
 
 #include "core/cluster/clustermonitor.h"
+#include "core/cluster/health.h"
 
 #include <algorithm>
 #include <cmath>
@@ -13,7 +14,7 @@ namespace etcdscope {
 namespace {
 
 /// The newest restore gets, as its `words`, the first revision that was seen after it.
-void addRevisionToRestore(Timeline &timeline, qint64 revision)
+void addRevisionToRestore(Timeline &timeline, qint64 revision, bool isOtherCluster)
 {
     const auto &events = timeline.events();
     const auto found = std::find_if(events.rbegin(), events.rend(), [](const TimelineEvent &event) {
@@ -23,6 +24,8 @@ void addRevisionToRestore(Timeline &timeline, qint64 revision)
         return;
     TimelineEvent restored = *found;
     restored.words = QString::number(revision);
+    if (isOtherCluster)
+        restored.formerWords = QStringLiteral("cluster");
     timeline.update(restored);
 }
 
@@ -94,7 +97,8 @@ void ClusterObserver::look(const ClusterState &state, Moment now, Connection con
         m_known.revision = std::max(m_known.revision, one.status->position.value);
     }
     if (isFirstAfterRestore && m_known.revision > 0)
-        addRevisionToRestore(m_timeline, m_known.revision);
+        addRevisionToRestore(m_timeline, m_known.revision,
+                             m_formerClusterId != 0 && m_formerClusterId != m_known.id);
 
     followList(state);
     for (const MemberState &one : state.members) {
@@ -103,7 +107,38 @@ void ClusterObserver::look(const ClusterState &state, Moment now, Connection con
     }
     followLeader(state);
     followAlarms(state);
+    followChecks(state);
     addFigures(state);
+}
+
+/// Outages, alarms and the quota have events of their own.
+void ClusterObserver::followChecks(const ClusterState &state)
+{
+    using enum ClusterFinding::Kind;
+    constexpr std::array recorded{Split,   CertificateInvalid, HashesDiffer, Diverged, CutOff, ReadsFail,
+                                  Stalled, ListDiffers,        SlowDisk};
+    auto ended = std::exchange(m_checkEvents, {});
+    const Health health = Health::of(state);
+    for (const Health::Check &check : health.checks) {
+        for (const Health::MemberResult &result : check.members) {
+            if (!result.failure || std::ranges::count(recorded, result.failure->kind) == 0 ||
+                (result.failure->kind == ReadsFail && state.isLeaderless()))
+                continue;
+            const std::pair key(Health::idOf(check.kind),
+                                result.memberId != 0 ? nameOf(result.memberId) : result.endpoint.authority());
+            if (auto known = ended.extract(key)) {
+                prolong(known.mapped());
+                m_checkEvents.insert(std::move(known));
+                continue;
+            }
+            TimelineEvent failed = eventSince(TimelineEvent::Kind::CheckFailed, m_now.wall);
+            std::tie(failed.words, failed.member) = key;
+            failed.isOngoing = true;
+            m_checkEvents[key] = tell(failed);
+        }
+    }
+    for (auto &[key, id] : ended)
+        conclude(id, m_now.wall);
 }
 
 // --- telling ---
@@ -342,6 +377,7 @@ void ClusterObserver::tellRestore(qint64 revision, qint64 seenAt)
     restored.count = revision;
     m_timeline.forgetRevisions();
     tell(restored);
+    m_formerClusterId = m_known.id;
     conclude(m_leaderlessEvent);
     m_known = {
         .reachedAt = m_known.reachedAt, .members = std::move(m_known.members), .alarmsAt = m_known.alarmsAt};
@@ -385,13 +421,22 @@ void ClusterObserver::addFigures(const ClusterState &state)
             continue;
         readingAt = reading.time;
         const TimeSpan span = advance(before, reading.time);
+        // Metrics can cover several readings, see MemberState::fillMetricsInterval().
+        TimeSpan ofMetrics = span;
+        if (!qIsNaN(reading[Figure::Streams])) {
+            const qint64 last = std::exchange(m_tracks[one.member.id].metricsReadingAt, span.end);
+            if (last >= wallOf(m_reachedSince) && last < span.begin && one.history.size() > 1 &&
+                !qIsNaN(one.history[one.history.size() - 2][Figure::Streams]))
+                ofMetrics.begin = last;
+        }
         for (const auto &[kind, figure] : {std::pair{Kind::DatabaseSize, Figure::DatabaseSize},
                                            {Kind::Memory, Figure::Memory},
                                            {Kind::LogSync, Figure::LogSync},
                                            {Kind::Commit, Figure::Commit},
                                            {Kind::Calls, Figure::Calls},
                                            {Kind::RoundTrip, Figure::RoundTrip}})
-            m_timeline.addFigure(kind, nameOf(one.member.id), span, reading[figure]);
+            m_timeline.addFigure(kind, nameOf(one.member.id), figure >= Figure::Calls ? ofMetrics : span,
+                                 reading[figure]);
     }
     if (quota > 0)
         m_timeline.setQuota(quota);

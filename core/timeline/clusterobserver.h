@@ -78,6 +78,7 @@ private:
         qint64 answeredAt = 0;
         qint64 metricsAt = 0;
         Moment readingAt;
+        qint64 metricsReadingAt = 0; ///< since 1970
         qint64 silenceNoticedAt = 0; ///< 0 = it is not silent, or that is told
         qint64 silentSince = 0;
         qint64 backAt = 0; ///< its first answer after an absence, until it is known which process answers
@@ -113,6 +114,7 @@ private:
     void followSilence(const ClusterState &state, bool isEndpointAnswering);
     [[nodiscard]] bool hasOtherHistory(const ClusterState &state);
     void tellRestore(qint64 revision, qint64 seenAt);
+    void followChecks(const ClusterState &state);
     void addFigures(const ClusterState &state);
 
     // clusterobserverraft.cpp
@@ -157,6 +159,8 @@ private:
     quint64 m_leaderlessEvent = 0;
     quint64 m_leaderEvent = 0;
     std::map<QString, quint64> m_alarmEvents;
+    std::map<std::pair<QString, QString>, quint64> m_checkEvents; // by check and member
+    quint64 m_formerClusterId = 0;
     bool m_wasReached = false;
     bool m_wasInterrupted = false;
     bool m_wasLeaderless = false;

@@ -39,6 +39,7 @@ struct TimelineEvent
         SlowSyncs,     ///< `count` on `member`, the slowest of `seconds`
         SlowRequests,  ///< `count` on `member`, the slowest of `seconds`
         Panic,         ///< of `member`, with the message `words`
+        CheckFailed,   ///< on `member`, which may be an endpoint; `words` is as Health::idOf(); lasts
     };
     /// How it became known. An event of the cluster that this tab has caused is there once, with You.
     enum class Source { Cluster, Watch, You, Log };
@@ -75,7 +76,8 @@ struct TimelineEvent
     QString words = {};
     /// Of OwnWrites: "undo", or "unknown" if an answer was lost. Of an event from the watch: "usual" if it
     /// ends only because its rate has become the usual one. Of an outage or alarm: "over" if it was seen
-    /// to end, "logged" if a log dates that. Of a log's LeaderChanged: as LogEvent::learnedBy.
+    /// to end, "logged" if a log dates that. Of a log's LeaderChanged: as LogEvent::learnedBy. Of Restored:
+    /// "cluster" if the cluster ID has changed.
     QString formerWords = {};
     QString file = {}; ///< the log that tells of it, without its folder
 
@@ -89,8 +91,9 @@ struct TimelineEvent
     [[nodiscard]] Ending ending() const
     {
         const bool isPolled =
-            source != Source::Log && (kind == Kind::LeaderLost || kind == Kind::MemberStopped ||
-                                      kind == Kind::ConnectionLost || kind == Kind::AlarmRaised);
+            source != Source::Log &&
+            (kind == Kind::LeaderLost || kind == Kind::MemberStopped || kind == Kind::ConnectionLost ||
+             kind == Kind::AlarmRaised || kind == Kind::CheckFailed);
         return !isPolled || formerWords == u"logged" ? Ending::Exact
                : formerWords == u"over"              ? Ending::AtTheLatest
                                                      : Ending::OrLater;

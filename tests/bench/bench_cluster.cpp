@@ -2,6 +2,7 @@
 #include "core/base/steadytime.h"
 #include "tests/bench/workspacebench.h"
 #include "tests/support/etcdcluster.h"
+#include "tests/support/tcprelay.h"
 #include "ui/cluster/chartgrid.h"
 #include "ui/cluster/clusterworkspace.h"
 
@@ -13,6 +14,7 @@
 #include <QTimer>
 
 #include <algorithm>
+#include <array>
 #include <vector>
 
 using namespace etcdscope;
@@ -86,6 +88,38 @@ void measureFive(QJsonObject &figures)
     figures[u"four_of_five_ms"] = Board(cluster, 4).firstFigures;
 }
 
+/// A hidden page whose traffic to all members is counted, in both directions.
+void measureHidden(QJsonObject &figures)
+{
+    std::array wires{TcpRelay(0), TcpRelay(0), TcpRelay(0)};
+    const auto urlOf = [&wires](int i) { return u"http://127.0.0.1:%1"_s.arg(wires[size_t(i)].port()); };
+    EtcdCluster cluster;
+    for (int i = 0; i < 3; ++i)
+        cluster.addArguments(i, {u"--advertise-client-urls="_s + urlOf(i)});
+    if (!cluster.start())
+        qFatal("etcd did not start");
+    for (int i = 0; i < 3; ++i)
+        wires[size_t(i)].setTargets({cluster.at(i).port()});
+    const int leader = cluster.leader();
+    WorkspaceBench bench({urlOf(leader)});
+    const ClusterWorkspace workspace(bench.session, bench.actions);
+    const auto bytes = [&wires] {
+        qint64 sum = 0;
+        for (const TcpRelay &wire : wires)
+            sum += wire.bytesToClient() + wire.bytesToServer();
+        return double(sum);
+    };
+    bench.live(20'000);
+    const double before = bytes();
+    const qint64 index = workspace.state().members.at(0).appliedIndex();
+    bench.live(60'000);
+    figures[u"hidden_kb"] = (bytes() - before) / 1'000;
+    figures[u"hidden_entries"] = workspace.state().members.at(0).appliedIndex() - index;
+    bench.begin();
+    cluster.at((leader + 1) % 3).freeze();
+    figures[u"hidden_noticed_ms"] = bench.waitFor([&] { return bool(workspace.alert()); });
+}
+
 void measurePainting(QJsonObject &figures)
 {
     ClusterState state;
@@ -125,6 +159,7 @@ int main(int argc, char **argv)
     QJsonObject figures{{u"bench"_s, u"cluster"_s}};
     measureThree(figures);
     measureFive(figures);
+    measureHidden(figures);
     measurePainting(figures);
     WorkspaceBench::report(figures);
 }

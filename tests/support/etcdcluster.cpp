@@ -102,9 +102,11 @@ bool EtcdCluster::restoreBackup(int source)
 {
     for (const auto &member : m_members)
         member->kill();
-    const QString snapshot = at(source).backupPath();
     return std::ranges::all_of(m_members,
-                               [&](const auto &member) { return member->replaceData(snapshot, {}); }) &&
+                               [&](const auto &member) {
+                                   return member->replaceData(
+                                       (source < 0 ? *member : at(source)).backupPath(), {});
+                               }) &&
            restart();
 }
 

@@ -38,6 +38,7 @@ public:
     /// Starts all members again, after all were killed, and waits until each serves.
     [[nodiscard]] bool restart();
     /// Ends all members, restores each from EtcdServer::saveBackup() of `source`, and waits until they serve.
+    /// With -1, each gets its own backup.
     [[nodiscard]] bool restoreBackup(int source);
 
     /// One more member, which belongs to the cluster as a learner. Null when that failed.

@@ -51,6 +51,10 @@ public:
     void kill(); ///< SIGKILL; waits for the end
     /// start() again after stop() or kill().
     [[nodiscard]] bool restart() { return start(); }
+    /// Starts the process again, and does not wait for it.
+    [[nodiscard]] bool launch();
+    /// For the next start.
+    void addArguments(const QStringList &arguments) { m_options.arguments += arguments; }
     void freeze(); ///< SIGSTOP: connections stay open, nobody answers
     void thaw();   ///< SIGCONT
     /// Writes a snapshot of the data into the temporary folder. False when that failed.
@@ -99,7 +103,6 @@ private:
         QString initialCluster;
     };
 
-    [[nodiscard]] bool launch();
     [[nodiscard]] QString backupPath() const { return m_directory.filePath(QStringLiteral("backup")); }
     /// Ends the server, and makes its data anew from a snapshot.
     [[nodiscard]] bool replaceData(const QString &snapshot, const QStringList &arguments);

@@ -26,7 +26,7 @@ class TcpRelayWorker final : public QObject
 
 public:
     explicit TcpRelayWorker(quint16 targetPort)
-        : targetPort(targetPort)
+        : targets{targetPort}
     {
     }
 
@@ -68,7 +68,8 @@ public:
                     [socket = pair.server.get()] {
                         socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
                     });
-            pair.server->connectToHost(QHostAddress::LocalHost, targetPort);
+            pair.server->connectToHost(QHostAddress::LocalHost, targets.constFirst());
+            targets.move(0, targets.size() - 1);
         }
     }
 
@@ -186,7 +187,7 @@ public:
         pumpAll();
     }
 
-    const quint16 targetPort;
+    QList<quint16> targets;
     quint16 port = 0;
     std::unique_ptr<QTcpServer> server;
     std::unique_ptr<QTimer> timer;
@@ -227,6 +228,11 @@ TcpRelay::~TcpRelay()
     inThread([this] { m_worker->end(); });
     m_thread.quit();
     m_thread.wait();
+}
+
+void TcpRelay::setTargets(const QList<quint16> &ports)
+{
+    inThread([this, ports] { m_worker->targets = ports; });
 }
 
 void TcpRelay::setPaused(bool paused)

@@ -22,6 +22,9 @@ public:
 
     [[nodiscard]] quint16 port() const { return m_port; }
 
+    /// New connections go to these ports in turn, as with a load balancer.
+    void setTargets(const QList<quint16> &ports);
+
     /// While paused connections stay open, new ones are accepted, and no byte passes in either direction.
     void setPaused(bool paused);
 

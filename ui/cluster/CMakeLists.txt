@@ -6,8 +6,8 @@ etcdscope_room(
   chartgridpainting.cpp
   chartlegend.cpp
   chartlegend.h
-  checkuppanel.cpp
-  checkuppanel.h
+  checkstrip.cpp
+  checkstrip.h
   clusteractions.h
   clusterboard.cpp
   clusterboard.h
@@ -47,6 +47,8 @@ etcdscope_room(
   membersheet.h
   snapshotworkspace.cpp
   snapshotworkspace.h
+  verdictlabel.cpp
+  verdictlabel.h
   USES
   base
   net

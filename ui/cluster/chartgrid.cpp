@@ -42,7 +42,7 @@ const std::vector<ChartGrid::Chart> &ChartGrid::charts() const
                                         {FailedShare, alertLimits::failedShare},
                                         {Streams},
                                         database,
-                                        {LogSync, alertLimits::logSync},
+                                        {LogSync, DiskTrend::limit},
                                         {Commit, alertLimits::commit},
                                         {PeerRoundTrip, alertLimits::peerRoundTrip},
                                         {LeaderChanges},
@@ -51,6 +51,12 @@ const std::vector<ChartGrid::Chart> &ChartGrid::charts() const
                                         {Memory},
                                         {Sent, 0, Received}};
     return m_hasMetrics ? all : ofStatus;
+}
+
+void ChartGrid::setAlarming(bool isAlarming)
+{
+    if (std::exchange(m_isAlarming, isAlarming) != isAlarming)
+        update();
 }
 
 int ChartGrid::columns() const

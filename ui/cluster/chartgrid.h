@@ -41,6 +41,8 @@ public:
     void setPaused(bool isPaused);
     /// Without metrics there are only the charts that the status gives.
     void setHasMetrics(bool hasMetrics);
+    /// A figure above its limit is red only while the verdict is bad: one slow call does not fail a check.
+    void setAlarming(bool isAlarming);
     /// The moment whose values stand in the titles, as steadyNow(); 0 = there is no reading yet.
     [[nodiscard]] qint64 shownTime() const;
 
@@ -95,6 +97,7 @@ private:
     qint64 m_end = 0;    // the right edge, as steadyNow()
     qint64 m_cursor = 0; // 0 = none
     bool m_isPaused = false;
+    bool m_isAlarming = false;
     bool m_hasMetrics = true;
 };
 

@@ -109,8 +109,9 @@ void ChartGrid::paintTitle(QPainter &painter, const QRect &area, const Chart &ch
     QFont bold = font();
     bold.setBold(true);
     painter.setFont(bold);
-    painter.setPen(scale.limit > 0 && reading[chart.figure] > scale.limit ? red
-                                                                          : palette().color(QPalette::Text));
+    painter.setPen(m_isAlarming && scale.limit > 0 && reading[chart.figure] > scale.limit
+                       ? red
+                       : palette().color(QPalette::Text));
     painter.drawText(first, Qt::AlignRight, value);
     const int room = first.width() - painter.fontMetrics().horizontalAdvance(value) - 4;
     painter.setFont(font());

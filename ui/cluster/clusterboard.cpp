@@ -5,8 +5,10 @@
 #include "core/session/session.h"
 #include "ui/cluster/chartgrid.h"
 #include "ui/cluster/chartlegend.h"
-#include "ui/cluster/checkuppanel.h"
+#include "ui/cluster/checkstrip.h"
 #include "ui/cluster/findinglist.h"
+#include "ui/cluster/verdictlabel.h"
+#include "ui/clustertext/healthtext.h"
 #include "ui/clustertext/membertext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
@@ -21,8 +23,6 @@
 #include <QAction>
 #include <QApplication>
 #include <QComboBox>
-#include <QDateTime>
-#include <QFont>
 #include <QFrame>
 #include <QKeyEvent>
 #include <QLabel>
@@ -44,9 +44,11 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     : m_session(session)
     , m_monitor(monitor)
     , m_state(monitor.state())
-    , m_verdict(plainLabel({}, this))
+    , m_verdict(new VerdictLabel(QStringLiteral("clusterVerdict"), this))
     , m_summary(new CutLabel(this))
+    , m_checks(new CheckStrip(m_state, this))
     , m_findings(new FindingList(this))
+    , m_notes(new FindingList(this))
     , m_work(new NoteLine(Glyph::Information, QStringLiteral("clusterWork"), this))
     , m_metricsNote(new NoteLine(Glyph::Information, QStringLiteral("metricsNote"), this))
     , m_metricsField(new QLineEdit(this))
@@ -54,7 +56,8 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
 {
     const auto cell = [this](const QByteArray &id, int column) {
         const MemberState *const one = m_state.find(id.toULongLong());
-        return one ? MemberText::cell(m_state, *one, column, m_session.endpointInUse()) : ListCell();
+        return one ? MemberText::cell(m_state, m_health, *one, column, m_session.endpointInUse())
+                   : ListCell();
     };
     m_members = new GroupedList(MemberText::columns(), GroupedList::Lines::Two, cell, this);
     m_members->setObjectName(QStringLiteral("clusterMembers"));
@@ -62,12 +65,8 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     m_members->setMenuActions(QList{actions.showMember} + actions.ofMember());
     m_members->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setFirstFocus(*this, m_members);
-    m_checkUp = new CheckUpPanel(this);
-    m_verdict->setObjectName(QStringLiteral("clusterVerdict"));
-    QFont large = font();
-    large.setPointSizeF(large.pointSizeF() * 10 / 9);
-    large.setBold(true);
-    m_verdict->setFont(large);
+    m_notes->setObjectName(QStringLiteral("clusterNotes"));
+    m_notes->hide();
     m_summary->setObjectName(QStringLiteral("clusterSummary"));
     m_work->setContentsMargins(12, 4, 12, 4);
     m_metricsNote->setContentsMargins(12, 4, 12, 4);
@@ -81,7 +80,8 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     m_charts->advance(); // what was recorded before the board was first shown
 
     connect(m_findings, &FindingList::stepChosen, this, &ClusterBoard::stepChosen);
-    connect(m_checkUp, &CheckUpPanel::stepChosen, this, &ClusterBoard::stepChosen);
+    connect(m_checks, &CheckStrip::notesToggled, m_notes, &QWidget::setVisible);
+    connect(m_notes, &FindingList::stepChosen, this, &ClusterBoard::stepChosen);
     connect(m_members, &GroupedList::activated, actions.showMember, &QAction::trigger);
     connect(m_members, &GroupedList::chosen, this, [this] {
         m_charts->setSelected(selected());
@@ -153,7 +153,7 @@ void ClusterBoard::buildLayout(const ClusterActions &actions)
     auto *const column = new QVBoxLayout(content);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
-    for (QWidget *part : std::initializer_list<QWidget *>{m_work, m_findings, m_members, m_checkUp,
+    for (QWidget *part : std::initializer_list<QWidget *>{m_checks, m_work, m_findings, m_notes, m_members,
                                                           m_metricsNote, m_metricsField})
         column->addWidget(part);
     column->addWidget(m_chartPanel, 1);
@@ -218,26 +218,30 @@ void ClusterBoard::setWork(const QString &headline)
 
 void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
 {
-    std::vector<ClusterFinding> findings = findingsOf(m_state, QDateTime::currentDateTimeUtc());
-    findings.insert(std::ranges::find(findings, ClusterFinding::Severity::Note, &ClusterFinding::severity),
-                    notes.begin(), notes.end());
-    std::vector<FindingText> texts;
-    std::vector<FindingText> checkUp;
-    for (const ClusterFinding &finding : findings) {
-        if (finding.isCheckUpNote()) {
-            checkUp.push_back(FindingText::of(finding, m_state, false));
-            continue;
-        }
+    using enum ClusterFinding::Kind;
+    m_health = Health::of(m_state);
+    std::vector<ClusterFinding> findings = m_health.findings;
+    findings.insert(findings.end(), notes.begin(), notes.end());
+    std::vector<FindingText> bars;
+    std::vector<FindingText> noteTexts;
+    for (const Cause &cause : groupByCause(findings)) {
+        const ClusterFinding &finding = cause.finding;
         const MemberState *const one = m_state.find(finding.memberId);
-        texts.push_back(FindingText::of(finding, m_state,
-                                        one && m_session.settings().login.isSet() &&
-                                            !m_monitor.isTrusted(one->endpoint)));
-        if (finding.kind == ClusterFinding::Kind::NothingAnswers && tunnelFailure(m_session))
-            texts.back().advice = tr("The tunnel does not reach the cluster. Any figures below are old.");
+        FindingText text = FindingText::of(
+            cause, m_state, one && m_session.settings().login.isSet() && !m_monitor.isTrusted(one->endpoint));
+        if (finding.kind == NothingAnswers && tunnelFailure(m_session)) {
+            text.advice = tr("The tunnel does not reach the cluster. Any figures below are old.");
+            text.step = FindingText::Step::None;
+        }
+        const bool explainsTable = (finding.kind == Proxy || finding.kind == NotListed) && bars.empty();
+        (finding.severity != ClusterFinding::Severity::Note || explainsTable ? bars : noteTexts)
+            .push_back(text);
     }
-    m_findings->setFindings(std::move(texts));
-    m_checkUp->setNotes(std::move(checkUp));
-    showVerdict(findings);
+    m_checks->showHealth(m_health, int(noteTexts.size()));
+    m_findings->setFindings(std::move(bars));
+    m_notes->setFindings(std::move(noteTexts));
+    m_charts->setAlarming(m_health.isAlarming());
+    showVerdict();
 
     std::vector<QByteArray> ids;
     for (const MemberState &one : m_state.members)
@@ -263,30 +267,14 @@ void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
         std::ranges::any_of(m_state.members, [](const MemberState &one) { return !one.metrics.empty(); }));
 }
 
-void ClusterBoard::showVerdict(const std::vector<ClusterFinding> &findings)
+void ClusterBoard::showVerdict()
 {
-    const auto serious = std::ranges::count_if(
-        findings, [](const ClusterFinding &one) { return one.severity != ClusterFinding::Severity::Note; });
-    const bool isAsking =
-        (!m_state.isListed && !m_state.listError && !m_state.isProxy) ||
-        std::ranges::count(m_state.members, MemberState::Reach::Asking, &MemberState::reach) > 0;
-    const bool isSignedOut = m_state.listError && m_state.listError->kind == ErrorKind::Unauthenticated;
-    const bool seesAll =
-        !isSignedOut && m_state.isListed && std::ranges::all_of(m_state.members, &MemberState::answers);
-    m_verdict->setText(serious == 1  ? tr("1 thing needs attention")
-                       : serious > 1 ? tr("%n thing(s) need attention", nullptr, int(serious))
-                       : isAsking    ? tr("Asking the members…")
-                       : seesAll     ? tr("All is well")
-                                     : tr("Not all members can be checked"));
-
+    m_verdict->showHealth(m_health);
     QStringList parts;
+    if (m_health.time != 0)
+        parts += tr("checked %1", "2 s ago").arg(HealthText::age(m_health.time));
     if (m_state.isListed)
-        parts += tr("%n member(s), %1 with a vote", nullptr, int(m_state.members.size()))
-                     .arg(m_state.quorum().voters);
-    if (m_state.leaderId != 0)
-        parts += tr("leader %1").arg(MemberText::name(m_state, m_state.leaderId));
-    if (m_state.leaderId != 0 && m_state.alarms.empty() && m_session.firstLink()->api() == Api::V3)
-        parts += tr("no alarms");
+        parts += tr("%n voting member(s)", nullptr, m_state.quorum().voters);
     if (const auto &rights = m_session.firstLink()->rights().rights(); rights && !rights->everything)
         parts += tr("changing members needs the role root, which this user lacks");
     m_summary->setText(parts.join(tr(" · ")));

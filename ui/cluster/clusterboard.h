@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/cluster/clustermonitor.h"
+#include "core/cluster/health.h"
 #include "ui/cluster/clusteractions.h"
 #include "ui/clustertext/findingtext.h"
 
@@ -18,13 +19,14 @@ namespace etcdscope {
 
 class ChartGrid;
 class ChartLegend;
-class CheckUpPanel;
+class CheckStrip;
 class FindingList;
 class GroupedList;
 class NoteLine;
 class Session;
+class VerdictLabel;
 
-/// The cluster at a glance: a verdict, the findings, a row for each member, the check-up, and the charts.
+/// The cluster at a glance: the verdict with its checks, the findings, a row for each member, and the charts.
 class ClusterBoard final : public QWidget
 {
     Q_OBJECT
@@ -44,6 +46,7 @@ public:
     void addToHead(QWidget *control);
     /// As of the last refresh(), worst first.
     [[nodiscard]] const std::vector<FindingText> &findings() const;
+    [[nodiscard]] const Health &health() const { return m_health; }
     [[nodiscard]] quint64 selected() const; ///< 0 = no member
     void select(quint64 member);
     /// Shows the field for the addresses of metrics, with this text.
@@ -63,17 +66,19 @@ protected:
 private:
     void buildCharts(const ClusterActions &actions);
     void buildLayout(const ClusterActions &actions);
-    void showVerdict(const std::vector<ClusterFinding> &findings);
+    void showVerdict();
     void showLegend();
 
     const Session &m_session;
     const ClusterMonitor &m_monitor;
     const ClusterState &m_state;
-    QLabel *m_verdict;
+    Health m_health;
+    VerdictLabel *m_verdict;
     QLabel *m_summary;
+    CheckStrip *m_checks;
     FindingList *m_findings;
+    FindingList *m_notes;
     GroupedList *m_members;
-    CheckUpPanel *m_checkUp = nullptr;
     NoteLine *m_work;
     NoteLine *m_metricsNote;
     QLineEdit *m_metricsField;

@@ -32,8 +32,10 @@ ClusterTimeline::ClusterTimeline(Session &session, ActionRegistry &registry, QAc
                           {.id = "timeline.show", .text = tr("Show &Timeline"), .group = tr("Timeline")}))
     , m_page(new TimelinePage(session, registry, &workspace))
     , m_finding(new FindingList(m_page))
+    , m_verdict(new VerdictLabel(QStringLiteral("timelineVerdict"), m_page))
 {
     m_page->hide();
+    m_page->addToHead(m_verdict);
     m_page->addToHead(newSwitch(true, m_page));
     m_page->addBar(m_finding);
     m_finding->setObjectName(QStringLiteral("timelineFinding"));
@@ -71,10 +73,11 @@ QWidget *ClusterTimeline::newNote(QWidget *parent)
     return m_note;
 }
 
-void ClusterTimeline::refresh(const std::vector<FindingText> &findings)
+void ClusterTimeline::refresh(const Health &health, const std::vector<FindingText> &findings)
 {
     if (!m_page->isVisible())
         return showRecent();
+    m_verdict->showHealth(health);
     if (findings.empty() || findings.front().finding.severity == ClusterFinding::Severity::Note)
         return m_finding->setFindings({});
     // Members has the whole advice. Here it would take the room of the charts.
@@ -91,16 +94,17 @@ void ClusterTimeline::showRecent()
     constexpr qint64 lately = 6 * 3'600'000;
     const std::vector<TimelineEvent> &events = m_recorder->timeline().events();
     std::map<TimelineEvent::Kind, int> counts;
+    int otherClusters = 0;
     qint64 last = 0;
     m_recentSince = 0;
     for (auto event = std::ranges::lower_bound(events, QDateTime::currentMSecsSinceEpoch() - lately, {},
                                                &TimelineEvent::latest);
          event != events.end(); ++event) {
         constexpr std::array told{MemberStopped,  MemberRestarted, LeaderChanged, LeaderLost,
-                                  ConnectionLost, AlarmRaised,     Restored};
+                                  ConnectionLost, AlarmRaised,     Restored,      CheckFailed};
         if (std::ranges::count(told, event->kind) == 0)
             continue;
-        ++counts[event->kind];
+        ++(event->kind == Restored && event->formerWords == u"cluster" ? otherClusters : counts[event->kind]);
         m_recentSince = m_recentSince != 0 ? m_recentSince : event->latest;
         last = event->latest;
     }
@@ -119,6 +123,10 @@ void ClusterTimeline::showRecent()
         parts += tr("%n alarm(s)", nullptr, count);
     if (const int count = counts[Restored])
         parts += tr("%n restore(s)", nullptr, count);
+    if (otherClusters > 0)
+        parts += tr("%n change(s) of the cluster ID", nullptr, otherClusters);
+    if (const int count = counts[CheckFailed])
+        parts += tr("%n failed check(s)", nullptr, count);
     if (m_note)
         m_note->setText(parts.isEmpty() ? QString()
                                         : tr("Recently: %1. The latest was noticed at %2.")

@@ -6,6 +6,8 @@
 #include <memory>
 #include <vector>
 
+#include "ui/cluster/verdictlabel.h"
+
 class QAction;
 class QWidget;
 
@@ -37,7 +39,7 @@ public:
     [[nodiscard]] QWidget *newNote(QWidget *parent);
 
     /// Brings the note and the bar up to date. `findings` are those of the cluster, worst first.
-    void refresh(const std::vector<FindingText> &findings);
+    void refresh(const Health &health, const std::vector<FindingText> &findings);
 
 signals:
     void pageRequested(QWidget *page);
@@ -52,6 +54,7 @@ private:
     QAction *m_show;
     TimelinePage *m_page;
     FindingList *m_finding;
+    VerdictLabel *m_verdict;
     NoteLine *m_note = nullptr;
     qint64 m_recentSince = 0;
 };

@@ -270,7 +270,7 @@ void ClusterWorkspace::refresh()
         return updateActions();
     board().refresh(m_usage ? m_usage->notes() : std::vector<ClusterFinding>());
     board().setWork(m_tools->headline());
-    m_timeline->refresh(board().findings());
+    m_timeline->refresh(board().health(), board().findings());
     updateActions();
     for (const MemberState &one : state().members) {
         if (!m_awaitedPeer.isEmpty() && one.member.peerUrls.contains(m_awaitedPeer)) {
@@ -362,6 +362,8 @@ void ClusterWorkspace::takeStep(const FindingText &finding)
         return;
     case FindingText::Step::Recover:
         return trigger(m_actions.recover);
+    case FindingText::Step::ShowAlarms:
+        return trigger(m_actions.alarms);
     case FindingText::Step::ShowUsage:
     case FindingText::Step::Compact:
     case FindingText::Step::Watch:

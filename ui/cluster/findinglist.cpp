@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/findinglist.h"
 
-#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -23,24 +23,28 @@ class FindingRow final : public QWidget
 public:
     explicit FindingRow(QWidget *parent)
         : QWidget(parent)
-        , m_headline(plainLabel({}, this))
+        , m_headline(makeSentences(QStringLiteral("findingHeadline"), this))
         , m_advice(makeSentences(QStringLiteral("findingAdvice"), this))
+        , m_details(newDisclosure(FindingList::tr("Details"), QStringLiteral("findingDetails")))
+        , m_fix(newDisclosure(FindingList::tr("How to Fix"), QStringLiteral("findingFix")))
         , m_usage(new QPushButton(FindingText{{}, {}, FindingText::Step::ShowUsage}.button(), this))
         , m_button(new QPushButton(this))
     {
         makeBold(m_headline);
-        m_headline->setMinimumWidth(1); // a long name must not widen the board
-        m_advice->setMinimumWidth(200);
         m_usage->setObjectName(QStringLiteral("findingUsage"));
         m_button->setObjectName(QStringLiteral("findingStep"));
+        auto *const texts = new QVBoxLayout;
+        texts->setSpacing(1);
+        for (QLabel *label : {m_headline, m_advice, m_details.text, m_fix.text}) {
+            label->setMinimumWidth(200); // a long name must not widen the board
+            texts->addWidget(label);
+        }
         auto *const layout = new QHBoxLayout(this);
-        layout->setContentsMargins(0, 3, 8, 4);
+        layout->setContentsMargins(0, 6, 8, 7);
         layout->addSpacing(36);
-        layout->addStrut(m_button->sizeHint().height());
-        layout->addWidget(m_headline);
-        layout->addWidget(m_advice, 1);
-        layout->addWidget(m_usage);
-        layout->addWidget(m_button);
+        layout->addLayout(texts, 1);
+        for (QPushButton *one : {m_details.button, m_fix.button, m_usage, m_button})
+            layout->addWidget(one, 0, Qt::AlignTop);
     }
 
     [[nodiscard]] QPushButton *button() const { return m_button; }
@@ -50,6 +54,12 @@ public:
     {
         m_headline->setText(text.headline);
         m_advice->setText(text.source.isEmpty() ? text.advice : text.advice + u'\n' + text.source);
+        m_advice->setVisible(!m_advice->text().isEmpty());
+        for (const auto &[part, words] : {std::pair{m_details, text.details}, {m_fix, text.fix}}) {
+            part.text->setText(words);
+            part.button->setVisible(!words.isEmpty());
+            part.button->setChecked(part.button->isChecked() && !words.isEmpty());
+        }
         m_button->setText(text.button());
         m_button->setAccessibleDescription(text.headline);
         m_button->setVisible(text.step != FindingText::Step::None);
@@ -65,7 +75,8 @@ protected:
                                    std::pair{Glyph::Information, Tone::Information}};
         const auto [glyph, tone] = looks[size_t(m_severity)];
         QPainter painter(this);
-        painter.fillRect(rect(), palette().base());
+        painter.fillRect(rect(), tone == Tone::Information ? palette().color(QPalette::Base)
+                                                           : toneBackground(palette(), tone));
         painter.fillRect(QStyle::visualRect(layoutDirection(), rect(), {0, 0, 3, height()}),
                          toneText(palette(), tone));
         painter.fillRect(0, height() - 1, width(), 1, palette().midlight());
@@ -74,31 +85,41 @@ protected:
     }
 
 private:
+    /// A text that its button shows and hides.
+    struct Disclosure
+    {
+        QPushButton *button;
+        QLabel *text;
+    };
+
+    Disclosure newDisclosure(const QString &title, const QString &name)
+    {
+        const Disclosure part{new QPushButton(title, this),
+                              makeSentences(name + QLatin1String("Text"), this)};
+        part.button->setObjectName(name);
+        part.button->setCheckable(true);
+        part.text->setContentsMargins(0, 6, 0, 0);
+        part.text->hide();
+        connect(part.button, &QPushButton::toggled, part.text, &QWidget::setVisible);
+        return part;
+    }
+
     QLabel *m_headline;
     QLabel *m_advice;
+    Disclosure m_details;
+    Disclosure m_fix;
     QPushButton *m_usage;
     QPushButton *m_button;
     ClusterFinding::Severity m_severity = ClusterFinding::Severity::Note;
 };
 
-FindingList::FindingList(QWidget *parent, Length length)
+FindingList::FindingList(QWidget *parent)
     : QWidget(parent)
     , m_layout(new QVBoxLayout(this))
-    , m_more(new QPushButton(this))
-    , m_length(length)
-    , m_showsAll(length == Length::All)
 {
     setObjectName(QStringLiteral("findings"));
-    m_more->setObjectName(QStringLiteral("findingsMore"));
-    setButtonRole(*m_more, ButtonRole::Link);
     m_layout->setContentsMargins(0, 0, 0, 0);
     m_layout->setSpacing(0);
-    m_layout->addWidget(m_more, 0, Qt::AlignHCenter);
-    connect(m_more, &QPushButton::clicked, this, [this] {
-        m_showsAll = !m_showsAll;
-        showRows();
-    });
-    showRows();
 }
 
 void FindingList::setFindings(std::vector<FindingText> findings)
@@ -109,9 +130,8 @@ void FindingList::setFindings(std::vector<FindingText> findings)
 
 void FindingList::showRows()
 {
-    constexpr size_t few = 4;
     constexpr size_t most = 50;
-    const size_t count = std::min(m_findings.size(), m_showsAll ? most : few);
+    const size_t count = std::min(m_findings.size(), most);
     while (m_rows.size() > count) {
         m_rows.back()->hide();
         m_rows.back()->deleteLater();
@@ -121,8 +141,7 @@ void FindingList::showRows()
         if (i == m_rows.size()) {
             m_rows.push_back(new FindingRow(this));
             m_layout->insertWidget(int(i), m_rows[i]);
-            setTabOrder(i == 0 ? m_more : m_rows[i - 1]->button(), m_rows[i]->usageButton());
-            setTabOrder(m_rows[i]->usageButton(), m_rows[i]->button());
+            orderTabsByLayout(*parentWidget());
             connect(m_rows[i]->button(), &QPushButton::clicked, this,
                     [this, i] { emit stepChosen(FindingText(m_findings[i])); });
             connect(m_rows[i]->usageButton(), &QPushButton::clicked, this, [this] {
@@ -130,13 +149,11 @@ void FindingList::showRows()
             });
         }
         FindingText shown = m_findings[i];
-        if (i > 0 && shown.advice == m_findings[i - 1].advice) // as when each member raises the same alarm
+        if (i > 0 && shown.advice == m_findings[i - 1].advice)
             shown.advice.clear();
         m_rows[i]->setFinding(shown);
         m_rows[i]->usageButton()->setVisible(m_offersUsage && shown.step == FindingText::Step::Recover);
     }
-    m_more->setVisible(m_length == Length::Few && m_findings.size() > few);
-    m_more->setText(m_showsAll ? tr("Show fewer") : tr("%1 more").arg(m_findings.size() - count));
 }
 
 } // namespace etcdscope

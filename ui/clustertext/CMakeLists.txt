@@ -9,10 +9,13 @@ etcdscope_room(
   difftext.h
   findingtext.cpp
   findingtext.h
+  findingtextchecks.cpp
   findingtextcheckup.cpp
   findingtextusage.cpp
   hashtext.cpp
   hashtext.h
+  healthtext.cpp
+  healthtext.h
   membertext.cpp
   membertext.h
   USES

@@ -2,6 +2,7 @@
 #include "ui/clustertext/alerttext.h"
 
 #include "ui/clustertext/findingtext.h"
+#include "ui/clustertext/healthtext.h"
 #include "ui/clustertext/membertext.h"
 
 #include <algorithm>
@@ -27,7 +28,8 @@ Alert AlertText::of(const ClusterState &state, const QDateTime &now, bool serves
             .summary = meaning.isEmpty()
                            ? word
                            : tr("%1: %2", "a finding in a word, what it means").arg(word, meaning),
-            .detail = text.headline + u' ' + text.advice,
+            .detail =
+                HealthText::verdict(Health::of(state, findings)) + u'\n' + text.headline + u' ' + text.advice,
             .isAlarm = !state.alarms.empty(),
             .blocksSession = worst.kind == ClusterFinding::Kind::NoSignIn,
             .workspace = isOfSpace ? "usage" : QByteArray()};
@@ -61,6 +63,23 @@ std::pair<QString, QString> AlertText::words(const ClusterFinding &finding, cons
     const QString member = finding.memberId == 0 ? QString() : MemberText::name(state, finding.memberId);
     const auto down = std::ranges::count(state.members, MemberState::Reach::Down, &MemberState::reach);
     switch (finding.kind) {
+    case Split:
+        return {tr("Split"), tr("the endpoints are different clusters")};
+    case CertificateInvalid:
+        return {tr("Invalid certificate"), member};
+    case Diverged:
+        return {tr("Data differs"), member};
+    case CutOff:
+        return {tr("Cut off"), member};
+    case ReadsFail:
+        return {tr("Reads fail"),
+                finding.severity == ClusterFinding::Severity::Critical ? QString() : member};
+    case Stalled:
+        return {tr("Stalled"), member};
+    case ListDiffers:
+        return {tr("Members differ"), member};
+    case EndpointStrays:
+        return {tr("Dead endpoint"), finding.endpoint.authority()};
     case NothingAnswers:
         return {tr("No answer"), tr("no member can be reached")};
     case EndpointLost:
@@ -90,6 +109,7 @@ std::pair<QString, QString> AlertText::words(const ClusterFinding &finding, cons
         return {tr("Certificate"), finding.figure > 0 ? tr("expires soon") : tr("has expired")};
     case KnownFault:
         return {tr("Faulty release"), tr("it can lose data")};
+    case SlowDisk:
     case SlowLog:
     case SlowCommit:
         return {tr("Slow disk"), member};

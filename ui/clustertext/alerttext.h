@@ -22,7 +22,6 @@ public:
     /// That the quota is reached soon, which Usage shows. Empty if it is not.
     [[nodiscard]] static Alert ofForecast(const ClusterState &state, const QDateTime &now);
 
-private:
     /// The word, and what it means in a few more.
     [[nodiscard]] static std::pair<QString, QString> words(const ClusterFinding &finding,
                                                            const ClusterState &state);

@@ -22,6 +22,8 @@ FindingText FindingText::of(const ClusterFinding &finding, const ClusterState &s
                            ? ofSpace(finding, state)
                            : ofCluster(finding, state);
     if (text.headline.isEmpty())
+        text = ofCheck(finding, state);
+    if (text.headline.isEmpty())
         text = ofUsage(finding, state);
     if (text.headline.isEmpty())
         text = ofCheckUp(finding, state);
@@ -73,6 +75,9 @@ FindingText FindingText::withoutWindow(const ClusterFinding &finding, const Clus
     case NoSpace:
         text.advice.remove(u' ' + tr("“End NOSPACE…” does both, but also discards all older revisions."));
         break;
+    case Split:
+        text.advice += u' ' + text.details + u' ' + text.fix;
+        break;
     case NeverStarted:
         text.advice = tr("Start it, or remove it.");
         break;
@@ -92,6 +97,8 @@ QString FindingText::button() const
         return tr("End NOSPACE…");
     case Step::RecoverQuorum:
         return tr("Recover from Lost Quorum…");
+    case Step::ShowAlarms:
+        return tr("Show Alarms");
     case Step::ShowUsage:
         return tr("Show Usage");
     case Step::Compact:
@@ -133,6 +140,13 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
                                 .arg(quorum.needed());
     switch (finding.kind) {
     case NothingAnswers:
+        for (const MemberState &one : state.members) {
+            if (const QString hint = one.error ? lostQuorumHint(*one.error) : QString();
+                !hint.isEmpty() && quorum.voters > 1)
+                return {tr("No member answers."),
+                        tr("The cluster may be down, or the network between here and there.") + u' ' + hint,
+                        Step::RecoverQuorum};
+        }
         return {
             tr("No member answers."),
             tr("The cluster may be down, or the network between here and there. Any figures below are old.")};
@@ -177,7 +191,9 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
                     .arg(finding.words),
                 Step::ShowDowngrade};
     case HashesDiffer:
-        return {tr("The members have different data."),
+        return {finding.memberId == 0 ? tr("The members have different data.")
+                                      : tr("%1 has different data than the other members.")
+                                            .arg(MemberText::name(state, finding.memberId)),
                 tr("Their hashes differ at revision %1. The page of each member shows its hash. Replace the "
                    "member that differs from the others.")
                     .arg(formatNumber(state.hashes.at.value)),
@@ -280,6 +296,16 @@ FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterSta
                 : tr("The cluster only reads and deletes. Compact, which discards all older revisions, "
                      "then defragment and disarm the alarm.") +
                       u' ' + ifKeysFill;
+        if (finding.memberId != 0 && state.isListed && !state.find(finding.memberId)) {
+            text.headline = tr("The NOSPACE alarm of the removed member %1 is still raised.").arg(name);
+            if (std::ranges::all_of(state.members, [](const MemberState &one) {
+                    return one.now[Figure::DatabaseSize] < one.now[Figure::Quota] * alertLimits::quotaShare;
+                })) {
+                text.advice = tr("The cluster only reads and deletes. The current members have room, so "
+                                 "disarm the alarm.");
+                text.step = Step::ShowAlarms;
+            }
+        }
         for (const quint64 learner : MaintenancePlan::fullLearners(state))
             text.advice += u' ' + MemberText::fullLearner(state, learner);
     }
@@ -309,7 +335,8 @@ FindingText FindingText::ofMember(const ClusterFinding &finding, const ClusterSt
                        "replaced."),
                     Step::SignIn};
         FindingText text =
-            say(tr("%1 has raised the alarm CORRUPT."),
+            say(one || !state.isListed ? tr("%1 has raised the alarm CORRUPT.")
+                                       : tr("The CORRUPT alarm of the removed member %1 is still raised."),
                 one ? tr("The cluster refuses writes. Remove this member, add it again with an empty data "
                          "directory, and disarm the alarm.")
                     : tr("The cluster refuses writes. That member is gone, so disarm the alarm."));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/cluster/causes.h"
 #include "core/cluster/findings.h"
 #include "ui/workspace/workspace.h"
 
@@ -22,6 +23,7 @@ public:
         None,
         Recover,
         RecoverQuorum,
+        ShowAlarms,
         ShowUsage,
         Compact,
         Watch,
@@ -40,6 +42,7 @@ public:
     /// `mayLackLogin`: the session has a login, and has not sent it to the member of the finding.
     [[nodiscard]] static FindingText of(const ClusterFinding &finding, const ClusterState &state,
                                         bool mayLackLogin);
+    [[nodiscard]] static FindingText of(const Cause &cause, const ClusterState &state, bool mayLackLogin);
     /// The same for a report or the command line: it names no tab, page or button, and has no step.
     [[nodiscard]] static FindingText withoutWindow(const ClusterFinding &finding, const ClusterState &state,
                                                    bool mayLackLogin);
@@ -55,9 +58,13 @@ public:
     QString advice;
     Step step = Step::None;
     ClusterFinding finding = {};
-    QString source = {}; ///< the address of a public page that says so; may be empty
+    QString source = {};  ///< the address of a public page that says so; may be empty
+    QString details = {}; ///< evidence and effects, one per line; may be empty
+    QString fix = {};     ///< longer instructions; may be empty
 
 private:
+    [[nodiscard]] static FindingText ofCheck(const ClusterFinding &finding, const ClusterState &state);
+    [[nodiscard]] static FindingText ofSplit(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofCluster(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofSpace(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofUsage(const ClusterFinding &finding, const ClusterState &state);

@@ -6,6 +6,7 @@
 #include "core/commands/quoting.h"
 #include "core/commands/restorecommands.h"
 #include "core/net/unixendpoint.h"
+#include "ui/clustertext/alerttext.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/errortext.h"
 #include "ui/workspace/keytext.h"
@@ -14,23 +15,15 @@
 #include <QLocale>
 #include <QStringList>
 
+#include <algorithm>
 #include <optional>
 
 namespace etcdscope {
 
 namespace {
 
-/// The bar ends at the limit.
-ListCell gauge(Figure figure, const Reading &reading, double limit)
-{
-    const double value = reading[figure];
-    if (qIsNaN(value))
-        return {.text = MemberText::figure(figure, value), .tone = Tone::Muted};
-    return {.text = MemberText::figure(figure, value),
-            .tone = value > limit ? std::optional(Tone::Error) : std::nullopt,
-            .isBold = value > limit,
-            .share = value / limit};
-}
+/// In the order of MemberText::columns().
+enum class MemberColumn { Name, Status, Role, Version, Revision, Applied, Database, LogSync };
 
 } // namespace
 
@@ -153,12 +146,13 @@ QString MemberText::missingVoters(const ClusterState &state, quint64 except)
 QList<GroupedList::Column> MemberText::columns()
 {
     return {{tr("Member")},
-            {tr("Role"), 17},
+            {tr("Status"), 23},
+            {tr("Role"), 12},
             {tr("Version"), 9, true},
-            {title(Figure::RoundTrip), 12, true, true},
-            {tr("Behind"), 16, false, true},
-            {tr("Database"), 41},
-            {title(Figure::LogSync), 19, false, true}};
+            {tr("Revision"), 13, false, true},
+            {tr("Applied index"), 16, false, true},
+            {tr("Database"), 39},
+            {tr("WAL fsync p99"), 15, false, true}};
 }
 
 ListCell MemberText::role(const ClusterState &state, const MemberState &one)
@@ -171,37 +165,77 @@ ListCell MemberText::role(const ClusterState &state, const MemberState &one)
                          : state.leaderId != 0 && one.isKnownToRun() ? tr("Follower")
                          : mayLead                                   ? tr("Role unknown")
                                                                      : tr("Voter");
-    const QString why = one.error ? errorText(*one.error) : QString();
-    switch (one.reach) {
-    case Asking:
-        return {.text = kind, .second = tr("asking…")};
-    case Refuses:
-        return {.text = kind,
-                .second = one.error && one.error->kind == ErrorKind::Unauthenticated
-                              ? tr("not signed in")
-                              : tr("status not allowed"),
-                .toolTip = why};
-    case Hidden:
-    case Unknown:
-        return {.text = kind, .second = tr("not reachable here"), .toolTip = why};
-    case NeverStarted:
-        return {.text = kind, .second = tr("never started"), .tone = Tone::Warning};
-    case Down:
-        return {.text = tr("Not reached"),
-                .second = one.answeredAt != 0
-                              ? tr("for %1").arg(timeLeftText(steadyNow() - one.answeredAt + 1))
-                              : tr("nor by the other members"),
-                .toolTip = why,
-                .tone = Tone::Error,
-                .isBold = true};
-    case Answers:
-        break;
-    }
-    if (one.status->leaderId == 0)
-        return {.text = kind, .second = tr("has no leader"), .tone = Tone::Error};
+    if (!one.answers())
+        return {.text = kind, .tone = Tone::Muted};
     return {.text = kind,
             .second = one.status->term != 0 ? tr("term %1").arg(one.status->term) : QString(),
             .isBold = leads};
+}
+
+ListCell MemberText::status(const ClusterState &state, const Health &health, const MemberState &one)
+{
+    using enum MemberState::Reach;
+    using Kind = ClusterFinding::Kind;
+    const auto worst = std::ranges::find_if(health.findings, [&one](const ClusterFinding &finding) {
+        return finding.memberId == one.member.id && finding.severity != ClusterFinding::Severity::Note &&
+               finding.kind != Kind::EndpointLost;
+    });
+    const bool hasFinding = worst != health.findings.end();
+    ListCell cell{
+        .toolTip = one.error ? errorText(*one.error) : QString(), .tone = Tone::Error, .glyph = Glyph::Error};
+    if (hasFinding && worst->kind == Kind::Split) {
+        cell.text = worst->words.isEmpty() ? tr("Different cluster") : tr("Cluster ID mismatch");
+    } else if (one.reach == Down && !one.hasInvalidCertificate()) {
+        cell.text = tr("Unreachable");
+        if (one.answeredAt != 0)
+            cell.second = tr("for %1").arg(timeLeftText(steadyNow() - one.answeredAt + 1));
+    } else if (one.answers() && state.isLeaderless()) {
+        cell.text = tr("No leader");
+    } else if (hasFinding) {
+        cell.text = AlertText::words(*worst, state).first;
+        if (worst->severity == ClusterFinding::Severity::Warning) {
+            cell.tone = Tone::Warning;
+            cell.glyph = Glyph::Warning;
+        }
+    } else if (std::ranges::count(health.checkedMembers, one.member.id) > 0) {
+        cell = {.text = tr("Healthy"), .glyph = Glyph::Check, .glyphTone = Tone::Good};
+    } else {
+        const bool isSignedOut = one.error && one.error->kind == ErrorKind::Unauthenticated;
+        cell = {.text = one.isKnownToRun() ? tr("Partly checked") : tr("Not checked"),
+                .second = one.answers()          ? QString()
+                          : one.reach == Asking  ? tr("asking…")
+                          : isSignedOut          ? tr("not signed in")
+                          : one.reach == Refuses ? tr("status not allowed")
+                                                 : tr("not reachable here"),
+                .toolTip = cell.toolTip,
+                .tone = Tone::Muted};
+    }
+    if (one.answers())
+        cell.second = tr("answers in %1").arg(figure(Figure::RoundTrip, one.now[Figure::RoundTrip]));
+    return cell;
+}
+
+/// The figures of the cluster that answers in place of a member.
+ListCell MemberText::foreignCell(const StrayEndpoint &stray, int column)
+{
+    if (!stray.status)
+        return {};
+    const MemberStatus &other = *stray.status;
+    switch (MemberColumn(column)) {
+    case MemberColumn::Role:
+        return {.text = other.leaderId == other.memberId ? tr("Leader") : tr("Voter")};
+    case MemberColumn::Version:
+        return {.text = shortName(other.version)};
+    case MemberColumn::Revision:
+        return {.text = formatNumber(other.position.value), .tone = Tone::Error};
+    case MemberColumn::Applied:
+        return {.text = other.appliedIndex > 0 ? formatNumber(other.appliedIndex) : QString()};
+    case MemberColumn::Database:
+        return {.text =
+                    other.databaseSize > 0 ? tr("file %1").arg(formatSize(other.databaseSize)) : QString()};
+    default:
+        return {};
+    }
 }
 
 ListCell MemberText::database(const ClusterState &state, const MemberState &one)
@@ -229,47 +263,55 @@ ListCell MemberText::database(const ClusterState &state, const MemberState &one)
     return cell;
 }
 
-ListCell MemberText::cell(const ClusterState &state, const MemberState &one, int column, const QUrl &inUse)
+ListCell MemberText::cell(const ClusterState &state, const Health &health, const MemberState &one, int column,
+                          const QUrl &inUse)
 {
-    enum Column { Name, Role, Version, RoundTrip, Behind, Database, LogSync };
+    using enum MemberColumn;
+    const StrayEndpoint *const stray = state.strayOf(one.member.id);
+    if (stray && MemberColumn(column) > Status)
+        return foreignCell(*stray, column);
+    const auto toneOf = [&](Health::Kind check) {
+        return health.hasFailed(check, one.member.id) ? std::optional(Tone::Error) : std::nullopt;
+    };
     ListCell cell;
-    switch (Column(column)) {
+    switch (MemberColumn(column)) {
     case Name: {
         QStringList second{
             one.endpoint.isEmpty()
                 ? shortName(one.member.clientUrls.value(0, one.member.peerUrls.value(0)).toUtf8())
                 : (isSocket(one.endpoint) ? endpointText(one.endpoint) : one.endpoint.authority())};
-        if (one.endpoint == inUse && one.isKnownToRun())
+        if (one.endpoint == inUse && (one.isKnownToRun() || stray))
             second += tr("connected here");
         if (one.answers() && !one.unreachableUrls.isEmpty())
             second += tr("not reachable at %1").arg(shortName(one.unreachableUrls.first().toUtf8()));
         second += QString::number(one.member.id, 16);
         return {.text = name(state, one.member.id), .second = second.join(tr(" · ")), .isBold = true};
     }
+    case Status:
+        return status(state, health, one);
     case Role:
         return role(state, one);
     case Version:
         cell.text = one.status ? shortName(one.status->version) : QString();
         break;
-    case RoundTrip:
-        cell = gauge(Figure::RoundTrip, one.now, alertLimits::peerRoundTrip);
+    case Revision:
+        cell.text = one.status && !state.isV2 ? formatNumber(one.status->position.value) : QString();
+        cell.tone = toneOf(Health::Kind::Revisions);
         break;
-    case Behind: {
-        const double behind = one.answers() ? one.now[Figure::Behind] : qQNaN();
-        cell.text = behind == 0 ? tr("up to date") : figure(Figure::Behind, behind);
+    case Applied:
+        cell.text = one.appliedIndex() > 0 ? formatNumber(one.appliedIndex()) : QString();
+        cell.tone = toneOf(Health::Kind::Replication);
         if (const auto progress = state.progressOf(one); progress && one.member.isLearner)
             cell.second = tr("has %1 % of the log").arg(int(*progress * 100));
-        else if (one.status && one.status->raftIndex > 0)
-            cell.second = tr("index %1").arg(formatNumber(one.status->raftIndex));
+        else if (one.now[Figure::Behind] > 0)
+            cell.second = tr("%1 behind").arg(figure(Figure::Behind, one.now[Figure::Behind]));
         break;
-    }
     case Database:
         cell = database(state, one);
         break;
     case LogSync:
-        cell = gauge(Figure::LogSync, one.now, alertLimits::logSync);
-        if (!cell.share && one.isKnownToRun() && one.metrics.size() > 1)
-            cell.text = tr("no writes");
+        cell.text = figure(Figure::LogSync, one.disk.isConfirmed() ? one.disk.p99 : one.now[Figure::LogSync]);
+        cell.tone = toneOf(Health::Kind::Disk);
     }
     if (!one.answers())
         cell.tone = Tone::Muted;
@@ -300,6 +342,7 @@ Statistics MemberText::details(const ClusterState &state, const MemberState &one
                    {tr("Role"), standing.second.isEmpty()
                                     ? standing.text
                                     : tr("%1, %2").arg(standing.text, standing.second)}};
+    all.emplace_back(tr("Status"), status(state, Health::of(state), one).text);
     if (one.error)
         all.emplace_back(tr("Last attempt"), errorText(*one.error));
     if (!one.endpoint.isEmpty())

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/cluster/clusterstate.h"
+#include "core/cluster/health.h"
 #include "ui/widgets/groupedlist.h"
 
 #include <QCoreApplication>
@@ -32,8 +33,8 @@ public:
 
     [[nodiscard]] static QList<GroupedList::Column> columns();
     /// `inUse` is the endpoint of the session.
-    [[nodiscard]] static ListCell cell(const ClusterState &state, const MemberState &one, int column,
-                                       const QUrl &inUse);
+    [[nodiscard]] static ListCell cell(const ClusterState &state, const Health &health,
+                                       const MemberState &one, int column, const QUrl &inUse);
     /// Everything that is known of a member, each with its label.
     [[nodiscard]] static Statistics details(const ClusterState &state, const MemberState &one);
     /// When the member's certificate, its authorities and this program's certificate expire. A part of
@@ -47,6 +48,9 @@ public:
                                                  const QString &path);
 
 private:
+    [[nodiscard]] static ListCell status(const ClusterState &state, const Health &health,
+                                         const MemberState &one);
+    [[nodiscard]] static ListCell foreignCell(const StrayEndpoint &stray, int column);
     [[nodiscard]] static ListCell role(const ClusterState &state, const MemberState &one);
     [[nodiscard]] static ListCell database(const ClusterState &state, const MemberState &one);
 };

@@ -67,10 +67,11 @@ RowStatus RowStatus::of(const KnownHealth &health, const QDateTime &now)
     case Verdict::Unknown:
         break;
     case Verdict::Well:
-        return isFresh ? status(Mark::Well, RowStatusText::tr("All is well"))
-                       : status(Mark::Neutral, RowStatusText::tr("All was well"));
+        return isFresh ? status(Mark::Well, RowStatusText::tr("Healthy"))
+                       : status(Mark::Neutral, RowStatusText::tr("Was healthy"));
     case Verdict::Partial:
-        return status(Mark::Neutral, RowStatusText::tr("Only partly known"));
+        return status(Mark::Neutral,
+                      health.words.isEmpty() ? RowStatusText::tr("Partly checked") : health.words);
     case Verdict::Warning:
         return status(Mark::Warning, health.words);
     case Verdict::Critical:

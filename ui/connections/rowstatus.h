@@ -16,7 +16,7 @@ struct RowStatus
     enum class Mark { None, Well, Neutral, Silent, Checking, Warning, Critical };
 
     Mark mark = Mark::None;
-    QString health = {};   ///< "All is well"
+    QString health = {};   ///< "Healthy"
     QString facts = {};    ///< the second line: "3 members · 2.0 GiB of 4 GiB · etcd 3.6.6"
     QString seen = {};     ///< "2 min ago"
     QDateTime seenAt = {}; ///< for the tooltip

@@ -3,6 +3,8 @@ etcdscope_room(
   SOURCES
   reportcharts.cpp
   reportcharts.h
+  reportchecks.cpp
+  reportchecks.h
   savereportdialog.cpp
   savereportdialog.h
   reportdocument.h

@@ -40,6 +40,8 @@ void removeSecrets(ClusterState &state, bool hasTunnel)
     state.endpoint = withoutLogins(state.endpoint);
     if (hasTunnel && state.listError)
         state.listError->detail.clear();
+    for (StrayEndpoint &stray : state.strays)
+        stray.endpoint.setUserInfo({});
     for (MemberState &one : state.members) {
         one.endpoint.setUserInfo({});
         one.member.name = withoutLogins(one.member.name);

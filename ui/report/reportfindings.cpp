@@ -22,6 +22,22 @@ QString findingId(ClusterFinding::Kind kind)
 {
     using enum ClusterFinding::Kind;
     switch (kind) {
+    case Split:
+        return u"split"_s;
+    case CertificateInvalid:
+        return u"certificate-invalid"_s;
+    case Diverged:
+        return u"revisions-differ"_s;
+    case ReadsFail:
+        return u"reads-fail"_s;
+    case Stalled:
+        return u"stalled"_s;
+    case ListDiffers:
+        return u"member-list-differs"_s;
+    case EndpointStrays:
+        return u"dead-endpoint"_s;
+    case SlowDisk:
+        return u"slow-disk"_s;
     case NothingAnswers:
         return u"nothing-answers"_s;
     case EndpointLost:
@@ -64,6 +80,7 @@ QString findingId(ClusterFinding::Kind kind)
         return u"leader-changes"_s;
     case Behind:
         return u"behind"_s;
+    case CutOff:
     case MemberError:
         return u"member-error"_s;
     case SharedAddress:
@@ -165,19 +182,32 @@ std::vector<ReportFinding> logFindings(const LogDigest &logs)
 
 } // namespace
 
+Health reportHealth(const ReportFacts &facts)
+{
+    if (!facts.cluster)
+        return {};
+    std::vector<ClusterFinding> found = findingsOf(*facts.cluster, facts.time);
+    if (facts.isOfVerb)
+        std::erase_if(found, [](const ClusterFinding &one) { return needsTwoReadings(one.kind); });
+    return Health::of(*facts.cluster, std::move(found));
+}
+
 std::vector<ReportFinding> reportFindings(const ReportFacts &facts)
 {
     const ClusterState none;
     const ClusterState &state = facts.cluster ? *facts.cluster : none;
-    std::vector<ClusterFinding> found;
-    if (facts.cluster)
-        found = findingsOf(state, facts.time);
+    // Scripts look for the IDs of findings, so these are not grouped. Only mere symptoms are left out.
+    std::vector<ClusterFinding> found = reportHealth(facts).findings;
+    std::erase_if(found, [causes = groupByCause(found)](const ClusterFinding &one) {
+        using enum ClusterFinding::Kind;
+        return (one.kind == ReadsFail || one.kind == Stalled || one.kind == ListDiffers) &&
+               std::ranges::none_of(causes,
+                                    [&one](const Cause &cause) { return cause.finding.kind == one.kind; });
+    });
     found.insert(found.end(), facts.usageNotes.begin(), facts.usageNotes.end());
 
     std::vector<ReportFinding> findings = storedFileFindings(facts);
     for (ClusterFinding &one : found) {
-        if (facts.isOfVerb && needsTwoReadings(one.kind))
-            continue;
         one.key = facts.keyLevel.levels == 0 ? QByteArray() : facts.keyLevel.elided(one.key);
         const FindingText text =
             FindingText::withoutWindow(one, state, facts.withoutLogin.contains(one.memberId));

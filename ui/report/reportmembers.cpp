@@ -75,7 +75,7 @@ public:
             for (const Figure figure : {DatabaseSize, DatabaseInUse, Quota})
                 row += qIsNaN(one.now[figure]) ? tr("unknown") : MemberText::figure(figure, one.now[figure]);
             row += one.endpoint.isEmpty() ? tr("unknown") : shortName(endpointText(one.endpoint).toUtf8());
-            table.rows += row << reach(one);
+            table.rows += row << (state.strayOf(one.member.id) ? tr("different cluster") : reach(one));
         }
         document.addTable(table);
     }

@@ -3,6 +3,7 @@
 
 #include "ui/clustertext/membertext.h"
 #include "ui/report/reportcharts.h"
+#include "ui/report/reportchecks.h"
 #include "ui/report/reportfacts.h"
 #include "ui/report/reportsections.h"
 #include "ui/widgets/format.h"
@@ -59,6 +60,8 @@ public:
                                                    : tr("How near %1 are to their quotas is unknown."))
                              .arg(QLocale().createSeparatedList(withoutQuota));
         }
+        if (sentences.isEmpty() && reportHealth(facts).verdict < Health::Verdict::Healthy)
+            sentences += tr("Some health checks have no result.");
         return sentences;
     }
 
@@ -116,7 +119,7 @@ public:
                          ? tr("The cluster was reached at %1, through a tunnel.").arg(facts.endpoint)
                          : tr("The cluster was reached at %1.").arg(facts.endpoint);
         if (facts.cluster && facts.isOfVerb)
-            about += tr("This is one reading, so rates, latencies and growth were not checked.");
+            about += tr("This is a short reading, so rates, network latencies and growth were not checked.");
         about += keyNames(facts.keyLevel);
         document.addParagraph(about.join(u' '));
         if (!gaps.isEmpty())
@@ -147,6 +150,8 @@ ReportDocument reportAsDocument(const ReportFacts &facts, const std::vector<Repo
         }
         document.addTable(table);
     }
+    if (facts.cluster)
+        addCheckSection(document, reportHealth(facts), *facts.cluster);
     addMemberFilesSection(document, facts);
     addSnapshotSection(document, facts);
     addMemberSection(document, facts);
@@ -166,10 +171,12 @@ QByteArray reportAsJson(const ReportFacts &facts, const std::vector<ReportFindin
                                                            : u"note"_s;
         list += QJsonObject{{u"id"_s, one.id}, {u"severity"_s, severity}, {u"text"_s, one.text}};
     }
-    return QJsonDocument(QJsonObject{{u"verdict"_s, ReportText::verdict(facts, findings)},
-                                     {u"complete"_s, ReportText::unknowns(facts).isEmpty()},
-                                     {u"findings"_s, list}})
-        .toJson();
+    QJsonObject report{{u"verdict"_s, ReportText::verdict(facts, findings)},
+                       {u"complete"_s, ReportText::unknowns(facts).isEmpty()},
+                       {u"findings"_s, list}};
+    if (facts.cluster)
+        addChecksToJson(report, reportHealth(facts), *facts.cluster);
+    return QJsonDocument(report).toJson();
 }
 
 } // namespace etcdscope

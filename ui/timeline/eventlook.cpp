@@ -66,6 +66,7 @@ Glyph eventGlyph(const TimelineEvent &event, EventText::Severity severity)
     case QuotaPassed:
     case Stopping:
     case Panic:
+    case CheckFailed:
         break;
     }
     return severity == EventText::Severity::Critical  ? Glyph::Error

@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/cluster/clusterstate.h"
+#include "ui/clustertext/healthtext.h"
 #include "ui/clustertext/membertext.h"
 #include "ui/widgets/format.h"
 #include "ui/workspace/keytext.h"
@@ -93,7 +94,21 @@ public:
             return {(m_isOwn ? tr("You defragmented %1") : tr("%1 was defragmented")).arg(m_member),
                     m_event.bytes > 0 ? tr("its file shrank by %1").arg(formatSize(m_event.bytes))
                                       : QString()};
+        case CheckFailed:
+            for (int i = 0; i <= int(Health::Kind::Hashes); ++i) {
+                if (const auto check = Health::Kind(i); Health::idOf(check) == m_event.words)
+                    return {.title = tr("%1 failed the check “%2”").arg(m_member, HealthText::name(check)),
+                            .sentence = HealthText::purpose(check),
+                            .severity = Warning};
+            }
+            return {.title = tr("%1 failed the check “%2”").arg(m_member, printable(m_event.words.toUtf8()))};
         case Restored:
+            if (m_event.formerWords == u"cluster")
+                return {.title = tr("A different cluster answers"),
+                        .detail = restoredRevisions(),
+                        .sentence =
+                            tr("The cluster ID has changed. Revisions of earlier events no longer apply."),
+                        .severity = Warning};
             return {.title = tr("The cluster was restored or replaced"),
                     .detail = restoredRevisions(),
                     .sentence =

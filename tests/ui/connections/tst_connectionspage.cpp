@@ -472,9 +472,9 @@ void TestConnectionsPage::goodHealthAgesAndBadHealthStays()
     const auto after = [&health](qint64 minutes) {
         return RowStatus::of(health, health.seen.addSecs(minutes * 60));
     };
-    QCOMPARE(after(2).health, u"All is well"_s);
+    QCOMPARE(after(2).health, u"Healthy"_s);
     QCOMPARE(after(2).seen, u"2 min ago"_s);
-    QCOMPARE(after(61).health, u"All was well"_s);
+    QCOMPARE(after(61).health, u"Was healthy"_s);
     QCOMPARE(after(-600).mark, RowStatus::Mark::Neutral); // the clock was set back
     health.verdict = KnownHealth::Verdict::Critical;
     QCOMPARE(after(6'000).mark, RowStatus::Mark::Critical);

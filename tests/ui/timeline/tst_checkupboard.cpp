@@ -34,22 +34,21 @@ private slots:
         QVERIFY(server.start());
         open(settingsAt(server.port()));
         QVERIFY(w->trigger("view.cluster"));
+        QVERIFY(!w->part("clusterNotes"));
         const Releases &releases = Releases::known();
         const QVersionNumber version =
             releases.identify(QString::fromUtf8(state().members.at(0).status->version));
         if (releases.nextStep(version).isNull())
             QSKIP("there is no upgrade for this etcd");
-        ETCDSCOPE_SOON(
-            w->says("checkUp", "upgrade is to etcd " + releases.nextStep(version).toString().toUtf8()));
-        QCOMPARE(w->says("checkUp", "of support"), !releases.isSupported(version, QDate::currentDate()));
-        QVERIFY(w->says("clusterVerdict", "All is well") && tabWord().isEmpty());
-        QVERIFY(!w->says("checkUp", "TLS") && state().authentication == AuthenticationState::Unknown);
+        ETCDSCOPE_SOON(w->hasNote("upgrade is to etcd " + releases.nextStep(version).toString().toUtf8()));
+        QCOMPARE(w->hasNote("of support"), !releases.isSupported(version, QDate::currentDate()));
+        ETCDSCOPE_SOON(w->says("clusterVerdict", "Healthy") && tabWord().isEmpty());
+        QVERIFY(!w->hasNote("TLS") && state().authentication == AuthenticationState::Unknown);
 
-        QVERIFY(!w->part("checkUpNotes") && w->click("checkUpLink"));
-        QVERIFY(w->says("checkUpNotes", releases.date.toString(Qt::ISODate).toUtf8()));
-        w->part("checkUpNotes")->findChild<QAbstractButton *>(u"findingStep"_s)->click();
+        QVERIFY(w->says("clusterNotes", releases.date.toString(Qt::ISODate).toUtf8()));
+        w->part("clusterNotes")->findChildren<QAbstractButton *>(u"findingStep"_s).constLast()->click();
         const QString link = QGuiApplication::clipboard()->text();
-        QVERIFY(link.startsWith(u"https://") && w->says("checkUpNotes", link.toUtf8()));
+        QVERIFY(link.startsWith(u"https://") && w->says("clusterNotes", link.toUtf8()));
     }
 
     // An advertised URL of another scheme than the endpoint's is never dialled.
@@ -75,7 +74,7 @@ private slots:
         for (const SessionSettings &anybody : {settings, withLogin}) {
             open(anybody);
             QVERIFY(w->trigger("view.cluster"));
-            ETCDSCOPE_SOON(w->says("checkUp", "need no authentication") && w->says("checkUp", "without TLS"));
+            ETCDSCOPE_SOON(w->hasNote("need no authentication") && w->hasNote("without TLS"));
         }
         open(withCertificate);
         ETCDSCOPE_SOON(state().showsCertificate && state().authentication == AuthenticationState::Unknown);
@@ -83,9 +82,8 @@ private slots:
         enableAuthentication(server);
         open(withLogin);
         QVERIFY(w->trigger("view.cluster"));
-        ETCDSCOPE_SOON(state().authentication == AuthenticationState::On &&
-                       w->says("checkUp", "without TLS"));
-        QVERIFY(!w->says("checkUp", "need no authentication"));
+        ETCDSCOPE_SOON(state().authentication == AuthenticationState::On && w->hasNote("without TLS"));
+        QVERIFY(!w->hasNote("need no authentication"));
     }
 
     void theWholeChainIsDated()
@@ -134,7 +132,7 @@ private slots:
         QVERIFY(w->trigger("view.cluster"));
         ETCDSCOPE_SOON(w->says("findings", "intermediate authority expires in") &&
                        w->says("findings", "“middle”"));
-        QVERIFY(w->says("clusterVerdict", "1 thing needs attention"));
+        QVERIFY(w->says("clusterVerdict", "Degraded"));
         QVERIFY(w->trigger("cluster.showMember"));
         QVERIFY(w->row("memberFigures", "Certificate expires").contains("leaf"));
         QVERIFY(w->row("memberFigures", "Root authority")

@@ -45,7 +45,7 @@ private slots:
         open(settingsAt(cluster.at(0).port()));
 
         QVERIFY(w->trigger("view.cluster") && w->trigger("cluster.compareHashes"));
-        ETCDSCOPE_SOON(w->says("findings", "The members have different data"));
+        ETCDSCOPE_SOON(w->says("findings", "m3 has different data"));
         QVERIFY(w->click("findingStep") &&
                 w->says("memberDiffNothing", "reads all keys and values from every"));
         QVERIFY(!MemberDiff::lastOf(w->view->session().jobs()));
@@ -96,6 +96,24 @@ private slots:
         ETCDSCOPE_SOON(w->says("memberDiffTitle", "at least 4 key"));
         QVERIFY(w->says("memberDiffGaps", "m2 was not read"));
         QVERIFY(w->row("memberDiffKeys", "/app/port").contains("No majority"));
+    }
+
+    void aMemberThatLacksWritesGivesAllItsKeys()
+    {
+        EtcdCluster cluster;
+        QVERIFY(cluster.start());
+        for (const char *key : {"/a", "/b", "/c", "/d", "/e"}) {
+            cluster.at(0).etcdctl({"put", key, "1"});
+            for (int i = 0; i < (key == "/a"_ba ? 3 : 2); ++i)
+                QVERIFY(!cluster.at(i).etcdctl({"get", key}).isEmpty() && cluster.at(i).saveBackup());
+        }
+        QVERIFY(cluster.restoreBackup(-1));
+        open(settingsAt(cluster.at(0).port()));
+        ETCDSCOPE_SOON(tabWord() == u"Data differs");
+        QVERIFY(w->trigger("view.cluster") && w->says("findings", "m3 has different data"));
+        QVERIFY(w->click("findingStep") && startComparison());
+        ETCDSCOPE_SOON(w->says("memberDiffTitle", "The members differ in 4 key"));
+        QCOMPARE(differingKeys(), "/b /c /d /e");
     }
 
     void aDifferenceInHistoryIsNotCalledNone()

@@ -180,8 +180,7 @@ void TestTokenLogin::anExpiredTokenSignsTheTabOut()
     QCOMPARE(asked.size(), 1);
 
     QVERIFY(w.trigger("view.cluster"));
-    ETCDSCOPE_SOON(w.says("findings", "This tab is signed out.") &&
-                   w.says("clusterVerdict", "Not all members"));
+    ETCDSCOPE_SOON(w.says("findings", "This tab is signed out.") && w.says("clusterVerdict", "not checked"));
     // Older servers tell their status to anybody.
     ETCDSCOPE_SOON(w.row("clusterMembers", "not signed in").contains("Role unknown") ||
                    w.row("clusterMembers", "term").contains("Leader"));

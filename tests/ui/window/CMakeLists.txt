@@ -102,6 +102,7 @@ etcdscope_test_classes(ui_window CLASSES charsetswindow savedwatches viewerswind
 etcdscope_test_classes(ui_window CLASSES valuesinlists LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES quotawindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES jumpwindow pastewindow LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES clusteridentity healthchecks LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES snapshotwindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow valueswindow tablewindow historywindow watchwindow transactionwindow stagewindow undowindow exportwindow copywindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES clusteralerts clusterupkeep jobswindow keptwork kubernetesguard leasedifferences unlistedleases unsavededits

@@ -80,6 +80,13 @@ public:
         };
         return found && (has(found) || std::ranges::any_of(found->findChildren<QLabel *>(), has));
     }
+    /// Opens the notes of the Cluster page, and looks for the text in them.
+    [[nodiscard]] bool hasNote(const QByteArray &text) const
+    {
+        if (auto *const link = part<QAbstractButton>("notesLink"))
+            link->setChecked(true);
+        return says("clusterNotes", text);
+    }
     /// The first row of a list that has this text, as a screen reader gets it; empty if there is none.
     [[nodiscard]] QByteArray row(const char *list, const QByteArray &text, bool selects = false) const
     {

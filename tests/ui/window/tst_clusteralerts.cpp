@@ -64,14 +64,14 @@ private slots:
                 const qsizetype statuses = methods.count("etcdserverpb.Maintenance/Status");
                 const qsizetype lists = methods.count("etcdserverpb.Cluster/MemberList");
                 const qsizetype metrics = methods.count("GET /metrics");
-                // For the clock of revisions, and for compactions.
+                // For the health check, the clock of revisions, and for compactions.
                 const qsizetype reads = methods.count("etcdserverpb.KV/Range");
                 QVERIFY2(statuses + lists + metrics + reads == methods.size(), methods.join(' ').constData());
                 const qint64 allowedReads = clock.elapsed() / 3'000 + clock.elapsed() / 4'500 + 2;
-                QVERIFY2(reads <= allowedReads, methods.join(' ').constData());
-                QVERIFY2(reads == 0 || pulse > 0, methods.join(' ').constData());
-                QVERIFY2(metrics >= 2 && metrics <= allowed, methods.join(' ').constData());
-                QVERIFY2(statuses + lists - pulse <= allowed, methods.join(' ').constData());
+                QVERIFY2(reads <= allowed + (pulse > 0 ? allowedReads : 0), methods.join(' ').constData());
+                QVERIFY2(reads >= 2, methods.join(' ').constData());
+                QVERIFY2(metrics <= allowed / 3 + 1, methods.join(' ').constData());
+                QVERIFY2(statuses - pulse <= allowed, methods.join(' ').constData());
                 QCOMPARE(lists > 0, isBusy && pulse > 0);
             }
             QCOMPARE(raftIndex(), index + isBusy);
@@ -194,6 +194,7 @@ private slots:
         QCOMPARE(tabWord(), QString());
 
         QVERIFY(w->trigger("view.cluster") && w->trigger("cluster.compareHashes"));
+        ETCDSCOPE_SOON(w->says("clusterVerdict", "1 of 3 member") && w->says("check.reads", "1 of 3"));
         ETCDSCOPE_SOON(w->says("clusterMessage", "Nothing was compared"));
         QVERIFY(w->says("clusterMessage", "m3: not reached") && !w->says("clusterMessage", "same data"));
 
@@ -235,7 +236,7 @@ private slots:
         QVERIFY(w->click("status.alert"));
         ETCDSCOPE_SOON(w->row("clusterMembers", "m1").contains("connected here"));
         cluster.killMember(0);
-        ETCDSCOPE_SOON(w->row("clusterMembers", "m1").contains("Not reached"));
+        ETCDSCOPE_SOON(w->row("clusterMembers", "m1").contains("Unreachable"));
         QVERIFY(!w->row("clusterMembers", "m1").contains("connected here"));
     }
 

@@ -59,7 +59,7 @@ private slots:
             ETCDSCOPE_SOON(tabWord() == u"Downgrading" &&
                            state().members[0].status->storageVersion.startsWith(target));
             QVERIFY(w->click("status.alert") && w->says("findings", "the members with etcd " + target));
-            QVERIFY(!w->says("clusterVerdict", "All is well") && w->click("findingStep"));
+            QVERIFY(!w->says("clusterVerdict", "Healthy") && w->click("findingStep"));
         }
 
         QVERIFY(w->trigger("maintenance.cancelDowngrade"));

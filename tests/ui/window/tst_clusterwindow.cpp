@@ -53,7 +53,7 @@ private slots:
         settings.transport = transport;
         settings.readOnly = true;
         open(settings);
-        ETCDSCOPE_SOON(w->says("clusterVerdict", "All is well") &&
+        ETCDSCOPE_SOON(w->says("clusterVerdict", "Healthy") &&
                        rowOf(m_cluster.at(leader)).contains("quota 2 GiB"));
         QVERIFY(rowOf(m_cluster.at(leader)).contains("Leader"));
         QVERIFY(rowOf(m_cluster.at((leader + 1) % 3)).contains("connected here"));
@@ -123,7 +123,7 @@ private slots:
         QVERIFY(w->click("memberCancel") && w->trigger("cluster.promote"));
         QVERIFY(w->says("memberEffect", "Afterwards: 4 voter") && confirm());
         ETCDSCOPE_SOON(listed().contains("new one, " + urls[0] + ", " + urls[1] + ", false") &&
-                       w->says("findings", "even number"));
+                       w->hasNote("even number"));
 
         QVERIFY(w->trigger("cluster.moveLeader") && confirm());
         ETCDSCOPE_SOON(w->row("clusterMembers", "new one").contains("Leader"));
@@ -207,7 +207,7 @@ private slots:
             return std::ranges::count(state().members, MemberState::Reach::Refuses, &MemberState::reach);
         };
         if (refusing() > 0) { // newer servers want a login for their status too
-            ETCDSCOPE_SOON(refusing() == 2 && w->says("findings", "wants a login"));
+            ETCDSCOPE_SOON(refusing() == 2 && w->hasNote("wants a login"));
             QVERIFY(w->click("findingStep"));
             ETCDSCOPE_SOON(refusing() == 1);
         }
@@ -233,7 +233,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("findings", "NOSPACE") && rowOf(server).contains("NOSPACE"));
         QVERIFY(w->click("findingStep") && w->click("planCopy") && w->click("planCancel"));
         OtherClient shell(u"sh"_s, {u"-c"_s, QGuiApplication::clipboard()->text()});
-        ETCDSCOPE_SOON(w->says("clusterVerdict", "All is well"));
+        ETCDSCOPE_SOON(w->says("clusterVerdict", "Healthy"));
         QCOMPARE(server.etcdctl({"alarm", "list"}), "");
     }
 
@@ -278,7 +278,7 @@ private slots:
                        w->view->summary().level != SessionSummary::Level::Live);
         QVERIFY(w->click("findingStep"));
         ETCDSCOPE_SOON(w->view->summary().level == SessionSummary::Level::Live &&
-                       w->says("clusterVerdict", "All is well"));
+                       w->says("clusterVerdict", "Healthy"));
     }
 
     /// This one is last, because it leaves the cluster without a member.
@@ -289,7 +289,7 @@ private slots:
         open(settingsOf(own.endpoint()));
         ETCDSCOPE_SOON(state().quorum().running == 3);
         m_cluster.at(1).freeze();
-        ETCDSCOPE_SOON(rowOf(m_cluster.at(1)).contains("Not reached, for") &&
+        ETCDSCOPE_SOON(rowOf(m_cluster.at(1)).contains("Unreachable, for") &&
                        w->says("findings", "One more failure"));
         QVERIFY(rowOf(m_cluster.at(1)).contains("in use")); // its last figures
         QVERIFY(w->select("clusterMembers", m_cluster.at(2).endpoint()) && w->trigger("cluster.remove"));

@@ -58,7 +58,7 @@ private slots:
         QVERIFY(w->trigger("view.cluster") && w->says("findings", "will be full in about"));
         ETCDSCOPE_SOON(isInFront("usage") || takeStep(u"Show Usage"_s));
         QVERIFY(w->trigger("view.cluster"));
-        ETCDSCOPE_SOON(w->says("findings", "/app/hot gets"));
+        ETCDSCOPE_SOON(w->hasNote("/app/hot gets"));
         ETCDSCOPE_SOON(isInFront("watch") || takeStep(u"Watch Key"_s));
 
         writer.stop();
@@ -132,8 +132,8 @@ private slots:
         lead({.workspace = "cluster", .item = "compact", .revision = 5});
         QVERIFY(w->says("planEffect", "revision 5 frees about 4."));
         QVERIFY(w->click("planCancel"));
-        ETCDSCOPE_SOON(w->says("findings", "near the request limit"));
-        QVERIFY(!w->part("window.tabAlert") && w->says("clusterVerdict", "All is well"));
+        ETCDSCOPE_SOON(w->hasNote("near the request limit"));
+        QVERIFY(!w->part("window.tabAlert") && w->says("clusterVerdict", "Healthy"));
         ETCDSCOPE_SOON(isInFront("keys") || takeStep(u"Open Key"_s));
 
         lead({.workspace = "cluster", .item = "recover"});

@@ -182,7 +182,7 @@ private slots:
         QVERIFY(!silent.hasPendingConnections());
 
         trigger("checkAll");
-        START_SOON(lists(u"good|All is well, 1 member"_s));
+        START_SOON(lists(u"good|Healthy, 1 member"_s));
         QVERIFY(lists(u"mute|Checking…"_s) && silent.hasPendingConnections());
         QVERIFY(lists(u"user|Not known yet, Not checked: it needs a password"_s));
         QVERIFY(lists(u"far|Not known yet, Not checked: it needs a tunnel"_s));
@@ -190,7 +190,7 @@ private slots:
 
         server.kill();
         start();
-        START_SOON(lists(u"good|All is well"_s));
+        START_SOON(lists(u"good|Healthy"_s));
         trigger("checkAll");
         START_SOON(lists(u"good|No answer"_s) && lists(u"last answered"_s));
     }
@@ -203,11 +203,11 @@ private slots:
         save({at(u"trio"_s, cluster.at(leader).port())});
         start();
         trigger("checkAll");
-        START_SOON(lists(u"trio|All is well, 3 member"_s));
+        START_SOON(lists(u"trio|Healthy, 3 member"_s));
         cluster.killMember((leader + 1) % 3);
         trigger("checkAll");
         START_SOON(lists(u"Status from 2 of 3 member"_s));
-        QVERIFY(!lists(u"All is well"_s));
+        QVERIFY(!lists(u"Healthy"_s));
     }
 
     void aFullClusterSaysSo()
@@ -220,7 +220,7 @@ private slots:
         save({at(u"small"_s, server.port())});
         start();
         trigger("checkAll");
-        START_SOON(lists(u"small|Full: writes are refused"_s));
+        START_SOON(lists(u"small|Unhealthy · Full: writes are refused"_s));
 
         ProfileStore store(m_folder->filePath(u"profiles.json"_s));
         store.load();
@@ -240,13 +240,13 @@ private slots:
         START_SOON(isLive() && view()->session().firstLink()->keys().workKeeper());
         view()->session().firstLink()->keys().stage().put({Write::create("/c", "staged")});
         m_run->window->showStartPage();
-        START_SOON(lists(address + u"|All is well"_s) && lists(u"1 staged change"_s));
+        START_SOON(lists(address + u"|Healthy"_s) && lists(u"1 staged change"_s));
 
         m_run->settings.remove(u"start/recentAddresses"_s);
         m_run.reset();
         QFile::remove(m_folder->filePath(u"tabs.json"_s));
         start();
-        START_SOON(lists(address + u"|All is well"_s) && lists(u"1 staged change"_s));
+        START_SOON(lists(address + u"|Healthy"_s) && lists(u"1 staged change"_s));
         select(address);
         trigger("showWork");
         START_SOON(view() && view()->workspace("changes") && view()->workspace("changes")->badge() == 1);

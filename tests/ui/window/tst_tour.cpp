@@ -202,6 +202,14 @@ private slots:
         QVERIFY(m_view->showWorkspace("keys"));
     }
 
+    void clusterSplitsAndRejoins()
+    {
+        action("playground.split")->trigger();
+        QTRY_COMPARE_WITH_TIMEOUT(m_view->summary().alert.word, u"Split"_s, patience);
+        QVERIFY(click("playground.undoSplit"));
+        QTRY_VERIFY_WITH_TIMEOUT(m_view->summary().alert.word.isEmpty() && answering() == 3, patience);
+    }
+
     void leaderStopsAndComesBack()
     {
         QVERIFY(!action("playground.startMembers")->isEnabled());

@@ -6,6 +6,7 @@
 
 #include "rpc.pb.h"
 
+#include <QRandomGenerator>
 #include <QTest>
 
 using namespace etcdscope;
@@ -159,6 +160,17 @@ private slots:
         put.clear_header();
         QCOMPARE(headerRevision(put.SerializeAsString()), 0);
         QCOMPARE(headerRevision({}), 0);
+
+        QRandomGenerator random(57);
+        for (int i = 0; i < 200; ++i) {
+            const quint64 id = random.generate64() >> random.bounded(64);
+            put.mutable_header()->set_cluster_id(id);
+            put.mutable_header()->set_member_id(random.generate64());
+            const QByteArray bytes = QByteArray::fromStdString(put.SerializeAsString());
+            QCOMPARE(headerClusterId(bytes), id);
+            const quint64 ofPart = headerClusterId(bytes.left(random.bounded(14)));
+            QVERIFY(ofPart == id || ofPart == 0);
+        }
         QCOMPARE(headerRevision(QByteArray::fromHex("0aff")), 0);
         QCOMPARE(headerRevision(QByteArray::fromHex("0801")), 0);
     }

@@ -135,7 +135,7 @@ void DiffPage::start(bool usesOwnRevisions)
 
     Link &link = *m_session.firstLink();
     MemberDiff::Plan plan = MemberDiff::Plan::of(m_session.monitor()->state());
-    plan.usesOwnRevisions = usesOwnRevisions;
+    plan.usesOwnRevisions |= usesOwnRevisions;
     if (const std::optional<AccessRights> &rights = link.rights().rights(); rights && !rights->everything)
         plan.readable = rights->readable;
     m_job = m_session.jobs().adopt(std::make_unique<MemberDiff>(link.keys().store(), std::move(plan)));

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/causes.h"
+
+#include <algorithm>
+#include <initializer_list>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+bool explains(const ClusterFinding &cause, const ClusterFinding &effect)
+{
+    using enum ClusterFinding::Kind;
+    if (cause.severity == ClusterFinding::Severity::Note || effect.severity == ClusterFinding::Severity::Note)
+        return false;
+    const auto is = [&cause](std::initializer_list<ClusterFinding::Kind> kinds) {
+        return std::ranges::count(kinds, cause.kind) > 0;
+    };
+    const bool isLeaderless = is({NoSignIn, NoQuorum, NoLeader});
+    const bool isOutage = isLeaderless || is({Split, MemberDown, CutOff, ReadsFail, Stalled});
+    const bool isOfSameMember = cause.memberId == effect.memberId;
+    switch (effect.kind) {
+    case NothingAnswers:
+        return is({CertificateInvalid});
+    case NoQuorum:
+    case NoLeader:
+    case MemberDown:
+    case NeverStarted:
+        return isLeaderless || is({effect.kind});
+    case QuorumAtRisk:
+        return is({Split, MemberDown, NeverStarted}) && cause.memberId != 0;
+    case HashesDiffer:
+    case Diverged:
+        return is({Corrupt, HashesDiffer, Diverged});
+    case ReadsFail:
+    case Stalled:
+    case ListDiffers:
+    case Behind:
+        return isLeaderless || is({effect.kind}) || (isOfSameMember && (isOutage || is({SlowDisk, SlowLog})));
+    case FillsUp:
+    case NearQuota:
+    case Unused:
+        return is({NoSpace, FillsUp, NearQuota, Unused});
+    case SlowLog:
+    case SlowCommit:
+        return is({SlowDisk, SlowLog, SlowCommit});
+    case SlowPeers:
+    case LeaderChanges:
+        return isOutage || is({SlowDisk, SlowLog, SlowPeers});
+    case FailedCalls:
+        return isOutage || is({Corrupt, NoSpace, FailedCalls});
+    case CertificateEnds:
+        return is({CertificateInvalid}) && isOfSameMember;
+    case KnownFault:
+        return false;
+    case MemberError:
+        return is({MemberError}) && cause.words == effect.words;
+    default:
+        return is({effect.kind});
+    }
+}
+
+} // namespace
+
+std::vector<Cause> groupByCause(const std::vector<ClusterFinding> &findings)
+{
+    // Kinds are listed with causes before their effects, except for the risk to the quorum.
+    std::vector<ClusterFinding> ordered = findings;
+    std::ranges::stable_sort(ordered, {}, [](const ClusterFinding &one) {
+        return std::pair(one.kind == ClusterFinding::Kind::QuorumAtRisk, one.kind);
+    });
+    std::vector<Cause> causes;
+    for (const ClusterFinding &one : ordered) {
+        const auto cause =
+            std::ranges::find_if(causes, [&one](const Cause &known) { return explains(known.finding, one); });
+        if (cause == causes.end()) {
+            causes.push_back({one});
+        } else {
+            cause->effects.push_back(one);
+            cause->finding.severity = std::min(cause->finding.severity, one.severity);
+        }
+    }
+    std::ranges::stable_sort(causes, {}, [](const Cause &one) { return one.finding.severity; });
+    return causes;
+}
+
+} // namespace etcdscope

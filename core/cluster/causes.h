@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/findings.h"
+
+#include <vector>
+
+namespace etcdscope {
+
+/// A finding, with the findings that follow from it or repeat it for other members.
+struct Cause
+{
+    ClusterFinding finding = {}; ///< has the worst severity of all
+    std::vector<ClusterFinding> effects = {};
+};
+
+/// Groups the result of findingsOf(), worst first. Notes stay single.
+[[nodiscard]] std::vector<Cause> groupByCause(const std::vector<ClusterFinding> &findings);
+
+} // namespace etcdscope

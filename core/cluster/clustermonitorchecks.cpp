@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// How a ClusterMonitor finds out what is behind each address: whether it serves reads, and for which cluster.
+#include "core/base/steadytime.h"
+#include "core/cluster/clustermonitor.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+namespace etcdscope {
+
+/// Follows each status. A read counts as failed only when much later status requests have overtaken it, so a
+/// slow link cannot fail it.
+void ClusterMonitor::checkReads(const QUrl &address, Probe &probe)
+{
+    const MemberState *const one = m_state.find(probe.memberId);
+    if (probe.isSilent() || probe.isForeign || (one && one->member.isLearner)) {
+        probe.read.cancel();
+        probe.failingReads = {};
+        probe.readAt = 0;
+        return;
+    }
+    if (probe.failingReads.since == 0 && probe.sentAt - probe.readAt < readingInterval - tickInterval / 2)
+        return;
+    probe.failingReads.note(true, probe.sentAt);
+    if (probe.read.isActive())
+        return;
+    probe.readAt = probe.sentAt;
+    probe.read =
+        m_sources.maintenance.probeRead(address).then(this, [this, &probe](const Result<void> &read) {
+            probe.areReadsRefused = !read && (!read.error().mayPass() || read.error().isOfLearner());
+            if (read || probe.areReadsRefused)
+                probe.failingReads.note(false, read ? steadyNow() : 0);
+            concludeSoon();
+        });
+}
+
+/// Follows each status. The list at an address is read again only while it differs from the cluster's.
+void ClusterMonitor::checkList(const QUrl &address, Probe &probe)
+{
+    if (!probe.answers()) {
+        probe.listing.cancel();
+        probe.otherList = {};
+        return;
+    }
+    const auto compare = [this, &probe] {
+        const auto idOf = [](const MemberState &one) { return one.member.id; };
+        const bool isSame =
+            probe.members &&
+            (probe.members->empty() || !m_state.isListed || m_state.listError ||
+             std::ranges::is_permutation(*probe.members, m_state.members, {}, &Member::id, idOf));
+        probe.otherList.note(!isSame, probe.answeredAt);
+        probe.otherList.isConfirmed &= probe.members.has_value();
+        return isSame;
+    };
+    if (compare() || probe.listing.isActive())
+        return;
+    probe.listing = m_sources.members.list(address).then(
+        this, [this, &probe, compare](Result<std::vector<Member>> members) {
+            // A learner cannot list the members, and some servers list them only for root.
+            probe.members =
+                members && members->size() <= maxMembers ? std::move(*members) : std::vector<Member>();
+            compare();
+            concludeSoon();
+        });
+}
+
+/// When several members fall silent together, this computer's connections are the likelier cause. So they
+/// count as down only if a new connection fails too, while another member answers.
+void ClusterMonitor::retrySilent()
+{
+    QList<QUrl> silent;
+    bool doesAnyAnswer = false;
+    for (const auto &[address, probe] : m_probes) {
+        doesAnyAnswer |= probe.answers() || (probe.isRefused() && !probe.isIdle);
+        if (probe.isSilent() && probe.memberId != 0)
+            silent += address;
+    }
+    const bool isBack = std::exchange(m_wasCutOff, !doesAnyAnswer) && doesAnyAnswer;
+    if (!isBack && silent.size() < 2)
+        return;
+    for (const QUrl &address : std::as_const(silent)) {
+        Probe &probe = m_probes[address];
+        // The connection in use may carry a write, so it is kept until another one proves to work better.
+        if (!doesAnyAnswer && address == m_sources.endpoints().value(0))
+            continue;
+        if (std::exchange(probe.isRetried, true) && !isBack)
+            continue;
+        m_sources.reconnect(address);
+        probe.call.cancel();
+        checkReads(address, probe);
+        if (doesAnyAnswer) {
+            probe.error.reset();
+            probe.isIdle = true;
+        }
+        ask(address);
+    }
+}
+
+/// Separate servers with the same flags have the same IDs. Only their logs tell them apart.
+void ClusterMonitor::findTwins()
+{
+    for (auto &entry : m_probes) {
+        Probe &probe = entry.second;
+        if (probe.status && probe.status->raftIndex >= probe.twinIndex) {
+            probe.twin = {};
+            probe.twinIndex = 0;
+        }
+        if (!probe.answers() || !m_sources.configured.contains(entry.first)) {
+            probe.twin = {};
+            continue;
+        }
+        qint64 highest = 0;
+        for (const auto &[address, other] : m_probes) {
+            if (other.answers() && other.memberId == probe.memberId && m_sources.configured.contains(address))
+                highest = std::max(highest, other.status->raftIndex);
+        }
+        probe.twinIndex = probe.twin.since != 0 ? std::min(probe.twinIndex, highest) : highest;
+        probe.twin.note(probe.status->raftIndex < probe.twinIndex, probe.answeredAt);
+    }
+}
+
+/// Of several clusters, the board shows the one with the most members that answer, even if the session is
+/// connected to another one. So the member that has split off gets the blame.
+void ClusterMonitor::findForeign()
+{
+    const quint64 ownId = m_sources.clusterId();
+    const QUrl inUse = m_sources.endpoints().value(0);
+    const auto differ = [](const Probe &one, const Probe &other) {
+        return one.twin.isConfirmed != other.twin.isConfirmed ||
+               areDifferentClusters(one.view(), other.view());
+    };
+    const auto hasOwnId = [ownId](const auto &entry) {
+        const Probe &probe = entry.second;
+        return probe.answers() &&
+               (ownId == 0 || probe.status->clusterId == 0 || probe.status->clusterId == ownId);
+    };
+    const bool doesOwnAnswer = std::ranges::any_of(m_probes, hasOwnId);
+
+    QUrl best;
+    std::tuple<qsizetype, size_t, bool> bestRank;
+    for (const auto &entry : m_probes) {
+        const auto &[address, probe] = entry;
+        if (!hasOwnId(entry) && !(doesOwnAnswer && probe.answers() && m_sources.configured.contains(address)))
+            continue;
+        QSet<quint64> agreeing;
+        for (const auto &other : m_probes) {
+            if (other.second.answers() && !differ(probe, other.second))
+                agreeing += other.second.memberId;
+        }
+        const std::tuple rank(agreeing.size(), probe.members ? probe.members->size() : 0, address == inUse);
+        if (rank > bestRank) {
+            best = address;
+            bestRank = rank;
+        }
+    }
+
+    const auto used = m_probes.find(inUse);
+    const bool isUsable = used != m_probes.end() && hasOwnId(*used) && !m_sources.splitOff.contains(inUse);
+    for (auto &[address, probe] : m_probes) {
+        const bool isThere = probe.answers() || probe.isRefused();
+        probe.unlisted.note(isThere && m_state.isListed && probe.memberId != 0 &&
+                                !m_state.find(probe.memberId),
+                            probe.answeredAt);
+        probe.isForeign =
+            probe.answers() ? best.isEmpty() || differ(m_probes[best], probe) : probe.unlisted.isConfirmed;
+        if (!probe.answers() || !probe.members || !isUsable)
+            continue;
+        if (probe.view().status.clusterId == ownId && differ(used->second, probe))
+            m_sources.splitOff += address;
+        else
+            m_sources.splitOff -= address;
+    }
+
+    const QUrl source = used != m_probes.end() && used->second.isForeign ? best : QUrl();
+    if (std::exchange(m_listSource, source) != source) {
+        m_listing.cancel();
+        list();
+    }
+}
+
+void ClusterMonitor::findStrays()
+{
+    using enum MemberState::Reach;
+    m_state.strays.clear();
+    m_state.isCheckingEndpoints = false;
+    // A silent endpoint may be another name for a member that is known to be down.
+    const bool isAnyMissing = std::ranges::any_of(m_state.members, [this](const MemberState &one) {
+        return one.reach == Down && !m_sources.configured.contains(one.endpoint);
+    });
+    for (const auto &[address, probe] : m_probes) {
+        const bool isConfigured = m_sources.configured.contains(address);
+        StrayEndpoint stray{.endpoint = address,
+                            .isForeign = probe.isForeign,
+                            .status = probe.answers() ? probe.status : std::nullopt,
+                            .error = probe.error,
+                            .time = std::max(probe.answeredAt, probe.unansweredAt)};
+        m_state.isCheckingEndpoints |=
+            isConfigured && (stray.time == 0 || (probe.unlisted.isSuspected() && !probe.isForeign));
+        const auto owner = std::ranges::find(m_state.members, address, &MemberState::endpoint);
+        if (owner == m_state.members.end()) {
+            const bool isDead =
+                probe.isSilent() && m_state.isListed && !m_state.find(probe.memberId) && !isAnyMissing;
+            if (isConfigured && (probe.isForeign || probe.unlisted.isConfirmed || isDead))
+                m_state.strays.push_back(stray);
+            continue;
+        }
+        // An advertised address such as localhost:2379 can lead to an unrelated server from here.
+        const bool isOwnAddress = isConfigured || owner->reach == Down || probe.memberId == owner->member.id;
+        if (probe.isForeign && isOwnAddress) {
+            owner->reach = Down;
+            owner->forgetActivity();
+            stray.memberId = owner->member.id;
+            m_state.strays.push_back(stray);
+        }
+    }
+}
+
+} // namespace etcdscope

@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/evidence.h"
+
+#include "core/cluster/clusterstate.h"
+
+#include <QDateTime>
+
+#include <algorithm>
+#include <cstdlib>
+#include <iterator>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr double minSlowFsyncs = 3; // with few writes, a single one is the 99th percentile already
+
+/// Counts the whole bucket that contains `seconds`.
+double countAbove(const Histogram &counts, double seconds)
+{
+    const auto bucket = counts.upper_bound(seconds);
+    const double below = bucket == counts.begin() ? 0 : std::prev(bucket)->second;
+    return counts.empty() ? 0 : counts.rbegin()->second - below;
+}
+
+qint64 revisionOf(const MemberState &one)
+{
+    return one.status ? one.status->position.value : 0;
+}
+
+bool isComparable(const MemberState &one)
+{
+    return one.answers() && one.status->raftIndex > 0 && one.status->position.isValid();
+}
+
+/// Each raft entry makes one revision or none. So two readings of one history limit each other, whenever they
+/// were taken.
+bool haveConflict(const MemberState &one, const MemberState &other)
+{
+    const auto conflicts = [](qint64 entries, qint64 revisions) {
+        return revisions < std::min<qint64>(entries, 0) || revisions > std::max<qint64>(entries, 0);
+    };
+    // A small gap shows only in one order of the readings, so the former ones are compared too.
+    const auto conflictsWithFormer = [&](const MemberState &now, const MemberEvidence &former) {
+        return former.applied > 0 && now.appliedIndex() > former.applied &&
+               conflicts(now.appliedIndex() - former.applied, revisionOf(now) - former.revision);
+    };
+    return isComparable(other) &&
+           (conflicts(one.appliedIndex() - other.appliedIndex(), revisionOf(one) - revisionOf(other)) ||
+            conflictsWithFormer(one, other.evidence) || conflictsWithFormer(other, one.evidence));
+}
+
+/// Of two members in conflict, the odd one is further from the rest in how many of its entries made no
+/// revision. Without a majority, it is the one that lacks writes.
+bool isOddOneOut(const ClusterState &state, const MemberState &one)
+{
+    const auto offsetOf = [](const MemberState &member) {
+        return member.appliedIndex() - revisionOf(member);
+    };
+    const auto oddness = [&](const MemberState &member) {
+        qint64 distance = 0;
+        for (const MemberState &other : state.members)
+            distance += isComparable(other) ? std::abs(offsetOf(member) - offsetOf(other)) : 0;
+        return std::pair(distance, offsetOf(member));
+    };
+    return std::ranges::any_of(state.members, [&](const MemberState &other) {
+        return haveConflict(one, other) && oddness(one) > oddness(other);
+    });
+}
+
+/// Status does not read revision and index atomically. So it takes two readings of a member at rest, or five
+/// of a busy one.
+void checkRevision(const ClusterState &state, MemberState &one)
+{
+    constexpr int certain = 5;
+    MemberEvidence &evidence = one.evidence;
+    const int weight = one.appliedIndex() == evidence.applied ? certain - 1 : 1;
+    evidence.divergence =
+        std::clamp(evidence.divergence + (isOddOneOut(state, one) ? weight : -weight), 0, certain);
+    if (evidence.divergence == 0)
+        return evidence.diverged.note(false, one.answeredAt);
+    evidence.diverged.since = one.answeredAt;
+    evidence.diverged.isConfirmed |= evidence.divergence == certain;
+}
+
+void checkReplication(MemberState &one, qint64 committed)
+{
+    MemberEvidence &evidence = one.evidence;
+    const qint64 applied = one.appliedIndex();
+    const bool isFirst = evidence.applied == 0;
+    const bool isStalled = applied < committed && (isFirst || applied == evidence.applied);
+    if (isStalled && applied < evidence.committed)
+        evidence.stalled.note(true, evidence.readingAt);
+    evidence.stalled.note(isStalled, one.answeredAt);
+    evidence.applied = applied;
+    evidence.revision = revisionOf(one);
+    evidence.committed = committed;
+}
+
+/// For a member that refuses its status, the metrics have to tell.
+bool followsLeader(const ClusterState &state, const MemberState &one)
+{
+    if (one.answers())
+        return one.status->leaderId == state.leaderId;
+    if (!one.metrics.empty() && one.metrics.back().second.hasLeader == 0)
+        return false;
+    const MemberState *const leader = state.find(state.leaderId);
+    return !leader || leader == &one || !leader->isKnownToRun() || leader->metrics.empty() ||
+           leader->metrics.back().second.activePeers.contains(one.member.id);
+}
+
+} // namespace
+
+void Symptom::note(bool isPresent, qint64 time)
+{
+    if (!isPresent)
+        *this = {.absentAt = time};
+    else if (since == 0)
+        since = time;
+    else if (time - since >= patience)
+        isConfirmed = true;
+}
+
+qint64 DiskTrend::window()
+{
+    static const qint64 seconds = qEnvironmentVariableIntValue("ETCDSCOPE_DISK_WINDOW");
+    return (seconds > 0 ? seconds : 60) * 1'000;
+}
+
+void DiskTrend::begin(const Metrics &metrics, qint64 time)
+{
+    *this = {};
+    add({}, metrics.logSync, 0, time);
+    isSinceStart = true;
+    // If nearly all fsyncs were slow, the disk has been slow for as long as the member has run.
+    const double uptime = double(QDateTime::currentSecsSinceEpoch()) - metrics.startTime;
+    if (isLatestSlow && metrics.startTime > 0 && slowCount > 0.9 * countAbove(metrics.logSync, 0))
+        slowSince -= qint64(std::clamp(uptime * 1'000, 0.0, double(window())));
+}
+
+void DiskTrend::add(const Histogram &before, const Histogram &now, qint64 interval, qint64 time)
+{
+    constexpr qint64 longestSuspicion = 300'000;
+    constexpr qint64 longestCredit = 5'000; // it is not known when in the interval the slowness began
+    const double latest = percentile99(before, now);
+    if (qIsNaN(latest)) {
+        if (!isConfirmed() && time - slowUntil > longestSuspicion)
+            *this = {};
+        return;
+    }
+    isLatestSlow = latest > limit;
+    if (!isLatestSlow) {
+        if (isSinceStart || time - slowUntil >= window() / 5)
+            *this = {};
+        return;
+    }
+    if (slowUntil == 0)
+        slowSince = time - std::min(interval, longestCredit);
+    slowUntil = time;
+    slowCount += countAbove(now, limit) - countAbove(before, limit);
+    p99 = latest;
+    isSinceStart = false;
+}
+
+bool DiskTrend::isConfirmed() const
+{
+    return slowCount >= minSlowFsyncs && slowUntil - slowSince >= window();
+}
+
+bool DiskTrend::isSuspected() const
+{
+    return slowCount >= minSlowFsyncs && isLatestSlow && !isConfirmed();
+}
+
+bool MemberEvidence::isInDoubt() const
+{
+    return failingReads.isSuspected() || otherList.isSuspected() || otherLeader.isSuspected() ||
+           stalled.isSuspected() || diverged.isSuspected();
+}
+
+void compareMembers(ClusterState &state)
+{
+    qint64 committed = 0;
+    for (const MemberState &one : state.members) {
+        if (one.answers())
+            committed = std::max({committed, one.status->raftIndex, one.appliedIndex()});
+    }
+    // The first answers of a round have nothing to be compared with yet.
+    const bool isAsking =
+        std::ranges::count(state.members, MemberState::Reach::Asking, &MemberState::reach) > 0;
+    const auto isNew = [isAsking](const MemberState &one) {
+        return !isAsking && one.isKnownToRun() && one.answeredAt != one.evidence.readingAt;
+    };
+    for (MemberState &one : state.members) {
+        if (isNew(one) && isComparable(one))
+            checkRevision(state, one);
+    }
+    for (MemberState &one : state.members) {
+        if (!one.isKnownToRun())
+            one.evidence = {};
+        if (!isNew(one))
+            continue;
+        one.evidence.otherLeader.note(state.leaderId != 0 && !followsLeader(state, one), one.answeredAt);
+        if (one.answers() && one.appliedIndex() > 0)
+            checkReplication(one, committed);
+        else
+            one.evidence.stalled = one.evidence.diverged = {};
+        one.evidence.readingAt = one.answeredAt;
+    }
+}
+
+} // namespace etcdscope

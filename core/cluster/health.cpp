@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/health.h"
+
+#include <QDateTime>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// The check that this finding fails, if any.
+std::optional<Health::Kind> failedCheck(const ClusterFinding &finding)
+{
+    using enum ClusterFinding::Kind;
+    using Check = Health::Kind;
+    switch (finding.kind) {
+    case CertificateEnds:
+        return finding.figure > 0 ? std::nullopt : std::optional(Check::Reachable);
+    case CertificateInvalid:
+    case NothingAnswers:
+    case MemberDown:
+    case NeverStarted:
+    case EndpointStrays:
+        return Check::Reachable;
+    case Split:
+    case ListDiffers:
+        return Check::OneCluster;
+    case NoSignIn:
+    case NoQuorum:
+    case NoLeader:
+    case CutOff:
+    case LeaderChanges:
+        return Check::Leader;
+    case ReadsFail:
+        return Check::Reads;
+    case Stalled:
+    case Behind:
+        return Check::Replication;
+    case Diverged:
+        return Check::Revisions;
+    case Corrupt:
+    case NoSpace:
+    case MemberError:
+        return Check::Alarms;
+    case FillsUp:
+    case NearQuota:
+    case Unused:
+        return Check::Space;
+    case SlowDisk:
+    case SlowLog:
+    case SlowCommit:
+        return Check::Disk;
+    case HashesDiffer:
+        return Check::Hashes;
+    default:
+        return std::nullopt;
+    }
+}
+
+bool makesUnhealthy(const ClusterFinding &finding)
+{
+    using enum ClusterFinding::Kind;
+    constexpr std::array kinds{Split,   NothingAnswers, NoSignIn,     NoQuorum, NoLeader,
+                               Corrupt, NoSpace,        HashesDiffer, Diverged, ReadsFail};
+    return finding.severity == ClusterFinding::Severity::Critical &&
+           std::ranges::count(kinds, finding.kind) > 0;
+}
+
+bool isApplicable(Health::Kind kind, const ClusterState &state, const MemberState &one)
+{
+    using enum Health::Kind;
+    const Metrics *const metrics = one.metrics.empty() ? nullptr : &one.metrics.back().second;
+    switch (kind) {
+    case Reads:
+        return !one.member.isLearner;
+    case Revisions:
+    case Alarms:
+        return !state.isV2;
+    case Space: // older servers do not publish their quota
+        return !state.isV2 && (!metrics || metrics->quota > 0);
+    case Disk:
+        return !metrics || !metrics->logSync.empty();
+    case Hashes:
+        return !state.isV2 && !one.member.isLearner;
+    default:
+        return true;
+    }
+}
+
+/// When a running member last showed that it passes; 0 = it has not.
+qint64 provenAt(Health::Kind kind, const ClusterState &state, const MemberState &one)
+{
+    using enum Health::Kind;
+    const qint64 statusAt = one.answers() ? one.answeredAt : 0;
+    switch (kind) {
+    case Reachable:
+        return one.answeredAt;
+    case OneCluster:
+        return one.answers() ? one.evidence.otherList.absentAt : 0;
+    case Leader:
+        return one.answers() && state.leaderId != 0 ? one.evidence.otherLeader.absentAt : 0;
+    case Reads:
+        return one.evidence.failingReads.absentAt;
+    case Replication:
+        return one.evidence.stalled.absentAt;
+    case Revisions:
+        return one.evidence.diverged.absentAt;
+    case Alarms: // the status has them since 3.4, like the size in use
+        return one.answers() && one.status->databaseInUse > 0 ? statusAt : state.alarmsAskedAt;
+    case Space:
+        return qIsNaN(one.now[Figure::DatabaseSize] / one.now[Figure::Quota]) ? 0 : one.answeredAt;
+    case Disk:
+        return one.metrics.empty() || one.disk.isSuspected() || one.disk.isConfirmed()
+                   ? 0
+                   : one.metrics.back().first;
+    case Hashes:
+        const HashCheck &check = state.hashes;
+        const bool isJudged = check.open == 0 && check.isComparable() &&
+                              (!check.differs() || check.oddMember() != 0) &&
+                              std::ssize(check.hashes) >= std::min(state.quorum().voters, 2);
+        return isJudged && check.hashes.contains(one.member.id) ? check.time : 0;
+    }
+    return 0;
+}
+
+void addFailure(Health::Check &check, const ClusterFinding &finding, const ClusterState &state)
+{
+    using enum Health::Outcome;
+    check.outcome = Failed;
+    const auto stray = std::ranges::find(state.strays, finding.endpoint, &StrayEndpoint::endpoint);
+    if (const MemberState *const one = state.find(finding.memberId)) {
+        Health::MemberResult &result = check.members[size_t(one - state.members.data())];
+        if (result.failure)
+            return;
+        result.outcome = Failed;
+        result.failure = finding;
+        if (check.kind != Health::Kind::Hashes)
+            result.time =
+                stray != state.strays.end() ? stray->time : std::max(one->answeredAt, one->unansweredAt);
+    } else if (stray != state.strays.end()) {
+        check.members.push_back({0, stray->endpoint, Failed, stray->time, finding});
+    } else if (!check.failure) {
+        check.failure = finding;
+    }
+}
+
+Health::Check runCheck(Health::Kind kind, const ClusterState &state,
+                       const std::vector<ClusterFinding> &findings)
+{
+    using enum Health::Outcome;
+    Health::Check check{kind, state.isListed ? NotApplicable : NotChecked};
+    for (const MemberState &one : state.members) {
+        const bool applies = isApplicable(kind, state, one);
+        qint64 time = applies && one.isKnownToRun() ? provenAt(kind, state, one) : 0;
+        if (const StrayEndpoint *const stray = state.strayOf(one.member.id);
+            stray && kind == Health::Kind::Reachable)
+            time = stray->time;
+        const Health::Outcome outcome = !applies ? NotApplicable : time != 0 ? Passed : NotChecked;
+        check.members.push_back({one.member.id, one.endpoint, outcome, time});
+        check.outcome = std::max(check.outcome, outcome);
+    }
+    for (const ClusterFinding &finding : findings) {
+        if (failedCheck(finding) == kind)
+            addFailure(check, finding, state);
+    }
+    return check;
+}
+
+Health::Verdict verdictOf(const Health &health, const ClusterState &state)
+{
+    using enum Health::Verdict;
+    if (std::ranges::any_of(health.findings, makesUnhealthy))
+        return Unhealthy;
+    if (std::ranges::any_of(health.findings, [](const ClusterFinding &one) {
+            return one.severity != ClusterFinding::Severity::Note;
+        }))
+        return Degraded;
+    if (state.isProxy)
+        return Incomplete;
+    if ((!state.isListed && !state.listError) || state.isCheckingEndpoints ||
+        std::ranges::count(state.members, MemberState::Reach::Asking, &MemberState::reach) > 0)
+        return Checking;
+    return health.memberCount > 0 && std::ssize(health.checkedMembers) == health.memberCount ? Healthy
+                                                                                             : Incomplete;
+}
+
+} // namespace
+
+Health Health::of(const ClusterState &state, std::vector<ClusterFinding> findings)
+{
+    Health health{.findings = std::move(findings),
+                  .memberCount = state.isListed && !state.listError ? int(state.members.size()) : 0};
+    for (int kind = 0; kind <= int(Kind::Hashes); ++kind)
+        health.checks.push_back(runCheck(Kind(kind), state, health.findings));
+    for (size_t i = 0; i < state.members.size(); ++i) {
+        const auto isMissing = [&state, i](const Check &check) {
+            return check.members[i].outcome == Outcome::NotChecked &&
+                   (check.kind != Kind::Hashes || state.hashes.isRequired);
+        };
+        if (std::ranges::none_of(health.checks, isMissing))
+            health.checkedMembers.push_back(state.members[i].member.id);
+        health.time = std::max(health.time, state.members[i].answeredAt);
+    }
+    health.verdict = verdictOf(health, state);
+    return health;
+}
+
+Health Health::of(const ClusterState &state)
+{
+    return of(state, findingsOf(state, QDateTime::currentDateTimeUtc()));
+}
+
+QString Health::idOf(Kind kind)
+{
+    constexpr std::array ids{"reachable", "oneCluster", "leader", "reads", "replication",
+                             "revisions", "alarms",     "space",  "disk",  "hashes"};
+    return QLatin1String(ids.at(size_t(kind)));
+}
+
+bool Health::hasFailed(Kind kind, quint64 memberId) const
+{
+    return size_t(kind) < checks.size() &&
+           std::ranges::any_of(checks[size_t(kind)].members, [memberId](const MemberResult &one) {
+               return one.memberId == memberId && one.outcome == Outcome::Failed;
+           });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/findings.h"
+
+#include <QString>
+#include <QUrl>
+
+#include <optional>
+#include <vector>
+
+namespace etcdscope {
+
+/// The verdict on a cluster, with the checks that it is made of. A plain value.
+struct Health
+{
+    enum class Verdict {
+        Checking,   ///< the first answers are still to come
+        Incomplete, ///< nothing has failed, but evidence is missing
+        Healthy,
+        Degraded,  ///< a check has failed or there is another warning, but the cluster works
+        Unhealthy, ///< it refuses writes, or its clients see different data
+    };
+    enum class Kind {
+        Reachable,
+        OneCluster,
+        Leader,
+        Reads,
+        Replication,
+        Revisions,
+        Alarms,
+        Space,
+        Disk,
+        Hashes
+    };
+    /// From best to worst.
+    enum class Outcome {
+        NotApplicable, ///< this API, version or role does not have it
+        Passed,
+        NotChecked,
+        Failed,
+    };
+
+    struct MemberResult
+    {
+        quint64 memberId = 0; ///< 0 = an endpoint that belongs to no member
+        QUrl endpoint = {};
+        Outcome outcome = Outcome::NotChecked;
+        qint64 time = 0; ///< of the evidence, as steadyNow(); 0 = there is none
+        std::optional<ClusterFinding> failure = {};
+    };
+    struct Check
+    {
+        Kind kind = Kind::Reachable;
+        Outcome outcome = Outcome::NotChecked; ///< the worst of the members and the cluster
+        std::vector<MemberResult> members = {};
+        std::optional<ClusterFinding> failure = {}; ///< one that names no current member
+    };
+
+    Verdict verdict = Verdict::Checking;
+    std::vector<Check> checks = {}; ///< in the order of Kind
+    std::vector<ClusterFinding> findings = {};
+    std::vector<quint64> checkedMembers = {}; ///< those for which no evidence is missing
+    int memberCount = 0;                      ///< 0 = they are not known
+    qint64 time = 0;                          ///< of the newest answer; 0 = there is none
+
+    /// `findings` are those of findingsOf().
+    [[nodiscard]] static Health of(const ClusterState &state, std::vector<ClusterFinding> findings);
+    [[nodiscard]] static Health of(const ClusterState &state);
+    /// The name in JSON and in stored files.
+    [[nodiscard]] static QString idOf(Kind kind);
+
+    [[nodiscard]] bool isAlarming() const { return verdict >= Verdict::Degraded; }
+    [[nodiscard]] bool hasFailed(Kind kind, quint64 memberId) const;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Monitors a cluster as a background tab does, and prints its health as one line of JSON each second. It
+// takes the connection options of `etcdscope report`, and ends after ten minutes.
+#include "app/verbs/console.h"
+#include "app/verbs/sourceoptions.h"
+#include "app/verbs/verbsource.h"
+#include "core/cluster/clustermonitor.h"
+#include "core/session/session.h"
+#include "ui/clustertext/findingtext.h"
+#include "ui/report/reportchecks.h"
+
+#include <QCommandLineParser>
+#include <QCoreApplication>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QProcessEnvironment>
+#include <QTextStream>
+#include <QTimer>
+
+using namespace etcdscope;
+
+namespace {
+
+void printHealth(const ClusterState &state)
+{
+    const Health health = Health::of(state);
+    QJsonArray findings;
+    for (const Cause &cause : groupByCause(health.findings)) {
+        if (cause.finding.severity != ClusterFinding::Severity::Note)
+            findings += FindingText::of(cause, state, false).headline;
+    }
+    QJsonObject line{{QStringLiteral("findings"), findings}};
+    addChecksToJson(line, health, state);
+    QTextStream(stdout) << QJsonDocument(line).toJson(QJsonDocument::Compact) << Qt::endl;
+}
+
+} // namespace
+
+int main(int argc, char **argv)
+{
+    const QCoreApplication application(argc, argv);
+    QCommandLineParser parser;
+    parser.addOptions(sourceOptions());
+    parser.process(application);
+    Result<SourceRequest> request = readSourceOptions(parser, QProcessEnvironment::systemEnvironment());
+    if (!request)
+        qFatal("%s", qPrintable(request.error().detail));
+    request->readsKeys = false;
+    Console console;
+    const VerbSource source(*request, console);
+    QTimer printing;
+    printing.callOnTimeout([&source] { printHealth(source.session().monitor()->state()); });
+    QObject::connect(&source, &VerbSource::opened, &printing, [&] {
+        source.session().monitor()->setActive(true);
+        printing.start(1'000);
+    });
+    QTimer::singleShot(600'000, &application, &QCoreApplication::quit);
+    return QCoreApplication::exec();
+}

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/health.h"
+#include "core/net/clusteridentity.h"
+#include "tests/support/otherclient.h"
+#include "tests/support/tcprelay.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/window/clusterfixture.h"
+
+#include <QApplication>
+#include <QTest>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// A tab stays with its cluster, and an action reaches the member that it is meant for.
+class TestClusterIdentity : public QObject, ClusterFixture
+{
+    Q_OBJECT
+
+private slots:
+    void cleanup() { w.reset(); }
+
+    void anotherClusterAtTheAddressGetsNoWrite_data()
+    {
+        QTest::addColumn<Transport>("transport");
+        QTest::addColumn<bool>("isV2");
+        QTest::newRow("gRPC") << Transport::Grpc << false;
+        QTest::newRow("gateway") << Transport::Gateway << false;
+        if (EtcdServer::hasV2())
+            QTest::newRow("v2") << Transport::Auto << true;
+    }
+    void anotherClusterAtTheAddressGetsNoWrite()
+    {
+        QFETCH(const Transport, transport);
+        QFETCH(const bool, isV2);
+        EtcdServer own(isV2 ? v2Options() : EtcdOptions());
+        EtcdServer other(own.options());
+        QVERIFY(own.start() && other.start());
+        TcpRelay wire(own.port());
+        SessionSettings settings = settingsAt(wire.port(), transport);
+        settings.api = isV2 ? Profile::ApiChoice::V2 : Profile::ApiChoice::V3;
+        w = std::make_unique<DrivenWindow>(std::vector{keysWorkspace(), clusterWorkspace()}, settings);
+        QVERIFY(put("/before"));
+        ETCDSCOPE_SOON(link().keys().index().find("/before") &&
+                       Health::of(state()).verdict == Health::Verdict::Healthy);
+
+        wire.setTargets({other.port()});
+        wire.dropConnections();
+        QVERIFY(!put("/lost"));
+        ETCDSCOPE_SOON(w->says("session.messages", "A different cluster answers"));
+        const Result<TransactionResult> refused = put("/lost");
+        QVERIFY(!refused && ClusterIdentity::isMismatch(refused.error()) &&
+                !refused.error().mayHaveHappened());
+        QVERIFY(link().keys().index().find("/before") &&
+                w->view->summary().level != SessionSummary::Level::Live);
+
+        QVERIFY(w->click("session.switchCluster") && w->view->session().isReadOnly());
+        w->view->session().setReadOnly(false);
+        QVERIFY(put("/after"));
+        ETCDSCOPE_SOON(link().keys().index().find("/after") && !link().keys().index().find("/before"));
+        QVERIFY(!link().keys().index().find("/lost") && w->trigger("view.cluster"));
+        ETCDSCOPE_SOON(w->says("clusterVerdict", "Healthy") && w->says("clusterRecent", "of the cluster ID"));
+        QVERIFY(!w->says("clusterRecent", "restore"));
+        w.reset();
+    }
+
+    void failoverSkipsAMemberThatHasSplitOff_data()
+    {
+        QTest::addColumn<bool>("keepsClusterId");
+        QTest::newRow("started alone") << false;
+        QTest::newRow("--force-new-cluster") << true;
+    }
+    void failoverSkipsAMemberThatHasSplitOff()
+    {
+        QFETCH(const bool, keepsClusterId);
+        const QTemporaryDir empty;
+        EtcdCluster cluster;
+        QVERIFY(cluster.start());
+        TcpRelay wire(cluster.at(0).port());
+        SessionSettings settings = settingsAt(wire.port());
+        settings.endpoints.add(cluster.at(1).url());
+        settings.endpoints.add(cluster.at(2).url());
+        open(settings);
+        EtcdServer &lone = cluster.at(1);
+        lone.stop();
+        lone.addArguments(
+            keepsClusterId ? QStringList{u"--force-new-cluster"_s}
+                           : QStringList{u"--data-dir="_s + empty.path(),
+                                         u"--initial-cluster=m2=http://127.0.0.1:%1"_s.arg(lone.peerPort())});
+        QVERIFY(lone.restart());
+        ETCDSCOPE_SOON(tabWord() == u"Split" && state().leaderId != 0 &&
+                       state().leaderId != state().members[1].member.id);
+        QVERIFY(w->trigger("view.cluster") && w->says("clusterVerdict", "Unhealthy"));
+        QVERIFY(w->says("findings", "m2 belongs to a different cluster. One more failure"));
+        QVERIFY(w->click("check.oneCluster") && w->row("checkEvidence", "m2|").contains("|failed|") &&
+                w->row("checkEvidence", "m3|").contains("|passed|"));
+        QCOMPARE(namelessWidgets(w->window) + misnamedButtons(w->window), QString());
+        ETCDSCOPE_SOON(w->says("clusterRecent", "failed check"));
+
+        wire.setListening(false);
+        wire.dropConnections();
+        ETCDSCOPE_SOON(put("/key"));
+        QCOMPARE(cluster.at(2).etcdctl({"get", "/key"}), "/key\n1\n");
+
+        cluster.killMember(2);
+        ETCDSCOPE_SOON(w->says("session.messages", "A different cluster answers"));
+        QVERIFY(!put("/key"));
+        QCOMPARE(lone.etcdctl({"get", "/key"}), "");
+        w.reset();
+    }
+
+    void behindABalancerEachMemberIsDefragmentedOnce_data() { bothTransports(); }
+    void behindABalancerEachMemberIsDefragmentedOnce()
+    {
+        QFETCH(const Transport, transport);
+        EtcdCluster cluster;
+        QVERIFY(cluster.start());
+        TcpRelay balancer(cluster.at(0).port());
+        balancer.setTargets({cluster.at(0).port(), cluster.at(1).port(), cluster.at(2).port()});
+        open(settingsAt(balancer.port(), transport));
+        // The gateway spreads its requests over several connections, so it has to refuse.
+        const bool canPin = transport == Transport::Grpc;
+        for (int i = 2; i >= 0; --i) {
+            const Result<void> done = awaited(
+                link().maintenance()->defragment({link().endpoint(), state().members[size_t(i)].member.id}));
+            QVERIFY(canPin ? bool(done) : !done && MemberAddress::isOtherMember(done.error()));
+            for (int other = 0; other < 3; ++other)
+                QCOMPARE(cluster.at(other).log().count("starting defragment"), canPin && other >= i ? 1 : 0);
+        }
+        const Result<void> unknown = awaited(link().maintenance()->defragment({link().endpoint(), 7}));
+        QVERIFY(!unknown && MemberAddress::isOtherMember(unknown.error()));
+        w.reset();
+    }
+
+private:
+    [[nodiscard]] Result<TransactionResult> put(const QByteArray &key) const
+    {
+        Transaction write;
+        write.success.emplace_back(PutStep{.key = key, .value = "1", .lease = LeaseChoice::detach()});
+        return awaited(link().keys().store().commit(write));
+    }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestClusterIdentity, QApplication)
+#include "tst_clusteridentity.moc"

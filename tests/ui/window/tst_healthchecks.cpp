@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/base/steadytime.h"
+#include "core/cluster/health.h"
+#include "tests/support/otherclient.h"
+#include "tests/support/tcprelay.h"
+#include "tests/support/testclass.h"
+#include "tests/ui/window/clusterfixture.h"
+
+#include <QApplication>
+#include <QTest>
+
+#include <array>
+
+using namespace etcdscope;
+using namespace Qt::StringLiterals;
+
+/// One finding per cause, and no false alarms. tests/faults has the failures themselves.
+class TestHealthChecks : public QObject, ClusterFixture
+{
+    Q_OBJECT
+
+private slots:
+    void cleanup() { w.reset(); }
+
+    void aFullClusterWithADeadMemberMakesTwoBars()
+    {
+        EtcdCluster cluster({.arguments = {u"--quota-backend-bytes=1000000"_s}});
+        QVERIFY(cluster.start());
+        for (int member = 0; member < 3; ++member) {
+            bool fits = true;
+            for (int i = 0; i < 100 && fits; ++i)
+                cluster.at(member).etcdctl({"put", "/large"}, QByteArray(100'000, 'x'), &fits);
+        }
+        open(settingsAt(cluster.at(0).port()));
+        cluster.killMember(2);
+        QVERIFY(w->trigger("view.cluster"));
+        ETCDSCOPE_SOON(w->says("findings", "m3 does not answer. One more failure") &&
+                       w->says("findings", "NOSPACE") &&
+                       w->part("findings")->findChildren<QLabel *>(u"findingHeadline"_s).size() == 2);
+    }
+
+    void anAlarmOfARemovedMemberSaysSo()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        open(settingsAt(server.port()));
+        QVERIFY(awaited(link().maintenance()->setAlarm({0xabc, "NOSPACE"}, true)) &&
+                w->trigger("view.cluster"));
+        ETCDSCOPE_SOON(w->says("findings", "removed member abc") && w->says("findingStep", "Show Alarms"));
+    }
+
+    void aReconnectBlamesNoMember_data()
+    {
+        QTest::addColumn<bool>("isShown");
+        QTest::addColumn<bool>("isLinkDown");
+        QTest::newRow("shown, link down") << true << true;
+        QTest::newRow("hidden, link down") << false << true;
+        QTest::newRow("hidden, one connection reset") << false << false;
+    }
+    void aReconnectBlamesNoMember()
+    {
+        QFETCH(const bool, isShown);
+        QFETCH(const bool, isLinkDown);
+        std::array wires{TcpRelay(0), TcpRelay(0), TcpRelay(0)};
+        EtcdCluster cluster;
+        for (int i = 0; i < 3; ++i)
+            cluster.addArguments(
+                i, {u"--advertise-client-urls=http://127.0.0.1:%1"_s.arg(wires[size_t(i)].port())});
+        QVERIFY(cluster.start());
+        for (int i = 0; i < 3; ++i)
+            wires[size_t(i)].setTargets({cluster.at(i).port()});
+        open(settingsAt(wires[0].port()));
+        QVERIFY(!isShown || w->trigger("view.cluster"));
+        ETCDSCOPE_SOON(isHealthy());
+        QSet<QString> words;
+        const QObject listening;
+        connect(w->view->session().monitor(), &ClusterMonitor::changed, &listening,
+                [&] { words += w->view->summary().alert.word; });
+
+        for (TcpRelay &wire : wires)
+            wire.setPaused(isLinkDown);
+        ETCDSCOPE_SOON(!isLinkDown || tabWord() == u"No answer");
+        for (TcpRelay &wire : wires) {
+            wire.freezeConnections(); // as after a VPN has got a new address
+            wire.setPaused(false);
+        }
+        wires[0].dropConnections();
+        const qint64 since = steadyNow() + 100;
+        ETCDSCOPE_SOON(isHealthy() && state().members[1].answeredAt > since &&
+                       state().members[2].answeredAt > since);
+        QCOMPARE((words - QSet{QString(), u"No answer"_s}).values().join(u' '), QString());
+        w.reset();
+    }
+
+    void aRestoreIsNotUnstable()
+    {
+        EtcdCluster cluster;
+        QVERIFY(cluster.start() && cluster.at(0).saveBackup());
+        open(settingsAt(cluster.at(0).port()));
+        QVERIFY(w->trigger("view.cluster"));
+        for (int i = 0; i < 3; ++i) {
+            const int leader = cluster.leader();
+            const quint64 next = state().members[size_t(leader + 1) % 3].member.id;
+            cluster.at(leader).etcdctl({"move-leader", QByteArray::number(next, 16)});
+            ETCDSCOPE_SOON(state().leaderId == next);
+        }
+        QVERIFY(state().leaderChanges.size() >= 3 && cluster.restoreBackup(0));
+        ETCDSCOPE_SOON(w->says("clusterRecent", "1 restore") && isHealthy());
+        QVERIFY(state().leaderChanges.size() < 3);
+    }
+
+    void aRestartedSurvivorLeadsToTheGuide()
+    {
+        EtcdCluster cluster;
+        QVERIFY(cluster.start());
+        SessionSettings settings = settingsAt(cluster.at(0).port());
+        open(settings);
+        for (int i = 0; i < 3; ++i)
+            cluster.killMember(i);
+        QVERIFY(cluster.at(0).launch() && w->trigger("view.cluster"));
+        ETCDSCOPE_SOON(w->says("findingStep", "Recover from Lost Quorum"));
+        if (state().newestVersion() >= QVersionNumber(3, 6))
+            return; // it may answer, and then a new tab shows the same finding
+
+        settings.callTimeout = 1'000;
+        w->view = w->window.addSession(std::make_unique<Session>(settings));
+        QVERIFY(w->click("session.recoverQuorum") && w->part("quorumGuide"));
+    }
+
+private:
+    [[nodiscard]] bool isHealthy() const { return Health::of(state()).verdict == Health::Verdict::Healthy; }
+};
+
+ETCDSCOPE_ETCD_TEST_MAIN(TestHealthChecks, QApplication)
+#include "tst_healthchecks.moc"

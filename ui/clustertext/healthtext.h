@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/health.h"
+
+#include <QCoreApplication>
+#include <QString>
+
+namespace etcdscope {
+
+/// The verdict and its checks in words.
+struct HealthText
+{
+    Q_DECLARE_TR_FUNCTIONS(HealthText)
+
+public:
+    /// "Healthy", or "1 of 3 members checked".
+    [[nodiscard]] static QString verdict(const Health &health);
+    [[nodiscard]] static QString name(Health::Kind kind);
+    /// One sentence on what the check requires.
+    [[nodiscard]] static QString purpose(Health::Kind kind);
+    [[nodiscard]] static QString outcome(Health::Outcome outcome);
+    /// The name of the member, or else the endpoint.
+    [[nodiscard]] static QString subject(const Health::MemberResult &result, const ClusterState &state);
+    /// What was seen, or why nothing was. May be empty.
+    [[nodiscard]] static QString evidence(Health::Kind kind, const Health::MemberResult &result,
+                                          const ClusterState &state);
+    /// "2 s ago", of a time as steadyNow(); empty for 0.
+    [[nodiscard]] static QString age(qint64 time);
+
+private:
+    [[nodiscard]] static QString proof(Health::Kind kind, const MemberState &one, const ClusterState &state);
+    [[nodiscard]] static QString whyNotChecked(Health::Kind kind, const MemberState &one,
+                                               const ClusterState &state);
+};
+
+} // namespace etcdscope
