@@ -137,17 +137,19 @@ private:
         m_monitor->setWatched(true);
     }
 
-    /// Slow fsyncs are being seen, but not yet for long enough. A report of an outage does not wait for that.
+    /// Slow fsyncs are being seen, but not yet for long enough. A single one does not delay the report of an
+    /// outage.
     [[nodiscard]] bool isTimingDisk() const
     {
         constexpr qint64 slack = 2 * ClusterMonitor::readingInterval + 1'000;
-        const std::vector<MemberState> &members = m_monitor->state().members;
+        const ClusterState &state = m_monitor->state();
+        const auto isBeingTimed = [&state](const MemberState &one) {
+            return one.disk.isLatestSlow && !one.disk.isSinceStart && !one.disk.isConfirmed() &&
+                   steadyNow() - one.disk.slowUntil < slack &&
+                   (one.disk.isSuspected() || state.missingVoters().empty());
+        };
         return m_asking.elapsed() < DiskTrend::window() + slack &&
-               m_monitor->state().missingVoters().empty() &&
-               std::ranges::any_of(members, [](const MemberState &one) {
-                   return one.disk.isLatestSlow && !one.disk.isSinceStart && !one.disk.isConfirmed() &&
-                          steadyNow() - one.disk.slowUntil < slack;
-               });
+               std::ranges::any_of(state.members, isBeingTimed);
     }
 
     void compareHashes()
@@ -155,12 +157,10 @@ private:
         m_monitor->disconnect(this);
         if (m_monitor->state().isV2)
             return m_console.fail(tr("--compare-hashes needs the v3 API."));
-        if (m_monitor->state().runningVoters().empty())
-            return takeCluster();
         m_console.showProgress([] { return tr("Comparing hashes…"); });
         m_monitor->setActive(false);
         connect(m_monitor, &ClusterMonitor::hashesCompared, this, &ReportRun::takeCluster);
-        m_monitor->compareHashes();
+        m_monitor->compareHashes(true);
     }
 
     [[nodiscard]] bool hasHeardEnough() const

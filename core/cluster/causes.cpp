@@ -27,6 +27,7 @@ bool explains(const ClusterFinding &cause, const ClusterFinding &effect)
     case NoLeader:
     case MemberDown:
     case NeverStarted:
+    case EndpointStrays:
         return isLeaderless || is({effect.kind});
     case QuorumAtRisk:
         return is({Split, MemberDown, NeverStarted}) && cause.memberId != 0;

@@ -257,6 +257,9 @@ void ClusterMonitor::ask(const QUrl &address)
                 probe.isRetried = false;
             } else {
                 probe.unansweredAt = probe.sentAt;
+                // A connection without a watch is never pinged, so nothing else would replace it.
+                if (status.error().kind == ErrorKind::Timeout && address != m_sources.endpoints().value(0))
+                    m_sources.reconnect(address);
                 if (isNews && probe.memberId != 0)
                     list(); // the member may have been removed
             }
@@ -265,7 +268,7 @@ void ClusterMonitor::ask(const QUrl &address)
                     status->memberId == probe.memberId)
                     m_lastLeader = 0; // it was restored
                 if (isNews || probe.memberId != status->memberId || probe.status->term != status->term)
-                    probe.members.reset();
+                    probe.isListDue = true;
                 probe.memberId = status->memberId;
                 probe.roundTrip = double(clock.nsecsElapsed()) / 1e9;
                 probe.status = std::move(*status);
@@ -276,7 +279,8 @@ void ClusterMonitor::ask(const QUrl &address)
                 return;
             if (const auto scrape = m_scrapes.find(address); scrape != m_scrapes.end())
                 scrape->second.sentAt = 0;
-            concludeSoon();
+            if (!probe.members || !probe.listing.isActive()) // else the list shows whose member has come back
+                concludeSoon();
         });
 }
 
@@ -297,7 +301,11 @@ QList<QUrl> ClusterMonitor::scrapedAddresses() const
     }
     for (const QUrl &address : m_sources.endpoints()) {
         const auto probe = m_probes.find(address);
-        if (probe != m_probes.end() && probe->second.isRefused() && !m_state.find(probe->second.memberId))
+        if (probe == m_probes.end() || !probe->second.error)
+            continue;
+        // A server that is handed the token of a cluster with a longer log waits instead of refusing it.
+        const bool mayWaitForToken = m_state.hasLogin && probe->second.error->kind == ErrorKind::Timeout;
+        if (mayWaitForToken || (probe->second.isRefused() && !m_state.find(probe->second.memberId)))
             addresses += address;
     }
     return addresses;
@@ -313,7 +321,7 @@ qint64 ClusterMonitor::metricsInterval(const MemberState *one) const
         return 0;
     if (!one || one->metrics.empty())
         return readingInterval;
-    if (one->metrics.size() < 2 || m_ticks <= 3)
+    if (one->metrics.size() < 2 || m_ticks * tickInterval < 2 * readingInterval)
         return 0;
     const Metrics &last = one->metrics.back().second;
     if (one->disk.isLatestSlow || one->evidence.failingReads.isConfirmed || last.hasLeader == 0 ||
@@ -355,36 +363,35 @@ void ClusterMonitor::scrape(const QUrl &address)
     if (scrape.call.isActive())
         return;
     scrape.sentAt = steadyNow();
-    scrape.call =
-        m_sources.fetchMetrics(address).then(this, [this, &scrape, address](Result<MetricsPage> page) {
-            const auto asked = std::ranges::find(m_state.members, address, &MemberState::endpoint);
-            MemberState *owner = asked == m_state.members.end() ? nullptr : &*asked;
-            if (owner && !page->certificates.empty()) {
-                owner->certificates = std::move(page->certificates);
-                m_state.clientCertificates = std::move(page->clientCertificates);
+    scrape.call = m_sources.fetchMetrics(address).then(this, [this, &scrape,
+                                                              address](Result<MetricsPage> page) {
+        const auto asked = std::ranges::find(m_state.members, address, &MemberState::endpoint);
+        MemberState *owner = asked == m_state.members.end() ? nullptr : &*asked;
+        if (owner && !page->certificates.empty()) {
+            owner->certificates = std::move(page->certificates);
+            m_state.clientCertificates = std::move(page->clientCertificates);
+        }
+        scrape.memberId = page->metrics ? page->metrics->memberId : 0;
+        if (scrape.memberId != 0) {
+            if (const auto probe = m_probes.find(address); probe != m_probes.end() && probe->second.error) {
+                probe->second.peerCount = page->metrics->activePeers.size();
+                probe->second.memberId = scrape.memberId;
+                if (m_state.listError || page->metrics->hasLeader == 0)
+                    addUnlisted(scrape.memberId, page->metrics->isLearner > 0);
             }
-            scrape.memberId = page->metrics ? page->metrics->memberId : 0;
-            if (scrape.memberId != 0) {
-                if (const auto probe = m_probes.find(address);
-                    probe != m_probes.end() && probe->second.isRefused()) {
-                    probe->second.memberId = scrape.memberId;
-                    if (m_state.listError || page->metrics->hasLeader == 0)
-                        addUnlisted(scrape.memberId, page->metrics->isLearner > 0);
-                }
-                owner = m_state.find(scrape.memberId);
-            }
-            scrape.error.reset();
-            if (!page->metrics)
-                scrape.error = page->metrics.error();
-            else if (!owner)
-                scrape.error =
-                    Error{.kind = ErrorKind::Protocol,
-                          .detail = QStringLiteral("the metrics are of no member of this cluster")};
-            else
-                owner->takeMetrics(std::move(*page->metrics), steadyNow());
-            if (m_ticks <= 1 || !m_isWatched)
-                concludeSoon();
-        });
+            owner = m_state.find(scrape.memberId);
+        }
+        scrape.error.reset();
+        if (!page->metrics)
+            scrape.error = page->metrics.error();
+        else if (!owner)
+            scrape.error = Error{.kind = ErrorKind::Protocol,
+                                 .detail = QStringLiteral("the metrics are of no member of this cluster")};
+        else
+            owner->takeMetrics(std::move(*page->metrics), steadyNow());
+        if (m_ticks <= 1 || !m_isWatched)
+            concludeSoon();
+    });
 }
 
 std::map<QUrl, Error> ClusterMonitor::metricsErrors() const

@@ -101,8 +101,8 @@ public:
         return m_sources.endpoints() == QList{address};
     }
     /// Asks the voters for the hashes of their keys, at a revision that all of them have. hashesCompared()
-    /// follows.
-    void compareHashes();
+    /// follows. `skipsStuck` leaves out those whose reads hang, which may take minutes to fail.
+    void compareHashes(bool skipsStuck = false);
 
     /// Where a change has to go; empty = to the endpoint in use.
     [[nodiscard]] QUrl endpointFor(const MemberChange &change) const;
@@ -145,6 +145,8 @@ private:
 
         Call<std::vector<Member>> listing;
         std::optional<std::vector<Member>> members; ///< as listed at this address; none if that is refused
+        bool isListDue = true;
+        size_t peerCount = 0; ///< from the metrics, if there is no status
         Symptom otherList;
         Symptom unlisted;     ///< the cluster does not list the member that answers here
         Symptom twin;         ///< the same member has a longer log at another address
@@ -216,6 +218,7 @@ private:
     void findTwins();
     void findForeign();
     void findStrays();
+    void blameSmallerSide();
 
     const ClusterSources m_sources;
     ClusterState m_state;

@@ -54,8 +54,9 @@ void ClusterMonitor::checkList(const QUrl &address, Probe &probe)
         probe.otherList.isConfirmed &= probe.members.has_value();
         return isSame;
     };
-    if (compare() || probe.listing.isActive())
+    if ((compare() && !probe.isListDue) || probe.listing.isActive())
         return;
+    probe.isListDue = false;
     probe.listing = m_sources.members.list(address).then(
         this, [this, &probe, compare](Result<std::vector<Member>> members) {
             // A learner cannot list the members, and some servers list them only for root.
@@ -159,10 +160,13 @@ void ClusterMonitor::findForeign()
     const auto used = m_probes.find(inUse);
     const bool isUsable = used != m_probes.end() && hasOwnId(*used) && !m_sources.splitOff.contains(inUse);
     for (auto &[address, probe] : m_probes) {
-        const bool isThere = probe.answers() || probe.isRefused();
+        const auto scrape = m_scrapes.find(address);
+        const bool hasMetrics = scrape != m_scrapes.end() && scrape->second.memberId == probe.memberId &&
+                                probe.error && probe.error->kind == ErrorKind::Timeout;
+        const bool isThere = probe.answers() || probe.isRefused() || hasMetrics;
         probe.unlisted.note(isThere && m_state.isListed && probe.memberId != 0 &&
                                 !m_state.find(probe.memberId),
-                            probe.answeredAt);
+                            hasMetrics ? steadyNow() : probe.answeredAt);
         probe.isForeign =
             probe.answers() ? best.isEmpty() || differ(m_probes[best], probe) : probe.unlisted.isConfirmed;
         if (!probe.answers() || !probe.members || !isUsable)
@@ -200,8 +204,8 @@ void ClusterMonitor::findStrays()
             isConfigured && (stray.time == 0 || (probe.unlisted.isSuspected() && !probe.isForeign));
         const auto owner = std::ranges::find(m_state.members, address, &MemberState::endpoint);
         if (owner == m_state.members.end()) {
-            const bool isDead =
-                probe.isSilent() && m_state.isListed && !m_state.find(probe.memberId) && !isAnyMissing;
+            const bool isDead = probe.isSilent() && !m_state.members.empty() &&
+                                !m_state.find(probe.memberId) && !isAnyMissing;
             if (isConfigured && (probe.isForeign || probe.unlisted.isConfirmed || isDead))
                 m_state.strays.push_back(stray);
             continue;
@@ -215,6 +219,20 @@ void ClusterMonitor::findStrays()
             m_state.strays.push_back(stray);
         }
     }
+}
+
+/// A larger cluster that refuses this session's login cannot be shown. But its metrics tell that the listed
+/// members are the ones that have split off.
+void ClusterMonitor::blameSmallerSide()
+{
+    const auto isOfLarger = [this](const StrayEndpoint &stray) {
+        return stray.isForeign && !stray.status &&
+               m_probes[stray.endpoint].peerCount >= m_state.members.size();
+    };
+    if (m_state.runningVoters().empty() || std::erase_if(m_state.strays, isOfLarger) == 0)
+        return;
+    for (const MemberState *one : m_state.runningVoters())
+        m_state.strays.push_back({one->endpoint, one->member.id, true, one->status, {}, one->answeredAt});
 }
 
 } // namespace etcdscope

@@ -40,13 +40,17 @@ bool ClusterMonitor::isTrusted(const QUrl &address) const
     return m_trusted.contains(address) || m_sources.endpoints().contains(address);
 }
 
-void ClusterMonitor::compareHashes()
+void ClusterMonitor::compareHashes(bool skipsStuck)
 {
     m_hashing.clear();
     HashCheck &check = m_state.hashes = {};
     check.time = steadyNow();
     // A voter that refuses its status is asked too. It answers with its hash, or says why it does not.
-    const std::vector<const MemberState *> voters = m_state.runningVoters();
+    std::vector<const MemberState *> voters = m_state.runningVoters();
+    if (skipsStuck)
+        std::erase_if(voters, [](const MemberState *one) { return one->evidence.failingReads.isConfirmed; });
+    if (voters.empty())
+        return emit hashesCompared();
     for (const MemberState *one : voters) {
         if (one->answers())
             check.at = check.at.isValid() ? std::min(check.at, one->status->position) : one->status->position;

@@ -20,9 +20,14 @@ void ClusterMonitor::concludeSoon()
 /// Until there is a list, the members are those that answer.
 void ClusterMonitor::addUnlisted(quint64 id, bool isLearner)
 {
-    if (!m_state.isListed && !m_state.isProxy && !m_state.find(id) && m_state.members.size() < maxMembers)
-        m_state.members.emplace_back().member = {
-            .id = id, .name = {}, .peerUrls = {}, .clientUrls = {}, .isLearner = isLearner};
+    if (m_state.isListed || m_state.isProxy || m_state.find(id) || m_state.members.size() >= maxMembers)
+        return;
+    m_state.members.emplace_back().member = {
+        .id = id, .name = {}, .peerUrls = {}, .clientUrls = {}, .isLearner = isLearner};
+    for (auto &[address, scrape] : m_scrapes) {
+        if (scrape.memberId == id && scrape.error) // its metrics were dropped, because they had no member
+            scrape.sentAt = 0;
+    }
 }
 
 void ClusterMonitor::conclude()
@@ -40,11 +45,16 @@ void ClusterMonitor::conclude()
     retrySilent();
     findTwins();
     findForeign();
+    // The list may never come. One member that is cut off must not stand for all then.
+    const bool takesAll =
+        m_state.listError || !m_state.members.empty() || std::ranges::any_of(m_probes, [](const auto &one) {
+            return one.second.status && one.second.status->leaderId == 0;
+        });
     for (const auto &[address, probe] : m_probes) {
         if (probe.isForeign)
             continue;
-        if (probe.status && (m_state.listError || probe.status->leaderId == 0))
-            addUnlisted(probe.memberId, probe.status->isLearner);
+        if (takesAll && (probe.status || probe.memberId != 0))
+            addUnlisted(probe.memberId, probe.status && probe.status->isLearner);
         m_state.isEndpointRefusing |= probe.isRefused() && m_sources.endpoints().contains(address);
     }
     for (MemberState &one : m_state.members) {
@@ -81,6 +91,7 @@ void ClusterMonitor::conclude()
         }
     }
     findStrays();
+    blameSmallerSide();
     compareMembers(m_state);
     for (const QUrl &address : scrapedAddresses()) {
         if (m_scrapes[address].sentAt == 0)

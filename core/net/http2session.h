@@ -37,10 +37,10 @@ public:
     /// False after a GOAWAY and after the end.
     [[nodiscard]] bool acceptsRequests() const { return !m_ended && m_framing.acceptsRequests(); }
 
-    /// Requests are waiting, and no byte has arrived for this long.
+    /// No byte has arrived for this long.
     [[nodiscard]] bool isSilentFor(qint64 milliseconds) const
     {
-        return hasRequests() && (!m_ready || m_silence.hasLasted(milliseconds));
+        return !m_silence.wasHeardWithin(milliseconds);
     }
 
     /// Opens a stream. The request is sent from the event loop, in one write with everything else that is

@@ -20,6 +20,7 @@ SilenceWatch::SilenceWatch(int silence, int answer, QObject *parent)
 
 void SilenceWatch::heard()
 {
+    m_heard.start();
     m_quiet.start();
     m_waiting.invalidate();
 }

@@ -24,9 +24,9 @@ public:
     /// Starts or stops the watch. Each start begins a new time of silence. A stopped watch costs nothing.
     void setActive(bool active);
 
-    [[nodiscard]] bool hasLasted(qint64 milliseconds) const
+    [[nodiscard]] bool wasHeardWithin(qint64 milliseconds) const
     {
-        return m_quiet.isValid() && m_quiet.hasExpired(milliseconds);
+        return m_heard.isValid() && !m_heard.hasExpired(milliseconds);
     }
 
 signals:
@@ -41,6 +41,7 @@ private:
     int m_answer;
     QTimer m_timer;
     QElapsedTimer m_armed;
+    QElapsedTimer m_heard;
     QElapsedTimer m_quiet;
     QElapsedTimer m_waiting; // since the PING
 };

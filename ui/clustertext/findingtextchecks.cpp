@@ -21,7 +21,8 @@ FindingText FindingText::of(const Cause &cause, const ClusterState &state, bool 
     QStringList details{text.details};
     for (const ClusterFinding &effect : cause.effects) {
         const FindingText part = of(effect, state, false);
-        if (effect.kind == MemberDown || effect.kind == NeverStarted || effect.kind == QuorumAtRisk)
+        if (effect.kind == MemberDown || effect.kind == NeverStarted || effect.kind == QuorumAtRisk ||
+            effect.kind == EndpointStrays)
             text.headline += u' ' + part.headline;
         else if (effect.kind == cause.finding.kind && (effect.memberId != 0 || !effect.endpoint.isEmpty()))
             others += effect.memberId != 0 ? MemberText::name(state, effect.memberId)

@@ -87,7 +87,7 @@ private slots:
         }));
         QVERIFY(!w->part("clusterCharts") && w->trigger("view.cluster") && w->select("clusterMembers", "m2"));
         const QString charts = w->part("clusterCharts")->accessibleDescription();
-        QVERIFY2(charts.contains(u"KiB · quota 2 GiB") && charts.contains(u"limit 500 ms"),
+        QVERIFY2(charts.contains(u"KiB · quota 2 GiB") && charts.contains(u"limit 100 ms"),
                  qPrintable(charts));
         QCOMPARE(w->part("chartLegend")->accessibleDescription(), u"m1, m2 (selected), m3"_s);
         w->window.resize(911, 600);

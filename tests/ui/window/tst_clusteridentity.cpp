@@ -46,7 +46,9 @@ private slots:
 
         wire.setTargets({other.port()});
         wire.dropConnections();
-        QVERIFY(!put("/lost"));
+        if (transport ==
+            Transport::Grpc) // HTTP/1 opens new connections unnoticed, until the watch has failed
+            QVERIFY(!put("/lost"));
         ETCDSCOPE_SOON(w->says("session.messages", "A different cluster answers"));
         const Result<TransactionResult> refused = put("/lost");
         QVERIFY(!refused && ClusterIdentity::isMismatch(refused.error()) &&
@@ -91,7 +93,7 @@ private slots:
         ETCDSCOPE_SOON(tabWord() == u"Split" && state().leaderId != 0 &&
                        state().leaderId != state().members[1].member.id);
         QVERIFY(w->trigger("view.cluster") && w->says("clusterVerdict", "Unhealthy"));
-        QVERIFY(w->says("findings", "m2 belongs to a different cluster. One more failure"));
+        ETCDSCOPE_SOON(w->says("findings", "m2 belongs to a different cluster. One more failure"));
         QVERIFY(w->click("check.oneCluster") && w->row("checkEvidence", "m2|").contains("|failed|") &&
                 w->row("checkEvidence", "m3|").contains("|passed|"));
         QCOMPARE(namelessWidgets(w->window) + misnamedButtons(w->window), QString());

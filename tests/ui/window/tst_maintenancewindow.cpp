@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/maintenance/maintenancerun.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/otherclient.h"
@@ -120,18 +121,20 @@ private slots:
         // A new connection needs further turns of the event loop, so the member is stopped before it answers.
         connect(&w->view->session().network(), &NetworkAccess::operationStarted, w->view,
                 [&](const Operation &call) {
-                    if (!call.method.endsWith("/Defragment"))
+                    if (call.method.endsWith("/Defragment"))
+                        order += call.endpoint;
+                    const auto *const run =
+                        qobject_cast<MaintenanceRun *>(w->view->session().jobs().all().value(0));
+                    if (frozen || !run || run->plan().steps[0].state != MaintenanceStep::State::Working)
                         return;
-                    order += call.endpoint;
-                    for (int i = 0; i < 3 && order.size() == 1; ++i) {
-                        if (cluster.at(i).endpoint() == call.endpoint)
-                            (frozen = &cluster.at(i))->freeze();
-                    }
+                    const QUrl member =
+                        w->view->session().monitor()->state().find(run->plan().steps[0].memberId)->endpoint;
+                    (frozen = &cluster.at(int(cluster.urls().indexOf(member))))->freeze();
                 });
         QVERIFY(w->trigger("maintenance.defragment") && w->confirm("plan"));
         ETCDSCOPE_SOON(frozen);
         QVERIFY(!QTest::qWaitFor([this] { return w->row("maintenanceSteps", "Working").isEmpty(); }, 40'000));
-        QCOMPARE(order.size(), 1);
+        QCOMPARE(order.size(), 0); // the member has not shown its ID yet
         QCOMPARE(ClosingLoss::of({w->view}).jobs.size(), 1);
         QVERIFY(w->click("runStop") && w->says("runTitle", "stops after"));
         frozen->thaw();
