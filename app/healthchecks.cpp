@@ -41,6 +41,8 @@ KnownHealth healthOfState(const ClusterState &state)
                        (worst ? worst : AlertText::ofForecast(state, now)).summary;
     } else if (health.verdict == KnownHealth::Verdict::Partial) {
         health.words = HealthText::verdict(Health::of(state));
+        if (std::ranges::any_of(state.members, [](const MemberState &one) { return one.disk.isSuspected(); }))
+            health.words += QStringLiteral(" · ") + HealthChecks::tr("a disk seems slow");
     }
     return health;
 }

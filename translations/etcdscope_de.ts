@@ -249,10 +249,6 @@
         <translation>Gespalten</translation>
     </message>
     <message>
-        <source>the endpoints are different clusters</source>
-        <translation>die Endpunkte sind verschiedene Cluster</translation>
-    </message>
-    <message>
         <source>Invalid certificate</source>
         <translation>Zertifikat ungültig</translation>
     </message>
@@ -275,6 +271,10 @@
     <message>
         <source>Dead endpoint</source>
         <translation>Toter Endpunkt</translation>
+    </message>
+    <message>
+        <source>a different cluster answers</source>
+        <translation>ein anderer Cluster antwortet</translation>
     </message>
 </context>
 <context>
@@ -4134,10 +4134,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>%1 meldet die Cluster-ID %2.</translation>
     </message>
     <message>
-        <source>Decide which side has the data that you need, and save a snapshot of both. Then stop the other side. While this cluster has a quorum, remove the member and add it again with an empty data directory.</source>
-        <translation>Entscheiden Sie, welche Seite die benötigten Daten hat, und speichern Sie von beiden einen Snapshot. Stoppen Sie dann die andere Seite. Solange dieser Cluster ein Quorum hat, entfernen Sie den Member und fügen ihn mit leerem Datenverzeichnis wieder hinzu.</translation>
-    </message>
-    <message>
         <source>If these clusters are meant to be separate, give each its own connection. Otherwise save a snapshot of each, keep one, and add the other servers to it as new members.</source>
         <translation>Sollen diese Cluster getrennt sein, legen Sie für jeden eine eigene Verbindung an. Speichern Sie andernfalls von jedem einen Snapshot, behalten Sie einen und fügen Sie ihm die anderen Server als neue Member hinzu.</translation>
     </message>
@@ -4200,6 +4196,10 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>WAL fsync p99 is %1, and has stayed above 100 ms. Give etcd a faster disk, or one of its own.</source>
         <translation>WAL-fsync p99 beträgt %1 und liegt anhaltend über 100 ms. Geben Sie etcd einen schnelleren oder einen eigenen Datenträger.</translation>
+    </message>
+    <message>
+        <source>Save a snapshot of both sides, because each may have writes that the other lacks. Then stop the member that has split off. While the others have a quorum, remove it there, and add it again with an empty data directory.</source>
+        <translation>Speichern Sie von beiden Seiten einen Snapshot, denn jede kann Änderungen haben, die der anderen fehlen. Stoppen Sie dann den abgespaltenen Member. Solange die übrigen ein Quorum haben, entfernen Sie ihn dort und fügen ihn mit leerem Datenverzeichnis wieder hinzu.</translation>
     </message>
 </context>
 <context>
@@ -4493,10 +4493,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Jede Datenbank muss unter ihrer Quota noch Platz haben.</translation>
     </message>
     <message>
-        <source>WAL fsync p99 must not stay above 100 ms for a minute.</source>
-        <translation>WAL-fsync p99 darf nicht eine Minute lang über 100 ms liegen.</translation>
-    </message>
-    <message>
         <source>The members&apos; keys must have the same hash. This is only checked by Compare Hashes.</source>
         <translation>Die Schlüssel der Member müssen denselben Hash haben. Das prüft nur „Hashes vergleichen“.</translation>
     </message>
@@ -4595,6 +4591,14 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>%1 min ago</source>
         <translation>vor %1 Min.</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>Nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 must not stay above 100 ms for a minute. Above 500 ms, or with backend commit p99 above 250 ms, it fails at once.</source>
+        <translation>WAL-fsync p99 darf nicht eine Minute lang über 100 ms liegen. Über 500 ms oder bei Backend-Commit p99 über 250 ms schlägt die Prüfung sofort fehl.</translation>
     </message>
 </context>
 <context>
@@ -6298,10 +6302,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Offene Watches und Keep-alives</translation>
     </message>
     <message>
-        <source>Log to disk, p99</source>
-        <translation>Log auf Platte, p99</translation>
-    </message>
-    <message>
         <source>Commit to database, p99</source>
         <translation>Commit in Datenbank, p99</translation>
     </message>
@@ -6501,7 +6501,7 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     </message>
     <message>
         <source>Applied index</source>
-        <translation>Angewendeter Index</translation>
+        <translation>Applied Index</translation>
     </message>
     <message>
         <source>Error</source>
@@ -18715,6 +18715,10 @@ Nicht verfügbar: %2</translation>
         <source>Signed out</source>
         <translation>Abgemeldet</translation>
     </message>
+    <message>
+        <source>a disk seems slow</source>
+        <translation>ein Datenträger scheint langsam</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::HexInspector</name>
@@ -27964,16 +27968,16 @@ Nicht verfügbar: %2</translation>
         <translation>Unter %1 antwortet ein anderer Cluster. Dieser Tab liest und schreibt dort nur, wenn Sie wechseln.</translation>
     </message>
     <message>
-        <source>It has the same cluster ID, but other members.</source>
-        <translation>Er hat dieselbe Cluster-ID, aber andere Member.</translation>
-    </message>
-    <message>
         <source>Its cluster ID is %1. This tab was opened on %2.</source>
         <translation>Seine Cluster-ID ist %1. Dieser Tab wurde mit %2 geöffnet.</translation>
     </message>
     <message>
         <source>Switch to It, Read-Only</source>
         <translation>Schreibgeschützt wechseln</translation>
+    </message>
+    <message>
+        <source>It has the same cluster ID, but other members or data.</source>
+        <translation>Er hat dieselbe Cluster-ID, aber andere Member oder Daten.</translation>
     </message>
 </context>
 <context>

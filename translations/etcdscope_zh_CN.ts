@@ -249,10 +249,6 @@
         <translation>脑裂</translation>
     </message>
     <message>
-        <source>the endpoints are different clusters</source>
-        <translation>各端点属于不同的集群</translation>
-    </message>
-    <message>
         <source>Invalid certificate</source>
         <translation>证书无效</translation>
     </message>
@@ -275,6 +271,10 @@
     <message>
         <source>Dead endpoint</source>
         <translation>端点失效</translation>
+    </message>
+    <message>
+        <source>a different cluster answers</source>
+        <translation>响应的是另一个集群</translation>
     </message>
 </context>
 <context>
@@ -4115,10 +4115,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>%1 报告的集群 ID 为 %2。</translation>
     </message>
     <message>
-        <source>Decide which side has the data that you need, and save a snapshot of both. Then stop the other side. While this cluster has a quorum, remove the member and add it again with an empty data directory.</source>
-        <translation>请确定哪一方有所需的数据，并为双方各保存一份快照，然后停止另一方。在此集群仍有法定人数时，移除该成员，再用空的数据目录重新添加。</translation>
-    </message>
-    <message>
         <source>If these clusters are meant to be separate, give each its own connection. Otherwise save a snapshot of each, keep one, and add the other servers to it as new members.</source>
         <translation>如果这些集群本应相互独立，请为每个集群单独建立连接。否则请为每个集群保存快照，保留其中一个，并将其他服务器作为新成员加入。</translation>
     </message>
@@ -4181,6 +4177,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>WAL fsync p99 is %1, and has stayed above 100 ms. Give etcd a faster disk, or one of its own.</source>
         <translation>WAL fsync p99 为 %1，且持续高于 100 ms。请为 etcd 提供更快的或专用的磁盘。</translation>
+    </message>
+    <message>
+        <source>Save a snapshot of both sides, because each may have writes that the other lacks. Then stop the member that has split off. While the others have a quorum, remove it there, and add it again with an empty data directory.</source>
+        <translation>请为双方各保存一份快照，因为每一方都可能有对方缺少的写入。然后停止分裂出去的成员。在其余成员仍有法定人数时，从中移除该成员，再用空的数据目录重新添加。</translation>
     </message>
 </context>
 <context>
@@ -4473,10 +4473,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>每个数据库在配额内都必须有剩余空间。</translation>
     </message>
     <message>
-        <source>WAL fsync p99 must not stay above 100 ms for a minute.</source>
-        <translation>WAL fsync p99 不得持续一分钟高于 100 ms。</translation>
-    </message>
-    <message>
         <source>The members&apos; keys must have the same hash. This is only checked by Compare Hashes.</source>
         <translation>各成员的键必须具有相同的哈希。仅在“比较哈希”时检查。</translation>
     </message>
@@ -4575,6 +4571,14 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>%1 min ago</source>
         <translation>%1 分钟前</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>不可达</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 must not stay above 100 ms for a minute. Above 500 ms, or with backend commit p99 above 250 ms, it fails at once.</source>
+        <translation>WAL fsync p99 不得持续一分钟高于 100 ms。高于 500 ms，或后端提交 p99 高于 250 ms 时，检查立即失败。</translation>
     </message>
 </context>
 <context>
@@ -6251,10 +6255,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Open watches and keep-alives</source>
         <translation>活动的监听和保活</translation>
-    </message>
-    <message>
-        <source>Log to disk, p99</source>
-        <translation>WAL 落盘，p99</translation>
     </message>
     <message>
         <source>Commit to database, p99</source>
@@ -18545,6 +18545,10 @@ Not available: %2</source>
         <source>Signed out</source>
         <translation>已退出登录</translation>
     </message>
+    <message>
+        <source>a disk seems slow</source>
+        <translation>磁盘似乎较慢</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::HexInspector</name>
@@ -27730,16 +27734,16 @@ Not available: %2</source>
         <translation>%1 上响应的是另一个集群。除非切换，否则此标签页不会在那里读写。</translation>
     </message>
     <message>
-        <source>It has the same cluster ID, but other members.</source>
-        <translation>它的集群 ID 相同，但成员不同。</translation>
-    </message>
-    <message>
         <source>Its cluster ID is %1. This tab was opened on %2.</source>
         <translation>它的集群 ID 为 %1。此标签页打开的是 %2。</translation>
     </message>
     <message>
         <source>Switch to It, Read-Only</source>
         <translation>以只读方式切换</translation>
+    </message>
+    <message>
+        <source>It has the same cluster ID, but other members or data.</source>
+        <translation>它的集群 ID 相同，但成员或数据不同。</translation>
     </message>
 </context>
 <context>

@@ -24,6 +24,7 @@ EndpointAgreement::EndpointAgreement(Link &link, Console &console, qint64 connec
         link.maintenance()->status(), this, [this, connectTime](const Result<MemberStatus> &status) {
             if (!status)
                 return answered<void>({});
+            m_first = *status;
             QTimer::singleShot(int(std::clamp<qint64>(2 * connectTime, 250, 2'000)), this,
                                &EndpointAgreement::finish);
             const QList<QUrl> urls = m_link.endpoints()->urls();
@@ -43,27 +44,44 @@ Call<void> EndpointAgreement::ask(const QUrl &endpoint)
                         .arg(endpointText(endpoint), endpointText(m_link.endpoint())));
             if (!status)
                 return answered<void>({});
-            return m_link.members()->list(endpoint).transform(
-                [this, endpoint, status](const Result<std::vector<Member>> &members) {
-                    m_views[endpoint] = {*status, members ? *members : std::vector<Member>()};
-                    compare();
-                    return Result<void>();
-                });
+            const auto take = [this, endpoint, status](const Result<std::vector<Member>> &members) {
+                m_views[endpoint] = {*status, members ? *members : std::vector<Member>()};
+                compare();
+                const bool mayBeTwin = endpoint != m_link.endpoint() && status->memberId == m_first.memberId;
+                return mayBeTwin ? askForTwin(endpoint, status->raftIndex) : answered<void>({});
+            };
+            return chained<void>(m_link.members()->list(endpoint), this, take);
         });
+}
+
+/// Servers with the same flags have the same IDs. A second address of one server has an index between those
+/// that the first address had before and after.
+Call<void> EndpointAgreement::askForTwin(const QUrl &endpoint, qint64 raftIndex)
+{
+    return withoutValue(m_link.maintenance()->status(),
+                        [this, endpoint, raftIndex](const MemberStatus &after) {
+                            if (after.memberId == m_first.memberId &&
+                                (raftIndex < m_first.raftIndex || raftIndex > after.raftIndex))
+                                warn(endpoint);
+                        });
 }
 
 void EndpointAgreement::compare()
 {
     const auto own = m_views.find(m_link.endpoint());
-    if (own == m_views.end())
+    for (const auto &[endpoint, view] : m_views) {
+        if (own != m_views.end() && areDifferentClusters(own->second, view))
+            warn(endpoint);
+    }
+}
+
+void EndpointAgreement::warn(const QUrl &endpoint)
+{
+    if (m_warned.contains(endpoint))
         return;
-    std::erase_if(m_views, [this, own](const auto &other) {
-        if (!areDifferentClusters(own->second, other.second))
-            return false;
-        m_console.say(tr("Warning: %1 and %2 are different clusters. Keys are read from %1.")
-                          .arg(endpointText(own->first), endpointText(other.first)));
-        return true;
-    });
+    m_warned += endpoint;
+    m_console.say(tr("Warning: %1 and %2 are different clusters. Keys are read from %1.")
+                      .arg(endpointText(m_link.endpoint()), endpointText(endpoint)));
 }
 
 void EndpointAgreement::finish()

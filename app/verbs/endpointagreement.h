@@ -5,6 +5,7 @@
 #include "core/cluster/endpointview.h"
 
 #include <QObject>
+#include <QSet>
 #include <QUrl>
 
 #include <map>
@@ -33,12 +34,16 @@ signals:
 
 private:
     [[nodiscard]] Call<void> ask(const QUrl &endpoint);
+    [[nodiscard]] Call<void> askForTwin(const QUrl &endpoint, qint64 raftIndex);
     void compare();
+    void warn(const QUrl &endpoint);
     void finish();
 
     Link &m_link;
     Console &m_console;
-    std::map<QUrl, EndpointView> m_views; // of those that were not warned of
+    std::map<QUrl, EndpointView> m_views;
+    MemberStatus m_first; // of the endpoint in use
+    QSet<QUrl> m_warned;
     Call<void> m_asking;
     bool m_isDone = false;
 };

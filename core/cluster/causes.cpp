@@ -22,7 +22,7 @@ bool explains(const ClusterFinding &cause, const ClusterFinding &effect)
     const bool isOfSameMember = cause.memberId == effect.memberId;
     switch (effect.kind) {
     case NothingAnswers:
-        return is({CertificateInvalid});
+        return is({CertificateInvalid, Split});
     case NoQuorum:
     case NoLeader:
     case MemberDown:

@@ -111,7 +111,9 @@ bool ClusterMonitor::isSettled() const
 {
     const auto withoutMetrics = metricsErrors();
     // Two readings of the metrics show how the disk is now.
-    const auto isAwaited = [&withoutMetrics](const MemberState &one) {
+    const auto isAwaited = [this, &withoutMetrics](const MemberState &one) {
+        if (one.answers() && isBehindBalancer(one) && m_ticks > 1)
+            return false;
         return one.reach == MemberState::Reach::Asking ||
                (one.isKnownToRun() && one.metrics.size() < 2 && !withoutMetrics.contains(one.endpoint));
     };
@@ -183,6 +185,9 @@ void ClusterMonitor::takeList(std::vector<Member> members)
         rows.back().member = std::move(member);
     }
     m_state.members = std::move(rows);
+    // Metrics that came before their member was listed have been dropped.
+    std::erase_if(m_scrapes,
+                  [this](const auto &one) { return one.second.error && m_state.find(one.second.memberId); });
     for (MemberState &one : m_state.members)
         locate(one);
     askNew();
@@ -267,6 +272,11 @@ void ClusterMonitor::ask(const QUrl &address)
                 if (probe.status && status->raftIndex < probe.status->raftIndex &&
                     status->memberId == probe.memberId)
                     m_lastLeader = 0; // it was restored
+                if (probe.status && probe.status->leaderId == 0 && status->leaderId != 0) {
+                    probe.read.cancel(); // it has only waited for a leader
+                    probe.failingReads = {};
+                    probe.readAt = 0;
+                }
                 if (isNews || probe.memberId != status->memberId || probe.status->term != status->term)
                     probe.isListDue = true;
                 probe.memberId = status->memberId;
@@ -291,13 +301,25 @@ void ClusterMonitor::setMetricsAddresses(const QList<QUrl> &addresses)
         scrapeAll();
 }
 
+/// Status and metrics use different connections, which can lead to different members.
+bool ClusterMonitor::isBehindBalancer(const MemberState &one) const
+{
+    const auto scrape = m_scrapes.find(one.endpoint);
+    return scrape != m_scrapes.end() && scrape->second.memberId != one.member.id &&
+           m_state.find(scrape->second.memberId);
+}
+
 /// The metrics of an endpoint that refuses its status say which member it is.
 QList<QUrl> ClusterMonitor::scrapedAddresses() const
 {
     QList<QUrl> addresses = m_metricsAddresses;
     for (const MemberState &one : m_state.members) {
-        if (one.isKnownToRun())
-            addresses += one.endpoint;
+        if (!one.isKnownToRun())
+            continue;
+        const QString advertised = one.member.clientUrls.value(0);
+        if (isBehindBalancer(one) && !advertised.isEmpty() && !one.unreachableUrls.contains(advertised))
+            addresses += m_sources.addressOf(advertised);
+        addresses += one.endpoint;
     }
     for (const QUrl &address : m_sources.endpoints()) {
         const auto probe = m_probes.find(address);

@@ -47,6 +47,8 @@ struct ClusterSources
     QSet<QUrl> &splitOff;
     /// Gives up a silent connection, so that the next request opens a new one.
     std::function<void(const QUrl &address)> reconnect;
+    /// Bulk data is arriving from this address, so a late answer says nothing about its member.
+    std::function<bool(const QUrl &address)> isBusy;
     std::function<bool()> hasLogin;
     /// See ClusterState::endpoint and ClusterState::showsCertificate.
     std::function<QString()> endpointText;
@@ -194,6 +196,7 @@ private:
     void askAll(const std::function<bool(const QUrl &)> &isDue = {});
     void askNew();
     void ask(const QUrl &address);
+    [[nodiscard]] bool isBehindBalancer(const MemberState &one) const;
     [[nodiscard]] QList<QUrl> scrapedAddresses() const;
     [[nodiscard]] qint64 metricsInterval(const MemberState *one) const;
     void scrapeAll();

@@ -128,13 +128,17 @@ void ClusterMonitor::findForeign()
 {
     const quint64 ownId = m_sources.clusterId();
     const QUrl inUse = m_sources.endpoints().value(0);
-    const auto differ = [](const Probe &one, const Probe &other) {
-        return one.twin.isConfirmed != other.twin.isConfirmed ||
+    const auto mayBeTwins = [](const Probe &one, const Probe &other) {
+        return one.memberId == other.memberId && one.status && other.status &&
+               one.status->raftIndex != other.status->raftIndex;
+    };
+    const auto differ = [&mayBeTwins](const Probe &one, const Probe &other) {
+        return (mayBeTwins(one, other) && (one.twin.isConfirmed || other.twin.isConfirmed)) ||
                areDifferentClusters(one.view(), other.view());
     };
-    const auto hasOwnId = [ownId](const auto &entry) {
+    const auto hasOwnId = [this, ownId](const auto &entry) {
         const Probe &probe = entry.second;
-        return probe.answers() &&
+        return probe.answers() && !m_sources.splitOff.contains(entry.first) &&
                (ownId == 0 || probe.status->clusterId == 0 || probe.status->clusterId == ownId);
     };
     const bool doesOwnAnswer = std::ranges::any_of(m_probes, hasOwnId);
@@ -158,7 +162,7 @@ void ClusterMonitor::findForeign()
     }
 
     const auto used = m_probes.find(inUse);
-    const bool isUsable = used != m_probes.end() && hasOwnId(*used) && !m_sources.splitOff.contains(inUse);
+    const bool isUsable = used != m_probes.end() && hasOwnId(*used);
     for (auto &[address, probe] : m_probes) {
         const auto scrape = m_scrapes.find(address);
         const bool hasMetrics = scrape != m_scrapes.end() && scrape->second.memberId == probe.memberId &&
@@ -173,7 +177,7 @@ void ClusterMonitor::findForeign()
             continue;
         if (probe.view().status.clusterId == ownId && differ(used->second, probe))
             m_sources.splitOff += address;
-        else
+        else if (!mayBeTwins(used->second, probe))
             m_sources.splitOff -= address;
     }
 

@@ -41,6 +41,10 @@ void ClusterMonitor::conclude()
             probe.error = Error{.kind = ErrorKind::Timeout, .fate = RequestFate::MaybeSent};
             probe.unansweredAt = probe.sentAt;
         }
+        if (probe.error && probe.error->kind == ErrorKind::Timeout && m_sources.isBusy(address)) {
+            probe.error.reset();
+            probe.isIdle = true;
+        }
     }
     retrySilent();
     findTwins();
@@ -80,7 +84,9 @@ void ClusterMonitor::conclude()
             one.now[Figure::Behind] = qQNaN();
             continue;
         }
-        if (!leader || !leader->answers() || one.appliedIndex() <= 0)
+        // An answer that was long on its way has an old index.
+        if (!leader || !leader->answers() || one.appliedIndex() <= 0 ||
+            (one.now[Figure::RoundTrip] - leader->now[Figure::RoundTrip]) * 1'000 > timeToAnswer)
             one.now[Figure::Behind] = qQNaN();
         else if (std::abs(leader->answeredAt - one.answeredAt) < timeToAnswer)
             one.now[Figure::Behind] =

@@ -287,6 +287,26 @@ void Http2Session::pauseReading()
     });
 }
 
+void Http2Session::noteReceived(qint64 bytes)
+{
+    constexpr qint64 span = 2'000; // milliseconds
+    constexpr qint64 bulkBytes = 16 * 1024;
+    if (m_recentUntil.hasExpired()) {
+        m_recentUntil.setRemainingTime(span);
+        m_recentBytes = 0;
+    }
+    if ((m_recentBytes += bytes) >= bulkBytes)
+        m_busyUntil.setRemainingTime(span);
+}
+
+bool Http2Session::isBusy(const QObject &network, const QUrl &origin)
+{
+    const auto sessions = network.findChildren<Http2Session *>(Qt::FindDirectChildrenOnly);
+    return std::ranges::any_of(sessions, [&origin](const Http2Session *one) {
+        return !one->m_busyUntil.hasExpired() && one->m_origin.authority() == origin.authority();
+    });
+}
+
 void Http2Session::receive()
 {
     if (!m_socket || m_isPausing)
@@ -294,6 +314,7 @@ void Http2Session::receive()
     if (m_socket->bytesAvailable() > 0 && (m_peerKnown || peerSpeaksHttp2())) {
         const qint64 size = m_socket->read(m_input.data(), Portion);
         m_readSincePause += size;
+        noteReceived(size);
         m_silence.heard();
         if (size > 0 && !m_framing.receive(QByteArrayView(m_input.constData(), size))) {
             end(Failure::ProtocolError, m_framing.errorText());

@@ -8,6 +8,7 @@
 #include "core/net/silencewatch.h"
 #include "core/net/tlsidentity.h"
 
+#include <QDeadlineTimer>
 #include <QNetworkProxy>
 #include <QTcpSocket>
 #include <QTimer>
@@ -43,6 +44,9 @@ public:
         return !m_silence.wasHeardWithin(milliseconds);
     }
 
+    /// Whether a connection of `network` to this origin is receiving bulk data, behind which answers queue.
+    [[nodiscard]] static bool isBusy(const QObject &network, const QUrl &origin);
+
     /// Opens a stream. The request is sent from the event loop, in one write with everything else that is
     /// due. Precondition: acceptsRequests().
     [[nodiscard]] Http2Reply *open(const QNetworkRequest &request, QIODevice *outgoing, QObject *parent);
@@ -70,6 +74,7 @@ private:
     void becomeReady();
     void wake();
     void turn();
+    void noteReceived(qint64 bytes);
     void receive();
     void pauseReading();
     bool peerSpeaksHttp2();
@@ -91,6 +96,9 @@ private:
     HostConnector::Socket m_socket; // null until TCP is connected
     QTimer m_connectTimer;
     qint64 m_readSincePause = 0; // bytes
+    qint64 m_recentBytes = 0;
+    QDeadlineTimer m_recentUntil;
+    QDeadlineTimer m_busyUntil;
     bool m_isPausing = false;
     SilenceWatch m_silence;
     QByteArray m_input;

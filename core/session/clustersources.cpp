@@ -3,6 +3,7 @@
 
 #include "core/base/background.h"
 #include "core/net/clusteridentity.h"
+#include "core/net/http2session.h"
 #include "core/net/tlschain.h"
 #include "core/net/transporterror.h"
 #include "core/net/unixendpoint.h"
@@ -159,6 +160,8 @@ ClusterSources clusterSourcesOf(Session &session)
         .clusterId = [&session] { return session.identity().id(); },
         .splitOff = session.identity().splitOff(),
         .reconnect = [&session](const QUrl &address) { session.network().dropSilentConnection(address); },
+        .isBusy =
+            [&session](const QUrl &address) { return Http2Session::isBusy(session.network(), address); },
         .hasLogin = [&session, &link] { return link.api() == Api::V3 && session.settings().login.isSet(); },
         .endpointText = [&link] { return endpointText(link.endpoint()); },
         .showsCertificate = showsCertificate,

@@ -129,9 +129,10 @@ Call<MemberStatus> V3Maintenance::probe(const QUrl &endpoint)
 Call<void> V3Maintenance::probeRead(const QUrl &endpoint)
 {
     etcdserverpb::RangeRequest request;
-    request.set_key("health"); // as `etcdctl endpoint health` does
-    request.set_count_only(true);
     CallOptions options;
+    options.key = "health"; // as `etcdctl endpoint health` does
+    request.set_key(options.key.toStdString());
+    request.set_count_only(true);
     options.isAutomatic = true;
     return m_channel->at(endpoint)
         .call<etcdserverpb::RangeResponse>(methods::range, request, options)

@@ -91,7 +91,7 @@ class TestLiveUsage final : public QObject
         m_session.emplace(settings);
         connect(&*m_session, &Session::opened, this, [this] { m_usage = SessionUsage::of(*m_session); });
         connect(&m_session->network(), &NetworkAccess::operationStarted, this, [this](const Operation &call) {
-            if (!call.isAutomatic || call.key != QByteArray(1, '\0')) // asks only for the revision
+            if (!call.isAutomatic || (call.key != QByteArray(1, '\0') && call.key != "health")) // no data
                 m_calls += call.method;
         });
         m_session->open();

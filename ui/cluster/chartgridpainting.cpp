@@ -125,7 +125,7 @@ void ChartGrid::paintTitle(QPainter &painter, const QRect &area, const Chart &ch
                          tr("··· %1: %2", "a dotted line")
                              .arg(MemberText::title(*chart.second),
                                   MemberText::figure(*chart.second, reading[*chart.second])));
-    painter.setPen(scale.showsLimit() ? red : muted);
+    painter.setPen(m_isAlarming && scale.showsLimit() ? red : muted);
     if (scale.limit > 0)
         painter.drawText(second, Qt::AlignLeft, limitText(chart, scale));
 }

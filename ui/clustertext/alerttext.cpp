@@ -64,7 +64,7 @@ std::pair<QString, QString> AlertText::words(const ClusterFinding &finding, cons
     const auto down = std::ranges::count(state.members, MemberState::Reach::Down, &MemberState::reach);
     switch (finding.kind) {
     case Split:
-        return {tr("Split"), tr("the endpoints are different clusters")};
+        return {tr("Split"), tr("a different cluster answers")};
     case CertificateInvalid:
         return {tr("Invalid certificate"), member};
     case Diverged:

@@ -22,7 +22,7 @@ FindingText FindingText::of(const Cause &cause, const ClusterState &state, bool 
     for (const ClusterFinding &effect : cause.effects) {
         const FindingText part = of(effect, state, false);
         if (effect.kind == MemberDown || effect.kind == NeverStarted || effect.kind == QuorumAtRisk ||
-            effect.kind == EndpointStrays)
+            effect.kind == EndpointStrays || (effect.kind == NothingAnswers && state.members.size() > 1))
             text.headline += u' ' + part.headline;
         else if (effect.kind == cause.finding.kind && (effect.memberId != 0 || !effect.endpoint.isEmpty()))
             others += effect.memberId != 0 ? MemberText::name(state, effect.memberId)
@@ -48,13 +48,12 @@ FindingText FindingText::ofSplit(const ClusterFinding &finding, const ClusterSta
                      tr("Clients of %1 see other data.").arg(address)};
     text.details = finding.words.isEmpty() ? tr("%1 has a leader and a member list of its own.").arg(address)
                                            : tr("%1 reports the cluster ID %2.").arg(address, finding.words);
-    text.fix =
-        isMember
-            ? tr("Decide which side has the data that you need, and save a snapshot of both. Then stop the "
-                 "other side. While this cluster has a quorum, remove the member and add it again with an "
-                 "empty data directory.")
-            : tr("If these clusters are meant to be separate, give each its own connection. Otherwise "
-                 "save a snapshot of each, keep one, and add the other servers to it as new members.");
+    text.fix = isMember
+                   ? tr("Save a snapshot of both sides, because each may have writes that the other lacks. "
+                        "Then stop the member that has split off. While the others have a quorum, remove it "
+                        "there, and add it again with an empty data directory.")
+                   : tr("If these clusters are meant to be separate, give each its own connection. Otherwise "
+                        "save a snapshot of each, keep one, and add the other servers to it as new members.");
     return text;
 }
 

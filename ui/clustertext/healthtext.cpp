@@ -21,7 +21,9 @@ QString HealthText::verdict(const Health &health)
     case Health::Verdict::Degraded:
         return tr("Degraded");
     case Health::Verdict::Unhealthy:
-        return tr("Unhealthy");
+        // The cause may as well be this computer's network.
+        return health.findings.front().kind == ClusterFinding::Kind::NothingAnswers ? tr("Unreachable")
+                                                                                    : tr("Unhealthy");
     case Health::Verdict::Incomplete:
         break;
     }
@@ -48,7 +50,8 @@ QString HealthText::purpose(Health::Kind kind)
         tr("Members must have the same revision at the same applied index."),
         tr("No alarm may be raised."),
         tr("Every database must have room below its quota."),
-        tr("WAL fsync p99 must not stay above 100 ms for a minute."),
+        tr("WAL fsync p99 must not stay above 100 ms for a minute. Above 500 ms, or with backend commit p99 "
+           "above 250 ms, it fails at once."),
         tr("The members' keys must have the same hash. This is only checked by Compare Hashes.")};
     return sentences.value(qsizetype(kind));
 }
@@ -66,8 +69,10 @@ QString HealthText::subject(const Health::MemberResult &result, const ClusterSta
 
 QString HealthText::evidence(Health::Kind kind, const Health::MemberResult &result, const ClusterState &state)
 {
-    if (result.failure)
-        return FindingText::withoutWindow(*result.failure, state, false).headline;
+    if (result.failure) {
+        const FindingText text = FindingText::withoutWindow(*result.failure, state, false);
+        return text.details.isEmpty() ? text.headline : text.details;
+    }
     const MemberState *const one = state.find(result.memberId);
     if (!one || result.outcome == Health::Outcome::NotApplicable)
         return {};

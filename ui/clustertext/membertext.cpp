@@ -84,7 +84,7 @@ QString MemberText::title(Figure figure)
     case Streams:
         return tr("Open watches and keep-alives");
     case LogSync:
-        return tr("Log to disk, p99");
+        return tr("WAL fsync p99");
     case Commit:
         return tr("Commit to database, p99");
     case PeerRoundTrip:
@@ -146,13 +146,13 @@ QString MemberText::missingVoters(const ClusterState &state, quint64 except)
 QList<GroupedList::Column> MemberText::columns()
 {
     return {{tr("Member")},
-            {tr("Status"), 23},
+            {tr("Status"), 22},
             {tr("Role"), 12},
             {tr("Version"), 9, true},
             {tr("Revision"), 13, false, true},
             {tr("Applied index"), 16, false, true},
-            {tr("Database"), 39},
-            {tr("WAL fsync p99"), 15, false, true}};
+            {tr("Database"), 36},
+            {title(Figure::LogSync), 15, true, true}};
 }
 
 ListCell MemberText::role(const ClusterState &state, const MemberState &one)

@@ -22,6 +22,13 @@ void collectTabStops(QWidget *widget, const QLayout *layout, QWidgetList &stops)
         collectTabStops(scrolled->widget(), nullptr, stops);
     } else if (widget) {
         layout = widget->layout();
+        // A plain container without a layout has its parts in the order in which they were made.
+        if (!layout && widget->metaObject() == &QWidget::staticMetaObject) {
+            for (QWidget *part : widget->findChildren<QWidget *>(Qt::FindDirectChildrenOnly)) {
+                if (!part->isWindow())
+                    collectTabStops(part, nullptr, stops);
+            }
+        }
     }
     for (int i = 0; layout && i < layout->count(); ++i)
         collectTabStops(layout->itemAt(i)->widget(), layout->itemAt(i)->layout(), stops);

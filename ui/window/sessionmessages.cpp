@@ -91,7 +91,8 @@ void SessionView::sayTlsTrouble()
     for (Link *link : m_session->links()) {
         const LiveFeed &feed = link->keys().feed();
         const bool isLost = feed.state() != LiveFeed::State::Live && feed.state() != LiveFeed::State::Idle;
-        if (isLost && feed.lastError() && feed.lastError()->kind == ErrorKind::Tls)
+        if (isLost && feed.lastError() && feed.lastError()->kind == ErrorKind::Tls &&
+            lostQuorumHint(*feed.lastError()).isEmpty())
             trouble = &*feed.lastError();
     }
     const QString words = trouble ? trouble->toString() : QString();
@@ -133,7 +134,7 @@ void SessionView::askAboutOtherCluster()
                     "switch.")
                      .arg(endpointText(endpoint)),
          .details = other == identity.id()
-                        ? tr("It has the same cluster ID, but other members.")
+                        ? tr("It has the same cluster ID, but other members or data.")
                         : tr("Its cluster ID is %1. This tab was opened on %2.")
                               .arg(QString::number(other, 16), QString::number(identity.id(), 16)),
          .buttons = {{.text = tr("Switch to It, Read-Only"),

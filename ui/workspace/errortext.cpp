@@ -188,6 +188,12 @@ public:
     }
 };
 
+/// The server has not answered at all, so no certificate is to blame.
+bool isSilentHandshake(const Error &error)
+{
+    return error.kind == ErrorKind::Tls && error.detail.contains(u"handshake was not finished");
+}
+
 } // namespace
 
 QString errorSentence(const Error &error)
@@ -225,6 +231,8 @@ QString errorRemedy(const Error &error)
             "Add another member's address, or promote this member. Etcdscope reconnects by itself.");
     if (refusingAlarm(error) == "CORRUPT")
         return ErrorText::tr("Replace the member that the Cluster workspace names, then disarm the alarm.");
+    if (isSilentHandshake(error))
+        return ErrorText::remedy(ErrorKind::Timeout);
     if (error.isRedirect())
         return redirectRemedy();
     if (isForeignAnswer(error))
@@ -238,7 +246,7 @@ QString errorRemedy(const Error &error)
 
 QString lostQuorumHint(const Error &error)
 {
-    const bool isSilent = error.kind == ErrorKind::Timeout || error.silence > 0;
+    const bool isSilent = error.kind == ErrorKind::Timeout || error.silence > 0 || isSilentHandshake(error);
     if (!isSilent || error.detail.contains(u"no connection within"))
         return {};
     return ErrorText::tr(

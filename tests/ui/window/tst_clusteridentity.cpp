@@ -111,6 +111,30 @@ private slots:
         w.reset();
     }
 
+    void serversWithTheSameFlagsAreToldApart()
+    {
+        const QString address = u"http://"_s + deafAddress();
+        const EtcdOptions same{.arguments = {u"--initial-cluster=test="_s + address,
+                                             u"--initial-advertise-peer-urls="_s + address,
+                                             u"--advertise-client-urls="_s + address}};
+        EtcdServer own(same);
+        EtcdServer second(same);
+        EtcdServer third(same);
+        QVERIFY(own.start() && second.start() && third.start());
+        for (const EtcdServer *server : {&second, &third, &third})
+            server->etcdctl({"put", "/a", "1"});
+        SessionSettings settings = settingsAt(own.port());
+        settings.endpoints.add(second.url());
+        settings.endpoints.add(third.url());
+        open(settings);
+        ETCDSCOPE_SOON(state().strays.size() == 2 && tabWord() == u"Split");
+        own.kill();
+        ETCDSCOPE_SOON(w->says("session.messages", "A different cluster answers") &&
+                       !state().members[0].answers());
+        QVERIFY(!put("/key"));
+        QVERIFY(second.etcdctl({"get", "/key"}).isEmpty() && third.etcdctl({"get", "/key"}).isEmpty());
+    }
+
     void behindABalancerEachMemberIsDefragmentedOnce_data() { bothTransports(); }
     void behindABalancerEachMemberIsDefragmentedOnce()
     {
@@ -122,6 +146,7 @@ private slots:
         open(settingsAt(balancer.port(), transport));
         // The gateway spreads its requests over several connections, so it has to refuse.
         const bool canPin = transport == Transport::Grpc;
+        ETCDSCOPE_SOON(!canPin || Health::of(state()).verdict == Health::Verdict::Healthy);
         for (int i = 2; i >= 0; --i) {
             const Result<void> done = awaited(
                 link().maintenance()->defragment({link().endpoint(), state().members[size_t(i)].member.id}));

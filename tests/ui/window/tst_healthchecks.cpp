@@ -92,6 +92,25 @@ private slots:
         w.reset();
     }
 
+    void aStatusBehindBulkDataIsNoOutage()
+    {
+        EtcdServer server({.arguments = {u"--advertise-client-urls=http://"_s + deafAddress()}});
+        QVERIFY(server.start());
+        TcpRelay wire(server.port());
+        open(settingsAt(wire.port()));
+        QVERIFY(w->trigger("view.cluster"));
+        ETCDSCOPE_SOON(isHealthy());
+        bool wasDown = false;
+        const QObject listening;
+        connect(w->view->session().monitor(), &ClusterMonitor::changed, &listening,
+                [&] { wasDown |= state().members[0].reach == MemberState::Reach::Down; });
+        wire.setBytesPerSecond(100'000);
+        server.etcdctl({"put", "/large"}, QByteArray(400'000, 'x'));
+        ETCDSCOPE_SOON(link().keys().index().find("/large") && isHealthy());
+        QVERIFY(!wasDown);
+        w.reset();
+    }
+
     void aRestoreIsNotUnstable()
     {
         EtcdCluster cluster;
