@@ -254,7 +254,8 @@ void ClusterMonitor::ask(const QUrl &address)
             const bool wasIdle = std::exchange(probe.isIdle, false);
             const bool isNews = status ? wasIdle || probe.error || !probe.status ||
                                              probe.status->leaderId != status->leaderId ||
-                                             probe.status->alarms != status->alarms
+                                             probe.status->alarms != status->alarms ||
+                                             probe.status->databaseSize > status->databaseSize
                                        : wasIdle || !probe.error || probe.error->kind != status.error().kind;
             probe.error = status ? std::nullopt : std::optional(status.error());
             if (status || probe.isRefused()) {
@@ -272,11 +273,6 @@ void ClusterMonitor::ask(const QUrl &address)
                 if (probe.status && status->raftIndex < probe.status->raftIndex &&
                     status->memberId == probe.memberId)
                     m_lastLeader = 0; // it was restored
-                if (probe.status && probe.status->leaderId == 0 && status->leaderId != 0) {
-                    probe.read.cancel(); // it has only waited for a leader
-                    probe.failingReads = {};
-                    probe.readAt = 0;
-                }
                 if (isNews || probe.memberId != status->memberId || probe.status->term != status->term)
                     probe.isListDue = true;
                 probe.memberId = status->memberId;

@@ -15,7 +15,9 @@ namespace etcdscope {
 void ClusterMonitor::checkReads(const QUrl &address, Probe &probe)
 {
     const MemberState *const one = m_state.find(probe.memberId);
-    if (probe.isSilent() || probe.isForeign || (one && one->member.isLearner)) {
+    // Without a leader, a read would only make the reads of others wait longer for their error.
+    const bool lacksLeader = probe.status && !probe.error && probe.status->leaderId == 0;
+    if (probe.isSilent() || probe.isForeign || lacksLeader || (one && one->member.isLearner)) {
         probe.read.cancel();
         probe.failingReads = {};
         probe.readAt = 0;

@@ -291,6 +291,7 @@ void Http2Session::noteReceived(qint64 bytes)
 {
     constexpr qint64 span = 2'000; // milliseconds
     constexpr qint64 bulkBytes = 16 * 1024;
+    m_lastByte.start();
     if (m_recentUntil.hasExpired()) {
         m_recentUntil.setRemainingTime(span);
         m_recentBytes = 0;

@@ -9,6 +9,7 @@
 #include "core/net/tlsidentity.h"
 
 #include <QDeadlineTimer>
+#include <QElapsedTimer>
 #include <QNetworkProxy>
 #include <QTcpSocket>
 #include <QTimer>
@@ -41,7 +42,7 @@ public:
     /// No byte has arrived for this long.
     [[nodiscard]] bool isSilentFor(qint64 milliseconds) const
     {
-        return !m_silence.wasHeardWithin(milliseconds);
+        return !m_lastByte.isValid() || m_lastByte.hasExpired(milliseconds);
     }
 
     /// Whether a connection of `network` to this origin is receiving bulk data, behind which answers queue.
@@ -96,6 +97,7 @@ private:
     HostConnector::Socket m_socket; // null until TCP is connected
     QTimer m_connectTimer;
     qint64 m_readSincePause = 0; // bytes
+    QElapsedTimer m_lastByte;
     qint64 m_recentBytes = 0;
     QDeadlineTimer m_recentUntil;
     QDeadlineTimer m_busyUntil;

@@ -20,7 +20,6 @@ SilenceWatch::SilenceWatch(int silence, int answer, QObject *parent)
 
 void SilenceWatch::heard()
 {
-    m_heard.start();
     m_quiet.start();
     m_waiting.invalidate();
 }

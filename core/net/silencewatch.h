@@ -24,11 +24,6 @@ public:
     /// Starts or stops the watch. Each start begins a new time of silence. A stopped watch costs nothing.
     void setActive(bool active);
 
-    [[nodiscard]] bool wasHeardWithin(qint64 milliseconds) const
-    {
-        return m_heard.isValid() && !m_heard.hasExpired(milliseconds);
-    }
-
 signals:
     void pingDue();
     void silent(qint64 milliseconds);
@@ -41,7 +36,6 @@ private:
     int m_answer;
     QTimer m_timer;
     QElapsedTimer m_armed;
-    QElapsedTimer m_heard;
     QElapsedTimer m_quiet;
     QElapsedTimer m_waiting; // since the PING
 };

@@ -130,7 +130,6 @@ void ClusterObserver::followMember(const ClusterState &state, const MemberState 
     followProcess(one, known);
     followSize(one, known);
     followQuota(one, known);
-    // The monitor may put a status of the pulse in place of this answer, which is not exactly as old.
     const bool isNewAnswer = std::exchange(track.answeredAt, one.answeredAt) != one.answeredAt;
     if (!one.answers())
         return;

@@ -28,8 +28,8 @@ Alert AlertText::of(const ClusterState &state, const QDateTime &now, bool serves
             .summary = meaning.isEmpty()
                            ? word
                            : tr("%1: %2", "a finding in a word, what it means").arg(word, meaning),
-            .detail =
-                HealthText::verdict(Health::of(state, findings)) + u'\n' + text.headline + u' ' + text.advice,
+            .detail = HealthText::verdict(Health::of(state, findings)) + QStringLiteral(" · ") +
+                      text.headline + u' ' + text.advice,
             .isAlarm = !state.alarms.empty(),
             .blocksSession = worst.kind == ClusterFinding::Kind::NoSignIn,
             .workspace = isOfSpace ? "usage" : QByteArray()};

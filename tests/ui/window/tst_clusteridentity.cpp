@@ -85,6 +85,8 @@ private slots:
         open(settings);
         EtcdServer &lone = cluster.at(1);
         lone.stop();
+        // At its former peer port, it would tell the others that they were removed, and they would exit.
+        lone.addArguments({u"--listen-peer-urls=http://127.0.0.1:0"_s});
         lone.addArguments(
             keepsClusterId ? QStringList{u"--force-new-cluster"_s}
                            : QStringList{u"--data-dir="_s + empty.path(),

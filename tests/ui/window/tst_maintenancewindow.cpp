@@ -123,8 +123,7 @@ private slots:
                 [&](const Operation &call) {
                     if (call.method.endsWith("/Defragment"))
                         order += call.endpoint;
-                    const auto *const run =
-                        qobject_cast<MaintenanceRun *>(w->view->session().jobs().all().value(0));
+                    const auto *const run = w->view->session().jobs().findChild<MaintenanceRun *>();
                     if (frozen || !run || run->plan().steps[0].state != MaintenanceStep::State::Working)
                         return;
                     const QUrl member =

@@ -367,7 +367,7 @@ private slots:
         QVERIFY(saved->cluster.leaderId == member.id && member.isNearQuota && member.raftIndex == 950);
         QVERIFY(saved->witness.change.key == "/shop/a" && saved->witness.change.modRevision == 899);
         QCOMPARE(saved->marks.at(1).revision, 900);
-        QCOMPARE(saved->toBytes(), bytes);
+        QCOMPARE(saved->toBytes(), QByteArray(bytes).replace("timeline 1\n", "timeline 2\n"));
     }
 };
 
