@@ -48,7 +48,9 @@ void ClusterMonitor::compareHashes(bool skipsStuck)
     // A voter that refuses its status is asked too. It answers with its hash, or says why it does not.
     std::vector<const MemberState *> voters = m_state.runningVoters();
     if (skipsStuck)
-        std::erase_if(voters, [](const MemberState *one) { return one->evidence.failingReads.isConfirmed; });
+        std::erase_if(voters, [](const MemberState *one) {
+            return one->evidence.failingReads.isConfirmed || (one->status && one->status->leaderId == 0);
+        });
     if (voters.empty())
         return emit hashesCompared();
     for (const MemberState *one : voters) {
