@@ -5,4 +5,4 @@ target_link_libraries(health_watch PRIVATE etcdscope_options etcdscope_app etcds
 etcdscope_quick_build(health_watch)
 add_test(NAME health_faults COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run.py" --etcdscope "$<TARGET_FILE:etcdscope>" --watcher
                                     "$<TARGET_FILE:health_watch>" --seconds 160 --jobs 2)
-set_tests_properties(health_faults PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 500)
+set_tests_properties(health_faults PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 500 PROCESSORS 2)

@@ -73,6 +73,9 @@ def play_rounds(options):
         if INTERRUPTED.is_set() or (options.seconds and time.monotonic() - began > options.seconds):
             return None
         played = Round(draw(options.seed, number), options.etcdscope, options.watcher)
+        if played.counts["setup errors"]:  # an overloaded machine causes elections and slow peers of its own
+            print(f"again {number:2} {played.problems[-1]}")
+            played = Round(draw(options.seed, number), options.etcdscope, options.watcher)
         lines = [f"{'FAIL' if played.problems else 'ok  '} {number:3} " + " | ".join(played.summary)]
         if played.problems:
             lines += [*played.problems, f"replay with --seed {options.seed} --round {number}"]
