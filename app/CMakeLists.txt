@@ -1,77 +1,17 @@
-# Everything of the program but main(), so that tests can use it.
-add_library(
-  etcdscope_app STATIC
-  application.cpp
-  application.h
-  arrival.cpp
-  arrival.h
-  cacheshelf.cpp
-  cacheshelf.h
-  commandline.cpp
-  commandline.h
-  filekind.cpp
-  filekind.h
-  fileopener.cpp
-  fileopener.h
-  filereopener.cpp
-  filereopener.h
-  healthchecks.cpp
-  healthchecks.h
-  healthstore.cpp
-  healthstore.h
-  language.cpp
-  language.h
-  logtab.cpp
-  logtab.h
-  measure/keyspart.h
-  measure/measuredacts.cpp
-  measure/measuredacts.h
-  measure/measuredfolder.cpp
-  measure/measuredfolder.h
-  measure/measuredsearch.cpp
-  measure/measuredsearch.h
-  measure/measurement.cpp
-  measure/measurement.h
-  measure/processclock.cpp
-  measure/processclock.h
-  playgroundlauncher.cpp
-  playgroundlauncher.h
-  processstart.cpp
-  processstart.h
-  productionoffer.cpp
-  productionoffer.h
-  profileservices.cpp
-  profileservices.h
-  program.cpp
-  program.h
-  programdialogs.cpp
-  programdialogs.h
-  recentfiles.cpp
-  recentfiles.h
-  rememberedtabs.cpp
-  rememberedtabs.h
-  sessionrestore.cpp
-  sessionrestore.h
-  snapshotfaultsentence.cpp
-  snapshotfaultsentence.h
-  startlist.cpp
-  startlist.h
-  tabconnections.cpp
-  tabconnections.h
-  tabhandover.cpp
-  tabhandover.h
-  theme.cpp
-  theme.h
-  tour/samplecluster.cpp
-  tour/samplecluster.h
-  tour/samplesnapshot.cpp
-  tour/samplesnapshot.h
-  tour/samplewriter.cpp
-  tour/samplewriter.h
-  tour/tourstop.cpp
-  tour/tourstop.h
-  tour/troublemenu.cpp
-  tour/troublemenu.h
+# The subcommands, and what they share with the window. tests/layers keeps them free of QtGui.
+etcdscope_room(
+  verbs
+  SOURCES
+  common/commandline.cpp
+  common/commandline.h
+  common/connectionnames.cpp
+  common/connectionnames.h
+  common/filekind.cpp
+  common/filekind.h
+  common/language.cpp
+  common/language.h
+  common/processstart.cpp
+  common/processstart.h
   verbs/console.cpp
   verbs/console.h
   verbs/endpointagreement.cpp
@@ -109,12 +49,103 @@ add_library(
   verbs/wal.h
   verbs/waloutput.cpp
   verbs/waloutput.h
-  waitingwork.cpp
-  waitingwork.h
-  workoffer.cpp
-  workoffer.h
-  workshelf.cpp
-  workshelf.h)
+  USES
+  base
+  cluster
+  datadir
+  edit
+  history
+  keychain
+  keys
+  logs
+  net
+  objects
+  preferences
+  profiles
+  query
+  session
+  snapshot
+  store
+  text
+  transfer
+  tunnel
+  usage
+  values
+  ui_text
+  LIBRARIES
+  OpenSSL::Crypto
+  Qt6::Network)
+
+# The rest of the program but main(), so that tests can use it.
+add_library(
+  etcdscope_app STATIC
+  connections/healthchecks.cpp
+  connections/healthchecks.h
+  connections/profileservices.cpp
+  connections/profileservices.h
+  connections/startlist.cpp
+  connections/startlist.h
+  files/fileopener.cpp
+  files/fileopener.h
+  files/filereopener.cpp
+  files/filereopener.h
+  files/logtab.cpp
+  files/logtab.h
+  files/recentfiles.cpp
+  files/recentfiles.h
+  measure/keyspart.h
+  measure/measuredacts.cpp
+  measure/measuredacts.h
+  measure/measuredfolder.cpp
+  measure/measuredfolder.h
+  measure/measuredsearch.cpp
+  measure/measuredsearch.h
+  measure/measurement.cpp
+  measure/measurement.h
+  measure/processclock.cpp
+  measure/processclock.h
+  program.cpp
+  program.h
+  storage/cacheshelf.cpp
+  storage/cacheshelf.h
+  storage/healthstore.cpp
+  storage/healthstore.h
+  storage/waitingwork.cpp
+  storage/waitingwork.h
+  storage/workoffer.cpp
+  storage/workoffer.h
+  storage/workshelf.cpp
+  storage/workshelf.h
+  tabs/arrival.cpp
+  tabs/arrival.h
+  tabs/productionoffer.cpp
+  tabs/productionoffer.h
+  tabs/rememberedtabs.cpp
+  tabs/rememberedtabs.h
+  tabs/sessionrestore.cpp
+  tabs/sessionrestore.h
+  tabs/tabconnections.cpp
+  tabs/tabconnections.h
+  tabs/tabhandover.cpp
+  tabs/tabhandover.h
+  tour/playgroundlauncher.cpp
+  tour/playgroundlauncher.h
+  tour/samplecluster.cpp
+  tour/samplecluster.h
+  tour/samplesnapshot.cpp
+  tour/samplesnapshot.h
+  tour/samplewriter.cpp
+  tour/samplewriter.h
+  tour/tourstop.cpp
+  tour/tourstop.h
+  tour/troublemenu.cpp
+  tour/troublemenu.h
+  window/application.cpp
+  window/application.h
+  window/programdialogs.cpp
+  window/programdialogs.h
+  window/theme.cpp
+  window/theme.h)
 target_link_libraries(
   etcdscope_app
   PRIVATE etcdscope_options
@@ -149,11 +180,9 @@ target_link_libraries(
           etcdscope_models
           etcdscope_widgets
           etcdscope_ui_workspace
-          etcdscope_ui_objectstext
-          etcdscope_ui_datadirtext
+          etcdscope_ui_text
           etcdscope_ui_datadir
           etcdscope_ui_query
-          etcdscope_ui_usagetext
           etcdscope_ui_values
           etcdscope_ui_keys
           etcdscope_ui_leases
@@ -161,7 +190,6 @@ target_link_libraries(
           etcdscope_ui_watch
           etcdscope_ui_changes
           etcdscope_ui_transfer
-          etcdscope_ui_clustertext
           etcdscope_ui_report
           etcdscope_ui_cluster
           etcdscope_ui_timeline
@@ -171,6 +199,7 @@ target_link_libraries(
           etcdscope_ui_settings
           etcdscope_ui_help
           etcdscope_ui_window
+          etcdscope_verbs
           OpenSSL::Crypto
           Qt6::Core
           Qt6::Gui

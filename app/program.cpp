@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/program.h"
 
-#include "app/application.h"
-#include "app/commandline.h"
-#include "app/language.h"
+#include "app/common/commandline.h"
+#include "app/common/language.h"
+#include "app/common/processstart.h"
 #include "app/measure/measurement.h"
-#include "app/processstart.h"
 #include "app/verbs/streams.h"
 #include "app/verbs/verbs.h"
+#include "app/window/application.h"
 #include "core/base/owneronly.h"
 #include "core/net/tlsidentity.h"
 #include "core/tunnel/askpass.h"

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/measure/measurement.h"
 
-#include "app/application.h"
-#include "app/arrival.h"
-#include "app/commandline.h"
+#include "app/common/commandline.h"
 #include "app/measure/keyspart.h"
 #include "app/measure/measuredfolder.h"
 #include "app/measure/measuredsearch.h"
 #include "app/measure/processclock.h"
+#include "app/tabs/arrival.h"
 #include "app/verbs/streams.h"
+#include "app/window/application.h"
 #include "core/coordination/leaseboard.h"
 #include "core/session/session.h"
 #include "ui/keys/tree/keytreeview.h"

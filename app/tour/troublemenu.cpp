@@ -5,12 +5,12 @@
 #include "core/base/foreachcall.h"
 #include "core/playground/playground.h"
 #include "core/playground/playgroundmember.h"
+#include "ui/text/errortext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/messagestack.h"
 #include "ui/window/sessionview.h"
 #include "ui/workspace/actionregistry.h"
-#include "ui/workspace/errortext.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAction>

@@ -15,10 +15,10 @@
 #include "core/session/link.h"
 #include "core/transfer/exportlines.h"
 #include "core/transfer/keysource.h"
-#include "ui/keys/search/searchtext.h"
-#include "ui/query/keptqueries.h"
-#include "ui/query/querysentences.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
+#include "ui/text/query/keptqueries.h"
+#include "ui/text/query/querysentences.h"
+#include "ui/text/query/searchtext.h"
 
 #include <QByteArray>
 #include <QCommandLineParser>

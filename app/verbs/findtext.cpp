@@ -3,9 +3,9 @@
 
 #include "core/query/query.h"
 #include "core/query/querytally.h"
-#include "ui/query/querysentences.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/textcolumns.h"
+#include "ui/text/format.h"
+#include "ui/text/query/querysentences.h"
+#include "ui/text/textcolumns.h"
 
 #include <QChar>
 #include <QCoreApplication>

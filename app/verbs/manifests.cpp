@@ -14,8 +14,8 @@
 #include "core/preferences/preferences.h"
 #include "core/session/link.h"
 #include "core/store/keyrange.h"
-#include "ui/objectstext/manifestsentences.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
+#include "ui/text/objects/manifestsentences.h"
 
 #include <QBitArray>
 #include <QByteArray>

@@ -19,12 +19,12 @@
 #include "core/store/snapshotinfo.h"
 #include "core/usage/sessionusage.h"
 #include "core/usage/usagesurvey.h"
-#include "ui/report/reportfacts.h"
-#include "ui/report/reportmarkdown.h"
-#include "ui/report/reportoutput.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/textfaultsentence.h"
-#include "ui/workspace/errortext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/report/reportfacts.h"
+#include "ui/text/report/reportmarkdown.h"
+#include "ui/text/report/reportoutput.h"
+#include "ui/text/textfaultsentence.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/verbs/sourceoptions.h"
 
-#include "app/profileservices.h"
+#include "app/common/connectionnames.h"
 #include "core/base/error.h"
 #include "core/base/filepaths.h"
 #include "core/base/printable.h"
@@ -9,10 +9,11 @@
 #include "core/profiles/givenoptions.h"
 #include "core/profiles/profiledocument.h"
 #include "core/profiles/profileimport.h"
+#include "core/profiles/profilestore.h"
 #include "core/values/encryption.h"
-#include "ui/connections/importtext.h"
-#include "ui/connections/profiletext.h"
-#include "ui/widgets/encryptiontext.h"
+#include "ui/text/connections/importtext.h"
+#include "ui/text/connections/profiletext.h"
+#include "ui/text/encryptiontext.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>

@@ -2,7 +2,7 @@
 #include "app/verbs/streamswindows.h"
 
 #ifdef Q_OS_WIN
-#include "app/processstart.h"
+#include "app/common/processstart.h"
 #include "app/verbs/streams.h"
 #include "app/verbs/terminal.h"
 #include "core/base/error.h"

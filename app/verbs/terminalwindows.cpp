@@ -2,7 +2,7 @@
 #include "app/verbs/terminal.h"
 
 #ifdef Q_OS_WIN
-#include "app/processstart.h"
+#include "app/common/processstart.h"
 #include "app/verbs/streamswindows.h"
 #include "core/base/error.h"
 #include "core/base/result.h"

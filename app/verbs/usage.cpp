@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/verbs/usage.h"
 
-#include "app/snapshotfaultsentence.h"
 #include "app/verbs/console.h"
 #include "app/verbs/sourceoptions.h"
 #include "app/verbs/terminaltext.h"
@@ -25,9 +24,10 @@
 #include "core/usage/exactusage.h"
 #include "core/usage/usagereport.h"
 #include "core/usage/usagesurvey.h"
-#include "ui/usagetext/usagesentences.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/tunneltext.h"
+#include "ui/text/connections/tunneltext.h"
+#include "ui/text/format.h"
+#include "ui/text/snapshotfaultsentence.h"
+#include "ui/text/usage/usagesentences.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>

@@ -6,9 +6,9 @@
 #include "core/usage/usagereport.h"
 #include "core/values/notation.h"
 #include "core/values/textconversion.h"
-#include "ui/usagetext/usagesentences.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/textcolumns.h"
+#include "ui/text/format.h"
+#include "ui/text/textcolumns.h"
+#include "ui/text/usage/usagesentences.h"
 
 #include <QByteArrayList>
 #include <QCoreApplication>

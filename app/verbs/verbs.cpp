@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/verbs/verbs.h"
 
-#include "app/commandline.h"
+#include "app/common/commandline.h"
 #include "app/verbs/console.h"
 #include "app/verbs/find.h"
 #include "app/verbs/manifests.h"
@@ -11,7 +11,7 @@
 #include "app/verbs/terminal.h"
 #include "app/verbs/usage.h"
 #include "app/verbs/wal.h"
-#include "ui/connections/profiletext.h"
+#include "ui/text/connections/profiletext.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/verbs/verbsource.h"
 
-#include "app/snapshotfaultsentence.h"
+#include "app/common/connectionnames.h"
+#include "app/common/filekind.h"
 #include "app/verbs/console.h"
 #include "app/verbs/endpointagreement.h"
 #include "app/verbs/terminalsecrets.h"
-#include "app/workshelf.h"
 #include "core/base/printable.h"
 #include "core/base/result.h"
 #include "core/base/steadytime.h"
@@ -21,12 +21,13 @@
 #include "core/session/v2finder.h"
 #include "core/store/snapshotinfo.h"
 #include "core/tunnel/tunnelfailure.h"
-#include "ui/datadirtext/losstext.h"
-#include "ui/datadirtext/membertext.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/storetext.h"
-#include "ui/workspace/tunneltext.h"
+#include "ui/text/connections/tunneltext.h"
+#include "ui/text/datadir/losstext.h"
+#include "ui/text/datadir/membertext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/snapshotfaultsentence.h"
+#include "ui/text/storetext.h"
 
 #include <QStandardPaths>
 
@@ -438,6 +439,22 @@ void VerbSource::whenVerified(const std::function<void()> &proceed)
     } else {
         proceed();
     }
+}
+
+QString verbFaultSentence(const SnapshotFault &fault, const QString &path)
+{
+    using enum RecognisedFile::Kind;
+    // The only files that are recognised as a data directory are its segments.
+    const RecognisedFile file =
+        fault.kind == SnapshotFault::Kind::NoDatabase ? recogniseFile(path) : RecognisedFile();
+    if (file.kind == DataDirectory)
+        return VerbSource::tr("%1 is a segment of a write-ahead log. Give the data directory instead: %2")
+            .arg(QDir::toNativeSeparators(path), QDir::toNativeSeparators(file.path));
+    if (file.kind == WriteAheadLog)
+        return VerbSource::tr("%1 is a segment of a write-ahead log. Give the data directory instead, which "
+                              "has all segments in member/wal.")
+            .arg(QDir::toNativeSeparators(path));
+    return faultSentence(fault, path);
 }
 
 } // namespace etcdscope

@@ -8,6 +8,7 @@
 #include "core/net/srvlookup.h"
 #include "core/profiles/secretstore.h"
 #include "core/session/sessionsettings.h"
+#include "core/snapshot/snapshotfault.h"
 #include "core/store/accessrights.h"
 #include "core/store/entry.h"
 #include "core/store/keyranges.h"
@@ -96,5 +97,8 @@ private:
     Call<ReadResult> m_probe;
     Call<HistorySpan> m_span;
 };
+
+/// Says why `path` does not open as a snapshot. It may read the file, to say what that is instead.
+[[nodiscard]] QString verbFaultSentence(const SnapshotFault &fault, const QString &path);
 
 } // namespace etcdscope

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/verbs/wal.h"
 
-#include "app/snapshotfaultsentence.h"
 #include "app/verbs/console.h"
 #include "app/verbs/findtext.h"
 #include "app/verbs/sourceoptions.h"
 #include "app/verbs/terminaltext.h"
+#include "app/verbs/verbsource.h"
 #include "app/verbs/waloutput.h"
 #include "core/base/call.h"
 #include "core/base/error.h"
@@ -17,11 +17,11 @@
 #include "core/datadir/requestoutcomes.h"
 #include "core/datadir/snapshotopening.h"
 #include "core/values/encryption.h"
-#include "ui/datadirtext/membertext.h"
-#include "ui/datadirtext/requesttext.h"
-#include "ui/query/querysentences.h"
-#include "ui/widgets/encryptiontext.h"
-#include "ui/widgets/format.h"
+#include "ui/text/datadir/membertext.h"
+#include "ui/text/datadir/requesttext.h"
+#include "ui/text/encryptiontext.h"
+#include "ui/text/format.h"
+#include "ui/text/query/querysentences.h"
 
 #include <QByteArray>
 #include <QCommandLineParser>

@@ -3,8 +3,8 @@
 
 #include "core/base/printable.h"
 #include "core/transfer/exportlines.h"
-#include "ui/datadirtext/requesttext.h"
-#include "ui/widgets/textcolumns.h"
+#include "ui/text/datadir/requesttext.h"
+#include "ui/text/textcolumns.h"
 
 #include <QCoreApplication>
 #include <QString>

@@ -3,7 +3,7 @@
 // bench_wal FOLDER BYTES: gives a stopped member five full segments of puts with values of that size, which
 // its database claims to have applied.
 // bench_wal FOLDER: the program opens that data directory, shows its requests, and filters them.
-#include "app/application.h"
+#include "app/window/application.h"
 #include "core/base/heartbeat.h"
 #include "tests/bench/benchsupport.h"
 #include "tests/support/madelog.h"

@@ -1,7 +1,7 @@
 # The health verdict against etcdctl, on clusters with seeded faults.
 add_executable(health_watch healthwatch.cpp)
 target_link_libraries(health_watch PRIVATE etcdscope_options etcdscope_app etcdscope_base etcdscope_cluster etcdscope_session
-                                           etcdscope_ui_clustertext etcdscope_ui_report Qt6::Core Qt6::Network Qt6::Widgets)
+                                           etcdscope_ui_text etcdscope_ui_report Qt6::Core Qt6::Network Qt6::Widgets)
 etcdscope_quick_build(health_watch)
 add_test(NAME health_faults COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run.py" --etcdscope "$<TARGET_FILE:etcdscope>" --watcher
                                     "$<TARGET_FILE:health_watch>" --seconds 160 --jobs 2)

@@ -7,8 +7,8 @@
 #include "app/verbs/verbsource.h"
 #include "core/cluster/clustermonitor.h"
 #include "core/session/session.h"
-#include "ui/clustertext/findingtext.h"
-#include "ui/report/reportchecks.h"
+#include "ui/text/cluster/findingtext.h"
+#include "ui/text/report/reportchecks.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>

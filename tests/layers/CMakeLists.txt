@@ -1,10 +1,11 @@
-# The rules of the house, checked on the sources and on a program that links all of core and nothing else.
+# The rules of the house, checked on the sources and on a program that links all of core and the subcommands.
 add_executable(corelink corelink.cpp)
 target_link_libraries(corelink PRIVATE etcdscope_options Qt6::Core)
-foreach(room base text net rpc v3 v2 store keys values preferences query kubernetes edit coordination cluster tunnel profiles session snapshot history usage commands diagnosis keychain playground models)
-  if(TARGET etcdscope_${room})
-    target_sources(corelink PRIVATE "$<TARGET_OBJECTS:etcdscope_${room}>") # all of it, needed or not
-    target_link_libraries(corelink PRIVATE etcdscope_${room})
+file(GLOB modules RELATIVE "${CMAKE_SOURCE_DIR}/core" "${CMAKE_SOURCE_DIR}/core/*")
+foreach(module ${modules} ui_text verbs)
+  if(TARGET etcdscope_${module})
+    target_sources(corelink PRIVATE "$<TARGET_OBJECTS:etcdscope_${module}>") # all of it, needed or not
+    target_link_libraries(corelink PRIVATE etcdscope_${module})
   endif()
 endforeach()
 

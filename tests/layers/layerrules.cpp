@@ -121,10 +121,14 @@ std::optional<QString> objection(const QString &from, const QString &to)
     }
     if (from == QLatin1String("ui/widgets")) {
         const bool allowed = to == QLatin1String("core/base") || to == QLatin1String("core/text") ||
-                             to == QLatin1String("core/values");
+                             to == QLatin1String("core/values") || to == QLatin1String("ui/text");
         return allowed ? std::nullopt
                        : std::optional(QStringLiteral("ui/widgets knows nothing of etcd, so not %1").arg(to));
     }
+    if (from == QLatin1String("ui/text") && to.startsWith(QLatin1String("ui/")))
+        return QStringLiteral("ui/text serves the subcommands too, so it may not know %1").arg(to);
+    if (from == QLatin1String("ui/text") && to == QLatin1String("core/snapshot"))
+        return std::nullopt;
     // The largest room: whatever needs it is built after it, and links all of it.
     if (to == QLatin1String("ui/keys") && from != QLatin1String("ui/window"))
         return QStringLiteral("only app and ui/window may know ui/keys");
@@ -235,6 +239,17 @@ bool isGui(const QString &include)
     return header.match(include).hasMatch();
 }
 
+/// Whether the file is part of the subcommands.
+bool isHeadless(const QString &file)
+{
+    return file.startsWith(u"app/verbs/") || file.startsWith(u"app/common/") || file.startsWith(u"ui/text/");
+}
+
+bool isOfTheWindow(const QString &file)
+{
+    return (file.startsWith(u"app/") || file.startsWith(u"ui/")) && !isHeadless(file);
+}
+
 bool isProtobuf(const QString &include)
 {
     return include.endsWith(QLatin1String(".pb.h")) || include.startsWith(QLatin1String("google/protobuf"));
@@ -333,6 +348,8 @@ private:
             }
             if (isCore && isGui(include))
                 report(file, QStringLiteral("core does not include %1").arg(include));
+            if (isHeadless(file) && (isGui(include) || isOfTheWindow(include)))
+                report(file, QStringLiteral("subcommands run without a window, so no %1").arg(include));
             if (isProtobuf(include) && room != QLatin1String("app") && !mayKnowProtobuf(room))
                 report(file, QStringLiteral("%1 may not know protobuf").arg(room));
         }

@@ -126,6 +126,9 @@ void TestLayers::breachIsFound_data()
     row("v3 in ui", "ui/keys/v.h", "#include \"core/v3/kv.h\"", "ui/keys may not know core/v3");
     row("widgets know no etcd", "ui/widgets/w.h", "#include \"core/keys/k.h\"",
         "ui/widgets knows nothing of etcd");
+    row("subcommand with QtGui", "app/verbs/f.h", "#include <QColor>", "run without a window, so no QColor");
+    row("subcommand with a widget", "app/verbs/f.h", "#include \"ui/widgets/w.h\"", "run without a window");
+    row("wording with a widget", "ui/text/t.h", "#include \"ui/widgets/w.h\"", "may not know ui/widgets");
     row("window is on top", "ui/keys/v.h", "#include \"ui/window/m.h\"", "only app may know ui/window");
     row("changes include keys", "ui/changes/c.h", "#include \"ui/keys/v.h\"",
         "ui/changes/c.h: only app and ui/window may know ui/keys");

@@ -26,6 +26,7 @@ etcdscope_room(
   session
   widgets
   ui_workspace
+  ui_text
   LIBRARIES
   Qt6::Gui
   Qt6::Network

@@ -3,11 +3,11 @@
 
 #include "core/base/printable.h"
 #include "ui/access/accesstext.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/keytext.h"
 
 #include <QByteArrayList>
 #include <QComboBox>

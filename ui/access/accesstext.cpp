@@ -2,8 +2,8 @@
 #include "ui/access/accesstext.h"
 
 #include "core/access/accessrules.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/keytext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 
 namespace etcdscope {
 

@@ -4,6 +4,9 @@
 #include "core/base/chained.h"
 #include "core/base/printable.h"
 #include "core/session/session.h"
+#include "ui/text/errortext.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
@@ -14,9 +17,6 @@
 #include "ui/widgets/noteline.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/apiswitch.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>

@@ -5,7 +5,7 @@
 #include "core/profiles/secretstore.h"
 #include "core/session/session.h"
 #include "ui/access/accesstext.h"
-#include "ui/workspace/keytext.h"
+#include "ui/text/keytext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QByteArrayList>

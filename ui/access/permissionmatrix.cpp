@@ -2,12 +2,12 @@
 #include "ui/access/permissionmatrix.h"
 
 #include "ui/access/accesstext.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/textdirection.h"
-#include "ui/workspace/keytext.h"
 
 #include <QAbstractItemView>
 #include <QColor>

@@ -4,9 +4,9 @@
 #include "core/access/accessrules.h"
 #include "core/base/printable.h"
 #include "ui/access/accesstext.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QByteArrayList>

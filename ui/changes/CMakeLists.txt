@@ -33,6 +33,7 @@ etcdscope_room(
   ui_review
   ui_transactions
   ui_values
+  ui_text
   LIBRARIES
   Qt6::Gui
   Qt6::Network

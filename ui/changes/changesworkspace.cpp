@@ -6,12 +6,12 @@
 #include "ui/changes/changesview.h"
 #include "ui/changes/changetext.h"
 #include "ui/changes/undoer.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/apiswitch.h"
-#include "ui/workspace/storetext.h"
 
 #include <QAction>
 #include <QKeySequence>

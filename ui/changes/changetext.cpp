@@ -3,11 +3,11 @@
 
 #include "core/tables/slots.h"
 #include "core/values/difference.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/values/linetext.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QStringList>
 

@@ -6,14 +6,14 @@
 #include "core/preferences/preferences.h"
 #include "ui/changes/changetext.h"
 #include "ui/changes/undoer.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/filterfield.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAbstractItemView>

@@ -7,12 +7,12 @@
 #include "core/values/valuetext.h"
 #include "ui/changes/changetext.h"
 #include "ui/review/threesides.h"
+#include "ui/text/keytext.h"
 #include "ui/values/objecttext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/workspace.h"
 
 #include <QLabel>

@@ -6,6 +6,8 @@
 #include "core/session/link.h"
 #include "ui/changes/changetext.h"
 #include "ui/changes/settlesheet.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/values/linecache.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
@@ -14,9 +16,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/effectsheet.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/sheetstack.h"
-#include "ui/workspace/storetext.h"
 #include "ui/workspace/typedtext.h"
 #include "ui/workspace/writetarget.h"
 

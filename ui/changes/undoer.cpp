@@ -4,7 +4,7 @@
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/staging.h"
-#include "ui/workspace/errortext.h"
+#include "ui/text/errortext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QDateTime>

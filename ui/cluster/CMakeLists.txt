@@ -66,14 +66,12 @@ etcdscope_room(
   ui_workspace
   ui_values
   ui_objects
-  ui_usagetext
-  ui_clustertext
+  ui_text
   ui_report
   timeline
   ui_timeline
   datadir
   objects
-  ui_datadirtext
   ui_datadir
   LIBRARIES
   Qt6::Gui

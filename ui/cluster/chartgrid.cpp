@@ -3,9 +3,9 @@
 
 #include "core/cluster/clustermonitor.h"
 #include "core/cluster/findings.h"
-#include "ui/clustertext/membertext.h"
+#include "ui/text/cluster/membertext.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/accessibility.h"
-#include "ui/workspace/storetext.h"
 
 #include <QEvent>
 #include <QKeyEvent>

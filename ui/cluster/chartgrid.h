@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/cluster/clusterstate.h"
-#include "ui/clustertext/chartscale.h"
+#include "ui/text/cluster/chartscale.h"
 
 #include <QFont>
 #include <QPainter>

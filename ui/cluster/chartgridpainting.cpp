@@ -3,10 +3,10 @@
 // How a ChartGrid is laid out and drawn.
 #include "ui/cluster/chartgrid.h"
 #include "ui/cluster/chartlegend.h"
-#include "ui/clustertext/membertext.h"
+#include "ui/text/cluster/membertext.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/chartline.h"
 #include "ui/widgets/palette.h"
-#include "ui/workspace/storetext.h"
 
 #include <QColor>
 #include <QFont>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/chartlegend.h"
 
-#include "ui/clustertext/membertext.h"
+#include "ui/text/cluster/membertext.h"
 #include "ui/widgets/accessibility.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"

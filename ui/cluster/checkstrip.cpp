@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/checkstrip.h"
 
-#include "ui/clustertext/findingtext.h"
-#include "ui/clustertext/healthtext.h"
+#include "ui/text/cluster/findingtext.h"
+#include "ui/text/cluster/healthtext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"

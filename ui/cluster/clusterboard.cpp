@@ -8,17 +8,17 @@
 #include "ui/cluster/checkstrip.h"
 #include "ui/cluster/findinglist.h"
 #include "ui/cluster/verdictlabel.h"
-#include "ui/clustertext/healthtext.h"
-#include "ui/clustertext/membertext.h"
+#include "ui/text/cluster/healthtext.h"
+#include "ui/text/cluster/membertext.h"
+#include "ui/text/connections/tunneltext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/errortext.h"
 #include "ui/workspace/itempage.h"
-#include "ui/workspace/storetext.h"
-#include "ui/workspace/tunneltext.h"
 
 #include <QAction>
 #include <QApplication>

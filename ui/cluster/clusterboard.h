@@ -4,7 +4,7 @@
 #include "core/cluster/clustermonitor.h"
 #include "core/cluster/health.h"
 #include "ui/cluster/clusteractions.h"
-#include "ui/clustertext/findingtext.h"
+#include "ui/text/cluster/findingtext.h"
 
 #include <QImage>
 #include <QWidget>

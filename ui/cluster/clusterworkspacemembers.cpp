@@ -4,9 +4,9 @@
 #include "core/base/chained.h"
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/cluster/membersheet.h"
-#include "ui/clustertext/membertext.h"
+#include "ui/text/cluster/membertext.h"
+#include "ui/text/errortext.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/workspace/errortext.h"
 #include "ui/workspace/sheetstack.h"
 
 #include <QPointer>

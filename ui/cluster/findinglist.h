@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/clustertext/findingtext.h"
+#include "ui/text/cluster/findingtext.h"
 
 #include <QWidget>
 

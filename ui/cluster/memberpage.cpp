@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/memberpage.h"
 
-#include "ui/clustertext/membertext.h"
+#include "ui/text/cluster/membertext.h"
+#include "ui/text/errortext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/errortext.h"
 
 #include <QAction>
 #include <QFrame>

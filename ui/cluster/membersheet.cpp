@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/membersheet.h"
 
-#include "ui/clustertext/membertext.h"
+#include "ui/text/cluster/membertext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>

@@ -13,11 +13,12 @@
 #include "ui/datadir/savesnapshot.h"
 #include "ui/datadir/statuspanel.h"
 #include "ui/datadir/whattodopage.h"
-#include "ui/datadirtext/losstext.h"
 #include "ui/objects/objectchecktool.h"
 #include "ui/report/savereport.h"
+#include "ui/text/datadir/losstext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
@@ -27,7 +28,6 @@
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/itempage.h"
-#include "ui/workspace/keytext.h"
 
 #include <QAction>
 #include <QDateTime>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/verdictlabel.h"
 
-#include "ui/clustertext/healthtext.h"
+#include "ui/text/cluster/healthtext.h"
 #include "ui/widgets/palette.h"
 
 #include <QFont>

@@ -21,8 +21,6 @@ etcdscope_room(
   generalgroup.h
   importdialog.cpp
   importdialog.h
-  importtext.cpp
-  importtext.h
   keysgroup.cpp
   keysgroup.h
   networkgroup.cpp
@@ -31,8 +29,6 @@ etcdscope_room(
   profiledelegate.h
   profileform.cpp
   profileform.h
-  profiletext.cpp
-  profiletext.h
   profiletree.cpp
   profiletree.h
   profiletreelayout.cpp
@@ -70,6 +66,7 @@ etcdscope_room(
   diagnosis
   widgets
   ui_workspace
+  ui_text
   LIBRARIES
   Qt6::Gui
   Qt6::Network

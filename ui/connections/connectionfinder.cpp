@@ -2,7 +2,7 @@
 #include "ui/connections/connectionfinder.h"
 
 #include "core/profiles/profilestore.h"
-#include "ui/connections/profiletext.h"
+#include "ui/text/connections/profiletext.h"
 
 #include <algorithm>
 #include <utility>

@@ -4,11 +4,11 @@
 #include "core/session/profilesettings.h"
 #include "ui/connections/importdialog.h"
 #include "ui/connections/profileform.h"
-#include "ui/connections/profiletext.h"
 #include "ui/connections/secretdialog.h"
 #include "ui/connections/secretinquiry.h"
 #include "ui/connections/testdialog.h"
-#include "ui/workspace/errortext.h"
+#include "ui/text/connections/profiletext.h"
+#include "ui/text/errortext.h"
 
 #include <QDir>
 #include <QPointer>

@@ -6,9 +6,9 @@
 #include "core/profiles/secretstore.h"
 #include "core/session/profilesettings.h"
 #include "ui/connections/profileform.h"
-#include "ui/connections/profiletext.h"
 #include "ui/connections/secretinquiry.h"
 #include "ui/connections/sshinquiry.h"
+#include "ui/text/connections/profiletext.h"
 
 #include <memory>
 #include <utility>

@@ -3,9 +3,9 @@
 
 #include "core/base/wholefile.h"
 #include "ui/connections/connections.h"
-#include "ui/connections/profiletext.h"
 #include "ui/connections/profiletree.h"
 #include "ui/connections/profiletreemodel.h"
+#include "ui/text/connections/profiletext.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/flatstyle.h"

@@ -7,7 +7,7 @@
 #include "core/profiles/addresslist.h"
 #include "core/profiles/profileimport.h"
 #include "core/text/textinput.h"
-#include "ui/connections/importtext.h"
+#include "ui/text/connections/importtext.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 

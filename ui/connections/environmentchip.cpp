@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/environmentchip.h"
 
-#include "ui/connections/profiletext.h"
+#include "ui/text/connections/profiletext.h"
 #include "ui/workspace/environmentlook.h"
 
 #include <QGuiApplication>

@@ -2,7 +2,7 @@
 #include "ui/connections/generalgroup.h"
 
 #include "ui/connections/environmentchip.h"
-#include "ui/connections/profiletext.h"
+#include "ui/text/connections/profiletext.h"
 #include "ui/workspace/environmentlook.h"
 
 #include <QBoxLayout>

@@ -4,14 +4,14 @@
 #include "core/base/onworker.h"
 #include "core/profiles/foreignconnections.h"
 #include "core/text/textinput.h"
-#include "ui/connections/importtext.h"
+#include "ui/text/connections/importtext.h"
+#include "ui/text/textfaultsentence.h"
 #include "ui/widgets/charsetbox.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/tabcapture.h"
-#include "ui/widgets/textfaultsentence.h"
 #include "ui/workspace/formkeys.h"
 
 #include <QBoxLayout>

@@ -2,8 +2,8 @@
 #include "ui/connections/profiledelegate.h"
 
 #include "ui/connections/environmentchip.h"
-#include "ui/connections/profiletext.h"
 #include "ui/connections/profiletreemodel.h"
+#include "ui/text/connections/profiletext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/statusdot.h"

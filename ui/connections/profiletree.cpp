@@ -2,8 +2,8 @@
 #include "ui/connections/profiletree.h"
 
 #include "ui/connections/profiledelegate.h"
-#include "ui/connections/profiletext.h"
 #include "ui/connections/profiletreemodel.h"
+#include "ui/text/connections/profiletext.h"
 
 #include <QKeyEvent>
 #include <QMouseEvent>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/profiletreemodel.h"
 
-#include "ui/connections/profiletext.h"
-#include "ui/widgets/format.h"
+#include "ui/text/connections/profiletext.h"
+#include "ui/text/format.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/environmentlook.h"
 

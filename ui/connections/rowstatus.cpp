@@ -2,7 +2,7 @@
 #include "ui/connections/rowstatus.h"
 
 #include "core/diagnosis/knownhealth.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 
 #include <QCoreApplication>
 

@@ -5,8 +5,8 @@
 #include "core/net/token.h"
 #include "core/profiles/secretstore.h"
 #include "ui/connections/environmentchip.h"
-#include "ui/connections/profiletext.h"
 #include "ui/connections/tokentext.h"
+#include "ui/text/connections/profiletext.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/formkeys.h"
 

@@ -6,11 +6,11 @@
 #include "core/net/unixendpoint.h"
 #include "ui/connections/testtext.h"
 #include "ui/connections/tlstext.h"
+#include "ui/text/errortext.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/statusdot.h"
-#include "ui/workspace/errortext.h"
 
 #include <QApplication>
 #include <QBoxLayout>

@@ -2,8 +2,8 @@
 #include "ui/connections/testtext.h"
 
 #include "core/net/transporterror.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/tunneltext.h"
+#include "ui/text/connections/tunneltext.h"
+#include "ui/text/errortext.h"
 
 #include <QCoreApplication>
 #include <QStringList>

@@ -3,7 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/net/tlsfiles.h"
-#include "ui/widgets/textfaultsentence.h"
+#include "ui/text/textfaultsentence.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

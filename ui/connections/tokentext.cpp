@@ -2,7 +2,7 @@
 #include "ui/connections/tokentext.h"
 
 #include "core/net/token.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 #include "ui/widgets/formlayout.h"
 
 #include <QCoreApplication>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/tunnelgroup.h"
 
+#include "ui/text/connections/tunneltext.h"
 #include "ui/widgets/filefield.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/tunneltext.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -52,7 +52,7 @@ etcdscope_room(
   preferences
   session
   store
-  ui_datadirtext
+  ui_text
   ui_query
   ui_values
   ui_workspace

@@ -5,9 +5,9 @@
 #include "core/cluster/memberdiff.h"
 #include "core/datadir/survivorlist.h"
 #include "core/session/session.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 
 #include <QStringList>
 

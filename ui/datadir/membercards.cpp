@@ -4,12 +4,12 @@
 #include "core/datadir/memberfiles.h"
 #include "core/store/snapshotinfo.h"
 #include "ui/datadir/statuspanel.h"
-#include "ui/datadirtext/membertext.h"
-#include "ui/widgets/format.h"
+#include "ui/text/datadir/membertext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/itempage.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/opentabs.h"
 
 #include <QBoxLayout>

@@ -10,7 +10,7 @@
 #include "ui/datadir/requestpane.h"
 #include "ui/datadir/requesttable.h"
 #include "ui/datadir/whattodopage.h"
-#include "ui/datadirtext/membertext.h"
+#include "ui/text/datadir/membertext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/listandpage.h"

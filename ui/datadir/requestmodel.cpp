@@ -6,10 +6,10 @@
 #include "core/datadir/requestoutcomes.h"
 #include "ui/datadir/membercards.h"
 #include "ui/datadir/requestpanetext.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/listhabits.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/keytext.h"
 
 namespace etcdscope {
 

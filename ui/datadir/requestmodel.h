@@ -4,7 +4,7 @@
 #include "core/base/call.h"
 #include "core/datadir/loggedrequest.h"
 #include "ui/datadir/requestrows.h"
-#include "ui/datadirtext/requesttext.h"
+#include "ui/text/datadir/requesttext.h"
 #include "ui/widgets/listcell.h"
 
 #include <QAbstractTableModel>

@@ -3,10 +3,10 @@
 
 #include "core/datadir/memberfiles.h"
 #include "ui/datadir/membercards.h"
-#include "ui/datadirtext/membertext.h"
-#include "ui/datadirtext/requesttext.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/keytext.h"
+#include "ui/text/datadir/membertext.h"
+#include "ui/text/datadir/requesttext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 
 #include <QStringList>
 

@@ -2,8 +2,8 @@
 #include "ui/datadir/restoresteptext.h"
 
 #include "ui/datadir/sentences.h"
+#include "ui/text/keytext.h"
 #include "ui/workspace/chosenshell.h"
-#include "ui/workspace/keytext.h"
 
 #include <QStringList>
 

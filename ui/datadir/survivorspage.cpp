@@ -7,13 +7,13 @@
 #include "core/store/snapshotinfo.h"
 #include "ui/datadir/livesurvivors.h"
 #include "ui/datadir/survivortext.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/opentabs.h"
 
 #include <QAction>

@@ -2,8 +2,8 @@
 #include "ui/datadir/survivortext.h"
 
 #include "ui/datadir/sentences.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/keytext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 
 #include <QFileInfo>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/datadir/touchedkeys.h"
 
+#include "ui/text/keytext.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/keytext.h"
 
 #include <QGuiApplication>
 

@@ -3,7 +3,7 @@
 
 #include "ui/datadir/memberfilespage.h"
 #include "ui/datadir/statuspanel.h"
-#include "ui/datadirtext/membertext.h"
+#include "ui/text/datadir/membertext.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"

@@ -158,8 +158,6 @@ etcdscope_room(
   results/resulttable.h
   results/shownrows.cpp
   results/shownrows.h
-  rightstext.cpp
-  rightstext.h
   rowcopying.cpp
   rowcopying.h
   search/exactrow.cpp
@@ -174,8 +172,6 @@ etcdscope_room(
   search/searchbar.h
   search/searchnote.cpp
   search/searchnote.h
-  search/searchtext.cpp
-  search/searchtext.h
   search/switchbutton.cpp
   search/switchbutton.h
   search/valuehit.cpp
@@ -246,6 +242,7 @@ etcdscope_room(
   ui_values
   ui_tables
   ui_review
+  ui_text
   LIBRARIES
   Qt6::Gui
   Qt6::Network

@@ -26,13 +26,13 @@
 #include "ui/keys/tree/keytreeview.h"
 #include "ui/keys/tree/loadline.h"
 #include "ui/keys/tree/slotnames.h"
+#include "ui/text/errortext.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/workspace/environmentlook.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QApplication>
 #include <QHBoxLayout>

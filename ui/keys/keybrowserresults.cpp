@@ -11,8 +11,8 @@
 #include "ui/keys/results/resultbar.h"
 #include "ui/keys/results/resulttable.h"
 #include "ui/keys/search/searchbar.h"
-#include "ui/query/querysentences.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
+#include "ui/text/query/querysentences.h"
 
 #include <QStackedWidget>
 

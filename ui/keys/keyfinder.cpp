@@ -4,7 +4,7 @@
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
 #include "core/store/keystore.h"
-#include "ui/query/keptqueries.h"
+#include "ui/text/query/keptqueries.h"
 #include "ui/workspace/workspace.h"
 
 #include <algorithm>

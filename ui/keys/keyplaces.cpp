@@ -3,11 +3,11 @@
 
 #include "core/preferences/preferences.h"
 #include "ui/keys/keyactions.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>

@@ -12,9 +12,9 @@
 #include "ui/keys/rowcopying.h"
 #include "ui/keys/search/searchbar.h"
 #include "ui/keys/tree/keytreeview.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/workspace/opentabs.h"
-#include "ui/workspace/storetext.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 

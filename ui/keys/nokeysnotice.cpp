@@ -4,13 +4,13 @@
 #include "core/edit/keyspace.h"
 #include "core/models/searchresults.h"
 #include "core/query/querysearch.h"
-#include "ui/keys/rightstext.h"
 #include "ui/keys/search/searchbar.h"
-#include "ui/keys/search/searchtext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/query/rightstext.h"
+#include "ui/text/query/searchtext.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/emptyview.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/storetext.h"
 
 #include <utility>
 

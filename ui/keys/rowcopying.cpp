@@ -4,7 +4,7 @@
 #include "ui/keys/key/keycopier.h"
 #include "ui/keys/keyactions.h"
 #include "ui/keys/keybrowser.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 
 #include <QAction>
 

@@ -29,6 +29,7 @@ etcdscope_room(
   widgets
   ui_workspace
   ui_values
+  ui_text
   LIBRARIES
   Qt6::Gui
   Qt6::Network

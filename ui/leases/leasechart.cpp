@@ -2,8 +2,8 @@
 #include "ui/leases/leasechart.h"
 
 #include "core/base/steadytime.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/palette.h"
-#include "ui/workspace/storetext.h"
 
 #include <QPaintEvent>
 #include <QPainter>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/leases/leasekeytable.h"
 
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/values/linecache.h"
 #include "ui/values/linetext.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/keytext.h"
 
 #include <QVBoxLayout>
 

@@ -7,13 +7,13 @@
 #include "ui/leases/leasechart.h"
 #include "ui/leases/leasekeytable.h"
 #include "ui/leases/leasetext.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAction>

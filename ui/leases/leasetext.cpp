@@ -2,10 +2,10 @@
 #include "ui/leases/leasetext.h"
 
 #include "core/base/steadytime.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 
 #include <QStringList>
 

@@ -2,10 +2,10 @@
 #include "ui/leases/putbacksheet.h"
 
 #include "ui/leases/leasekeytable.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/timetolivefield.h"
 #include "ui/workspace/writetarget.h"
 

@@ -24,6 +24,7 @@ etcdscope_room(
   widgets
   ui_workspace
   ui_leases
+  ui_text
   LIBRARIES
   Qt6::Gui
   Qt6::Network

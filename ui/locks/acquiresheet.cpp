@@ -2,10 +2,10 @@
 #include "ui/locks/acquiresheet.h"
 
 #include "core/base/printable.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>

@@ -5,12 +5,12 @@
 #include "core/coordination/lockboard.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/removal.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/confirmationfield.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QLabel>

@@ -2,8 +2,8 @@
 #include "ui/locks/lockpage.h"
 
 #include "core/base/steadytime.h"
+#include "ui/text/format.h"
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/keylabel.h"

@@ -9,12 +9,12 @@
 #include "ui/locks/acquiresheet.h"
 #include "ui/locks/breaksheet.h"
 #include "ui/locks/prefixrow.h"
+#include "ui/text/errortext.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
-#include "ui/workspace/errortext.h"
 #include "ui/workspace/fieldsheet.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>

@@ -4,10 +4,10 @@
 #include "core/base/printable.h"
 #include "core/base/steadytime.h"
 #include "ui/leases/leasetext.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 
 #include <QDateTime>
 #include <QStringList>

@@ -19,6 +19,7 @@ etcdscope_room(
   commands
   widgets
   ui_workspace
+  ui_text
   LIBRARIES
   Qt6::Gui
   Qt6::Network

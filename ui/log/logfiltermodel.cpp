@@ -4,7 +4,7 @@
 #include "core/base/printable.h"
 #include "core/models/operationlogmodel.h"
 #include "ui/log/operationtext.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 #include "ui/widgets/listhabits.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"

@@ -5,7 +5,7 @@
 #include "core/base/refusingalarm.h"
 #include "core/commands/writecommand.h"
 #include "core/net/operation.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 #include "ui/workspace/chosenshell.h"
 
 #include <QCoreApplication>

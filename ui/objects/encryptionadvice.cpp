@@ -2,10 +2,10 @@
 #include "ui/objects/objectadvice.h"
 
 #include "core/commands/powershell.h"
-#include "ui/widgets/encryptiontext.h"
-#include "ui/widgets/format.h"
+#include "ui/text/encryptiontext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/workspace/chosenshell.h"
-#include "ui/workspace/keytext.h"
 
 #include <QStringList>
 

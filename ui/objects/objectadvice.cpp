@@ -5,10 +5,10 @@
 #include "core/commands/quoting.h"
 #include "core/commands/shellcommand.h"
 #include "core/objects/objectcheck.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/values/decodingtext.h"
-#include "ui/widgets/format.h"
 #include "ui/workspace/chosenshell.h"
-#include "ui/workspace/keytext.h"
 
 #include <QDateTime>
 #include <QStringList>

@@ -8,19 +8,19 @@
 #include "core/session/session.h"
 #include "ui/objects/objectadvice.h"
 #include "ui/objects/objectreportview.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/values/encryptionchooser.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/jobbar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/errortext.h"
 #include "ui/workspace/itempage.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QFocusEvent>
 #include <QLabel>

@@ -4,9 +4,9 @@
 #include "core/objects/apiserverprefixes.h"
 #include "core/session/session.h"
 #include "ui/objects/objectcheckpage.h"
+#include "ui/text/errortext.h"
 #include "ui/widgets/noteline.h"
 #include "ui/workspace/actionregistry.h"
-#include "ui/workspace/errortext.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAction>

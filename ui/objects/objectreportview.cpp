@@ -2,8 +2,8 @@
 #include "ui/objects/objectreportview.h"
 
 #include "ui/objects/advicepage.h"
-#include "ui/widgets/encryptiontext.h"
-#include "ui/widgets/format.h"
+#include "ui/text/encryptiontext.h"
+#include "ui/text/format.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/widgets/palette.h"

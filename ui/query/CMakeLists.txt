@@ -7,15 +7,11 @@ etcdscope_room(
   completionpopup.h
   filterfacts.cpp
   filterfacts.h
-  keptqueries.cpp
-  keptqueries.h
   queryfield.cpp
   queryfield.h
   queryhints.cpp
   queryline.cpp
   queryline.h
-  querysentences.cpp
-  querysentences.h
   querystar.cpp
   querystar.h
   USES
@@ -27,6 +23,7 @@ etcdscope_room(
   query
   edit
   widgets
+  ui_text
   LIBRARIES
   Qt6::Gui
   Qt6::Widgets)

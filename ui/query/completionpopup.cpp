@@ -3,10 +3,10 @@
 
 #include "core/query/completion.h"
 #include "core/query/querytree.h"
+#include "ui/text/format.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/flatshapes.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/keyhint.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"

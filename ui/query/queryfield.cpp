@@ -7,8 +7,8 @@
 #include "core/query/querytext.h"
 #include "core/query/querytree.h"
 #include "ui/query/completionpopup.h"
-#include "ui/query/querysentences.h"
 #include "ui/query/querystar.h"
+#include "ui/text/query/querysentences.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/palette.h"
 

@@ -5,7 +5,7 @@
 #include "core/query/querytally.h"
 #include "core/query/querytext.h"
 #include "core/query/querytree.h"
-#include "ui/query/querysentences.h"
+#include "ui/text/query/querysentences.h"
 
 #include <QCoreApplication>
 #include <QList>

@@ -4,10 +4,10 @@
 #include "core/query/query.h"
 #include "core/query/querytally.h"
 #include "core/query/querytext.h"
-#include "ui/query/querysentences.h"
+#include "ui/text/encryptiontext.h"
+#include "ui/text/format.h"
+#include "ui/text/query/querysentences.h"
 #include "ui/widgets/announce.h"
-#include "ui/widgets/encryptiontext.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 

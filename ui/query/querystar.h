@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/query/querytext.h"
-#include "ui/query/keptqueries.h"
+#include "ui/text/query/keptqueries.h"
 
 #include <QJsonObject>
 #include <QPointer>

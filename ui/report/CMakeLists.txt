@@ -1,33 +1,10 @@
 etcdscope_room(
   ui_report
   SOURCES
-  reportcharts.cpp
-  reportcharts.h
-  reportchecks.cpp
-  reportchecks.h
   savereportdialog.cpp
   savereportdialog.h
-  reportdocument.h
-  reportfacts.cpp
-  reportfacts.h
-  reportfindings.cpp
-  reportfindings.h
-  reporthtml.cpp
-  reporthtml.h
-  reportlogs.cpp
-  reportmarkdown.cpp
-  reportmarkdown.h
-  reportmemberfiles.cpp
-  reportmembers.cpp
-  reportoutput.cpp
-  reportoutput.h
   reportpreview.cpp
   reportpreview.h
-  reportprivacy.cpp
-  reportprivacy.h
-  reportsections.h
-  reporttimeline.cpp
-  reportusage.cpp
   savereport.cpp
   savereport.h
   USES
@@ -43,10 +20,7 @@ etcdscope_room(
   timeline
   widgets
   ui_workspace
-  ui_usagetext
-  ui_clustertext
-  ui_datadirtext
-  ui_timelinetext
+  ui_text
   LIBRARIES
   Qt6::Gui
   Qt6::Network

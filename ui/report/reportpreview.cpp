@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/report/reportpreview.h"
 
-#include "ui/report/reportdocument.h"
-#include "ui/report/reportprivacy.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
+#include "ui/text/report/reportdocument.h"
+#include "ui/text/report/reportprivacy.h"
 #include "ui/widgets/palette.h"
 
 #include <QColor>

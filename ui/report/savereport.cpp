@@ -5,8 +5,8 @@
 #include "core/timeline/logset.h"
 #include "core/timeline/timelinerecorder.h"
 #include "core/usage/sessionusage.h"
-#include "ui/report/reportfacts.h"
 #include "ui/report/savereportdialog.h"
+#include "ui/text/report/reportfacts.h"
 
 #include <QDateTime>
 

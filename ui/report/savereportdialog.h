@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
-#include "ui/report/reportfacts.h"
+#include "ui/text/report/reportfacts.h"
 
 #include <QByteArray>
 #include <QDialog>

@@ -30,6 +30,7 @@ etcdscope_room(
   widgets
   ui_workspace
   ui_values
+  ui_text
   LIBRARIES
   Qt6::Gui
   Qt6::Widgets)

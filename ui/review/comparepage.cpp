@@ -9,10 +9,13 @@
 #include "core/values/secret.h"
 #include "core/values/valuetext.h"
 #include "ui/review/reviewrows.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/diffrows.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/widgets/messagebar.h"
@@ -21,9 +24,6 @@
 #include "ui/widgets/rowtextview.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/clocktext.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QComboBox>
 #include <QFrame>

@@ -4,16 +4,16 @@
 #include "core/base/onworker.h"
 #include "core/edit/keyspace.h"
 #include "core/kubernetes/secretmarks.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/values/decodingtext.h"
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtextview.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>

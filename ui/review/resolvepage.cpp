@@ -6,13 +6,15 @@
 #include "core/values/syntaxdetection.h"
 #include "ui/review/conflictrows.h"
 #include "ui/review/resulteditor.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/values/decodingtext.h"
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
@@ -20,9 +22,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/formkeys.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/stagekey.h"
-#include "ui/workspace/storetext.h"
 
 #include <QKeyEvent>
 #include <QPushButton>

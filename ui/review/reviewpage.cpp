@@ -2,10 +2,10 @@
 #include "ui/review/reviewpage.h"
 
 #include "ui/review/reviewsection.h"
+#include "ui/text/format.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/plaintext.h"

@@ -4,13 +4,13 @@
 #include "core/base/onworker.h"
 #include "core/values/secret.h"
 #include "core/values/valuemerge.h"
+#include "ui/text/format.h"
+#include "ui/text/storetext.h"
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/conflictview.h"
 #include "ui/widgets/emptyview.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/taborder.h"
 #include "ui/widgets/threewayrows.h"
-#include "ui/workspace/storetext.h"
 
 #include <QStackedWidget>
 #include <QVBoxLayout>

@@ -11,6 +11,7 @@ etcdscope_room(
   widgets
   ui_workspace
   ui_connections
+  ui_text
   LIBRARIES
   Qt6::Gui
   Qt6::Network

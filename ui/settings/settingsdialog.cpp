@@ -3,8 +3,8 @@
 
 #include "core/base/printable.h"
 #include "ui/connections/formgroup.h"
+#include "ui/text/format.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"

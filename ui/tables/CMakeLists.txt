@@ -29,6 +29,7 @@ etcdscope_room(
   ui_workspace
   ui_query
   ui_values
+  ui_text
   LIBRARIES
   Qt6::Gui
   Qt6::Network

@@ -2,15 +2,15 @@
 #include "ui/tables/rowsheet.h"
 
 #include "core/tables/slots.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/values/valueeditor.h"
 #include "ui/widgets/formatname.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/tabcapture.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/stagekey.h"
-#include "ui/workspace/storetext.h"
 
 #include <QDateTime>
 #include <QLabel>

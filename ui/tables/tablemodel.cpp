@@ -7,15 +7,15 @@
 #include "core/kubernetes/objectkey.h"
 #include "core/query/kubectlcolumns.h"
 #include "core/values/valueline.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/values/decodingtext.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/formatname.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/clocktext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QDateTime>
 #include <QFont>

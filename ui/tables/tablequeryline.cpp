@@ -11,10 +11,10 @@
 #include "ui/query/filterfacts.h"
 #include "ui/query/queryfield.h"
 #include "ui/query/queryline.h"
-#include "ui/query/querysentences.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/query/querysentences.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/keytext.h"
 
 #include <QHBoxLayout>
 #include <QLineEdit>

@@ -37,8 +37,7 @@ etcdscope_room(
   widgets
   ui_workspace
   ui_values
-  ui_clustertext
-  ui_timelinetext
+  ui_text
   ui_report
   edit
   history

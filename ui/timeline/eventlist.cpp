@@ -2,12 +2,12 @@
 #include "ui/timeline/eventlist.h"
 
 #include "core/base/printable.h"
+#include "ui/text/format.h"
 #include "ui/timeline/eventlook.h"
 #include "ui/timeline/pastkeys.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/filterfield.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/groupedlistmodel.h"
 #include "ui/widgets/plaintext.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/timeline/eventlook.h"
 
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 #include "ui/workspace/clocktext.h"
 
 #include <QCoreApplication>

@@ -3,7 +3,7 @@
 
 #include "core/timeline/timeline.h"
 #include "core/timeline/timelineevent.h"
-#include "ui/timelinetext/eventtext.h"
+#include "ui/text/timeline/eventtext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 

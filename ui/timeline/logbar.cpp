@@ -2,12 +2,12 @@
 #include "ui/timeline/logbar.h"
 
 #include "core/timeline/logset.h"
+#include "ui/text/textfaultsentence.h"
 #include "ui/timeline/logdialog.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/widgets/textfaultsentence.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QAction>

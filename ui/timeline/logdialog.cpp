@@ -3,10 +3,10 @@
 
 #include "core/base/printable.h"
 #include "core/timeline/logset.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
+#include "ui/text/textfaultsentence.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/widgets/textfaultsentence.h"
 
 #include <QComboBox>
 #include <QDateTime>

@@ -4,12 +4,12 @@
 #include "core/base/onworker.h"
 #include "core/base/printable.h"
 #include "core/timeline/logset.h"
+#include "ui/text/format.h"
+#include "ui/text/textfaultsentence.h"
 #include "ui/timeline/logdialog.h"
 #include "ui/values/secretbutton.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/widgets/textfaultsentence.h"
 
 #include <QBoxLayout>
 #include <QDateTime>

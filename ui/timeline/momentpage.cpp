@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/timeline/momentpage.h"
 
+#include "ui/text/format.h"
 #include "ui/timeline/eventlook.h"
 #include "ui/timeline/pastkeys.h"
 #include "ui/timeline/slowrequestview.h"
 #include "ui/widgets/accessibility.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/pagestack.h"

@@ -3,14 +3,14 @@
 
 #include "core/base/onworker.h"
 #include "core/timeline/logset.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/timeline/eventtext.h"
 #include "ui/timeline/loglinesdialog.h"
-#include "ui/timelinetext/eventtext.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/keytext.h"
 
 #include <QBoxLayout>
 #include <QLabel>

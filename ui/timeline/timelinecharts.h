@@ -3,9 +3,9 @@
 
 #include "core/timeline/timeline.h"
 #include "core/timeline/timelineexcerpt.h"
-#include "ui/clustertext/chartscale.h"
+#include "ui/text/cluster/chartscale.h"
+#include "ui/text/timeline/eventtext.h"
 #include "ui/timeline/timeaxis.h"
-#include "ui/timelinetext/eventtext.h"
 
 #include <QStringList>
 #include <QWidget>

@@ -2,9 +2,9 @@
 #include "ui/transactions/runsheet.h"
 
 #include "core/transactions/handtransaction.h"
+#include "ui/text/errortext.h"
+#include "ui/text/keytext.h"
 #include "ui/transactions/txnwords.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QFrame>

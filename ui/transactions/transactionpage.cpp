@@ -5,6 +5,8 @@
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/stageapply.h"
 #include "core/transactions/handtransaction.h"
+#include "ui/text/errortext.h"
+#include "ui/text/storetext.h"
 #include "ui/transactions/runsheet.h"
 #include "ui/transactions/templatemenu.h"
 #include "ui/transactions/txneditor.h"
@@ -17,9 +19,7 @@
 #include "ui/widgets/rowtextview.h"
 #include "ui/widgets/taborder.h"
 #include "ui/widgets/valueclipboard.h"
-#include "ui/workspace/errortext.h"
 #include "ui/workspace/sheetstack.h"
-#include "ui/workspace/storetext.h"
 #include "ui/workspace/undonote.h"
 #include "ui/workspace/writetarget.h"
 

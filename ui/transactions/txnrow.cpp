@@ -3,12 +3,12 @@
 
 #include "core/base/printable.h"
 #include "core/transactions/handtransaction.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/transactions/txnform.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 #include "ui/workspace/typedtext.h"
 #include "ui/workspace/writetarget.h"
 

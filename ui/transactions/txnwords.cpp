@@ -4,9 +4,9 @@
 #include "core/commands/quoting.h"
 #include "core/transactions/handtransaction.h"
 #include "core/values/secret.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 
 #include <QMap>
 

@@ -68,7 +68,7 @@ etcdscope_room(
   session
   commands
   widgets
-  ui_objectstext
+  ui_text
   ui_query
   ui_review
   ui_workspace

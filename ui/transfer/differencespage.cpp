@@ -3,19 +3,19 @@
 
 #include "core/edit/keyspace.h"
 #include "ui/review/comparepage.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/transfer/pairlist.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 #include "ui/workspace/transferrequest.h"
 
 #include <QCheckBox>

@@ -10,14 +10,16 @@
 #include "core/tables/slots.h"
 #include "core/transfer/import/filenames.h"
 #include "core/values/safefilename.h"
-#include "ui/objectstext/manifestsentences.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/objects/manifestsentences.h"
+#include "ui/text/storetext.h"
 #include "ui/transfer/folderplanview.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
 #include "ui/transfer/transfertext.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/groupedlist.h"
@@ -26,9 +28,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/chosenshell.h"
 #include "ui/workspace/driverights.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/savepath.h"
-#include "ui/workspace/storetext.h"
 
 #include <QComboBox>
 #include <QDir>

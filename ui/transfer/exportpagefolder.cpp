@@ -3,16 +3,16 @@
 #include "core/edit/keyspace.h"
 #include "core/transfer/folderexport.h"
 #include "core/transfer/folderwriter.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/transfer/exportpage.h"
 #include "ui/transfer/folderplanview.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
 #include "ui/transfer/transfertext.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/driverights.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QApplication>
 #include <QDir>

@@ -2,7 +2,7 @@
 #include "ui/transfer/folderplanview.h"
 
 #include "core/base/printable.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/groupedlist.h"

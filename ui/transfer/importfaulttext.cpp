@@ -2,10 +2,10 @@
 #include "ui/transfer/importfaulttext.h"
 
 #include "core/transfer/import/importchoice.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/textfaultsentence.h"
 #include "ui/transfer/importtext.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/textfaultsentence.h"
-#include "ui/workspace/keytext.h"
 
 #include <QCoreApplication>
 #include <QStringList>

@@ -2,8 +2,8 @@
 #include "ui/transfer/importtext.h"
 
 #include "core/text/charset.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/keytext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 
 namespace etcdscope {
 

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/pairlist.h"
 
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/values/linecache.h"
 #include "ui/values/linetext.h"
 #include "ui/values/valuechangeview.h"
 #include "ui/widgets/emptyview.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtable.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/keytext.h"
 
 #include <QAbstractTableModel>
 #include <QGuiApplication>

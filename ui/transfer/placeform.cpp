@@ -6,6 +6,8 @@
 #include "core/query/query.h"
 #include "core/session/session.h"
 #include "core/transfer/survey.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/transfer/importoptions.h"
 #include "ui/transfer/queryrows.h"
 #include "ui/transfer/skippedfilelist.h"
@@ -18,8 +20,6 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/apiswitch.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 #include "ui/workspace/transferrequest.h"
 #include "ui/workspace/writetarget.h"
 

@@ -5,11 +5,11 @@
 #include "core/query/query.h"
 #include "ui/query/queryfield.h"
 #include "ui/query/queryline.h"
-#include "ui/query/querysentences.h"
+#include "ui/text/keytext.h"
+#include "ui/text/query/querysentences.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/noteline.h"
-#include "ui/workspace/keytext.h"
 
 #include <QEvent>
 #include <QKeyEvent>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/transfertext.h"
 
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/transfer/importfaulttext.h"
 #include "ui/transfer/importtext.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QFileInfo>
 #include <QStringList>

@@ -49,8 +49,7 @@ etcdscope_room(
   widgets
   ui_workspace
   ui_query
-  ui_usagetext
-  ui_clustertext
+  ui_text
   ui_cluster
   LIBRARIES
   Qt6::Gui

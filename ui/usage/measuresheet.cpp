@@ -4,9 +4,9 @@
 #include "core/base/background.h"
 #include "core/cluster/clustermonitor.h"
 #include "core/session/session.h"
-#include "ui/clustertext/membertext.h"
-#include "ui/usagetext/usagesentences.h"
-#include "ui/widgets/format.h"
+#include "ui/text/cluster/membertext.h"
+#include "ui/text/format.h"
+#include "ui/text/usage/usagesentences.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QDir>

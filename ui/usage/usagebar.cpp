@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/usage/usagebar.h"
 
+#include "ui/text/format.h"
 #include "ui/widgets/accessibility.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 

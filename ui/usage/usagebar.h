@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/usagetext/usagesentences.h"
+#include "ui/text/usage/usagesentences.h"
 
 #include <QList>
 #include <QRect>

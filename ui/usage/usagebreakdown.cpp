@@ -14,6 +14,8 @@
 #include "ui/query/catalogsample.h"
 #include "ui/query/queryfield.h"
 #include "ui/query/queryline.h"
+#include "ui/text/keytext.h"
+#include "ui/text/usage/usagesentences.h"
 #include "ui/usage/usagegroupbar.h"
 #include "ui/usage/usagemapcaption.h"
 #include "ui/usage/usagemodel.h"
@@ -21,7 +23,6 @@
 #include "ui/usage/usagerowactions.h"
 #include "ui/usage/usagetable.h"
 #include "ui/usage/usagetreemap.h"
-#include "ui/usagetext/usagesentences.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
@@ -29,7 +30,6 @@
 #include "ui/widgets/palette.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/actionregistry.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAction>

@@ -3,10 +3,10 @@
 
 #include "core/usage/usagereport.h"
 #include "core/usage/writerates.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/usage/usagesentences.h"
 #include "ui/usage/usagenode.h"
-#include "ui/usagetext/usagesentences.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/keytext.h"
 
 #include <QLocale>
 #include <QString>

@@ -3,9 +3,9 @@
 
 #include "core/base/steadytime.h"
 #include "core/usage/sessionusage.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

@@ -6,7 +6,8 @@
 #include "core/query/querytree.h"
 #include "core/usage/usagereport.h"
 #include "ui/query/catalogsample.h"
-#include "ui/query/querysentences.h"
+#include "ui/text/keytext.h"
+#include "ui/text/query/querysentences.h"
 #include "ui/usage/usagecells.h"
 #include "ui/usage/usagenode.h"
 #include "ui/widgets/announce.h"
@@ -14,7 +15,6 @@
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/keytext.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>

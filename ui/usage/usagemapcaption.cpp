@@ -2,9 +2,9 @@
 #include "ui/usage/usagemapcaption.h"
 
 #include "core/usage/usagereport.h"
+#include "ui/text/usage/usagesentences.h"
 #include "ui/usage/usagenode.h"
 #include "ui/usage/usagetreemap.h"
-#include "ui/usagetext/usagesentences.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"

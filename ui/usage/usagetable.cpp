@@ -3,10 +3,10 @@
 
 #include "core/usage/usagereport.h"
 #include "core/usage/writerates.h"
+#include "ui/text/format.h"
 #include "ui/usage/usagecells.h"
 #include "ui/usage/usagemodel.h"
 #include "ui/usage/usagenode.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/palette.h"

@@ -2,15 +2,15 @@
 #include "ui/usage/usagetreemap.h"
 
 #include "core/usage/usagereport.h"
+#include "ui/text/format.h"
+#include "ui/text/usage/usagesentences.h"
 #include "ui/usage/treemaplayout.h"
 #include "ui/usage/usagebar.h"
 #include "ui/usage/usagecells.h"
 #include "ui/usage/usagemodel.h"
 #include "ui/usage/usagenode.h"
-#include "ui/usagetext/usagesentences.h"
 #include "ui/widgets/accessibility.h"
 #include "ui/widgets/announce.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 

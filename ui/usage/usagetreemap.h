@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "ui/text/usage/usagesentences.h"
 #include "ui/usage/usagenode.h"
-#include "ui/usagetext/usagesentences.h"
 
 #include <QByteArrayList>
 #include <QList>

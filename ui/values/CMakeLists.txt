@@ -61,6 +61,7 @@ etcdscope_room(
   query
   widgets
   ui_workspace
+  ui_text
   LIBRARIES
   Qt6::Gui
   Qt6::Widgets)

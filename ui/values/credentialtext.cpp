@@ -5,7 +5,7 @@
 #include "core/values/certificates.h"
 #include "core/values/jsonrewriter.h"
 #include "core/values/webtoken.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 
 #include <QByteArray>
 #include <QDateTime>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/values/decodingtext.h"
 
-#include "ui/widgets/encryptiontext.h"
-#include "ui/widgets/format.h"
+#include "ui/text/encryptiontext.h"
+#include "ui/text/format.h"
 #include "ui/widgets/formatname.h"
 
 #include <QRegularExpression>

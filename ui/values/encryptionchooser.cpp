@@ -3,7 +3,7 @@
 
 #include "core/preferences/preferences.h"
 #include "core/values/encryption.h"
-#include "ui/widgets/encryptiontext.h"
+#include "ui/text/encryptiontext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"

@@ -3,7 +3,7 @@
 
 #include "core/values/coding.h"
 #include "core/values/scalartype.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 #include "ui/widgets/hexview.h"
 #include "ui/widgets/plaintext.h"
 

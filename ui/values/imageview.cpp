@@ -3,7 +3,7 @@
 
 #include "core/base/onworker.h"
 #include "core/values/imageheader.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 #include "ui/widgets/palette.h"
 
 #include <QBrush>

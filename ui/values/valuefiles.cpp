@@ -3,10 +3,10 @@
 
 #include "core/base/background.h"
 #include "core/base/wholefile.h"
+#include "ui/text/format.h"
+#include "ui/text/textfaultsentence.h"
 #include "ui/values/valueeditor.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/textfaultsentence.h"
 
 #include <QDir>
 #include <QFile>

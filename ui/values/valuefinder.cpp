@@ -4,9 +4,9 @@
 #include "core/base/onworker.h"
 #include "core/base/printable.h"
 #include "core/values/textsearch.h"
+#include "ui/text/format.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/findbar.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/hexview.h"
 #include "ui/widgets/patternfield.h"
 

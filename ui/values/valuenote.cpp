@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/values/valuenote.h"
 
+#include "ui/text/format.h"
+#include "ui/text/textfaultsentence.h"
 #include "ui/values/credentialtext.h"
 #include "ui/values/decodingtext.h"
 #include "ui/values/encryptionchooser.h"
@@ -10,9 +12,7 @@
 #include "ui/values/valueviewer.h"
 #include "ui/widgets/charsetbox.h"
 #include "ui/widgets/codeeditor.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/textfaultsentence.h"
 
 #include <QMenu>
 #include <QPushButton>

@@ -6,15 +6,15 @@
 #include "core/kubernetes/resourcepath.h"
 #include "core/kubernetes/storedobject.h"
 #include "core/values/valueline.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/values/linecache.h"
 #include "ui/values/linetext.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/listhabits.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/clocktext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QDateTime>
 #include <QDeadlineTimer>

@@ -6,18 +6,18 @@
 #include "ui/query/filterfacts.h"
 #include "ui/query/queryfield.h"
 #include "ui/query/queryline.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/values/valuechangeview.h"
 #include "ui/watch/eventmodel.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/fullwidthbutton.h"
 #include "ui/widgets/rowtable.h"
 #include "ui/widgets/valueclipboard.h"
-#include "ui/workspace/keytext.h"
 
 #include <QAbstractItemModel>
 #include <QAbstractItemView>

@@ -2,12 +2,12 @@
 #include "ui/watch/replaybar.h"
 
 #include "core/session/session.h"
+#include "ui/text/errortext.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/apiswitch.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/workspace.h"
 
 #include <QBoxLayout>

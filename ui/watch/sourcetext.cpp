@@ -3,10 +3,10 @@
 
 #include "core/watch/replay.h"
 #include "core/watch/watcher.h"
-#include "ui/widgets/format.h"
-#include "ui/widgets/textfaultsentence.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/textfaultsentence.h"
 
 #include <QFileInfo>
 #include <QStringList>

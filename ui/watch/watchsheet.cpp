@@ -6,12 +6,12 @@
 #include "core/session/session.h"
 #include "core/watch/eventmatcher.h"
 #include "ui/query/queryfield.h"
-#include "ui/query/querysentences.h"
-#include "ui/widgets/format.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/query/querysentences.h"
 #include "ui/widgets/palette.h"
 #include "ui/workspace/apiswitch.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/typedtext.h"
 
 #include <QCheckBox>

@@ -37,8 +37,6 @@ etcdscope_room(
   editoroptions.h
   emptyview.cpp
   emptyview.h
-  encryptiontext.cpp
-  encryptiontext.h
   filefield.cpp
   filefield.h
   filterfield.cpp
@@ -51,8 +49,6 @@ etcdscope_room(
   flatstyle.h
   folding.cpp
   folding.h
-  format.cpp
-  format.h
   formatname.cpp
   formatname.h
   formlayout.cpp
@@ -126,11 +122,7 @@ etcdscope_room(
   tabcapture.h
   taborder.cpp
   taborder.h
-  textcolumns.cpp
-  textcolumns.h
   textdirection.h
-  textfaultsentence.cpp
-  textfaultsentence.h
   threewayrows.cpp
   threewayrows.h
   valueclipboard.cpp
@@ -141,6 +133,7 @@ etcdscope_room(
   base
   text
   values
+  ui_text
   LIBRARIES
   Qt6::Gui
   Qt6::Widgets)

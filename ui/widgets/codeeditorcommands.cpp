@@ -2,10 +2,10 @@
 // The commands of CodeEditor, and its automatic indentation.
 #include "ui/widgets/codeeditor.h"
 
+#include "ui/text/format.h"
 #include "ui/widgets/brackets.h"
 #include "ui/widgets/editoroptions.h"
 #include "ui/widgets/folding.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/selectedlines.h"
 #include "ui/widgets/softbreaks.h"
 #include "ui/widgets/tabcapture.h"

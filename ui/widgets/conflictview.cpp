@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/conflictview.h"
 
+#include "ui/text/format.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/rowtextview.h"
 #include "ui/widgets/taborder.h"

@@ -2,7 +2,7 @@
 #include "ui/widgets/diffrows.h"
 
 #include "core/values/hexdump.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 #include "ui/widgets/formatname.h"
 #include "ui/widgets/linerow.h"
 

@@ -3,6 +3,8 @@
 
 #include <QIcon>
 
+#include "ui/text/marks.h"
+
 class QColor;
 class QPainter;
 class QRectF;
@@ -10,50 +12,6 @@ class QRectF;
 namespace etcdscope {
 
 enum class Tone;
-
-/// The program's own icons: line drawings on a grid of 16.
-enum class Glyph {
-    Keys,
-    Log,
-    Add,
-    Close,
-    Playground,
-    Folder,
-    File,
-    Plug,
-    Refresh,
-    Locked,
-    Unlocked,
-    Clock,
-    Flag,
-    Cluster,
-    Usage,
-    Check,
-    Download,
-    Compact,
-    Defragment,
-    Bell,
-    Shield,
-    User,
-    Watch,
-    History,
-    Changes,
-    Transfer,
-    Undo,
-    Remove,
-    Edit,
-    Search,
-    GoTo,
-    Copy,
-    Star,
-    Columns,
-    Hourglass,
-    Rising,
-    More, ///< three dots: opens a menu
-    Information,
-    Warning,
-    Error,
-};
 
 /// Returns an icon that is drawn when it is painted, so it is sharp at every size. It has the colour of text,
 /// which is legible in light and dark. Information, Warning and Error have the colours of their tones.

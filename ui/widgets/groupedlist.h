@@ -27,13 +27,7 @@ class GroupedList final : public QTreeView
     Q_DISABLE_COPY_MOVE(GroupedList)
 
 public:
-    struct Column
-    {
-        QString title;
-        int digits = 0;        ///< its width; 0 = it shares the room that is left
-        bool mayFold = false;  ///< in a narrow list, its text moves into the second line of the first column
-        bool isNumber = false; ///< right-aligned, and widened rather than cut
-    };
+    using Column = ListColumn;
     enum class Lines { One, Two };
 
     GroupedList(const QList<Column> &columns, Lines lines, GroupedListModel::Cells cells, QWidget *parent);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/groupedlistmodel.h"
 
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 #include "ui/widgets/listhabits.h"
 #include "ui/widgets/plaintext.h"
 

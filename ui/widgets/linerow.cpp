@@ -2,7 +2,7 @@
 #include "ui/widgets/linerow.h"
 
 #include "core/base/utf8.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 
 #include <QCoreApplication>
 

@@ -5,21 +5,9 @@
 #include <QFont>
 #include <QPalette>
 
-namespace etcdscope {
+#include "ui/text/marks.h"
 
-/// The meaning of a colour. A sign, a word or a shape always says the same, so that colour is never the only
-/// sign.
-enum class Tone {
-    Added,
-    Removed,
-    Changed,
-    Information,
-    Warning,
-    Error,
-    Good,   ///< live or healthy
-    Recent, ///< changed a moment ago
-    Muted,  ///< less important, such as line numbers and placeholders
-};
+namespace etcdscope {
 
 /// The parts of a JSON text that have colours.
 enum class Syntax { Name, String, Number, Literal, Punctuation, Invalid };

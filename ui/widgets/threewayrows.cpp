@@ -3,7 +3,7 @@
 
 #include "core/values/difference.h"
 #include "core/values/hexdump.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 #include "ui/widgets/linerow.h"
 
 #include <QCoreApplication>

@@ -63,7 +63,6 @@ etcdscope_room(
   startpage.h
   statusline.cpp
   statusline.h
-  themechoice.h
   unsavededits.cpp
   unsavededits.h
   workspacerail.cpp
@@ -87,7 +86,7 @@ etcdscope_room(
   ui_values
   ui_workspace
   ui_values
-  ui_datadirtext
+  ui_text
   ui_datadir
   ui_log
   ui_connections

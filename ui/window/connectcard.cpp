@@ -8,7 +8,7 @@
 #include "core/net/unixendpoint.h"
 #include "core/profiles/addresslist.h"
 #include "core/text/textinput.h"
-#include "ui/connections/importtext.h"
+#include "ui/text/connections/importtext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"

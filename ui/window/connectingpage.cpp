@@ -4,9 +4,9 @@
 #include "core/net/transporterror.h"
 #include "core/session/session.h"
 #include "core/tunnel/tunnel.h"
+#include "ui/text/connections/tunneltext.h"
+#include "ui/text/errortext.h"
 #include "ui/widgets/emptyview.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/tunneltext.h"
 
 #include <QBoxLayout>
 #include <QPushButton>

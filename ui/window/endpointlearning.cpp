@@ -3,9 +3,9 @@
 
 #include "core/net/unixendpoint.h"
 #include "core/session/session.h"
+#include "ui/text/errortext.h"
 #include "ui/window/messagestack.h"
 #include "ui/workspace/actionregistry.h"
-#include "ui/workspace/errortext.h"
 
 #include <QStringList>
 

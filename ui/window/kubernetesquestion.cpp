@@ -6,11 +6,11 @@
 #include "core/preferences/preferences.h"
 #include "core/values/encryption.h"
 #include "core/values/kubernetesobject.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/values/objecttext.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCoreApplication>

@@ -2,13 +2,13 @@
 #include "ui/window/lockbutton.h"
 
 #include "core/session/session.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/window/readonlyswitch.h"
 #include "ui/window/sessionview.h"
-#include "ui/workspace/storetext.h"
 
 #include <QAction>
 #include <QContextMenuEvent>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/net/endpointset.h"
+#include "ui/text/themechoice.h"
 #include "ui/window/closing.h"
-#include "ui/window/themechoice.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/workspacespec.h"
 

@@ -2,13 +2,13 @@
 #include "ui/window/readonlyswitch.h"
 
 #include "core/session/session.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/window/messagestack.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/environmentbadge.h"
-#include "ui/workspace/storetext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QActionGroup>

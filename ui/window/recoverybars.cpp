@@ -5,8 +5,8 @@
 #include "core/datadir/lonefile.h"
 #include "core/datadir/memberfiles.h"
 #include "core/store/snapshotinfo.h"
-#include "ui/datadirtext/losstext.h"
-#include "ui/datadirtext/membertext.h"
+#include "ui/text/datadir/losstext.h"
+#include "ui/text/datadir/membertext.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/opentabs.h"
 

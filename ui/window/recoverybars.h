@@ -2,8 +2,8 @@
 #pragma once
 
 #include "core/store/recovery.h"
+#include "ui/text/alert.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/workspace/alert.h"
 
 #include <QWidget>
 

@@ -8,15 +8,15 @@
 #include "core/tunnel/tunnel.h"
 #include "ui/connections/tlstext.h"
 #include "ui/connections/tokentext.h"
-#include "ui/widgets/format.h"
+#include "ui/text/connections/tunneltext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
 #include "ui/window/messagestack.h"
 #include "ui/window/recoverybars.h"
 #include "ui/window/sessionview.h"
 #include "ui/window/statusline.h"
 #include "ui/window/workspacerail.h"
 #include "ui/workspace/alertingworkspace.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/tunneltext.h"
 
 #include <QDir>
 

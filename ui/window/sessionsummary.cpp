@@ -5,11 +5,11 @@
 #include "core/session/session.h"
 #include "core/session/signedout.h"
 #include "core/tunnel/tunnel.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
-#include "ui/workspace/tunneltext.h"
+#include "ui/text/connections/tunneltext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 
 #include <QCoreApplication>
 #include <QDir>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/workspace/alert.h"
+#include "ui/text/alert.h"
 
 #include <QString>
 

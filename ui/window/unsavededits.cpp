@@ -6,9 +6,9 @@
 #include "core/preferences/preferences.h"
 #include "core/session/session.h"
 #include "core/values/valuetext.h"
+#include "ui/text/storetext.h"
 #include "ui/window/sessionview.h"
 #include "ui/workspace/actionregistry.h"
-#include "ui/workspace/storetext.h"
 
 #include <QAbstractButton>
 #include <QMenu>

@@ -3,7 +3,6 @@ etcdscope_room(
   SOURCES
   actionregistry.cpp
   actionregistry.h
-  alert.h
   alertingworkspace.h
   apiswitch.cpp
   apiswitch.h
@@ -21,8 +20,6 @@ etcdscope_room(
   environmentbadge.h
   environmentlook.cpp
   environmentlook.h
-  errortext.cpp
-  errortext.h
   fieldsheet.cpp
   fieldsheet.h
   finder.cpp
@@ -31,8 +28,6 @@ etcdscope_room(
   formkeys.h
   itempage.cpp
   itempage.h
-  keytext.cpp
-  keytext.h
   listworkspace.cpp
   listworkspace.h
   menusection.cpp
@@ -48,8 +43,6 @@ etcdscope_room(
   sheetstack.cpp
   sheetstack.h
   stagekey.h
-  storetext.cpp
-  storetext.h
   targetheader.cpp
   targetheader.h
   timetolivefield.cpp
@@ -65,8 +58,6 @@ etcdscope_room(
   workspacespec.h
   writetarget.cpp
   writetarget.h
-  tunneltext.cpp
-  tunneltext.h
   USES
   base
   text
@@ -81,6 +72,7 @@ etcdscope_room(
   profiles
   session
   widgets
+  ui_text
   LIBRARIES
   Qt6::Network
   Qt6::Gui

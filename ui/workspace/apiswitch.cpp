@@ -2,8 +2,8 @@
 #include "ui/workspace/apiswitch.h"
 
 #include "core/session/session.h"
+#include "ui/text/format.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/taborder.h"
 
 #include <QButtonGroup>

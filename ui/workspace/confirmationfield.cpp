@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/confirmationfield.h"
 
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/writetarget.h"

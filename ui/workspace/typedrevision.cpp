@@ -3,8 +3,8 @@
 
 #include "core/edit/keyspace.h"
 #include "core/keys/revisionclock.h"
+#include "ui/text/storetext.h"
 #include "ui/workspace/clocktext.h"
-#include "ui/workspace/storetext.h"
 #include "ui/workspace/typedtext.h"
 
 #include <QCoreApplication>

@@ -2,7 +2,7 @@
 #include "ui/workspace/undonote.h"
 
 #include "core/edit/writeaheadlog.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 
 #include <QStringList>
 

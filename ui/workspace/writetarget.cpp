@@ -2,9 +2,9 @@
 #include "ui/workspace/writetarget.h"
 
 #include "core/session/session.h"
+#include "ui/text/connections/tunneltext.h"
+#include "ui/text/storetext.h"
 #include "ui/workspace/environmentlook.h"
-#include "ui/workspace/storetext.h"
-#include "ui/workspace/tunneltext.h"
 
 #include <QStringList>
 

@@ -2,7 +2,7 @@ etcdscope_tests(
   ui_datadir
   SOURCES filespagefixture.h
   USES app base cluster commands datadir diagnosis edit keys keysaccess models net objects playground profiles session
-       snapshot store testdoubles testsupport transfer ui_changes ui_connections ui_datadir ui_datadirtext ui_keys
+       snapshot store testdoubles testsupport transfer ui_changes ui_connections ui_datadir ui_text ui_keys
        ui_window ui_workspace values widgets
   LIBRARIES etcdscope_proto Qt6::Network Qt6::Widgets)
 etcdscope_test_classes(ui_datadir CLASSES loghistory LABELS ui integration TIMEOUT 300)

@@ -2,8 +2,8 @@
 #include "core/datadir/storedfiles.h"
 #include "core/snapshot/snapshotcontents.h"
 #include "tests/support/realmember.h"
-#include "ui/datadirtext/losstext.h"
-#include "ui/datadirtext/membertext.h"
+#include "ui/text/datadir/losstext.h"
+#include "ui/text/datadir/membertext.h"
 
 #include <QTest>
 

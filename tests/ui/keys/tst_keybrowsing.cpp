@@ -7,11 +7,11 @@
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/keys/keybrowser.h"
 #include "ui/keys/tree/keytreedelegate.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/hexview.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/workspace/keytext.h"
 
 #include <QAccessible>
 #include <QApplication>

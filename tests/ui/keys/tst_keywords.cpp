@@ -2,9 +2,9 @@
 #include "core/base/error.h"
 #include "core/base/printable.h"
 #include "tests/support/testclass.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/workspace/typedtext.h"
 
 #include <QSet>

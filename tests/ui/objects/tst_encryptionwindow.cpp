@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/filekind.h"
-#include "app/workshelf.h"
+#include "app/common/filekind.h"
+#include "app/storage/workshelf.h"
 #include "core/models/operationlogmodel.h"
 #include "core/values/encryption.h"
 #include "tests/support/kubernetesencryption.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/workshelf.h"
+#include "app/storage/workshelf.h"
 #include "core/objects/apiserverprefixes.h"
 #include "core/profiles/profilejson.h"
 #include "core/session/profilesettings.h"

@@ -5,10 +5,10 @@
 #include "core/query/querytally.h"
 #include "core/query/querytext.h"
 #include "tests/support/testclass.h"
-#include "ui/query/keptqueries.h"
 #include "ui/query/queryfield.h"
 #include "ui/query/queryline.h"
-#include "ui/query/querysentences.h"
+#include "ui/text/query/keptqueries.h"
+#include "ui/text/query/querysentences.h"
 #include "ui/widgets/palette.h"
 
 #include <QAbstractButton>

@@ -1,7 +1,7 @@
 etcdscope_tests(
   ui_timeline
   USES base net logs values store keys diagnosis maintenance edit cluster profiles session usage timeline playground models widgets
-       ui_workspace ui_changes ui_watch ui_transfer ui_usage ui_keys ui_clustertext ui_timelinetext ui_report ui_timeline ui_cluster ui_connections ui_window app keysaccess
+       ui_workspace ui_changes ui_watch ui_transfer ui_usage ui_keys ui_text ui_report ui_timeline ui_cluster ui_connections ui_window app keysaccess
        testdoubles testsupport
   LIBRARIES etcdscope_proto Qt6::Network Qt6::Widgets)
 etcdscope_test_classes(ui_timeline CLASSES checkupboard LABELS ui)

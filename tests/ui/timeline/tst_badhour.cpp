@@ -6,7 +6,7 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/timeline/outsideworld.h"
 #include "tests/ui/window/clusterfixture.h"
-#include "ui/timelinetext/eventtext.h"
+#include "ui/text/timeline/eventtext.h"
 
 #include <QApplication>
 #include <QDateTime>

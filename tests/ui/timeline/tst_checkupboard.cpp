@@ -6,7 +6,7 @@
 #include "tests/support/testclass.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/window/clusterfixture.h"
-#include "ui/clustertext/findingtext.h"
+#include "ui/text/cluster/findingtext.h"
 
 #include <QApplication>
 #include <QClipboard>

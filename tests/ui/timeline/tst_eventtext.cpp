@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
-#include "ui/timelinetext/eventtext.h"
+#include "ui/text/timeline/eventtext.h"
 
 #include <QCoreApplication>
 #include <QSet>

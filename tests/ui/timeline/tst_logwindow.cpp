@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/logtab.h"
+#include "app/files/logtab.h"
 #include "core/session/session.h"
 #include "core/timeline/logset.h"
 #include "core/timeline/timelinerecorder.h"

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/healthchecks.h"
-#include "app/healthstore.h"
-#include "app/workshelf.h"
+#include "app/common/connectionnames.h"
+#include "app/connections/healthchecks.h"
+#include "app/storage/healthstore.h"
+#include "app/storage/workshelf.h"
 #include "core/diagnosis/healthcheck.h"
 #include "core/session/profilesettings.h"
 #include "core/tunnel/askpass.h"
@@ -12,7 +13,7 @@
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/connections/testdialog.h"
 #include "ui/keys/keysworkspace.h"
-#include "ui/workspace/tunneltext.h"
+#include "ui/text/connections/tunneltext.h"
 
 #include <QApplication>
 #include <QCheckBox>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/healthchecks.h"
-#include "app/healthstore.h"
-#include "app/workshelf.h"
+#include "app/common/connectionnames.h"
+#include "app/connections/healthchecks.h"
+#include "app/storage/healthstore.h"
+#include "app/storage/workshelf.h"
 #include "core/commands/shellcommand.h"
 #include "core/net/token.h"
 #include "core/profiles/profilejson.h"
@@ -13,7 +14,7 @@
 #include "ui/connections/profileform.h"
 #include "ui/connections/tokentext.h"
 #include "ui/keys/keysworkspace.h"
-#include "ui/workspace/errortext.h"
+#include "ui/text/errortext.h"
 
 #include <QApplication>
 #include <QComboBox>

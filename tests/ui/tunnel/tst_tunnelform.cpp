@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/profileservices.h"
-#include "app/rememberedtabs.h"
+#include "app/connections/profileservices.h"
+#include "app/tabs/rememberedtabs.h"
 #include "core/commands/shellcommand.h"
 #include "core/profiles/knowncertificates.h"
 #include "core/profiles/profilejson.h"

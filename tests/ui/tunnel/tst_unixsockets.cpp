@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/commandline.h"
+#include "app/common/commandline.h"
 #include "core/base/childprocess.h"
 #include "core/commands/shellcommand.h"
 #include "core/net/endpointcandidates.h"

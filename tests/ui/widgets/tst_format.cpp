@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/support/testclass.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 
 #include <QLocale>
 #include <QTest>

@@ -25,7 +25,7 @@ etcdscope_tests(
   watch
   ui_changes
   transactions
-  ui_clustertext
+  ui_text
   ui_cluster
   usage
   ui_usage

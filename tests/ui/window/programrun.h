@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "app/application.h"
-#include "app/commandline.h"
+#include "app/common/commandline.h"
+#include "app/window/application.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/window/mainwindow.h"
 

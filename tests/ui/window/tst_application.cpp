@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/language.h"
-#include "app/rememberedtabs.h"
+#include "app/common/language.h"
+#include "app/tabs/rememberedtabs.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/testclass.h"

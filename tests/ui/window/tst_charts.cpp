@@ -7,8 +7,8 @@
 #include "tests/ui/window/drivenwindow.h"
 #include "ui/cluster/chartgrid.h"
 #include "ui/cluster/chartlegend.h"
-#include "ui/clustertext/chartscale.h"
 #include "ui/leases/leasechart.h"
+#include "ui/text/cluster/chartscale.h"
 #include "ui/widgets/palette.h"
 
 #include <QApplication>

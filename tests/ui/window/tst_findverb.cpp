@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "app/common/connectionnames.h"
+#include "app/storage/workshelf.h"
 #include "app/verbs/sourceoptions.h"
-#include "app/workshelf.h"
 #include "core/preferences/preferences.h"
 #include "core/profiles/profilestore.h"
 #include "core/query/querytext.h"

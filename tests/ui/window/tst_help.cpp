@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/language.h"
+#include "app/common/language.h"
 #include "core/session/session.h"
 #include "tests/support/etcdserver.h"
 #include "tests/ui/window/programrun.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/filekind.h"
+#include "app/common/filekind.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/shareddata.h"
 #include "tests/ui/window/transferfixture.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/workoffer.h"
-#include "app/workshelf.h"
+#include "app/storage/workoffer.h"
+#include "app/storage/workshelf.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"

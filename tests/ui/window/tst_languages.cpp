@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/language.h"
+#include "app/common/language.h"
 #include "tests/ui/window/programtour.h"
 #include "tests/ui/window/textfit.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Runs of the program with secrets, and then a search for them in everything that the runs left behind.
-#include "app/application.h"
-#include "app/commandline.h"
+#include "app/common/commandline.h"
+#include "app/window/application.h"
 #include "core/edit/openkey.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/playgroundlauncher.h"
+#include "app/tour/playgroundlauncher.h"
 #include "core/playground/playgroundmember.h"
 #include "core/preferences/preferences.h"
 #include "core/session/session.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/rememberedtabs.h"
-#include "app/sessionrestore.h"
+#include "app/tabs/rememberedtabs.h"
+#include "app/tabs/sessionrestore.h"
 #include "core/store/keyrange.h"
 #include "core/watch/savedwatch.h"
 #include "tests/support/testclass.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/rememberedtabs.h"
-#include "app/sessionrestore.h"
-#include "app/workshelf.h"
+#include "app/storage/workshelf.h"
+#include "app/tabs/rememberedtabs.h"
+#include "app/tabs/sessionrestore.h"
 #include "core/edit/openkey.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"

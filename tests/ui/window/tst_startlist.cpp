@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/commandline.h"
+#include "app/common/commandline.h"
 #include "core/edit/keyspace.h"
 #include "core/profiles/profilestore.h"
 #include "core/session/session.h"

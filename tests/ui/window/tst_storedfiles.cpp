@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/healthstore.h"
-#include "app/rememberedtabs.h"
+#include "app/storage/healthstore.h"
+#include "app/tabs/rememberedtabs.h"
 #include "core/edit/openkey.h"
 #include "core/edit/savedwork.h"
 #include "core/keys/indexfile.h"

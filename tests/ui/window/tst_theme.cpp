@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/theme.h"
+#include "app/window/theme.h"
 #include "tests/support/testclass.h"
 #include "ui/widgets/palette.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "app/recentfiles.h"
+#include "app/files/recentfiles.h"
 #include "app/tour/tourstop.h"
 #include "core/base/steadytime.h"
 #include "core/datadir/memberfiles.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What the window says of a cluster that serves both APIs, each with its own keys.
-#include "app/workshelf.h"
+#include "app/storage/workshelf.h"
 #include "core/models/operationlogmodel.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // No typed text is lost, and none reaches the server unasked. ETCDSCOPE_SEEDS=100 tries more random orders.
-#include "app/workshelf.h"
+#include "app/storage/workshelf.h"
 #include "core/edit/savedwork.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"

@@ -6,8 +6,8 @@
 #include "tests/ui/window/programrun.h"
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/keys/keysworkspace.h"
+#include "ui/text/format.h"
 #include "ui/usage/usageworkspace.h"
-#include "ui/widgets/format.h"
 #include "ui/workspace/actionregistry.h"
 
 #include <QAbstractItemView>

@@ -6,12 +6,12 @@
 #include "core/cluster/memberdiff.h"
 #include "core/preferences/preferences.h"
 #include "core/values/notation.h"
-#include "ui/clustertext/difftext.h"
+#include "ui/text/cluster/difftext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/values/valuechangeview.h"
 #include "ui/widgets/groupedlist.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QByteArrayList>
 #include <QComboBox>

@@ -8,12 +8,13 @@
 #include "core/cluster/memberdiff.h"
 #include "core/session/session.h"
 #include "ui/cluster/diff/difflist.h"
-#include "ui/clustertext/difftext.h"
+#include "ui/text/cluster/difftext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/values/valuefiles.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/jobbar.h"
 #include "ui/widgets/messagebar.h"
@@ -22,7 +23,6 @@
 #include "ui/widgets/taborder.h"
 #include "ui/widgets/valueclipboard.h"
 #include "ui/workspace/itempage.h"
-#include "ui/workspace/keytext.h"
 
 #include <QDir>
 #include <QFocusEvent>

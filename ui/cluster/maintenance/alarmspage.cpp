@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/maintenance/alarmspage.h"
 
-#include "ui/clustertext/membertext.h"
+#include "ui/text/cluster/membertext.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/keytext.h"
 
 #include <set>
 

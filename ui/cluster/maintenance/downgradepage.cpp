@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/maintenance/downgradepage.h"
 
-#include "ui/clustertext/membertext.h"
+#include "ui/text/cluster/membertext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/groupedlist.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
 
 #include <QVersionNumber>
 

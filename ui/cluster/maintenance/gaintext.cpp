@@ -4,7 +4,7 @@
 #include "core/cluster/clusterstate.h"
 #include "core/maintenance/maintenanceplan.h"
 #include "core/usage/usagereport.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 
 #include <QString>
 #include <QtGlobal>

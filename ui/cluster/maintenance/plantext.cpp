@@ -3,8 +3,8 @@
 
 #include "core/base/steadytime.h"
 #include "core/net/unixendpoint.h"
-#include "ui/clustertext/membertext.h"
-#include "ui/widgets/format.h"
+#include "ui/text/cluster/membertext.h"
+#include "ui/text/format.h"
 
 #include <QStringList>
 

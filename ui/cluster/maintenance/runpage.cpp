@@ -2,10 +2,10 @@
 #include "ui/cluster/maintenance/runpage.h"
 
 #include "ui/cluster/maintenance/plantext.h"
-#include "ui/clustertext/membertext.h"
-#include "ui/widgets/format.h"
+#include "ui/text/cluster/membertext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
 #include "ui/widgets/jobbar.h"
-#include "ui/workspace/errortext.h"
 
 #include <QPushButton>
 

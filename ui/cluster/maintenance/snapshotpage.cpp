@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/maintenance/snapshotpage.h"
 
-#include "ui/widgets/format.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
 #include "ui/widgets/jobbar.h"
 #include "ui/widgets/palette.h"
 #include "ui/workspace/driverights.h"
-#include "ui/workspace/errortext.h"
 
 #include <QDir>
 #include <QFrame>

@@ -3,14 +3,14 @@
 
 #include "core/base/printable.h"
 #include "ui/keys/bulk/bulktext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/jobbar.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/rowtextview.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/targetheader.h"
 #include "ui/workspace/writetarget.h"
 

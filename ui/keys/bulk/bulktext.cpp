@@ -2,10 +2,10 @@
 #include "ui/keys/bulk/bulktext.h"
 
 #include "core/base/printable.h"
-#include "ui/keys/rightstext.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/query/rightstext.h"
 
 #include <QCoreApplication>
 #include <QLabel>

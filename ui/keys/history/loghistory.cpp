@@ -7,7 +7,7 @@
 #include "core/datadir/outcomematching.h"
 #include "core/datadir/requestoutcomes.h"
 #include "core/store/snapshotinfo.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 
 #include <algorithm>
 #include <utility>

@@ -11,8 +11,8 @@
 #include "ui/keys/tree/directoryopener.h"
 #include "ui/keys/tree/keycolumns.h"
 #include "ui/keys/tree/keytreeview.h"
+#include "ui/text/format.h"
 #include "ui/widgets/emptyview.h"
-#include "ui/widgets/format.h"
 
 #include <QAbstractItemModel>
 #include <QAction>

@@ -2,12 +2,12 @@
 #include "ui/keys/history/restoremodel.h"
 
 #include "core/preferences/preferences.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/values/linecache.h"
 #include "ui/values/linetext.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QGuiApplication>
 #include <QStringList>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/history/timeslider.h"
 
+#include "ui/text/format.h"
 #include "ui/widgets/flatshapes.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/palette.h"
 
 #include <QBrush>

@@ -8,8 +8,10 @@
 #include "ui/keys/keybrowser.h"
 #include "ui/keys/results/backtoresults.h"
 #include "ui/keys/results/resultbar.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
@@ -17,8 +19,6 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/clocktext.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
 #include "ui/workspace/typedrevision.h"
 
 #include <QAbstractSlider>

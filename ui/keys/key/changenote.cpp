@@ -3,7 +3,7 @@
 
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
-#include "ui/workspace/keytext.h"
+#include "ui/text/keytext.h"
 #include "ui/workspace/workspace.h"
 
 namespace etcdscope {

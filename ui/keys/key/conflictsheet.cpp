@@ -3,9 +3,9 @@
 
 #include "core/edit/keyspace.h"
 #include "ui/review/threesides.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/workspace/clocktext.h"
-#include "ui/workspace/storetext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QHBoxLayout>

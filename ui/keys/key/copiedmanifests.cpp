@@ -6,9 +6,9 @@
 #include "core/values/encryption.h"
 #include "core/values/kubernetesobject.h"
 #include "core/values/valuedecoder.h"
+#include "ui/text/keytext.h"
 #include "ui/values/decodingtext.h"
 #include "ui/values/objecttext.h"
-#include "ui/workspace/keytext.h"
 
 #include <QStringList>
 

@@ -6,14 +6,14 @@
 #include "ui/keys/key/keyheader.h"
 #include "ui/keys/key/timetolivepanel.h"
 #include "ui/keys/keyactions.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
 
 #include <QAction>
 #include <QHBoxLayout>

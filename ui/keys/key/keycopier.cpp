@@ -13,11 +13,11 @@
 #include "core/values/textconversion.h"
 #include "core/values/valuedecoder.h"
 #include "ui/keys/key/copiedmanifests.h"
-#include "ui/widgets/format.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/valueclipboard.h"
 #include "ui/workspace/chosenshell.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

@@ -8,12 +8,12 @@
 #include "core/values/encryption.h"
 #include "core/values/valuetext.h"
 #include "ui/keys/keyactions.h"
+#include "ui/text/storetext.h"
 #include "ui/values/valueeditor.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QAction>
 #include <QHBoxLayout>

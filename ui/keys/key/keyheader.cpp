@@ -2,15 +2,15 @@
 #include "ui/keys/key/keyheader.h"
 
 #include "core/keys/livefeed.h"
+#include "ui/text/format.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/itempage.h"
-#include "ui/workspace/storetext.h"
 #include "ui/workspace/workspace.h"
 
 #include <QHBoxLayout>

@@ -4,9 +4,9 @@
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
+#include "ui/text/errortext.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QPushButton>
 

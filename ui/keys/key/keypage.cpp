@@ -22,6 +22,8 @@
 #include "ui/keys/key/savesheet.h"
 #include "ui/keys/key/timetolivepanel.h"
 #include "ui/keys/keyactions.h"
+#include "ui/text/errortext.h"
+#include "ui/text/storetext.h"
 #include "ui/values/objecttext.h"
 #include "ui/values/secretcover.h"
 #include "ui/values/valuefiles.h"
@@ -32,8 +34,6 @@
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/actionregistry.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/storetext.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 

@@ -4,8 +4,8 @@
 #include "core/edit/openkey.h"
 #include "ui/keys/key/conflictsheet.h"
 #include "ui/keys/key/keyformat.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/storetext.h"
 
 #include <QStackedWidget>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/key/leasenote.h"
 
-#include "ui/workspace/storetext.h"
+#include "ui/text/storetext.h"
 #include "ui/workspace/workspace.h"
 
 #include <utility>

@@ -3,10 +3,10 @@
 
 #include "core/base/steadytime.h"
 #include "core/edit/keyspace.h"
-#include "ui/widgets/format.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/storetext.h"
 #include "ui/workspace/timetolivefield.h"
 #include "ui/workspace/writetarget.h"
 

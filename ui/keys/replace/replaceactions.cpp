@@ -10,10 +10,10 @@
 #include "ui/keys/replace/replacepage.h"
 #include "ui/keys/results/resultbar.h"
 #include "ui/keys/search/searchbar.h"
+#include "ui/text/storetext.h"
 #include "ui/values/valueeditor.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/workspace/actionregistry.h"
-#include "ui/workspace/storetext.h"
 
 #include <QMenu>
 

@@ -2,7 +2,7 @@
 #include "ui/keys/replace/replacelist.h"
 
 #include "core/base/printable.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/palette.h"
 

@@ -8,15 +8,15 @@
 #include "core/session/sessionrights.h"
 #include "ui/keys/replace/replacediff.h"
 #include "ui/keys/replace/replacelist.h"
-#include "ui/keys/rightstext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/query/rightstext.h"
 #include "ui/values/decodingtext.h"
 #include "ui/values/valuefinder.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/patternfield.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/errortext.h"
 
 #include <QCheckBox>
 #include <QKeyEvent>

@@ -7,7 +7,7 @@
 #include "core/query/queryplan.h"
 #include "core/query/querysearch.h"
 #include "ui/keys/results/conditionsearch.h"
-#include "ui/query/querysentences.h"
+#include "ui/text/query/querysentences.h"
 
 #include <QStringList>
 

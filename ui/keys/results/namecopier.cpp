@@ -3,7 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/keys/keyindex.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

@@ -4,14 +4,14 @@
 #include "core/edit/keyspace.h"
 #include "ui/keys/results/columncheck.h"
 #include "ui/keys/results/conditionsearch.h"
-#include "ui/keys/rightstext.h"
-#include "ui/keys/search/searchtext.h"
-#include "ui/query/querysentences.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/query/querysentences.h"
+#include "ui/text/query/rightstext.h"
+#include "ui/text/query/searchtext.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/format.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QHBoxLayout>
 #include <QPainter>

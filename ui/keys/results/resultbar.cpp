@@ -2,7 +2,7 @@
 #include "ui/keys/results/resultbar.h"
 
 #include "core/query/query.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/palette.h"

@@ -7,7 +7,7 @@
 #include "core/query/objectfacts.h"
 #include "core/query/query.h"
 #include "core/store/keystore.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 
 #include <QCoreApplication>
 #include <QDateTime>

@@ -8,12 +8,12 @@
 #include "core/query/kubectlcolumns.h"
 #include "ui/keys/results/conditionsearch.h"
 #include "ui/keys/results/resultcolumns.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/listhabits.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/clocktext.h"
-#include "ui/workspace/keytext.h"
 
 #include <algorithm>
 #include <iterator>

@@ -6,15 +6,15 @@
 #include "core/models/markedtext.h"
 #include "core/preferences/preferences.h"
 #include "core/values/valuetext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/rowtextview.h"
 #include "ui/widgets/syntaxcolours.h"
-#include "ui/workspace/errortext.h"
 
 #include <QEvent>
 #include <QPushButton>

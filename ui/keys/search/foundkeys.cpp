@@ -7,7 +7,7 @@
 #include "ui/keys/results/shownrows.h"
 #include "ui/keys/search/matchdelegate.h"
 #include "ui/keys/search/resultlist.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"

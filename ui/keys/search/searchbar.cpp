@@ -8,15 +8,15 @@
 #include "core/preferences/preferences.h"
 #include "ui/keys/results/conditionsearch.h"
 #include "ui/keys/search/searchnote.h"
-#include "ui/keys/search/searchtext.h"
 #include "ui/keys/search/switchbutton.h"
 #include "ui/query/catalogsample.h"
 #include "ui/query/queryfield.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
+#include "ui/text/query/searchtext.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QApplication>
 #include <QHBoxLayout>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/query/query.h"
-#include "ui/workspace/keytext.h"
+#include "ui/text/keytext.h"
 
 #include <QWidget>
 

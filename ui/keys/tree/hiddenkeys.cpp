@@ -4,11 +4,11 @@
 #include "core/base/printable.h"
 #include "core/base/steadytime.h"
 #include "core/edit/keyspace.h"
-#include "ui/widgets/format.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/palette.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>

@@ -2,9 +2,9 @@
 #include "ui/keys/tree/keyspacehead.h"
 
 #include "core/session/link.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QEvent>
 #include <QKeyEvent>

@@ -7,15 +7,15 @@
 #include "core/store/lockrecipe.h"
 #include "core/tables/slots.h"
 #include "ui/keys/tree/keytreeview.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/values/linetext.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/textdirection.h"
 #include "ui/workspace/clocktext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QAbstractItemView>
 #include <QApplication>

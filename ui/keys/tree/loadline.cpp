@@ -3,14 +3,14 @@
 
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
-#include "ui/keys/rightstext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/query/rightstext.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QHBoxLayout>
 #include <QProgressBar>

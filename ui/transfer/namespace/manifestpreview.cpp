@@ -6,18 +6,18 @@
 #include "core/values/encryption.h"
 #include "core/values/secret.h"
 #include "core/values/valuetext.h"
-#include "ui/objectstext/remarktext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/objects/remarktext.h"
 #include "ui/transfer/namespace/manifestview.h"
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/clocktext.h"
-#include "ui/workspace/keytext.h"
 
 #include <QAbstractButton>
 #include <QButtonGroup>

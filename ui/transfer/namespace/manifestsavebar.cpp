@@ -5,6 +5,7 @@
 #include "core/base/wholefile.h"
 #include "core/commands/shellcommand.h"
 #include "core/values/safefilename.h"
+#include "ui/text/storetext.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/glyphs.h"
@@ -15,7 +16,6 @@
 #include "ui/workspace/chosenshell.h"
 #include "ui/workspace/driverights.h"
 #include "ui/workspace/savepath.h"
-#include "ui/workspace/storetext.h"
 
 #include <QBoxLayout>
 #include <QClipboard>

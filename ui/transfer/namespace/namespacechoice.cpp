@@ -3,15 +3,15 @@
 
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/transfer/namespace/namespacereader.h"
 #include "ui/widgets/cutlabel.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/clocktext.h"
-#include "ui/workspace/keytext.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>

@@ -5,6 +5,10 @@
 #include "core/objects/apiserverprefixes.h"
 #include "core/objects/lostnamespaces.h"
 #include "core/preferences/preferences.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
 #include "ui/transfer/namespace/manifestpreview.h"
 #include "ui/transfer/namespace/manifestsavebar.h"
 #include "ui/transfer/namespace/namespacechoice.h"
@@ -14,13 +18,9 @@
 #include "ui/transfer/openplaces.h"
 #include "ui/values/encryptionchooser.h"
 #include "ui/widgets/emptyview.h"
-#include "ui/widgets/format.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/errortext.h"
-#include "ui/workspace/keytext.h"
-#include "ui/workspace/storetext.h"
 
 #include <QApplication>
 #include <QFileDialog>

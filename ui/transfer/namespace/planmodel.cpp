@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/namespace/planmodel.h"
 
-#include "ui/objectstext/remarktext.h"
-#include "ui/widgets/format.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/objects/remarktext.h"
 #include "ui/widgets/listhabits.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/keytext.h"
 
 #include <QMap>
 #include <QStringList>

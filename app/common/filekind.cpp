@@ -1,0 +1,266 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/common/filekind.h"
+
+#include "core/base/error.h"
+#include "core/datadir/storedfiles.h"
+#include "core/logs/logfile.h"
+#include "core/profiles/foreignconnections.h"
+#include "core/profiles/profiledocument.h"
+#include "core/profiles/profileimport.h"
+#include "core/snapshot/packedsnapshot.h"
+#include "core/text/textinput.h"
+#include "core/text/unpacker.h"
+#include "core/transfer/import/recognition.h"
+#include "core/values/encryption.h"
+
+#include <QByteArrayView>
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <array>
+#include <optional>
+
+namespace etcdscope {
+
+namespace {
+
+using FileKind = RecognisedFile::Kind;
+
+constexpr qint64 fileHeadSize = qint64(128) * 1024;
+
+bool hasBytesAt(const QByteArray &head, qsizetype offset, QByteArrayView bytes)
+{
+    return offset <= head.size() && QByteArrayView(head).sliced(offset).startsWith(bytes);
+}
+
+QJsonObject firstJsonLine(const QByteArray &head)
+{
+    return QJsonDocument::fromJson(head.left(head.indexOf('\n') < 0 ? head.size() : head.indexOf('\n')))
+        .object();
+}
+
+bool headMatches(const QByteArray &head, const char *pattern)
+{
+    return QString::fromLatin1(head).contains(QRegularExpression(QLatin1String(pattern)));
+}
+
+/// bbolt's magic number is in each of the first two pages. One of them may be damaged.
+bool isBoltFile(const QByteArray &head)
+{
+    return std::ranges::any_of(std::array{0, 4'096, 8'192, 16'384, 32'768, 65'536},
+                               [&head](int page) { return hasBytesAt(head, page + 16, "\xed\xda\x0c\xed"); });
+}
+
+bool isArchiveFile(const QByteArray &head)
+{
+    const QString packing = packingOf(head);
+    return packing == u"zip" || packing == u"tar";
+}
+
+/// Its values may look like any other kind of file.
+bool isExportFile(const QByteArray &head)
+{
+    return headMatches(head, R"(\A\s*(# )?\{"format":"etcdscope-export")");
+}
+
+/// The first event may be longer than the head.
+bool isRecordingFile(const QByteArray &head)
+{
+    const QJsonObject line = firstJsonLine(head);
+    return (line.value(u"event").isString() && line.contains(u"revision")) ||
+           (!head.contains('\n') && headMatches(head, R"(\A\{("api":2,)?"event":"\w+","key)"));
+}
+
+bool isScriptExportFile(const QByteArray &head)
+{
+    return headMatches(head, R"(\A#!.*\n# \{"format":"etcdscope-export")");
+}
+
+/// After the length of the first record comes its type, which is that of a checksum.
+bool isWriteAheadFile(const QByteArray &head)
+{
+    return hasBytesAt(head, 8, "\x08\x04\x10");
+}
+
+bool isPemFile(const QByteArray &head)
+{
+    return head.trimmed().startsWith("-----BEGIN ");
+}
+
+/// Also a broken one: as a file of keys, its secrets would be offered for import.
+bool isEncryptionFile(const QByteArray &head)
+{
+    using enum EncryptionFileError::Cause;
+    if (!head.contains("EncryptionConfig"))
+        return false;
+    const std::optional<EncryptionFileError> error = EncryptionKeys::parse(head).error;
+    if (error && (error->cause == Malformed || error->cause == Unreadable || error->cause == TooLarge))
+        return headMatches(head, R"((?m)^(kind|[{ \t]{0,5}"kind"): *["']?EncryptionConfig)");
+    return !error || error->cause != OtherKind;
+}
+
+struct FileSignature
+{
+    FileKind kind;
+    bool (*matches)(const QByteArray &head);
+};
+
+/// For the start of the file as it is stored. The first match counts.
+constexpr std::array fileSignatures{
+    FileSignature{FileKind::Snapshot, isBoltFile},
+    FileSignature{FileKind::Snapshot, isArchiveFile}, // its opening says what else is in it
+    FileSignature{FileKind::WriteAheadLog, isWriteAheadFile},
+};
+
+/// For the start of its text, unpacked and in UTF-8.
+constexpr std::array textSignatures{
+    FileSignature{FileKind::Keys, isExportFile},
+    FileSignature{FileKind::Recording, isRecordingFile},
+    FileSignature{FileKind::Script, isScriptExportFile},
+    FileSignature{FileKind::Certificate, isPemFile},
+    FileSignature{FileKind::EncryptionConfiguration, isEncryptionFile},
+};
+
+/// The import says so itself if a newer version has written the file.
+bool holdsConnections(const QByteArray &content)
+{
+    const auto ours = ProfileDocument::fromBytes(content);
+    return ours || ours.error().kind == ErrorKind::Unsupported || isEncryptedExport(content) ||
+           ForeignConnections::read(content);
+}
+
+/// Commands and variables of etcdctl, and the settings of a server, would also pass for .env or YAML. In
+/// other formats of keys, such words can only be in a value.
+bool holdsCommands(const QByteArray &text, std::optional<ImportFormat> format)
+{
+    using enum ImportFormat;
+    if (text.size() > fileHeadSize || (format && format != Env && format != Properties && format != Yaml &&
+                                       format != Csv && format != EtcdctlPlain))
+        return false;
+    return headMatches(format == Csv ? text.split('\n').first() : text,
+                       R"(\bETCDCTL_\w+\s*=|\betcdctl(\.exe)?\s|\bETCD_(LISTEN|ADVERTISE)_CLIENT_URLS=)"
+                       R"(|--(etcd-servers|(listen|advertise)-client-urls)\b)") &&
+           ProfileImport::fromText(QString::fromUtf8(text)).profile != Profile();
+}
+
+/// A folder of keys may have a file called "db" too.
+bool isMemberDatabase(const QFileInfo &database)
+{
+    if (!database.isFile())
+        return false;
+    QFile file(database.filePath());
+    return database.dir().dirName() == u"snap" ||
+           (file.open(QIODevice::ReadOnly) && isBoltFile(file.read(fileHeadSize)));
+}
+
+/// The folder above "wal" or "snap", if that is of a member; otherwise empty.
+QString dataDirectoryAbove(const QDir &folder)
+{
+    const QString above = QFileInfo(folder.absolutePath()).path();
+    const bool isPart =
+        (folder.dirName() == u"wal" || folder.dirName() == u"snap") &&
+        !folder
+             .entryList({QStringLiteral("*.wal"), QStringLiteral("*.snap"), QStringLiteral("db")},
+                        QDir::Files)
+             .isEmpty();
+    return isPart && isDataDirectory(above) ? above : QString();
+}
+
+/// The user may choose the data directory or a folder in it.
+RecognisedFile recogniseFolder(const QString &path)
+{
+    if (!QFileInfo(path).isReadable())
+        return {.kind = FileKind::Unreadable, .path = path, .detail = QStringLiteral("Permission denied")};
+    const QDir folder(path);
+    if (const QString above = dataDirectoryAbove(folder); !above.isEmpty())
+        return {.kind = FileKind::DataDirectory, .path = above};
+    if (isDataDirectory(path))
+        return {.kind = FileKind::DataDirectory, .path = path};
+    if (const QFileInfo database(folder.filePath(QStringLiteral("db"))); isMemberDatabase(database))
+        return {.kind = FileKind::DataDirectory, .path = database.filePath(), .size = database.size()};
+    const bool hasLog = !folder.entryList({QStringLiteral("*.wal")}, QDir::Files).isEmpty();
+    return {.kind = hasLog ? FileKind::OtherFolder : FileKind::KeyFolder, .path = path};
+}
+
+/// A file in another character set is recognised all the same; its reader then asks about that.
+QByteArray textHeadOf(const QString &path, TextOptions &options)
+{
+    TextInput input(path, options);
+    QByteArray head = input.peek(fileHeadSize);
+    if (!input.fault() || !input.fault()->proposed)
+        return head;
+    options.charset = input.fault()->proposed;
+    return TextInput(path, options).peek(fileHeadSize);
+}
+
+/// The packing that is left after one layer of gzip or zstd; empty if there is none.
+QString remainingPacking(const QString &path)
+{
+    TextInput input(path);
+    return input.peek(1).isEmpty() && input.fault() && input.fault()->cause == TextFault::Cause::Archive
+               ? input.fault()->detail
+               : QString();
+}
+
+RecognisedFile recogniseText(const QFileInfo &info, FileKind otherwise)
+{
+    const QString path = info.filePath();
+    const auto asKind = [&](FileKind kind) {
+        return RecognisedFile{.kind = kind, .path = path, .size = info.size()};
+    };
+    TextOptions options;
+    const QByteArray head = textHeadOf(path, options);
+    for (const FileSignature &signature : textSignatures) {
+        if (signature.matches(head))
+            return asKind(signature.kind);
+    }
+    if (isLogOfEtcd({.path = path}))
+        return asKind(FileKind::ServerLog);
+    const std::optional<ImportFormat> format = recogniseFormat(head, path);
+    options.limit = maxConnectionsFileSize;
+    if (const WholeText whole = readWholeText(path, options);
+        !whole.fault && (holdsConnections(whole.utf8) || holdsCommands(whole.utf8, format)))
+        return asKind(FileKind::Connections);
+    return asKind(!format                                ? otherwise
+                  : format == ImportFormat::EtcdctlPlain ? FileKind::PlainOutput
+                                                         : FileKind::Keys);
+}
+
+} // namespace
+
+RecognisedFile recogniseFile(const QString &path)
+{
+    const QFileInfo info(path);
+    if (info.isDir())
+        return recogniseFolder(path);
+    if (!info.isFile()) // to open a pipe or a device could block for ever
+        return {.kind = info.exists() ? FileKind::Unknown : FileKind::Missing, .path = path};
+    // Its content may be what is damaged.
+    if (const QString above = info.suffix() == u"wal" ? dataDirectoryAbove(info.dir()) : QString();
+        !above.isEmpty())
+        return {.kind = FileKind::DataDirectory, .path = above};
+    QFile file(path);
+    const QByteArray head = file.open(QIODevice::ReadOnly) ? file.read(fileHeadSize) : QByteArray();
+    if (file.error() != QFile::NoError)
+        return {.kind = FileKind::Unreadable, .path = path, .detail = file.errorString()};
+    for (const FileSignature &signature : fileSignatures) {
+        if (signature.matches(head))
+            return {.kind = signature.kind, .path = path, .size = info.size()};
+    }
+    if (packingOf(head).isEmpty())
+        return recogniseText(info, FileKind::Unknown);
+    const QString packing = remainingPacking(path);
+    if (holdsPackedSnapshot(path) || packing == u"tar")
+        return {.kind = FileKind::Snapshot, .path = path, .size = info.size()};
+    if (packing.isEmpty())
+        return recogniseText(info, FileKind::Packed);
+    const QString outer = Unpacker::of(packingOf(head)) ? packingOf(head) + QLatin1String(" + ") : QString();
+    return {.kind = FileKind::Packed, .path = path, .size = info.size(), .detail = outer + packing};
+}
+
+} // namespace etcdscope

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "app/common/connectionnames.h"
+#include "core/keychain/keychainsecretstore.h"
+#include "core/profiles/memorysecretstore.h"
+#include "core/profiles/profilestore.h"
+#include "core/profiles/secretkeeper.h"
+#include "ui/connections/connections.h"
+
+class QSettings;
+
+namespace etcdscope {
+
+/// The saved connections of this run, with their file and their secrets, and what the user can do with them.
+struct ProfileServices
+{
+    /// `settings` is borrowed and must outlive this object. The connections are in `profiles.json` beside the
+    /// settings file.
+    explicit ProfileServices(QSettings &settings);
+
+    /// Returns what the user should know about loading the file; empty when nothing.
+    [[nodiscard]] QString loadProblem() const;
+
+    [[nodiscard]] QUuid named(const QString &name) const { return profileNamed(store.profiles(), name); }
+    [[nodiscard]] QList<QUuid> opened() const; ///< those that open at the start of the program
+    /// Returns the production connection that has one of the endpoints in `settings`; std::nullopt when there
+    /// is none. Connections whose endpoints come only from DNS are not found.
+    [[nodiscard]] std::optional<Profile> productionAt(const SessionSettings &settings) const;
+
+    ProfileStore store;
+    KeychainSecretStore keychain;
+    MemorySecretStore thisRun;
+    SecretKeeper keeper;
+    Connections connections;
+    ProfileFile::Reading reading;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,410 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/files/fileopener.h"
+
+#include "app/files/filereopener.h"
+#include "app/files/logtab.h"
+#include "core/base/onworker.h"
+#include "core/datadir/memberfiles.h"
+#include "core/datadir/snapshotopening.h"
+#include "core/logs/logfile.h"
+#include "core/session/session.h"
+#include "core/timeline/timelinerecorder.h"
+#include "core/transfer/import/importchoice.h"
+#include "ui/connections/connections.h"
+#include "ui/connections/importdialog.h"
+#include "ui/text/snapshotfaultsentence.h"
+#include "ui/timeline/logbar.h"
+#include "ui/transfer/importfaulttext.h"
+#include "ui/watch/watchworkspace.h"
+#include "ui/window/decryptionaction.h"
+#include "ui/window/mainwindow.h"
+#include "ui/window/sessionview.h"
+#include "ui/window/startpage.h"
+#include "ui/workspace/opentabs.h"
+#include "ui/workspace/transferrequest.h"
+#include "ui/workspace/workspace.h"
+
+#include <QClipboard>
+#include <QDir>
+#include <QDropEvent>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QGuiApplication>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QMimeData>
+#include <QUrl>
+
+#include <algorithm>
+#include <chrono>
+#include <optional>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr std::chrono::milliseconds timeWithoutProgress(400);
+constexpr std::chrono::milliseconds progressInterval(100);
+
+/// Says what the file is. Empty for a kind that can be opened.
+QString whyNotOpened(const RecognisedFile &file, const QString &name)
+{
+    using enum RecognisedFile::Kind;
+    switch (file.kind) {
+    case Snapshot:
+    case DataDirectory:
+    case Keys:
+    case KeyFolder:
+    case Recording:
+    case ServerLog:
+    case Connections:
+        return {};
+    case EncryptionConfiguration:
+        return FileOpener::tr("%1 has the keys with which Kubernetes encrypts objects. Open the cluster or "
+                              "the snapshot first, and then this file again.")
+            .arg(name);
+    case Packed:
+        if (!file.detail.isEmpty())
+            return FileOpener::tr("%1 is compressed with %2, which Etcdscope does not read. Unpack it, and "
+                                  "open what is in it.",
+                                  "a file, xz or gzip + gzip")
+                .arg(name, file.detail);
+        return FileOpener::tr("%1 is compressed, and no snapshot or file of keys was found in it. Unpack it, "
+                              "and open what is in it.")
+            .arg(name);
+    case Script:
+        return FileOpener::tr("%1 is an export as a script, which cannot be imported. Run it in a shell.")
+            .arg(name);
+    case PlainOutput:
+        return importFaultText({.cause = ImportFault::Cause::PlainOutput});
+    case WriteAheadLog:
+        return FileOpener::tr("%1 is a write-ahead log of etcd outside of a data directory. Put it into a "
+                              "folder member/wal with the other files of that log, and open member.")
+            .arg(name);
+    case Certificate:
+        return FileOpener::tr("%1 is a certificate or a key. Choose it on the TLS page of a connection.")
+            .arg(name);
+    case OtherFolder:
+        return FileOpener::tr("%1 has files of a write-ahead log, but is not a data directory. Put them into "
+                              "a folder member/wal, and open member.")
+            .arg(name);
+    case Missing:
+        return faultSentence({SnapshotFault::Kind::Missing}, name);
+    case Unreadable:
+        return faultSentence({SnapshotFault::Kind::Unreadable, file.detail}, name);
+    case Unknown:
+        break;
+    }
+    return FileOpener::tr(
+               "%1 is not a snapshot, a recording, a log of etcd, or a file of keys or connections.")
+        .arg(name);
+}
+
+bool hasLogInClipboard()
+{
+    const QMimeData *const data = QGuiApplication::clipboard()->mimeData();
+    return data && isLogOfEtcd({.text = data->data(QStringLiteral("text/plain"))});
+}
+
+QString waitingSentence(RecognisedFile::Kind kind)
+{
+    if (kind == RecognisedFile::Kind::Keys)
+        return FileOpener::tr(
+            "%1 is a file of keys. Open the cluster to import it into. You will see a preview first.");
+    if (kind == RecognisedFile::Kind::KeyFolder)
+        return FileOpener::tr("%1 is not a data directory of etcd. To import its files as keys, open a "
+                              "cluster. You will see a preview first.");
+    return FileOpener::tr("%1 is a recording of a watch. Open any cluster, or the playground, to replay it. "
+                          "That writes nothing.");
+}
+
+} // namespace
+
+FileOpener::FileOpener(MainWindow &window, Connections &connections)
+    : m_window(window)
+    , m_connections(connections)
+{
+    window.setAcceptDrops(true);
+    window.installEventFilter(this);
+    connect(&window, &MainWindow::fileRequested, this, [this] { ask(false); });
+    connect(&window, &MainWindow::startPageMade, this, [this](StartPage *page) {
+        page->installEventFilter(this);
+        page->findChild<QLineEdit *>(QStringLiteral("start.endpoint"))->installEventFilter(this);
+        connect(page, &StartPage::folderRequested, this, [this] { ask(true); });
+        connect(page, &StartPage::fileCancelled, this, &FileOpener::stop);
+    });
+    connect(OpenTabs::of(window), &OpenTabs::pathRequested, this, &FileOpener::openSnapshot);
+    const QAction *const folder =
+        window.actions().add(&window, {.id = "file.openFolder",
+                                       .text = tr("Open a &Data Directory…"),
+                                       .group = QCoreApplication::translate("etcdscope::MainWindow", "File"),
+                                       .section = MenuSection::Open});
+    connect(folder, &QAction::triggered, this, [this] { ask(true); });
+    const QAction *const paste =
+        window.actions().add(&window, {.id = "file.pasteLog",
+                                       .text = tr("Paste a &Log of etcd"),
+                                       .group = QCoreApplication::translate("etcdscope::MainWindow", "File"),
+                                       .section = MenuSection::Open});
+    connect(paste, &QAction::triggered, this, &FileOpener::pasteLog);
+    connect(&m_progress, &QTimer::timeout, this, &FileOpener::showProgress);
+    connect(&window, &MainWindow::tabsChanged, this, &FileOpener::lookForCluster, Qt::QueuedConnection);
+}
+
+FileOpener::~FileOpener() = default;
+
+bool FileOpener::eventFilter(QObject *watched, QEvent *event)
+{
+    // On the start page, a log is no address.
+    if (watched != &m_window && event->type() == QEvent::KeyPress &&
+        static_cast<QKeyEvent *>(event)->matches(QKeySequence::Paste) && hasLogInClipboard()) {
+        pasteLog();
+        return true;
+    }
+    if (watched != &m_window || (event->type() != QEvent::DragEnter && event->type() != QEvent::Drop))
+        return false;
+    auto *const drop = static_cast<QDropEvent *>(event);
+    const QList<QUrl> urls = drop->mimeData()->urls();
+    if (urls.isEmpty() || !std::ranges::all_of(urls, &QUrl::isLocalFile))
+        return false;
+    drop->setDropAction(Qt::CopyAction); // after a move, a file manager would delete the file
+    drop->accept();
+    if (event->type() == QEvent::Drop) {
+        QStringList paths;
+        for (const QUrl &url : urls)
+            paths += url.toLocalFile();
+        openAll(paths);
+    }
+    return true;
+}
+
+void FileOpener::ask(bool forFolder)
+{
+    auto *const dialog = new QFileDialog(&m_window, forFolder ? tr("Open a Folder") : tr("Open a File"));
+    dialog->setObjectName(QStringLiteral("fileDialog"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(forFolder ? QFileDialog::Directory : QFileDialog::ExistingFiles);
+    dialog->setOption(QFileDialog::ShowDirsOnly, forFolder);
+    connect(dialog, &QFileDialog::fileSelected, this, &FileOpener::open);
+    connect(dialog, &QFileDialog::filesSelected, this, [this](const QStringList &paths) {
+        if (paths.size() > 1) // one file comes with both signals
+            openAll(paths);
+    });
+    dialog->open();
+}
+
+void FileOpener::begin(const QString &path)
+{
+    stop();
+    m_path = QDir::cleanPath(QFileInfo(path).absoluteFilePath());
+    m_name = nameOfFile(m_path);
+    m_progress.start(timeWithoutProgress);
+}
+
+void FileOpener::open(const QString &path)
+{
+    begin(path);
+    m_recognising = onWorker<RecognisedFile>(
+        this, [whole = m_path] { return Result<RecognisedFile>(recogniseFile(whole)); });
+    m_recognising.then(this,
+                       [this](const Result<RecognisedFile> &file) { take(file ? *file : RecognisedFile()); });
+}
+
+void FileOpener::openAll(const QStringList &paths)
+{
+    if (paths.size() == 1)
+        return open(paths.first());
+    begin(paths.first());
+    m_recognisingAll = onWorker(
+        this,
+        [paths] {
+            QList<RecognisedFile> files;
+            for (const QString &path : paths)
+                files += recogniseFile(QDir::cleanPath(QFileInfo(path).absoluteFilePath()));
+            return files;
+        },
+        [this](const QList<RecognisedFile> &files) { takeLogs(files); });
+}
+
+void FileOpener::openSnapshot(const QString &path)
+{
+    begin(path);
+    readSnapshot({.kind = RecognisedFile::Kind::Snapshot, .path = m_path, .size = QFileInfo(m_path).size()});
+}
+
+void FileOpener::take(const RecognisedFile &file)
+{
+    using Kind = RecognisedFile::Kind;
+    if (file.kind == Kind::Snapshot || file.kind == Kind::DataDirectory || file.kind == Kind::Packed)
+        return readSnapshot(file);
+    if (file.kind == Kind::ServerLog)
+        return takeLogs({file});
+    stop();
+    if (SessionView *const view = m_window.currentSession();
+        view && file.kind == Kind::EncryptionConfiguration && DecryptionAction::useFile(*view, file.path))
+        return emit offered();
+    if (const QString why = whyNotOpened(file, m_name); !why.isEmpty())
+        return emit failed(why, {});
+    if (file.kind == Kind::Connections) {
+        m_window.showStartPage();
+        m_connections.import(&m_window)->takePath(file.path);
+    } else {
+        m_file = file;
+        if (SessionView *const view = m_window.currentSession(); !view || view->session().snapshot())
+            m_window.showStartPage();
+        emit opened(m_path, file);
+        m_isWaiting = true;
+        lookForCluster();
+    }
+    emit offered();
+}
+
+/// Beside a log, a file of no known kind may be an empty or damaged part of it. The timeline says so.
+void FileOpener::takeLogs(const QList<RecognisedFile> &files)
+{
+    using enum RecognisedFile::Kind;
+    stop();
+    const auto mayBeLog = [](const RecognisedFile &file) {
+        return file.kind == ServerLog || file.kind == Unknown || file.kind == Packed ||
+               file.kind == Unreadable;
+    };
+    if (std::ranges::count(files, ServerLog, &RecognisedFile::kind) == 0 ||
+        !std::ranges::all_of(files, mayBeLog))
+        return emit failed(tr("Only logs of etcd can be opened together. Open other files one at a time."),
+                           {});
+    QStringList paths;
+    for (const RecognisedFile &file : files) {
+        paths += file.path;
+        if (file.kind == ServerLog)
+            emit opened(file.path, file);
+    }
+    addToTimeline([&paths](LogSet &logs) {
+        logs.addFiles(paths);
+        return QString();
+    });
+}
+
+void FileOpener::pasteLog()
+{
+    addToTimeline(&LogBar::pasteInto);
+}
+
+void FileOpener::addToTimeline(const std::function<QString(LogSet &)> &add)
+{
+    QString refusal;
+    SessionView *const view = m_window.currentSession();
+    if (Workspace *const cluster = view ? view->workspace("cluster") : nullptr;
+        cluster && !view->session().snapshot() && view->session().monitor()) {
+        const std::shared_ptr<TimelineRecorder> recorder = TimelineRecorder::of(view->session());
+        view->showWorkspace("cluster");
+        cluster->showItem({.workspace = "cluster", .item = "timeline"});
+        refusal = add(recorder->logs());
+    } else if (auto *const inFront = qobject_cast<LogTab *>(m_window.currentTab())) {
+        refusal = add(inFront->logs());
+    } else {
+        auto tab = std::make_unique<LogTab>(m_window.actions());
+        refusal = add(tab->logs());
+        if (refusal.isEmpty())
+            m_window.addPage(tab.release(), tr("Logs", "the tab of logs without a cluster"));
+    }
+    if (refusal.isEmpty())
+        emit offered();
+    else
+        emit failed(refusal, {});
+}
+
+void FileOpener::readSnapshot(const RecognisedFile &file)
+{
+    m_file = file;
+    m_name = nameOfFile(file.path);
+    m_opening = std::make_unique<SnapshotOpening>(file.path, RecoveryChoice{.salvages = true});
+    connect(m_opening.get(), &SnapshotOpening::finished, this, &FileOpener::finishSnapshot);
+}
+
+void FileOpener::finishSnapshot()
+{
+    const std::unique_ptr<SnapshotOpening> opening = std::move(m_opening);
+    stop();
+    const std::optional<SnapshotFault> &fault = opening->fault();
+    // A compressed file in which nothing was recognised is opened only to learn whether it is damaged.
+    if (fault && m_file.kind == RecognisedFile::Kind::Packed &&
+        (fault->kind == SnapshotFault::Kind::NoneInside || fault->kind == SnapshotFault::Kind::NoDatabase))
+        return emit failed(whyNotOpened(m_file, m_name), {});
+    if (fault)
+        return emit failed(faultSentence(*fault, m_name), fault->detail);
+    if (const std::shared_ptr<const MemberFiles> &member = opening->member()) {
+        if (m_file.kind == RecognisedFile::Kind::DataDirectory || QFileInfo(m_file.path).isDir())
+            m_file.size = member->databaseBytes + member->log->facts().bytes;
+        m_file.kind = RecognisedFile::Kind::DataDirectory;
+    }
+    std::unique_ptr<Session> session = sessionOfFiles(*opening, m_name);
+    emit ready(session);
+    emit opened(m_path, m_file);
+}
+
+void FileOpener::showProgress()
+{
+    if (!m_page) {
+        m_page = m_window.showStartPage();
+        connect(m_page, &QObject::destroyed, &m_progress, [this] {
+            m_page.clear(); // only its QWidget is left
+            stop();
+        });
+        m_progress.start(progressInterval);
+    }
+    m_page->setFileReading(m_name, m_opening ? m_opening->progress() : 0,
+                           m_opening && m_opening->isUnpacking());
+}
+
+/// Called whenever another tab is in front, and for each workspace that its session makes after connecting.
+void FileOpener::lookForCluster()
+{
+    if (!m_isWaiting)
+        return;
+    disconnect(m_workspaceAdded);
+    if (SessionView *const view = m_window.currentSession(); view && !view->session().snapshot()) {
+        if (handTo(*view))
+            return stop();
+        m_workspaceAdded = connect(view, &SessionView::actionsChanged, this, &FileOpener::lookForCluster,
+                                   Qt::QueuedConnection);
+    }
+    StartPage *const page = m_window.startPage();
+    if (!page || std::exchange(m_page, page) == page)
+        return;
+    page->setFileWaiting(waitingSentence(m_file.kind).arg(m_name));
+}
+
+bool FileOpener::handTo(SessionView &view) const
+{
+    const QByteArray id = m_file.kind == RecognisedFile::Kind::Recording ? "watch" : "transfer";
+    Workspace *const workspace = view.workspace(id);
+    if (!workspace)
+        return false;
+    view.showWorkspace(id);
+    if (auto *const watch = qobject_cast<WatchWorkspace *>(workspace)) {
+        watch->replay(m_file.path, 0);
+    } else {
+        const TransferRequest request{.kind = TransferRequest::Kind::Import, .file = m_file.path};
+        workspace->showItem(
+            {.workspace = id, .item = {}, .transfer = std::make_shared<TransferRequest>(request)});
+    }
+    return true;
+}
+
+void FileOpener::stop()
+{
+    m_progress.stop();
+    m_isWaiting = false;
+    disconnect(m_workspaceAdded);
+    m_recognising.cancel();
+    m_recognisingAll.cancel();
+    m_opening.reset();
+    if (m_page) {
+        m_page->disconnect(&m_progress);
+        m_page->setFileReading({});
+        m_page->setFileWaiting({});
+    }
+    m_page.clear();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/files/logtab.h"
+
+#include "ui/timeline/timelinepage.h"
+
+#include <QVBoxLayout>
+
+namespace etcdscope {
+
+LogTab::LogTab(ActionRegistry &registry)
+    : m_page(std::make_unique<TimelinePage>(m_logs, registry, this))
+{
+    setObjectName(QStringLiteral("logTab"));
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_page.get());
+    setFocusProxy(m_page.get());
+}
+
+LogTab::~LogTab() = default;
+
+} // namespace etcdscope

@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/storage/cacheshelf.h"
+
+#include "app/common/connectionnames.h"
+#include "app/storage/workshelf.h"
+#include "core/keys/indexcache.h"
+#include "core/preferences/preferences.h"
+#include "core/profiles/profilestore.h"
+#include "core/session/session.h"
+#include "core/timeline/timelinestore.h"
+#include "ui/window/messagestack.h"
+#include "ui/window/sessionview.h"
+
+#include <QCryptographicHash>
+#include <QDateTime>
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+#include <QThreadPool>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr QLatin1String cacheEnding("names");
+constexpr QLatin1String timelineEnding("timeline");
+
+QUuid profileOf(const QFileInfo &file)
+{
+    return QUuid::fromString(file.baseName().left(36));
+}
+
+/// A session with prefixes has a file of its own.
+QString fileName(const SessionSettings &settings, QLatin1String ending)
+{
+    const QByteArray hash =
+        QCryptographicHash::hash(settings.prefixes.join('\0'), QCryptographicHash::Sha256);
+    const QString scope =
+        settings.prefixes.isEmpty() ? QString() : u'-' + QString::fromLatin1(hash.toHex().first(8));
+    return shelfName(settings) + scope + u'.' + ending;
+}
+
+QString flawText(IndexCache::Flaw flaw)
+{
+    switch (flaw) {
+    case IndexCache::Flaw::Damaged:
+        return CacheShelf::tr("The file with the key names from last time was damaged, so it was not used.");
+    case IndexCache::Flaw::OtherHistory:
+        return CacheShelf::tr(
+            "The key names from last time were not used. Another cluster answers here now, or "
+            "this one was restored from a backup.");
+    case IndexCache::Flaw::OtherKeys:
+        return CacheShelf::tr("The key names from last time were not used. The user, the permissions or the "
+                              "separator have changed.");
+    }
+    return {};
+}
+
+QString timelineProblemText(TimelineStore::Problem problem)
+{
+    switch (problem) {
+    case TimelineStore::Problem::Damaged:
+        return CacheShelf::tr(
+            "The timeline from last time could not be read. Its file was renamed, and a new "
+            "timeline begins.");
+    case TimelineStore::Problem::Newer:
+        return CacheShelf::tr(
+            "The timeline from last time was saved by a newer version of Etcdscope. Its file "
+            "was renamed, and a new timeline begins.");
+    case TimelineStore::Problem::NotWritten:
+        return CacheShelf::tr("The timeline cannot be saved to disk. It lasts until this tab is closed.");
+    }
+    return {};
+}
+
+/// A program that is killed while it writes may leave a file with a longer ending.
+bool isLeftOver(const QFileInfo &file)
+{
+    const QString ending = file.completeSuffix();
+    if (ending.endsWith(u".lock")) // its owner removes it, or else the next one
+        return false;
+    const bool isWhole = ending == cacheEnding || ending == timelineEnding ||
+                         file.suffix().startsWith(u"damaged") || file.suffix().startsWith(u"newer");
+    return file.lastModified().secsTo(QDateTime::currentDateTime()) > (isWhole ? 30 * 86'400 : 60);
+}
+
+} // namespace
+
+CacheShelf::CacheShelf(const QString &stateFolder, const ProfileStore &profiles, QObject *parent)
+    : QObject(parent)
+    , m_folder(QDir(stateFolder).filePath(QStringLiteral("names")))
+    , m_timelines(QDir(stateFolder).filePath(QStringLiteral("timelines")))
+    , m_preferences(QDir(stateFolder).filePath(QStringLiteral("preferences")))
+    , m_profiles(profiles)
+{
+    connect(&profiles, &ProfileStore::listChanged, this, [this] { tidy(); });
+    connect(&profiles, &ProfileStore::profileChanged, this, [this] { tidy(); });
+    tidy();
+}
+
+/// Not earlier, because removing a connection can be undone.
+CacheShelf::~CacheShelf()
+{
+    for (const QFileInfo &file : QDir(m_preferences).entryInfoList({QStringLiteral("*.ini")}, QDir::Files)) {
+        if (m_removed.contains(profileOf(file)))
+            QFile::remove(file.filePath());
+        else if (m_known.contains(profileOf(file)) && !m_consenting.contains(profileOf(file)))
+            Preferences::forgetRecentIn(file.filePath());
+    }
+}
+
+IndexCache *CacheShelf::provide(Session &session)
+{
+    const SessionSettings &settings = session.settings();
+    if (!settings.keepWork) {
+        tidy({shelfName(settings),
+              shelfName({.name = {}, .endpoints = settings.endpoints, .tunnel = settings.tunnel})});
+        return nullptr;
+    }
+    IndexCache &cache = session.cacheKeysIn(QDir(m_folder).filePath(fileName(settings, cacheEnding)));
+    auto *const store =
+        new TimelineStore(QDir(m_timelines).filePath(fileName(settings, timelineEnding)), &session);
+    connect(&session, &Session::keepingWorkStopped, store, [this, store, name = shelfName(settings)] {
+        store->withdrawConsent();
+        tidy({name});
+    });
+    if (!settings.profile.isNull()) {
+        m_caches.insert(settings.profile, &cache);
+        m_stores.insert(settings.profile, store);
+    }
+    return &cache;
+}
+
+void CacheShelf::copyTimeline(const SessionSettings &from, const SessionSettings &to) const
+{
+    const QDir folder(m_timelines);
+    if (to.keepWork)
+        QFile::copy(folder.filePath(fileName(from, timelineEnding)),
+                    folder.filePath(fileName(to, timelineEnding)));
+}
+
+void CacheShelf::tellOf(const IndexCache &cache, SessionView &view)
+{
+    connect(&cache, &IndexCache::ignored, &view, [&view](IndexCache::Flaw flaw, const QString &detail) {
+        view.showIgnoredCache(flawText(flaw), detail);
+    });
+    connect(view.session().findChild<TimelineStore *>(), &TimelineStore::problemFound, &view,
+            [&view](TimelineStore::Problem problem, const QString &detail) {
+                view.messages().show("timeline file", {.severity = MessageBar::Severity::Warning,
+                                                       .text = timelineProblemText(problem),
+                                                       .details = detail});
+            });
+}
+
+void CacheShelf::tidy(const QStringList &unwanted)
+{
+    m_removed += std::exchange(m_known, {});
+    m_consenting.clear();
+    for (const Profile &profile : m_profiles.profiles()) {
+        m_known.insert(profile.id);
+        m_removed.remove(profile.id);
+        if (profile.keepWork)
+            m_consenting.insert(profile.id);
+    }
+    for (auto one = m_caches.cbegin(); one != m_caches.cend(); ++one) {
+        if (*one && !m_consenting.contains(one.key()))
+            (*one)->withdrawConsent();
+    }
+    for (auto one = m_stores.cbegin(); one != m_stores.cend(); ++one) {
+        if (*one && !m_consenting.contains(one.key()))
+            (*one)->withdrawConsent();
+    }
+    QThreadPool::globalInstance()->start(
+        [names = m_folder, timelines = m_timelines, consenting = m_consenting, unwanted] {
+            for (const QFileInfo &file :
+                 QDir(names).entryInfoList(QDir::Files) + QDir(timelines).entryInfoList(QDir::Files)) {
+                const QUuid profile = profileOf(file);
+                const auto isNamed = [&](const QString &name) {
+                    return file.baseName().startsWith(name) && file.suffix() != u"lock";
+                };
+                if (std::ranges::any_of(unwanted, isNamed) || isLeftOver(file) ||
+                    (!profile.isNull() && !consenting.contains(profile)))
+                    QFile::remove(file.filePath());
+            }
+        });
+}
+
+} // namespace etcdscope

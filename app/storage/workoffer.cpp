@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/storage/workoffer.h"
+
+#include "core/base/background.h"
+#include "core/base/chained.h"
+#include "core/base/fileaccess.h"
+#include "core/base/fileclaim.h"
+#include "core/edit/savedwork.h"
+#include "core/session/session.h"
+#include "ui/text/format.h"
+#include "ui/window/messagestack.h"
+#include "ui/window/sessionview.h"
+
+#include <QCryptographicHash>
+#include <QFile>
+#include <QFileInfo>
+#include <QRegularExpression>
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int lookAgainPause = 2'000; // milliseconds
+
+QByteArray topicOfWork(const QString &path)
+{
+    return "work " + path.toUtf8();
+}
+
+} // namespace
+
+WorkName WorkName::of(const QString &path)
+{
+    static const QRegularExpression pattern(
+        QStringLiteral(R"(^(.+)-([0-9a-f]{16})(?:-u([0-9a-f]+))?(-v2)?\.work$)"));
+    const QRegularExpressionMatch match = pattern.match(QFileInfo(path).fileName());
+    return {.connection = match.captured(1),
+            .cluster = match.captured(2).toULongLong(nullptr, 16),
+            .user = match.captured(3),
+            .isV2 = match.capturedLength(4) > 0};
+}
+
+QString WorkName::tagOf(const QByteArray &user)
+{
+    return user.isEmpty() ? QString()
+                          : QString::fromLatin1(
+                                QCryptographicHash::hash(user, QCryptographicHash::Sha256).toHex().first(16));
+}
+
+QString WorkName::fileName() const
+{
+    return QStringLiteral("%1-%2%3%4.work")
+        .arg(connection)
+        .arg(cluster, 16, 16, QLatin1Char('0'))
+        .arg(user.isEmpty() ? QString() : QStringLiteral("-u") + user,
+             isV2 ? QStringLiteral("-v2") : QString());
+}
+
+bool WorkName::isFor(const QByteArray &name, const WorkOrigin &origin) const
+{
+    return origin.users.contains(name) || (user.isEmpty() ? origin.users.isEmpty() : user == tagOf(name));
+}
+
+WorkOffer::WorkOffer(SessionView &view, KeySpace &keys, const QString &ownPath)
+    : QObject(&view)
+    , m_view(view)
+    , m_keys(keys)
+    , m_ownPath(ownPath)
+    , m_user(view.session().user())
+{
+    m_again.setSingleShot(true);
+    m_again.setInterval(lookAgainPause);
+    connect(&m_again, &QTimer::timeout, this, &WorkOffer::look);
+    connect(&view.session(), &Session::refreshed, this, [this] {
+        const QByteArray user = m_view.session().user();
+        if (std::exchange(m_user, user) == user)
+            return;
+        for (const QString &path : std::exchange(m_seen, {}))
+            m_view.messages().dismiss(topicOfWork(path));
+        look();
+    });
+}
+
+void WorkOffer::look()
+{
+    const WorkName own = WorkName::of(m_ownPath);
+    const WorkKeeper *const keeper = m_keys.workKeeper();
+    for (const QString &path : WorkKeeper::filesIn(QFileInfo(m_ownPath).path(), QStringLiteral("*.work"))) {
+        const WorkName name = WorkName::of(path);
+        // A session that keeps no work asks about its own files: see WorkShelf.
+        const bool isOwn = keeper ? path == m_ownPath : name.connection == own.connection;
+        if (name.cluster != own.cluster || name.isV2 != own.isV2 || isOwn || m_seen.contains(path) ||
+            (keeper && keeper->origin().otherClusters.contains(name.fileName())))
+            continue;
+        m_seen.insert(path);
+        inBackground(
+            this, [path] { return WorkKeeper::peek(path); },
+            [this, path](const std::optional<SavedWork> &work) {
+                if (work)
+                    return consider(path, *work);
+                m_seen.remove(path);
+                m_again.start();
+            });
+    }
+}
+
+void WorkOffer::consider(const QString &path, const SavedWork &work)
+{
+    const WorkName name = WorkName::of(path);
+    if (work.isEmpty() || !name.isFor(m_user, work.origin))
+        return;
+    // A file of an older format is shared by all users of its connection.
+    if (work.isOfOlderFormat && name.connection == WorkName::of(m_ownPath).connection)
+        takeOver(path);
+    else
+        offer(path, work);
+}
+
+void WorkOffer::offer(const QString &path, const SavedWork &work)
+{
+    const QString found =
+        work.origin.connection.isEmpty()
+            ? tr("Work from another connection is kept for a cluster with this id.")
+            : tr("Work from “%1” is kept for a cluster with this id.").arg(work.origin.connection);
+    const QString contents =
+        tr("Unsaved edits: %1, staged changes: %2, entries in “What I changed”: %3. Take it "
+           "over if this is the same cluster. That writes nothing.")
+            .arg(formatNumber(work.editCount()), formatNumber(work.staged.size()),
+                 formatNumber(qint64(work.runs.size())));
+    MessageStack::Message message{.text = found + u' ' + contents, .details = path};
+    qsizetype bytes = 0;
+    for (const JournalRun &run : work.runs)
+        bytes += run.summary().bytes;
+    if (m_keys.journal().byteSize() + bytes > m_keys.journal().byteLimit())
+        message.text +=
+            u' ' + tr("“What I changed” has no room for both, and would forget its oldest changes.");
+    message.buttons.push_back({.text = tr("Take It Over"),
+                               .objectName = QStringLiteral("session.takeWork"),
+                               .clicked = [this, path] { takeOver(path); }});
+    if (WorkKeeper *const keeper = m_keys.workKeeper()) {
+        message.buttons.push_back({.text = tr("It Is Another Cluster"),
+                                   .objectName = QStringLiteral("session.declineWork"),
+                                   .clicked = [this, keeper, path] {
+                                       m_view.messages().dismiss(topicOfWork(path));
+                                       keeper->addOrigin({.otherClusters = {QFileInfo(path).fileName()}});
+                                   }});
+    }
+    m_view.messages().show(topicOfWork(path), message);
+}
+
+/// The file is read again: it may have changed since the offer.
+void WorkOffer::takeOver(const QString &path)
+{
+    m_view.messages().dismiss(topicOfWork(path));
+    inBackground(
+        this, [path] { return WorkKeeper::peek(path); },
+        [this, path](const std::optional<SavedWork> &work) {
+            if (!work) {
+                m_seen.remove(path);
+                m_again.start();
+                return m_view.showInformation(tr("That work is open in another tab or window now."));
+            }
+            if (WorkKeeper *const keeper = m_keys.workKeeper())
+                keeper->addStoredSecrets(*work);
+            if (!restoreWork(*work, m_keys.drafts(), m_keys.journal(), m_keys.stage(), m_keys.templates()))
+                return m_view.showInformation(
+                    tr("A part of the work was taken over. The rest stays on disk, because this tab has "
+                       "other edits of the same keys, or no room for the former values."));
+            m_view.showInformation(tr("The work was taken over. Nothing was written to the cluster."));
+            if (WorkKeeper *const keeper = m_keys.workKeeper()) {
+                letFinish(keeper->save(), this, [this, path](const Result<void> &saved) {
+                    if (saved)
+                        removeTaken(path);
+                });
+            }
+        });
+}
+
+void WorkOffer::removeTaken(const QString &path)
+{
+    if (const QString owner = WorkName::of(path).user; !owner.isEmpty() && owner != WorkName::tagOf(m_user))
+        return m_keys.workKeeper()->addOrigin(
+            {.otherClusters = {QFileInfo(path).fileName()}}); // it stays theirs
+    const QLatin1String copy(".copy");                        // see CopyRun
+    if (WorkKeeper::remove(path) && QFile::exists(path + copy) &&
+        FileClaim(path + copy).take() == FileClaim::Outcome::Ours &&
+        renameFile(path + copy, m_ownPath + copy))
+        emit m_keys.workKept();
+}
+
+} // namespace etcdscope

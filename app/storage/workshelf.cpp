@@ -1,0 +1,286 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/storage/workshelf.h"
+
+#include "app/common/connectionnames.h"
+#include "app/storage/workoffer.h"
+#include "core/base/background.h"
+#include "core/base/printable.h"
+#include "core/edit/savedwork.h"
+#include "core/preferences/preferences.h"
+#include "core/session/session.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/window/messagestack.h"
+#include "ui/window/sessionview.h"
+
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+#include <QMessageBox>
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int mostNames = 3;         // of keys, in a message
+constexpr int clearingPause = 2'000; // milliseconds
+
+QString namesOf(const QByteArrayList &keys)
+{
+    QStringList names;
+    for (qsizetype i = 0; i < std::min<qsizetype>(keys.size(), mostNames); ++i)
+        names += printable(keys[i].left(100));
+    if (keys.size() > mostNames)
+        names += QStringLiteral("…");
+    return names.join(QStringLiteral(", "));
+}
+
+/// Whether the cluster may still turn out to need a login. Until then it is not known whose work is wanted.
+bool mayAskForLogin(KeySpace &keys)
+{
+    const LiveFeed &feed = keys.feed();
+    if (feed.lastError())
+        return feed.lastError()->kind == ErrorKind::Unauthenticated;
+    return !feed.position().isValid() && keys.index().keyCount() == 0;
+}
+
+} // namespace
+
+WorkShelf::WorkShelf(SessionView &view, const QString &folder)
+    : QObject(&view)
+    , m_view(view)
+    , m_folder(folder)
+{
+    m_clearing.setSingleShot(true);
+    m_clearing.setInterval(clearingPause);
+    connect(&m_clearing, &QTimer::timeout, this, &WorkShelf::clear);
+    connect(&view.session(), &Session::statusChanged, this, &WorkShelf::look);
+    connect(&view.session(), &Session::keepingWorkStopped, this, &WorkShelf::clear);
+    if (!view.session().settings().keepWork)
+        clear();
+}
+
+void WorkShelf::clear()
+{
+    const QDir shelf(m_folder);
+    const QStringList files =
+        WorkKeeper::filesIn(m_folder, shelfName(m_view.session().settings()) + QLatin1String("-*.work"));
+    for (const QString &copy : shelf.entryList(
+             {shelfName(m_view.session().settings()) + QLatin1String("-*.work.copy")}, QDir::Files))
+        QFile::remove(shelf.filePath(copy)); // see CopyRun
+    for (const QString &path : files) {
+        inBackground(
+            this, [path] { return WorkKeeper::removeJournal(path); },
+            [this, path](const std::optional<SavedWork> &left) {
+                if (!left)
+                    m_clearing.start(); // another tab keeps its work there
+                else if (left->hasUnwritten())
+                    askAbout(*left, path);
+            });
+    }
+}
+
+void WorkShelf::look()
+{
+    bool mayAsk = false;
+    const auto links = m_view.session().links();
+    for (Link *link : links) {
+        const auto &status = link->pulse().status();
+        if (!status || status->clusterId == 0 || m_done.contains(link))
+            continue;
+        KeySpace &keys = link->keys();
+        if (!m_followed.contains(link)) {
+            m_followed.insert(link);
+            keepPreferences(*link);
+            connect(&keys.feed(), &LiveFeed::stateChanged, this, &WorkShelf::look);
+            connect(&keys.feed(), &LiveFeed::firstRows, this, &WorkShelf::look);
+            connect(&keys.journal(), &Journal::settled, this,
+                    [this, &keys](quint64 run) { tellOfSettled(keys.journal(), run); });
+        }
+        if (m_view.session().user().isEmpty() && mayAskForLogin(keys))
+            continue;
+        m_done.insert(link);
+        const QString path = pathFor(*link);
+        auto *const offer = new WorkOffer(m_view, keys, path);
+        if (m_view.session().settings().keepWork) {
+            keep(keys, path);
+            connect(keys.workKeeper(), &WorkKeeper::restored, offer, &WorkOffer::look);
+        } else {
+            offer->look();
+            mayAsk = true;
+        }
+    }
+    if (mayAsk)
+        clear();
+}
+
+/// The keys of the two APIs are apart, and so is the work on them.
+QString WorkShelf::pathFor(Link &link) const
+{
+    return QDir(m_folder).filePath(WorkName{.connection = shelfName(m_view.session().settings()),
+                                            .cluster = link.pulse().status()->clusterId,
+                                            .user = WorkName::tagOf(m_view.session().user()),
+                                            .isV2 = link.api() == Api::V2}
+                                       .fileName());
+}
+
+void WorkShelf::tellOfSettled(const Journal &journal, quint64 run)
+{
+    const JournalRun *const written = journal.find(run);
+    m_view.messages().show(
+        "interrupted",
+        {.text =
+             !written ? tr("A change was interrupted last time. A check of its keys found nothing to undo.")
+             : written->summary().hasUnknown
+                 ? tr("A change was interrupted last time. For some keys it is not known whether they were "
+                      "written. Their former values are in “What I changed”.")
+                 : tr("A change was interrupted last time. What it wrote can be undone in “What I "
+                      "changed”.")});
+}
+
+/// Once, and not before the cluster answers whose edits they are.
+void WorkShelf::askAbout(const SavedWork &left, const QString &path)
+{
+    const auto links = m_view.session().links();
+    const WorkName name = WorkName::of(path);
+    const auto found = std::ranges::find_if(links, [&](Link *link) {
+        return m_done.contains(link) && link->pulse().status() &&
+               link->pulse().status()->clusterId == name.cluster && (link->api() == Api::V2) == name.isV2;
+    });
+    if (found == links.end() || m_asked.contains(path) || !name.isFor(m_view.session().user(), left.origin))
+        return;
+    m_asked.insert(path);
+    KeySpace &space = (*found)->keys();
+    QByteArrayList keys;
+    for (const Draft &draft : left.drafts)
+        keys += draft.key;
+    if (!left.newKey.isEmpty())
+        keys += left.newKey.name.toUtf8();
+    for (const SharedChange &change : left.staged)
+        keys += change->write.key;
+    auto *const question = new QMessageBox(&m_view);
+    question->setObjectName(QStringLiteral("keptEdits"));
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    question->setIcon(QMessageBox::Question);
+    question->setWindowTitle(tr("Unsaved Edits"));
+    setPlainText(*question,
+                 tr("%n unsaved edit(s) from an earlier session with %1 found.", nullptr, int(keys.size()))
+                     .arg(m_view.session().name()),
+                 tr("%1\n\nThis session does not keep edits on disk. Continue editing to save them to the "
+                    "cluster, or discard them.")
+                     .arg(namesOf(keys)));
+    QPushButton *const restore = question->addButton(tr("Continue Editing"), QMessageBox::AcceptRole);
+    restore->setObjectName(QStringLiteral("keptEdits.restore"));
+    QPushButton *const remove = question->addButton(tr("Discard"), QMessageBox::DestructiveRole);
+    setButtonRole(*remove, ButtonRole::Danger);
+    remove->setObjectName(QStringLiteral("keptEdits.delete"));
+    QPushButton *const later = question->addButton(tr("Decide Later"), QMessageBox::RejectRole);
+    later->setObjectName(QStringLiteral("keptEdits.later"));
+    question->setDefaultButton(restore);
+    question->setEscapeButton(later);
+    connect(restore, &QPushButton::clicked, this, [&space, path, left] {
+        // A key that is edited here keeps this edit, and the other one stays on disk.
+        bool isAllBack = space.stage().restore(left.staged) == 0;
+        for (const Draft &draft : left.drafts)
+            isAllBack = space.drafts().restore(draft) && isAllBack;
+        if (space.drafts().restoreNewKey(left.newKey) && isAllBack)
+            (void)WorkKeeper::remove(path);
+    });
+    connect(remove, &QPushButton::clicked, this, [path] { (void)WorkKeeper::remove(path); });
+    question->open();
+}
+
+void WorkShelf::keep(KeySpace &space, const QString &path)
+{
+    WorkKeeper &keeper = space.keepWork(path);
+    connect(&keeper, &WorkKeeper::waiting, this, [this, &keeper] {
+        m_view.showInformation(tr("This connection is already open in another tab or window. Unsaved edits "
+                                  "in this tab are not kept on disk."));
+        connect(&keeper, &WorkKeeper::restored, this, [this](const QByteArrayList &keys) {
+            if (keys.isEmpty())
+                m_view.showInformation(tr("Unsaved edits in this tab are now kept on disk."));
+        });
+    });
+    connect(
+        &keeper, &WorkKeeper::restored, this, [this, &drafts = space.drafts()](const QByteArrayList &keys) {
+            if (keys.isEmpty())
+                return;
+            const QString text =
+                tr("%n unsaved edit(s) from last time: %1", nullptr, int(keys.size())).arg(namesOf(keys));
+            m_view.showInformation(text);
+            connect(&drafts, &DraftStore::changed, this, [this, &drafts, keys, text](const QByteArray &key) {
+                if (!drafts.contains(key) && keys.contains(key)) // it is saved or discarded
+                    m_view.messages().withdraw(text);
+            });
+        });
+    connect(&keeper, &WorkKeeper::failed, this, [this](const QString &detail) {
+        m_view.showProblem(tr("Unsaved edits cannot be kept on disk or read from there. Save them to the "
+                              "cluster before you close this window."),
+                           detail);
+    });
+    connect(&keeper, &WorkKeeper::undoNotKept, this, [this](const QString &detail) {
+        m_view.messages().show("undo",
+                               {.severity = MessageBar::Severity::Warning,
+                                .text = tr("The old values could not be kept on disk. The change went ahead, "
+                                           "but Undo may only work until you close this tab."),
+                                .details = detail});
+    });
+    const auto noteOrigin = [&keeper, &session = m_view.session()] {
+        const QByteArray user = session.user();
+        keeper.addOrigin({.connection = session.name(),
+                          .users = user.isEmpty() ? QByteArrayList() : QByteArrayList{user}});
+    };
+    // Somebody who has only signed in has no share in the work.
+    connect(&space.journal(), &Journal::added, &keeper, noteOrigin);
+    connect(&space.drafts(), &DraftStore::changed, &keeper, noteOrigin);
+    connect(&space.drafts(), &DraftStore::newKeyChanged, &keeper, noteOrigin);
+    connect(&space.stage(), &Stage::edited, &keeper, noteOrigin);
+    noteOrigin();
+    followSecrets(keeper);
+    keeper.start();
+}
+
+void WorkShelf::followSecrets(WorkKeeper &keeper)
+{
+    if (m_view.session().settings().keepSecrets)
+        return keeper.keepSecrets();
+    connect(&keeper, &WorkKeeper::secretsWithheld, this, [this] {
+        m_view.messages().show(
+            "secrets",
+            {.text =
+                 tr("The values of unencrypted Secrets are not kept on disk. Their staged changes and their "
+                    "undo last until this tab is closed. Encrypted Secrets are kept as cipher text.")});
+    });
+    connect(&keeper, &WorkKeeper::storedSecretsFound, this, [this, &keeper] {
+        const auto remove = [this, &keeper] {
+            m_view.messages().dismiss("stored secrets");
+            keeper.removeStoredSecrets();
+        };
+        m_view.messages().show(
+            "stored secrets",
+            {.severity = MessageBar::Severity::Warning,
+             .text = tr("Earlier work on disk has the values of Secrets. If you remove them, those edits and "
+                        "their undo last until this tab is closed."),
+             .details = keeper.path(),
+             .buttons = {{.text = tr("Remove from Disk"),
+                          .objectName = QStringLiteral("session.removeSecrets"),
+                          .clicked = remove}}});
+    });
+}
+
+/// They belong to the connection, whichever cluster answers there.
+void WorkShelf::keepPreferences(Link &link)
+{
+    Preferences &preferences = link.keys().preferences();
+    connect(&preferences, &Preferences::failed, this, [this](const QString &path) {
+        m_view.showProblem(tr("Your choice could not be saved to disk. It lasts until this tab is closed."),
+                           path);
+    });
+    preferences.keepIn(preferencesPath(QFileInfo(m_folder).path(), m_view.session().settings(), link.api()),
+                       m_view.session().settings().keepWork);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/store/api.h"
+
+#include <QObject>
+#include <QSet>
+#include <QTimer>
+
+namespace etcdscope {
+
+class Journal;
+class KeySpace;
+class Link;
+class SessionView;
+class WorkKeeper;
+struct SavedWork;
+struct SessionSettings;
+
+/// Saves the unsaved edits and the journal of a session on disk, as soon as it is known which cluster
+/// answers. There is one file for each combination of profile (or address), cluster, user and API; a
+/// WorkOffer finds the others of the same cluster and user. A tab stays with the file of its first user. If
+/// work must not be saved on disk, an existing journal is deleted as soon as no other tab uses its file.
+/// Existing edits are not deleted: when their cluster answers, the user is asked whether to restore or delete
+/// them. Owned by the view.
+class WorkShelf final : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(WorkShelf)
+
+public:
+    /// `view` becomes the parent.
+    WorkShelf(SessionView &view, const QString &folder);
+
+private:
+    void look();
+    void keep(KeySpace &space, const QString &path);
+    void followSecrets(WorkKeeper &keeper);
+    void tellOfSettled(const Journal &journal, quint64 run);
+    void keepPreferences(Link &link);
+    void clear();
+    void askAbout(const SavedWork &left, const QString &path);
+    [[nodiscard]] QString pathFor(Link &link) const;
+
+    SessionView &m_view;
+    const QString m_folder;
+    QSet<const Link *> m_followed; // their preferences are kept
+    QSet<const Link *> m_done;
+    QSet<QString> m_asked; // files about whose edits the user was asked
+    QTimer m_clearing;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/tabs/productionoffer.h"
+
+#include "app/common/connectionnames.h"
+#include "app/storage/workshelf.h"
+#include "core/objects/apiserverprefixes.h"
+#include "core/session/session.h"
+#include "ui/window/messagestack.h"
+#include "ui/window/sessionview.h"
+
+#include <QSettings>
+#include <QStringList>
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr char productionTopic[] = "production"; // of messages
+constexpr char declinedProduction[] = "session/notProduction";
+
+} // namespace
+
+ProductionOffer::ProductionOffer(SessionView &view, QSettings &settings)
+    : QObject(&view)
+    , m_view(view)
+    , m_settings(settings)
+{
+    const SessionSettings &opened = view.session().settings();
+    if (opened.environment == Environment() && !opened.isTemporary && !view.session().snapshot())
+        connect(&view.session(), &Session::statusChanged, this, &ProductionOffer::look);
+}
+
+void ProductionOffer::look()
+{
+    for (Link *const link : m_view.session().links()) {
+        if (link->api() != Api::V3 || m_isOffered)
+            continue;
+        const ApiServerPrefixes &found = ApiServerPrefixes::of(link->keys());
+        connect(&found, &ApiServerPrefixes::changed, this, &ProductionOffer::look, Qt::UniqueConnection);
+        if (!found.prefixes().isEmpty())
+            offer();
+    }
+}
+
+void ProductionOffer::offer()
+{
+    m_isOffered = true;
+    const SessionSettings &opened = m_view.session().settings();
+    const QString connection = shelfName(opened);
+    const auto declined = [this] {
+        return m_settings.value(QLatin1String(declinedProduction)).toStringList();
+    };
+    if (declined().contains(connection))
+        return;
+    QString text =
+        tr("This cluster holds Kubernetes objects. As production, it opens read-only and asks more "
+           "before it writes. Its undo history is then deleted from disk, and lasts only while a "
+           "tab is open.");
+    if (opened.profile.isNull())
+        text += u' ' + tr("The address is saved as a connection.");
+    const auto accept = [this] {
+        m_view.messages().dismiss(productionTopic);
+        emit accepted();
+    };
+    const auto decline = [this, connection, declined] {
+        m_view.messages().dismiss(productionTopic);
+        m_settings.setValue(QLatin1String(declinedProduction), declined() << connection);
+    };
+    m_view.messages().show(productionTopic,
+                           {.text = std::move(text),
+                            .buttons = {{.text = tr("Treat as Production"),
+                                         .objectName = QStringLiteral("session.production"),
+                                         .clicked = accept},
+                                        {.text = tr("It Is Not Production"),
+                                         .objectName = QStringLiteral("session.notProduction"),
+                                         .clicked = decline}}});
+}
+
+} // namespace etcdscope

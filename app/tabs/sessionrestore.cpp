@@ -1,0 +1,299 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/tabs/sessionrestore.h"
+
+#include "core/base/fileaccess.h"
+#include "core/base/wholefile.h"
+#include "core/net/unixendpoint.h"
+#include "core/profiles/profilestore.h"
+#include "ui/window/mainwindow.h"
+#include "ui/window/restoredpage.h"
+#include "ui/window/sessionview.h"
+
+#include <QCoreApplication>
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+#include <QPointer>
+#include <QUuid>
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int pause = 1'000;        // milliseconds from a change until it is written
+constexpr int lookInterval = 5'000; // milliseconds
+constexpr qsizetype mostTabs = 100;
+
+QString writeFile(const QString &path, const QByteArray &json)
+{
+    QDir().mkpath(QFileInfo(path).path());
+    const auto written = WholeFile(path, WholeFile::Rights::Owner).write(json);
+    return written ? QString()
+                   : QStringLiteral("%1: %2").arg(QDir::toNativeSeparators(path), written.error().detail);
+}
+
+} // namespace
+
+SessionRestore::SessionRestore(MainWindow &window, const QString &path)
+    : m_window(window)
+    , m_path(path)
+    , m_claim(std::make_unique<FileClaim>(path))
+{
+    m_writer.setMaxThreadCount(1);
+    m_pause.setSingleShot(true);
+    m_pause.setInterval(pause);
+    connect(&m_pause, &QTimer::timeout, this, &SessionRestore::save);
+    m_look.setInterval(lookInterval);
+    connect(&m_look, &QTimer::timeout, this, [this] {
+        if (m_window.restoresSessions() && current().toJson() != m_saved)
+            save();
+    });
+}
+
+SessionRestore::~SessionRestore()
+{
+    m_window.disconnect(this);
+    if (m_isAside) {
+        m_writer.waitForDone();
+        removeFile(m_path);
+    }
+}
+
+void SessionRestore::heedConsentIn(const ProfileStore &profiles)
+{
+    m_profiles = &profiles;
+}
+
+bool SessionRestore::start()
+{
+    QDir().mkpath(QFileInfo(m_path).path());
+    if (m_claim->take() == FileClaim::Outcome::Others) {
+        startAside();
+        return false;
+    }
+    RememberedTabs remembered;
+    QFile file(m_path);
+    if (m_window.restoresSessions() && file.exists()) {
+        auto read = openFile(file, QIODevice::ReadOnly) ? RememberedTabs::fromJson(file.readAll())
+                                                        : Error::local(file.errorString());
+        file.close();
+        if (read) {
+            remembered = std::move(*read);
+        } else {
+            emit failed(QStringLiteral("%1: %2").arg(QDir::toNativeSeparators(m_path), read.error().detail));
+            if (!WholeFile(m_path, WholeFile::Rights::Owner).setAside(QStringLiteral("unreadable")))
+                return false; // it stays, and nothing is written over it
+        }
+    }
+    const qsizetype saved = remembered.tabs.size();
+    restoreCrashed(remembered.tabs);
+    if (remembered.tabs.size() > saved)
+        remembered.current = int(saved);
+    for (qsizetype i = 0; i < std::min(remembered.tabs.size(), mostTabs); ++i)
+        addPage(remembered.tabs[i]);
+    follow();
+    if (m_pages.isEmpty())
+        return false;
+    m_window.showTab(std::clamp(remembered.current, 0, int(m_window.tabs().size()) - 1));
+    return true;
+}
+
+void SessionRestore::startAside()
+{
+    QDir().mkpath(QFileInfo(m_path).path());
+    m_isAside = true;
+    m_path += u'.' + QUuid::createUuid().toString(QUuid::Id128) + QLatin1String(".open");
+    m_claim = std::make_unique<FileClaim>(m_path);
+    if (m_claim->take() == FileClaim::Outcome::Ours)
+        follow();
+}
+
+void SessionRestore::follow()
+{
+    connect(&m_window, &MainWindow::tabsChanged, &m_pause, qOverload<>(&QTimer::start));
+    connect(&m_window, &MainWindow::closing, this, &SessionRestore::save);
+    m_look.start();
+}
+
+/// Adds the tabs of programs that ended without removing their file.
+void SessionRestore::restoreCrashed(QList<RememberedTab> &tabs)
+{
+    const QFileInfo own(m_path);
+    for (const QFileInfo &left :
+         own.dir().entryInfoList({own.fileName() + QLatin1String(".*.open")}, QDir::Files, QDir::Time)) {
+        QFile file(left.filePath());
+        if (FileClaim(left.filePath()).take() != FileClaim::Outcome::Ours ||
+            !openFile(file, QIODevice::ReadOnly))
+            continue;
+        const auto read = RememberedTabs::fromJson(file.readAll());
+        if (!read)
+            continue;
+        m_crashed += left.filePath();
+        for (const RememberedTab &tab : m_window.restoresSessions() ? read->tabs : QList<RememberedTab>()) {
+            const auto settings = tab.settings();
+            if (!settings ||
+                std::ranges::none_of(tabs, [&](const RememberedTab &one) { return one.isOf(*settings); }))
+                tabs += tab;
+        }
+    }
+}
+
+void SessionRestore::addPage(const RememberedTab &tab)
+{
+    RestoredPage *page = m_window.addRestored(tab.title(), tab.environment);
+    m_pages.insert(page, tab);
+    connect(page, &QObject::destroyed, this, [this, page] {
+        m_pages.remove(page);
+        m_awaited.removeIf([page](const Awaited &one) { return one.page == page; });
+    });
+    connect(page, &RestoredPage::requested, this, [this, page, tab] {
+        if (std::ranges::none_of(m_awaited, [page](const Awaited &one) { return one.page == page; }))
+            m_awaited.append({page, tab});
+        emit openRequested(tab);
+    });
+}
+
+RestoredPage *SessionRestore::pageOf(const QUuid &profile) const
+{
+    const auto tabs = m_window.tabs();
+    const auto found = std::ranges::find_if(tabs, [&](const QWidget *tab) {
+        const auto page = m_pages.constFind(tab);
+        return page != m_pages.cend() && page->profile == profile;
+    });
+    return found == tabs.end() ? nullptr : static_cast<RestoredPage *>(*found);
+}
+
+bool SessionRestore::request(const QUuid &profile)
+{
+    QList<RestoredPage *> pages; // a session may come at once and take the place of its page
+    const auto tabs = m_window.tabs();
+    for (QWidget *tab : tabs) {
+        const auto page = m_pages.constFind(tab);
+        if (page != m_pages.cend() && page->profile == profile)
+            pages += static_cast<RestoredPage *>(tab);
+    }
+    for (RestoredPage *page : std::as_const(pages))
+        page->request();
+    return !pages.isEmpty();
+}
+
+void SessionRestore::leaveOut(SessionView *view)
+{
+    m_leftOut.insert(view);
+    connect(view, &QObject::destroyed, this, [this](const QObject *gone) { m_leftOut.remove(gone); });
+}
+
+RestoredPage *SessionRestore::pageFor(const SessionSettings &settings) const
+{
+    const auto awaited =
+        std::ranges::find_if(m_awaited, [&](const Awaited &one) { return one.tab.isOf(settings); });
+    return awaited == m_awaited.end() ? nullptr : awaited->page;
+}
+
+void SessionRestore::forgetWorkspaces()
+{
+    for (RememberedTab &tab : m_pages)
+        tab.workspaces = {};
+}
+
+void SessionRestore::sessionShown(SessionView &view)
+{
+    connect(&view.session(), &Session::keepingWorkStopped, this, [this] {
+        if (m_look.isActive()) // otherwise the file is not ours to write
+            save();
+    });
+    const auto awaited = std::ranges::find_if(
+        m_awaited, [&](const Awaited &one) { return one.tab.isOf(view.session().settings()); });
+    if (awaited == m_awaited.end())
+        return;
+    const RememberedTab &tab = awaited->tab;
+    if (tab.readOnly) // locked by hand, which the profile knows nothing of
+        view.session().setReadOnly(true);
+    view.restoreWorkspaces(tab.workspaces);
+    m_awaited.erase(awaited);
+}
+
+RememberedTab SessionRestore::tabOf(SessionView &view)
+{
+    const Session &session = view.session();
+    const SessionSettings &settings = session.settings();
+    RememberedTab tab;
+    tab.profile = settings.profile;
+    tab.name = settings.name;
+    tab.environment = settings.environment;
+    const auto urls = settings.endpoints.urls();
+    for (const QUrl &url : urls)
+        tab.endpoints += endpointText(url);
+    for (const QUrl &url : settings.olderEndpoints)
+        tab.olderEndpoints += endpointText(url);
+    tab.api = settings.api;
+    tab.basePath = settings.basePath;
+    tab.versionPrefix = settings.versionPrefix;
+    tab.prefixes = settings.prefixes;
+    tab.separator = settings.separator;
+    tab.transport = settings.transport;
+    tab.tunnel = settings.tunnel;
+    if (settings.profile.isNull())
+        tab.tls = settings.tls;
+    tab.loadMode = settings.loadMode;
+    tab.readOnly = settings.readOnly || session.isReadOnly();
+    tab.keepWork = settings.keepWork;
+    tab.isFromOthers = settings.isFromOthers;
+    if (settings.keepWork) // the states have names of keys
+        tab.workspaces = view.workspaceStates();
+    return tab;
+}
+
+RememberedTabs SessionRestore::current() const
+{
+    RememberedTabs remembered;
+    const auto tabs = m_window.tabs();
+    for (QWidget *widget : tabs) {
+        auto *view = qobject_cast<SessionView *>(widget);
+        const auto page = m_pages.constFind(widget);
+        if (view && !m_leftOut.contains(view))
+            remembered.tabs.append(tabOf(*view));
+        else if (page != m_pages.cend())
+            remembered.tabs.append(*page);
+        else
+            continue;
+        // A tab has the settings with which it was opened.
+        RememberedTab &tab = remembered.tabs.last();
+        if (const auto profile = m_profiles ? m_profiles->profile(tab.profile) : std::nullopt;
+            profile && !profile->keepWork) {
+            tab.keepWork = false;
+            tab.workspaces = {};
+        }
+        if (widget->isVisibleTo(&m_window))
+            remembered.current = int(remembered.tabs.size()) - 1;
+    }
+    return remembered;
+}
+
+void SessionRestore::save()
+{
+    m_pause.stop();
+    const RememberedTabs now = m_window.restoresSessions() ? current() : RememberedTabs();
+    m_saved = now.toJson();
+    m_writer.start([path = m_path, json = m_saved, crashed = std::exchange(m_crashed, {}),
+                    self = QPointer<SessionRestore>(this)] {
+        const QString complaint = writeFile(path, json);
+        for (const QString &file : complaint.isEmpty() ? crashed : QStringList())
+            removeFile(file);
+        QMetaObject::invokeMethod(
+            QCoreApplication::instance(),
+            [self, complaint] {
+                if (!self)
+                    return;
+                const bool wasFailing = std::exchange(self->m_failing, !complaint.isEmpty());
+                if (self->m_failing && !wasFailing) // what goes on failing is said once
+                    emit self->failed(complaint);
+            },
+            Qt::QueuedConnection);
+    });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/tabs/tabhandover.h"
+
+#include "core/edit/savedwork.h"
+#include "core/preferences/preferences.h"
+#include "core/session/session.h"
+#include "ui/window/mainwindow.h"
+#include "ui/window/sessionview.h"
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr int handoverPollInterval = 50; // milliseconds
+
+SavedWork workIn(KeySpace &keys)
+{
+    return workOf(keys.drafts(), keys.journal(), keys.stage(), keys.templates());
+}
+
+/// Returns false, and leaves the work in `from` too, if `to` could not take all of it.
+bool moveWork(KeySpace &from, KeySpace &to)
+{
+    for (const QByteArray &key : from.drafts().keys())
+        from.drafts().collect(key);
+    to.preferences().copyFrom(from.preferences());
+    SavedWork work = workIn(from);
+    work.drafts.clear(); // those are only the parts that may be written to disk
+    for (const QByteArray &key : from.drafts().keys())
+        work.drafts += *from.drafts().find(key);
+    work.newKey = from.drafts().newKey();
+    if (!restoreWork(work, to.drafts(), to.journal(), to.stage(), to.templates()))
+        return false;
+    if (WorkKeeper *const keeper = to.workKeeper())
+        (void)keeper->save(); // the tab reports a failure
+    from.stopKeepingWork();
+    for (const Draft &draft : work.drafts)
+        from.drafts().remove(draft.key);
+    from.drafts().setNewKey({});
+    from.stage().dropIf([](const StagedChange &) { return true; });
+    return true;
+}
+
+} // namespace
+
+bool TabHandover::isNeeded(SessionView &former)
+{
+    const Session &session = former.session();
+    return std::ranges::any_of(session.links(), [&session](Link *link) {
+        return session.settings().profile.isNull() ||
+               (link->keys().workPath().isEmpty() && !workIn(link->keys()).isEmpty());
+    });
+}
+
+TabHandover::TabHandover(MainWindow &window, SessionView &former, SessionView &next)
+    : QObject(&next)
+    , m_window(window)
+    , m_former(&former)
+    , m_next(next)
+{
+    if (former.session().isReadOnly() && !former.session().settings().readOnly) // locked by hand
+        next.session().setReadOnly(true);
+    if (!next.session().settings().keepWork)
+        former.session().stopKeepingWork();
+    next.showWorkspace(former.currentWorkspace());
+    connect(&m_poll, &QTimer::timeout, this, &TabHandover::finishIfReady);
+    m_poll.start(handoverPollInterval);
+}
+
+KeySpace *TabHandover::destinationOf(Link &link) const
+{
+    const SessionSettings &before = m_former->session().settings();
+    const SessionSettings &now = m_next.session().settings();
+    // Cluster ids alone do not tell: all servers that are started with the default flags have the same one.
+    const bool isSameAddress = now.tunnel == before.tunnel && now.basePath == before.basePath &&
+                               std::ranges::any_of(before.endpoints.urls(), [&now](const QUrl &url) {
+                                   return now.endpoints.urls().contains(url);
+                               });
+    for (Link *const other : m_next.session().links()) {
+        if (isSameAddress && other->api() == link.api())
+            return &other->keys();
+    }
+    return nullptr;
+}
+
+bool TabHandover::isReady() const
+{
+    Session &former = m_former->session();
+    const Session &next = m_next.session();
+    const auto canMove = [&](Link *link) {
+        KeySpace &from = link->keys();
+        KeySpace *const to = destinationOf(*link);
+        if (from.writer().writesUnderWay() > 0) // their entries in the journal are still to come
+            return false;
+        if (workIn(from).isEmpty())
+            return to || !next.isLookingForMore();
+        // Work that is on disk waits until the new tab can save it too.
+        return to && (to->drafts().isKept() || !from.drafts().isKept());
+    };
+    return next.firstLink() && !former.jobs().isWriting() && std::ranges::all_of(former.links(), canMove);
+}
+
+void TabHandover::finishIfReady()
+{
+    if (m_former && !isReady())
+        return;
+    m_poll.stop();
+    deleteLater();
+    if (!m_former)
+        return;
+    const QJsonObject states = m_former->workspaceStates();
+    bool isAllMoved = true;
+    for (Link *const link : m_former->session().links()) {
+        if (KeySpace *const destination = destinationOf(*link))
+            isAllMoved = moveWork(link->keys(), *destination) && isAllMoved;
+    }
+    m_next.restoreWorkspaces(states);
+    if (!isAllMoved)
+        return;
+    if (m_former->session().settings().profile.isNull()) // leaves no files under the address
+        m_former->session().stopKeepingWork();
+    m_window.replaceTab(*m_former, m_next);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/cluster/chartscale.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace etcdscope {
+
+namespace {
+
+/// Returns the next round number, at least 1.
+double roundedUp(double value)
+{
+    const double decade = std::pow(10, std::floor(std::log10(std::max(value, 1.0))));
+    for (const double digit : {1, 2, 3, 4, 6, 8}) {
+        if (digit * decade >= value)
+            return digit * decade;
+    }
+    return 10 * decade;
+}
+
+/// Returns the next number that is round in the unit in which the figure is shown.
+double roundTopOf(Figure figure, double value)
+{
+    using enum Figure;
+    switch (figure) {
+    case RoundTrip:
+    case LogSync:
+    case Commit:
+    case PeerRoundTrip:
+    case FailedShare:
+        return roundedUp(value * 1'000) / 1'000;
+    case DatabaseSize:
+    case Memory:
+    case Sent: {
+        double unit = 1;
+        while (value > 800 * unit)
+            unit *= 1'024;
+        return roundedUp(value / unit) * unit;
+    }
+    default:
+        return roundedUp(value);
+    }
+}
+
+} // namespace
+
+ChartScale ChartScale::fit(Figure figure, double highest, double limit)
+{
+    constexpr double headroom = 1.05;
+    constexpr double largest = 1e14; // a server can report any number
+    ChartScale scale{.top = 1, .limit = limit > 0 ? limit : 0, .hasData = !std::isnan(highest)};
+    if (!scale.hasData)
+        return scale;
+    const double shown = 2 * highest >= scale.limit ? std::max(highest, scale.limit) : highest;
+    scale.top = roundTopOf(figure, std::clamp(shown * headroom, 0.0, largest));
+    return scale;
+}
+
+} // namespace etcdscope

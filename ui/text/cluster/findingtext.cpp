@@ -1,0 +1,409 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/cluster/findingtext.h"
+
+#include "core/maintenance/maintenanceplan.h"
+#include "core/net/unixendpoint.h"
+#include "ui/text/cluster/membertext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+
+#include <QStringList>
+
+#include <algorithm>
+#include <cmath>
+
+namespace etcdscope {
+
+FindingText FindingText::of(const ClusterFinding &finding, const ClusterState &state, bool mayLackLogin)
+{
+    using enum ClusterFinding::Kind;
+    FindingText text = finding.kind == NoSpace || finding.kind == NearQuota || finding.kind == Unused
+                           ? ofSpace(finding, state)
+                           : ofCluster(finding, state);
+    if (text.headline.isEmpty())
+        text = ofCheck(finding, state);
+    if (text.headline.isEmpty())
+        text = ofUsage(finding, state);
+    if (text.headline.isEmpty())
+        text = ofCheckUp(finding, state);
+    if (text.headline.isEmpty())
+        text = ofMember(finding, state, mayLackLogin);
+    text.finding = finding;
+    return text;
+}
+
+FindingText FindingText::withoutWindow(const ClusterFinding &finding, const ClusterState &state,
+                                       bool mayLackLogin)
+{
+    using enum ClusterFinding::Kind;
+    FindingText text = of(finding, state, mayLackLogin);
+    switch (finding.kind) {
+    case NothingAnswers:
+        text.advice = tr("The cluster may be down, or the network between here and there.");
+        break;
+    case NoSignIn:
+        text.advice =
+            tr("A member answers, but etcd needs a quorum to check a password. Start the missing "
+               "members. If they are lost, copy the file member/snap/db of a survivor, and restore a "
+               "new cluster from it with --skip-hash-check.");
+        break;
+    case HashesDiffer:
+        text.advice =
+            tr("Their hashes differ at revision %1. Replace the member that differs from the others.")
+                .arg(formatNumber(state.hashes.at.value));
+        break;
+    case EndpointLost:
+        text.headline = tr("No endpoint of this connection answers.");
+        text.advice = tr("%1 answers at %2.")
+                          .arg(MemberText::name(state, finding.memberId),
+                               endpointText(state.find(finding.memberId)->endpoint));
+        break;
+    case NotListed:
+        if (text.step != Step::SignIn)
+            break;
+        if (state.hasLogin && state.listError->kind == ErrorKind::Unauthenticated) {
+            text.headline = tr("The cluster does not accept the login.");
+            text.advice = tr("What is known of the members may be old.");
+        } else {
+            text.advice =
+                tr("The server refuses Cluster.MemberList, so only the endpoints of this connection "
+                   "are known. %1")
+                    .arg(errorSentence(*state.listError));
+        }
+        break;
+    case NoSpace:
+        text.advice.remove(u' ' + tr("“End NOSPACE…” does both, but also discards all older revisions."));
+        break;
+    case Split:
+        text.advice += u' ' + text.details + u' ' + text.fix;
+        break;
+    case NeverStarted:
+        text.advice = tr("Start it, or remove it.");
+        break;
+    default:
+        break;
+    }
+    text.step = Step::None;
+    return text;
+}
+
+QString FindingText::button() const
+{
+    switch (step) {
+    case Step::None:
+        break;
+    case Step::Recover:
+        return tr("End NOSPACE…");
+    case Step::RecoverQuorum:
+        return tr("Recover from Lost Quorum…");
+    case Step::ShowAlarms:
+        return tr("Show Alarms");
+    case Step::ShowUsage:
+        return tr("Show Usage");
+    case Step::Compact:
+        return tr("Compact…");
+    case Step::Watch:
+        return finding.isFolder ? tr("Watch Folder") : tr("Watch Key");
+    case Step::OpenKey:
+        return tr("Open Key");
+    case Step::FindDifferingKeys:
+        return tr("Find Differing Keys…");
+    case Step::ShowDowngrade:
+        return tr("Show Downgrade");
+    case Step::Defragment:
+        return tr("Defragment Member…");
+    case Step::ShowMember:
+        return tr("Show Member");
+    case Step::AddMember:
+        return tr("Add a Member…");
+    case Step::SignInThere:
+        return tr("Sign In There");
+    case Step::Connect:
+        return tr("Connect There");
+    case Step::SignIn:
+        return tr("Sign In As…");
+    case Step::CopySource:
+        return tr("Copy Link");
+    }
+    return {};
+}
+
+/// Empty for the findings of one member.
+FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterState &state)
+{
+    using enum ClusterFinding::Kind;
+    const Quorum quorum = state.quorum();
+    const QString running = tr("Known to run: %1 of %2 voters. Needed: %3.")
+                                .arg(quorum.running)
+                                .arg(quorum.voters)
+                                .arg(quorum.needed());
+    switch (finding.kind) {
+    case NothingAnswers:
+        for (const MemberState &one : state.members) {
+            if (const QString hint = one.error ? lostQuorumHint(*one.error) : QString();
+                !hint.isEmpty() && quorum.voters > 1)
+                return {tr("No member answers."),
+                        tr("The cluster may be down, or the network between here and there.") + u' ' + hint,
+                        Step::RecoverQuorum};
+        }
+        return {
+            tr("No member answers."),
+            tr("The cluster may be down, or the network between here and there. Any figures below are old.")};
+    case NoSignIn:
+        return {
+            tr("Nobody can sign in, because the cluster has no leader."),
+            tr("A member answers, but etcd needs a quorum to check a password. Start the missing members. "
+               "Until then, a tab that is still signed in can read keys and save a snapshot. If the members "
+               "are lost, compare the survivors first. The file member/snap/db of a survivor also opens here "
+               "as a snapshot, and a new "
+               "cluster can be restored from it with --skip-hash-check."),
+            Step::RecoverQuorum};
+    case NoQuorum:
+        return {tr("The cluster has no quorum."),
+                tr("%1 Nothing can be written, and keys that are read may be stale. Start the missing "
+                   "members. If they are lost, compare the survivors, and go on from the one that keeps the "
+                   "most. Restore a snapshot only if none can go on.")
+                    .arg(running),
+                Step::RecoverQuorum};
+    case NoLeader:
+        return {tr("The cluster has no leader."),
+                tr("Nothing can be written. An election takes a few seconds. If it takes longer, check the "
+                   "network between the members."),
+                state.isListed ? Step::None : Step::RecoverQuorum}; // without a list, the quorum may be lost
+    case QuorumAtRisk:
+        return {quorum.spare() < 0 ? tr("The quorum is in doubt.") : tr("One more failure loses the quorum."),
+                tr("%1 Start the missing members before any other work.").arg(running)};
+    case TwoVoters:
+        return {tr("One more failure loses the quorum."),
+                tr("Only two members vote, and both are needed. Three voters survive one failure."),
+                Step::AddMember};
+    case Downgrade:
+        if (finding.words.isEmpty())
+            return {
+                tr("The cluster works at an older version than its members run."),
+                tr("That is so while a downgrade is enabled, and for some seconds after it was disabled or "
+                   "after an upgrade."),
+                Step::ShowDowngrade};
+        return {tr("A downgrade to %1 is enabled.").arg(finding.words),
+                tr("Once their storage has that version, replace the members with etcd %1, one at a time. Or "
+                   "disable the downgrade.")
+                    .arg(finding.words),
+                Step::ShowDowngrade};
+    case HashesDiffer:
+        return {finding.memberId == 0 ? tr("The members have different data.")
+                                      : tr("%1 has different data than the other members.")
+                                            .arg(MemberText::name(state, finding.memberId)),
+                tr("Their hashes differ at revision %1. The page of each member shows its hash. Replace the "
+                   "member that differs from the others.")
+                    .arg(formatNumber(state.hashes.at.value)),
+                Step::FindDifferingKeys};
+    case LeaderChanges:
+        return {tr("The leader changes again and again."),
+                tr("It changed %1 times in 15 minutes, and writes stall each time. Check the disks and the "
+                   "network between the members.")
+                    .arg(finding.figure)};
+    case VersionsDiffer:
+        return {tr("The members run different versions."),
+                tr("They are %1. Finish the upgrade or the downgrade, one member at a time.")
+                    .arg(shortName(finding.words.toUtf8()))};
+    case SingleVoter:
+        return {tr("Only one member votes."),
+                tr("If it fails, the cluster stops. Three voters survive one failure."), Step::AddMember};
+    case EvenVoters:
+        return {tr("An even number of members vote."),
+                tr("%1 voters survive no more failures than %2. Add one or remove one.")
+                    .arg(quorum.voters)
+                    .arg(quorum.voters - 1),
+                Step::AddMember};
+    case EndpointLost:
+        return {tr("No endpoint of this tab answers."),
+                tr("%1 answers at %2. This tab can go on there, with its login if it has one.")
+                    .arg(MemberText::name(state, finding.memberId),
+                         endpointText(state.find(finding.memberId)->endpoint)),
+                Step::Connect};
+    case Proxy:
+        return {tr("This endpoint is a gRPC proxy."),
+                tr("It does not list the members behind it. Connect to a member to see the cluster.")};
+    case HiddenLearners:
+        return {tr("The v2 API lists learners like voters."),
+                tr("A member without metrics counts as a voter here, so the quorum may be wrong. Connect "
+                   "with the v3 API to be sure.")};
+    case NotListed:
+        if (state.hasLogin && state.listError->kind == ErrorKind::Unauthenticated)
+            return {tr("This tab is signed out."), tr("Until you sign in, what is shown here may be old."),
+                    Step::SignIn};
+        if (state.isListed)
+            return {tr("The list of members may be old."), errorText(*state.listError)};
+        if (state.listError->mayPass())
+            return {tr("The members cannot be listed."), errorText(*state.listError)};
+        return {tr("This user may not list the members."),
+                tr("The server refuses Cluster.MemberList, so only the endpoints of this tab are shown. %1")
+                    .arg(errorSentence(*state.listError)),
+                Step::SignIn};
+    default:
+        return {};
+    }
+}
+
+FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterState &state)
+{
+    using enum ClusterFinding::Kind;
+    const QString name = MemberText::name(state, finding.memberId);
+    FindingText text{{},
+                     {},
+                     finding.kind == Unused      ? Step::Defragment
+                     : finding.kind == NearQuota ? Step::ShowUsage
+                                                 : Step::Recover};
+    // An alarm stops the whole cluster, so the fullest member decides what ends it.
+    double inUse = qQNaN();
+    double quota = qQNaN();
+    for (const MemberState &one : state.members) {
+        if (finding.kind == NoSpace || one.member.id == finding.memberId) {
+            inUse = std::fmax(inUse, one.now[Figure::DatabaseInUse]);
+            quota = std::fmin(quota, one.now[Figure::Quota]);
+        }
+    }
+    const bool isMostlyFree = inUse < quota * alertLimits::inUseShare;
+    const QString little =
+        tr("Only %1 of the quota of %2 is in use, so nothing has to be compacted or deleted.")
+            .arg(MemberText::figure(Figure::DatabaseInUse, inUse), MemberText::figure(Figure::Quota, quota));
+    const QString ifKeysFill = tr("If that frees too little, the current keys take the space: delete some, "
+                                  "or raise --quota-backend-bytes.");
+    if (finding.kind == Unused) {
+        text.headline = tr("%1 holds %2 that it does not use.")
+                            .arg(name, MemberText::figure(Figure::DatabaseSize, finding.figure));
+        text.advice = tr("Defragmenting frees the space. The member does not answer meanwhile.");
+    } else if (finding.kind == NearQuota) {
+        text.headline = tr("The database of %1 fills %2 of its quota.")
+                            .arg(name, MemberText::figure(Figure::FailedShare, finding.figure));
+        text.advice =
+            isMostlyFree
+                ? tr("At the quota, etcd refuses new data. Defragment this member.") + u' ' + little
+                : tr("At the quota, etcd refuses new data. Compact, which discards all older revisions, "
+                     "then defragment.") +
+                      u' ' + ifKeysFill;
+        if (isMostlyFree)
+            text.step = Step::Defragment;
+    } else {
+        text.headline = finding.memberId == 0 ? tr("The alarm NOSPACE is raised.")
+                                              : tr("%1 has raised the alarm NOSPACE.").arg(name);
+        text.advice =
+            isMostlyFree
+                ? tr("The cluster only reads and deletes. Defragment the members and disarm the alarm.") +
+                      u' ' + little + u' ' +
+                      tr("“End NOSPACE…” does both, but also discards all older revisions.")
+                : tr("The cluster only reads and deletes. Compact, which discards all older revisions, "
+                     "then defragment and disarm the alarm.") +
+                      u' ' + ifKeysFill;
+        if (finding.memberId != 0 && state.isListed && !state.find(finding.memberId)) {
+            text.headline = tr("The NOSPACE alarm of the removed member %1 is still raised.").arg(name);
+            if (std::ranges::all_of(state.members, [](const MemberState &one) {
+                    return one.now[Figure::DatabaseSize] < one.now[Figure::Quota] * alertLimits::quotaShare;
+                })) {
+                text.advice = tr("The cluster only reads and deletes. The current members have room, so "
+                                 "disarm the alarm.");
+                text.step = Step::ShowAlarms;
+            }
+        }
+        for (const quint64 learner : MaintenancePlan::fullLearners(state))
+            text.advice += u' ' + MemberText::fullLearner(state, learner);
+    }
+    return text;
+}
+
+FindingText FindingText::ofMember(const ClusterFinding &finding, const ClusterState &state, bool mayLackLogin)
+{
+    using enum ClusterFinding::Kind;
+    const MemberState *const one = state.find(finding.memberId); // an alarm can outlive its member
+    const QString name = MemberText::name(state, finding.memberId);
+    const QString words = shortName(finding.words.trimmed().toUtf8());
+    const auto time = [](double seconds) { return MemberText::figure(Figure::LogSync, seconds); };
+    const auto say = [&](const QString &headline, const QString &advice) {
+        return FindingText{headline.arg(name), advice, one ? Step::ShowMember : Step::None};
+    };
+    switch (finding.kind) {
+    case Corrupt: {
+        const bool canCompare = state.quorum().voters > 1;
+        if (finding.memberId == 0 && canCompare && std::ranges::any_of(state.members, &MemberState::answers))
+            return {tr("The alarm CORRUPT is raised."),
+                    tr("The cluster refuses writes. etcd does not name the member that differs."),
+                    Step::FindDifferingKeys};
+        if (finding.memberId == 0)
+            return {tr("The alarm CORRUPT is raised."),
+                    tr("The cluster refuses writes. A user with the role root can see which member has to be "
+                       "replaced."),
+                    Step::SignIn};
+        FindingText text =
+            say(one || !state.isListed ? tr("%1 has raised the alarm CORRUPT.")
+                                       : tr("The CORRUPT alarm of the removed member %1 is still raised."),
+                one ? tr("The cluster refuses writes. Remove this member, add it again with an empty data "
+                         "directory, and disarm the alarm.")
+                    : tr("The cluster refuses writes. That member is gone, so disarm the alarm."));
+        if (one && canCompare)
+            text.step = Step::FindDifferingKeys;
+        return text;
+    }
+    case CaughtUp:
+        return say(tr("The learner %1 has caught up."), tr("It can be promoted to a voter."));
+    case MemberDown:
+        if (state.leaderId == 0)
+            return say(tr("%1 does not answer."), tr("Look at its process and its log, and start it again."));
+        return say(
+            tr("%1 does not answer."),
+            tr("Look at its process and its log. If it is gone for good, remove it before you add another."));
+    case SlowLog:
+        return say(tr("%1 has a slow disk."), tr("Writing its log takes %1 (p99), and the limit is %2. Give "
+                                                 "etcd a faster disk, or one of its own.")
+                                                  .arg(time(finding.figure), time(alertLimits::logSync)));
+    case SlowCommit:
+        return say(tr("%1 has a slow disk."), tr("A commit to its database takes %1 (p99), and the limit is "
+                                                 "%2. Look for other load on that disk.")
+                                                  .arg(time(finding.figure), time(alertLimits::commit)));
+    case SlowPeers:
+        return say(tr("A peer answers %1 slowly."),
+                   tr("A round trip takes %1 (p99), and the limit is %2. Check the network and the load of "
+                      "the members.")
+                       .arg(time(finding.figure), time(alertLimits::peerRoundTrip)));
+    case FailedCalls:
+        if (finding.severity == ClusterFinding::Severity::Note)
+            return say(tr("Calls to %1 no longer fail."),
+                       tr("%1 of them failed earlier in the last minute.")
+                           .arg(MemberText::figure(Figure::FailedShare, finding.figure)));
+        return say(tr("Calls to %1 fail."),
+                   tr("%1 of them failed in the last minute. Its log may say why.")
+                       .arg(MemberText::figure(Figure::FailedShare, finding.figure)));
+    case Behind:
+        return say(tr("%1 is behind the leader."),
+                   tr("It lacks %1 entries. If that number does not fall, check its disk and its network.")
+                       .arg(MemberText::figure(Figure::Behind, finding.figure)));
+    case SharedAddress:
+        return say(tr("%1 has the address of another member."),
+                   tr("Both advertise %1. Give each an address of its own.").arg(words));
+    case NeverStarted:
+        return say(tr("%1 was added but never started."),
+                   tr("Start it with the command on its page, or remove it."));
+    case Refused:
+        if (mayLackLogin)
+            return {tr("%1 wants a login.").arg(name),
+                    tr("Yours was not sent to %1, because that address is not part of this connection.")
+                        .arg(endpointText(one->endpoint)),
+                    Step::SignInThere};
+        if (state.hasLogin && one->error && one->error->kind == ErrorKind::Unauthenticated)
+            return {tr("The status of %1 is unknown.").arg(name), errorSentence(*one->error), Step::SignIn};
+        return {tr("%1 does not tell this user its status.").arg(name),
+                tr("It refuses Maintenance.Status. %1").arg(errorSentence(one->error.value_or(Error()))),
+                Step::SignIn};
+    case NotReached:
+        return say(
+            tr("%1 cannot be reached from here."),
+            one->reach == MemberState::Reach::Hidden
+                ? tr("Other members are connected to it. For its figures, add an address that works to this "
+                     "connection.")
+                : tr("Whether it runs is not known. Add an address that works to this connection."));
+    default:
+        return say(tr("%1 reports an error."), tr("It says “%1”. Look at its log.").arg(words));
+    }
+}
+
+} // namespace etcdscope

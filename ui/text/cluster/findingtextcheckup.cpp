@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+// The words for releases, certificates, authentication and TLS.
+
+#include "core/cluster/clusterstate.h"
+#include "core/cluster/findings.h"
+#include "core/cluster/releases.h"
+#include "ui/text/cluster/findingtext.h"
+#include "ui/text/cluster/membertext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+
+#include <QCoreApplication>
+#include <QString>
+#include <QStringList>
+#include <QVersionNumber>
+
+#include <chrono>
+
+namespace etcdscope {
+
+namespace {
+
+QString releaseLineName(const QVersionNumber &version)
+{
+    return QVersionNumber(version.majorVersion(), version.minorVersion()).toString();
+}
+
+/// Tells apart the headlines of one release's faults.
+struct FaultTopic
+{
+    Q_DECLARE_TR_FUNCTIONS(FaultTopic)
+
+public:
+    static QString of(const ReleaseFault &fault)
+    {
+        using enum ReleaseFault::Kind;
+        switch (fault.kind) {
+        case CrashUnderLoad:
+            return tr("crash under load");
+        case SingleVoterCrash:
+            return tr("crash of the only voter");
+        case RightsAfterSnapshot:
+            return tr("permissions after a snapshot");
+        case RightsAfterRestart:
+            return tr("permissions after a restart");
+        case CrashInDefragmentation:
+            return tr("crash in a defragmentation");
+        case LeftoverOfDefragmentation:
+            return tr("interrupted defragmentation");
+        case SnapshotInDefragmentation:
+            return tr("snapshot in a defragmentation");
+        case OldRevisionInTransaction:
+            return tr("compacted revision");
+        }
+        return {};
+    }
+};
+
+} // namespace
+
+/// Empty for other findings.
+FindingText FindingText::ofCheckUp(const ClusterFinding &finding, const ClusterState &state)
+{
+    using enum ClusterFinding::Kind;
+    const QString address = shortName(finding.words.toUtf8());
+    const auto say = [](const QString &headline, const QString &advice) {
+        return FindingText{.headline = headline,
+                           .advice = advice,
+                           .step = Step::CopySource,
+                           .source = Releases::known().securitySource};
+    };
+    switch (finding.kind) {
+    case CertificateEnds:
+        return ofCertificate(finding, state);
+    case NoAuthentication:
+        return say(tr("Clients need no authentication."),
+                   tr("Whoever can reach %1 can read and change all keys. Turn authentication on, or require "
+                      "client certificates.")
+                       .arg(address));
+    case NoTls:
+        return say(tr("Clients can connect without TLS."),
+                   tr("etcd does not encrypt keys, values and passwords at %1, which is not a local address.")
+                       .arg(address));
+    case NoPeerTls:
+        return say(tr("A peer address has no TLS."),
+                   tr("etcd does not encrypt what members send to %1, and checks no certificate there.")
+                       .arg(address));
+    case KnownFault:
+    case RareFault:
+    case SupportEnded:
+    case UnknownRelease:
+    case UpgradeStep: {
+        FindingText text = finding.kind == UpgradeStep ? ofUpgrade(finding, state) : ofRelease(finding);
+        text.advice += u' ' + tr("(Release data of %1.)").arg(Releases::known().date.toString(Qt::ISODate));
+        text.step = Step::CopySource;
+        return text;
+    }
+    default:
+        return {};
+    }
+}
+
+FindingText FindingText::ofCertificate(const ClusterFinding &finding, const ClusterState &state)
+{
+    using enum CertificateDate::Role;
+    const CertificateDate &certificate = finding.certificate;
+    const QString whose =
+        certificate.role == Root           ? tr("The certificate of a root authority")
+        : certificate.role == Intermediate ? tr("The certificate of an intermediate authority")
+        : finding.memberId == 0            ? tr("Your client certificate")
+                                : tr("The certificate of %1").arg(MemberText::name(state, finding.memberId));
+    const QString facts = tr("Subject: “%1”. Valid until %2.")
+                              .arg(shortName(certificate.subject.toUtf8()), formatExactTime(certificate.end));
+    return {.headline = finding.figure > 0
+                            ? tr("%1 expires in %2.")
+                                  .arg(whose, formatDuration(std::chrono::seconds(qint64(finding.figure))))
+                            : tr("%1 has expired.").arg(whose),
+            .advice = facts + u' ' +
+                      (certificate.role == Holder
+                           ? tr("New connections fail from then on. Renew it.")
+                           : tr("From then on, the certificates that it has signed are refused. Renew it "
+                                "wherever it is installed."))};
+}
+
+FindingText FindingText::ofRelease(const ClusterFinding &finding)
+{
+    const Releases &releases = Releases::known();
+    const QVersionNumber version = releases.identify(finding.words);
+    if (finding.kind == ClusterFinding::Kind::UnknownRelease)
+        return {.headline =
+                    tr("etcd %1 is not known to this program.").arg(shortName(finding.words.toUtf8())),
+                .advice = tr("Its support and its faults were not checked."),
+                .source = releases.listSource};
+    if (finding.kind == ClusterFinding::Kind::SupportEnded) {
+        const ReleaseLine *const line = releases.lineOf(version);
+        const QString name = releaseLineName(version);
+        if (!line || line->supportEnd.isNull())
+            return {.headline = tr("etcd %1 is out of support.").arg(name),
+                    .advice = tr("The etcd project no longer fixes it."),
+                    .source = releases.policySource};
+        const QString end = line->supportEnd.toString(Qt::ISODate);
+        return {.headline = line->isSupported ? tr("etcd %1 is past its announced end of support.").arg(name)
+                                              : tr("etcd %1 is out of support.").arg(name),
+                .advice = line->isSupported ? tr("The etcd project has promised fixes until %1.").arg(end)
+                                            : tr("The etcd project made its last fixes on %1.").arg(end),
+                .source = line->supportSource};
+    }
+    const ReleaseFault &fault = releases.faults.at(size_t(finding.figure));
+    const QString headline = finding.kind == ClusterFinding::Kind::KnownFault
+                                 ? tr("etcd %1 has a fault that can lose data (%2).")
+                             : fault.isRare ? tr("etcd %1 has a rare fault (%2).")
+                                            : tr("etcd %1 has a fault that hits some clusters (%2).");
+    return {.headline = headline.arg(version.toString(), FaultTopic::of(fault)),
+            .advice = effectOf(fault) + u' ' + tr("It is fixed in %1.").arg(fault.fixFor(version).toString()),
+            .source = fault.source};
+}
+
+QString FindingText::effectOf(const ReleaseFault &fault)
+{
+    using enum ReleaseFault::Kind;
+    switch (fault.kind) {
+    case CrashUnderLoad:
+        return tr("A member that crashes or is killed under high load can lose committed writes.");
+    case SingleVoterCrash:
+        return tr("If only one member votes, a crash can lose a write that was already confirmed.");
+    case RightsAfterSnapshot:
+        return tr("With authentication on, a member that joins or catches up by a snapshot can miss later "
+                  "writes.");
+    case RightsAfterRestart:
+        return tr("With authentication on, a member that restarts after a change of users or roles can miss "
+                  "later writes.");
+    case CrashInDefragmentation:
+        return tr("A member that crashes while it is defragmented can differ from the others afterwards.");
+    case LeftoverOfDefragmentation:
+        return tr("After a defragmentation was interrupted, the next one can bring deleted data back.");
+    case SnapshotInDefragmentation:
+        return tr("A member that gets a snapshot from the leader while it is defragmented can damage its "
+                  "database.");
+    case OldRevisionInTransaction:
+        return tr("A transaction that writes, and also reads at a compacted revision, can make the members "
+                  "differ.");
+    }
+    return {};
+}
+
+FindingText FindingText::ofUpgrade(const ClusterFinding &finding, const ClusterState &state)
+{
+    const Releases &releases = Releases::known();
+    const QVersionNumber version = releases.identify(finding.words);
+    const QVersionNumber target = releases.nextStep(version);
+    const ReleaseLine *const line = releases.lineOf(version);
+    const ReleaseLine *const next = releases.lineAfter(version);
+    QStringList advice{tr("Save a snapshot, then upgrade one member at a time.")};
+    if (line && next) {
+        const QString nextName = releaseLineName(next->newest);
+        if (target != next->newest)
+            advice += tr("etcd %1 comes after that. No minor version may be skipped.").arg(nextName);
+        if (version < line->neededForNext)
+            advice +=
+                tr("Before %1, all members need at least %2.").arg(nextName, line->neededForNext.toString());
+        if (line->caveat == ReleaseLine::Caveat::DropsV2)
+            advice += tr("%1 has no v2 API. If --enable-v2 is set, look for v2 data with “etcdutl check "
+                         "v2store”, and migrate it first.")
+                          .arg(nextName);
+        if (line->caveat == ReleaseLine::Caveat::NoRollingWithAuthentication &&
+            state.authentication != AuthenticationState::Off)
+            advice += tr("If authentication is on, a rolling upgrade to %1 is not supported.").arg(nextName);
+    }
+    return {.headline = tr("The next upgrade is to etcd %1.").arg(target.toString()),
+            .advice = advice.join(u' '),
+            .source = line && next ? line->guide : releases.upgradeSource};
+}
+
+} // namespace etcdscope

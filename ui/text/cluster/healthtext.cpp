@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/cluster/healthtext.h"
+
+#include "core/base/steadytime.h"
+#include "core/net/unixendpoint.h"
+#include "ui/text/cluster/findingtext.h"
+#include "ui/text/cluster/membertext.h"
+#include "ui/text/format.h"
+
+#include <QStringList>
+
+namespace etcdscope {
+
+QString HealthText::verdict(const Health &health)
+{
+    switch (health.verdict) {
+    case Health::Verdict::Checking:
+        return tr("Checking…");
+    case Health::Verdict::Healthy:
+        return tr("Healthy");
+    case Health::Verdict::Degraded:
+        return tr("Degraded");
+    case Health::Verdict::Unhealthy:
+        // The cause may as well be this computer's network.
+        return health.findings.front().kind == ClusterFinding::Kind::NothingAnswers ? tr("Unreachable")
+                                                                                    : tr("Unhealthy");
+    case Health::Verdict::Incomplete:
+        break;
+    }
+    if (health.memberCount == 0)
+        return tr("Members not checked");
+    return tr("%1 of %n member(s) checked", nullptr, health.memberCount).arg(health.checkedMembers.size());
+}
+
+QString HealthText::name(Health::Kind kind)
+{
+    const QStringList names{tr("Reachable"), tr("One cluster"), tr("Leader"), tr("Reads"), tr("Replication"),
+                            tr("Revisions"), tr("Alarms"),      tr("Space"),  tr("Disk"),  tr("Hashes")};
+    return names.value(qsizetype(kind));
+}
+
+QString HealthText::purpose(Health::Kind kind)
+{
+    const QStringList sentences{
+        tr("Every member and every endpoint of this connection must answer."),
+        tr("All endpoints must report the same cluster ID and the same members."),
+        tr("All members must follow the same leader."),
+        tr("Every voting member must complete a linearizable read."),
+        tr("Every member must apply what the cluster has committed."),
+        tr("Members must have the same revision at the same applied index."),
+        tr("No alarm may be raised."),
+        tr("Every database must have room below its quota."),
+        tr("WAL fsync p99 must not stay above 100 ms for a minute. Above 500 ms, or with backend commit p99 "
+           "above 250 ms, it fails at once."),
+        tr("The members' keys must have the same hash. This is only checked by Compare Hashes.")};
+    return sentences.value(qsizetype(kind));
+}
+
+QString HealthText::outcome(Health::Outcome outcome)
+{
+    const QStringList words{tr("not applicable"), tr("passed"), tr("not checked"), tr("failed")};
+    return words.value(qsizetype(outcome));
+}
+
+QString HealthText::subject(const Health::MemberResult &result, const ClusterState &state)
+{
+    return result.memberId != 0 ? MemberText::name(state, result.memberId) : endpointText(result.endpoint);
+}
+
+QString HealthText::evidence(Health::Kind kind, const Health::MemberResult &result, const ClusterState &state)
+{
+    if (result.failure) {
+        const FindingText text = FindingText::withoutWindow(*result.failure, state, false);
+        return text.details.isEmpty() ? text.headline : text.details;
+    }
+    const MemberState *const one = state.find(result.memberId);
+    if (!one || result.outcome == Health::Outcome::NotApplicable)
+        return {};
+    return result.outcome == Health::Outcome::Passed ? proof(kind, *one, state)
+                                                     : whyNotChecked(kind, *one, state);
+}
+
+QString HealthText::proof(Health::Kind kind, const MemberState &one, const ClusterState &state)
+{
+    using enum Health::Kind;
+    const MemberStatus status = one.status.value_or(MemberStatus());
+    const auto figure = [&one](Figure which) { return MemberText::figure(which, one.now[which]); };
+    switch (kind) {
+    case Reachable:
+        return endpointText(one.endpoint);
+    case OneCluster:
+        return tr("Cluster ID %1").arg(status.clusterId, 0, 16);
+    case Leader:
+        return tr("Leader %1").arg(MemberText::name(state, state.leaderId));
+    case Reads:
+        return tr("Read completed");
+    case Replication:
+        return tr("Applied index %1").arg(formatNumber(one.appliedIndex()));
+    case Revisions:
+        return tr("Revision %1 at applied index %2")
+            .arg(formatNumber(status.position.value), formatNumber(one.appliedIndex()));
+    case Alarms:
+        return tr("No alarm of this member");
+    case Space:
+        return tr("DB size %1, quota %2").arg(figure(Figure::DatabaseSize), figure(Figure::Quota));
+    case Disk:
+        return qIsNaN(one.now[Figure::LogSync]) ? tr("No recent writes")
+                                                : tr("WAL fsync p99 %1").arg(figure(Figure::LogSync));
+    case Hashes:
+        return tr("Hash %1 at revision %2")
+            .arg(state.hashes.hashes.at(one.member.id).hash)
+            .arg(formatNumber(state.hashes.at.value));
+    }
+    return {};
+}
+
+QString HealthText::whyNotChecked(Health::Kind kind, const MemberState &one, const ClusterState &state)
+{
+    using enum Health::Kind;
+    if (state.strayOf(one.member.id))
+        return tr("A different cluster answers at its address");
+    if (!one.isKnownToRun() && one.reach != MemberState::Reach::Asking)
+        return tr("Not reachable from here");
+    if (kind == Hashes)
+        return tr("Not compared");
+    if (kind == Disk && one.disk.isLatestSlow)
+        return tr("WAL fsync p99 was %1, but not yet for a minute of writes")
+            .arg(MemberText::figure(Figure::LogSync, one.disk.p99));
+    if (kind == Disk || kind == Space)
+        return tr("No metrics");
+    if (kind == Reads ? one.evidence.areReadsRefused : one.reach == MemberState::Reach::Refuses)
+        return tr("The member refuses the request");
+    return kind == Leader && state.isLeaderless() ? tr("No leader") : tr("No result yet");
+}
+
+QString HealthText::age(qint64 time)
+{
+    const qint64 seconds = (steadyNow() - time) / 1'000;
+    if (time == 0)
+        return {};
+    return seconds < 120 ? tr("%1 s ago").arg(seconds) : tr("%1 min ago").arg(seconds / 60);
+}
+
+} // namespace etcdscope

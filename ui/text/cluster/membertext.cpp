@@ -1,0 +1,434 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/cluster/membertext.h"
+
+#include "core/base/steadytime.h"
+#include "core/cluster/findings.h"
+#include "core/commands/quoting.h"
+#include "core/commands/restorecommands.h"
+#include "core/net/unixendpoint.h"
+#include "ui/text/cluster/alerttext.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/storetext.h"
+
+#include <QLocale>
+#include <QStringList>
+
+#include <algorithm>
+#include <optional>
+
+namespace etcdscope {
+
+namespace {
+
+/// In the order of MemberText::columns().
+enum class MemberColumn { Name, Status, Role, Version, Revision, Applied, Database, LogSync };
+
+} // namespace
+
+QString MemberText::name(const ClusterState &state, quint64 id)
+{
+    const MemberState *const one = state.find(id);
+    return one && !one->member.name.isEmpty() ? shortName(one->member.name.toUtf8())
+                                              : QString::number(id, 16);
+}
+
+QString MemberText::figure(Figure figure, double value)
+{
+    using enum Figure;
+    if (!(std::abs(value) < 1e15))
+        return tr("–", "no figure");
+    const auto number = [](double x) {
+        return x >= 9.95 || x == std::floor(x) ? formatNumber(qRound64(x)) : QLocale().toString(x, 'f', 1);
+    };
+    switch (figure) {
+    case RoundTrip:
+    case LogSync:
+    case Commit:
+    case PeerRoundTrip:
+        return tr("%1 ms").arg(number(value * 1'000));
+    case DatabaseSize:
+    case DatabaseInUse:
+    case Quota:
+    case Memory:
+        return formatSize(qint64(value));
+    case Sent:
+    case Received:
+        return tr("%1/s").arg(formatSize(qint64(value)));
+    case FailedShare:
+        return tr("%1 %").arg(number(value * 100));
+    default:
+        return number(value);
+    }
+}
+
+QString MemberText::title(Figure figure)
+{
+    using enum Figure;
+    switch (figure) {
+    case RoundTrip:
+        return tr("Round trip");
+    case Behind:
+        return tr("Entries behind the leader");
+    case DatabaseSize:
+        return tr("Database file");
+    case DatabaseInUse:
+        return tr("In use");
+    case Quota:
+        return tr("Quota");
+    case Calls:
+        return tr("Calls per second");
+    case FailedShare:
+        return tr("Failed calls");
+    case Streams:
+        return tr("Open watches and keep-alives");
+    case LogSync:
+        return tr("WAL fsync p99");
+    case Commit:
+        return tr("Commit to database, p99");
+    case PeerRoundTrip:
+        return tr("Between members, p99");
+    case LeaderChanges:
+        return tr("Leader changes since start");
+    case Committed:
+        return tr("Proposals committed per second");
+    case Applied:
+        return tr("Applied per second");
+    case Pending:
+        return tr("Proposals pending");
+    case FailedProposals:
+        return tr("Failed per second");
+    case Memory:
+        return tr("Memory");
+    case Sent:
+        return tr("Traffic to clients");
+    case Received:
+        return tr("From clients");
+    case Count:
+        break;
+    }
+    return {};
+}
+
+QString MemberText::quorum(const Quorum &quorum)
+{
+    const QString counts = tr("%n voter(s), %1 known to run, %2 needed.", nullptr, quorum.voters)
+                               .arg(quorum.running)
+                               .arg(quorum.needed());
+    return (quorum.spare() < 0    ? tr("%1 That is no quorum, so nothing can be written unless more run.")
+            : quorum.spare() == 0 ? tr("%1 No member may fail.")
+                                  : tr("%1 %n member(s) may fail.", nullptr, quorum.spare()))
+        .arg(counts);
+}
+
+QString MemberText::fullLearner(const ClusterState &state, quint64 id)
+{
+    return tr("The learner %1 is too full, and a learner cannot be defragmented. Promote it or remove it "
+              "first.")
+        .arg(name(state, id));
+}
+
+QString MemberText::missingVoters(const ClusterState &state, quint64 except)
+{
+    QStringList names;
+    for (const MemberState *one : state.missingVoters()) {
+        if (one->member.id != except)
+            names += name(state, one->member.id);
+    }
+    return names.isEmpty()
+               ? QString()
+               : tr("Not running: %1. To protect its quorum, the cluster may refuse this change. Start "
+                    "what is missing first, or remove it if it is gone for good.")
+                     .arg(names.join(tr(", ")));
+}
+
+QList<ListColumn> MemberText::columns()
+{
+    return {{tr("Member")},
+            {tr("Status"), 22},
+            {tr("Role"), 12},
+            {tr("Version"), 9, true},
+            {tr("Revision"), 13, false, true},
+            {tr("Applied index"), 16, false, true},
+            {tr("Database"), 36},
+            {title(Figure::LogSync), 15, true, true}};
+}
+
+ListCell MemberText::role(const ClusterState &state, const MemberState &one)
+{
+    using enum MemberState::Reach;
+    const bool leads = one.member.id == state.leaderId;
+    const bool mayLead = state.leaderId == 0 && one.reach != NeverStarted && !state.isLeaderless();
+    const QString kind = one.member.isLearner                        ? tr("Learner")
+                         : leads                                     ? tr("Leader")
+                         : state.leaderId != 0 && one.isKnownToRun() ? tr("Follower")
+                         : mayLead                                   ? tr("Role unknown")
+                                                                     : tr("Voter");
+    if (!one.answers())
+        return {.text = kind, .tone = Tone::Muted};
+    return {.text = kind,
+            .second = one.status->term != 0 ? tr("term %1").arg(one.status->term) : QString(),
+            .isBold = leads};
+}
+
+ListCell MemberText::status(const ClusterState &state, const Health &health, const MemberState &one)
+{
+    using enum MemberState::Reach;
+    using Kind = ClusterFinding::Kind;
+    const auto worst = std::ranges::find_if(health.findings, [&one](const ClusterFinding &finding) {
+        return finding.memberId == one.member.id && finding.severity != ClusterFinding::Severity::Note &&
+               finding.kind != Kind::EndpointLost;
+    });
+    const bool hasFinding = worst != health.findings.end();
+    ListCell cell{
+        .toolTip = one.error ? errorText(*one.error) : QString(), .tone = Tone::Error, .glyph = Glyph::Error};
+    if (hasFinding && worst->kind == Kind::Split) {
+        cell.text = worst->words.isEmpty() ? tr("Different cluster") : tr("Cluster ID mismatch");
+    } else if (one.reach == Down && !one.hasInvalidCertificate()) {
+        cell.text = tr("Unreachable");
+        if (one.answeredAt != 0)
+            cell.second = tr("for %1").arg(timeLeftText(steadyNow() - one.answeredAt + 1));
+    } else if (one.answers() && state.isLeaderless()) {
+        cell.text = tr("No leader");
+    } else if (hasFinding) {
+        cell.text = AlertText::words(*worst, state).first;
+        if (worst->severity == ClusterFinding::Severity::Warning) {
+            cell.tone = Tone::Warning;
+            cell.glyph = Glyph::Warning;
+        }
+    } else if (std::ranges::count(health.checkedMembers, one.member.id) > 0) {
+        cell = {.text = tr("Healthy"), .glyph = Glyph::Check, .glyphTone = Tone::Good};
+    } else {
+        const bool isSignedOut = one.error && one.error->kind == ErrorKind::Unauthenticated;
+        cell = {.text = one.isKnownToRun() ? tr("Partly checked") : tr("Not checked"),
+                .second = one.answers()          ? QString()
+                          : one.reach == Asking  ? tr("asking…")
+                          : isSignedOut          ? tr("not signed in")
+                          : one.reach == Refuses ? tr("status not allowed")
+                                                 : tr("not reachable here"),
+                .toolTip = cell.toolTip,
+                .tone = Tone::Muted};
+    }
+    if (one.answers())
+        cell.second = tr("answers in %1").arg(figure(Figure::RoundTrip, one.now[Figure::RoundTrip]));
+    return cell;
+}
+
+/// The figures of the cluster that answers in place of a member.
+ListCell MemberText::foreignCell(const StrayEndpoint &stray, int column)
+{
+    if (!stray.status)
+        return {};
+    const MemberStatus &other = *stray.status;
+    switch (MemberColumn(column)) {
+    case MemberColumn::Role:
+        return {.text = other.leaderId == other.memberId ? tr("Leader") : tr("Voter")};
+    case MemberColumn::Version:
+        return {.text = shortName(other.version)};
+    case MemberColumn::Revision:
+        return {.text = formatNumber(other.position.value), .tone = Tone::Error};
+    case MemberColumn::Applied:
+        return {.text = other.appliedIndex > 0 ? formatNumber(other.appliedIndex) : QString()};
+    case MemberColumn::Database:
+        return {.text =
+                    other.databaseSize > 0 ? tr("file %1").arg(formatSize(other.databaseSize)) : QString()};
+    default:
+        return {};
+    }
+}
+
+ListCell MemberText::database(const ClusterState &state, const MemberState &one)
+{
+    using enum Figure;
+    QStringList parts;
+    for (const Alarm &alarm : state.alarms) {
+        if (alarm.memberId == one.member.id)
+            parts += shortName(alarm.kind);
+    }
+    const double filled = one.now[DatabaseSize] / one.now[Quota];
+    const bool isAlarming = !parts.isEmpty() || filled > alertLimits::quotaShare;
+    for (const auto &[which, words] : {std::pair{DatabaseInUse, tr("%1 in use")},
+                                       {DatabaseSize, tr("file %1")},
+                                       {Quota, tr("quota %1")}}) {
+        if (!qIsNaN(one.now[which]))
+            parts += words.arg(figure(which, one.now[which]));
+    }
+    ListCell cell{.text = parts.join(tr(" · ")),
+                  .tone = isAlarming ? std::optional(Tone::Error) : std::nullopt};
+    if (!qIsNaN(filled)) {
+        cell.share = std::fmin(one.now[DatabaseInUse] / one.now[Quota], filled);
+        cell.paleShare = filled;
+    }
+    return cell;
+}
+
+ListCell MemberText::cell(const ClusterState &state, const Health &health, const MemberState &one, int column,
+                          const QUrl &inUse)
+{
+    using enum MemberColumn;
+    const StrayEndpoint *const stray = state.strayOf(one.member.id);
+    if (stray && MemberColumn(column) > Status)
+        return foreignCell(*stray, column);
+    const auto toneOf = [&](Health::Kind check) {
+        return health.hasFailed(check, one.member.id) ? std::optional(Tone::Error) : std::nullopt;
+    };
+    ListCell cell;
+    switch (MemberColumn(column)) {
+    case Name: {
+        QStringList second{
+            one.endpoint.isEmpty()
+                ? shortName(one.member.clientUrls.value(0, one.member.peerUrls.value(0)).toUtf8())
+                : (isSocket(one.endpoint) ? endpointText(one.endpoint) : one.endpoint.authority())};
+        if (one.endpoint == inUse && (one.isKnownToRun() || stray))
+            second += tr("connected here");
+        if (one.answers() && !one.unreachableUrls.isEmpty())
+            second += tr("not reachable at %1").arg(shortName(one.unreachableUrls.first().toUtf8()));
+        second += QString::number(one.member.id, 16);
+        return {.text = name(state, one.member.id), .second = second.join(tr(" · ")), .isBold = true};
+    }
+    case Status:
+        return status(state, health, one);
+    case Role:
+        return role(state, one);
+    case Version:
+        cell.text = one.status ? shortName(one.status->version) : QString();
+        break;
+    case Revision:
+        cell.text = one.status && !state.isV2 ? formatNumber(one.status->position.value) : QString();
+        cell.tone = toneOf(Health::Kind::Revisions);
+        break;
+    case Applied:
+        cell.text = one.appliedIndex() > 0 ? formatNumber(one.appliedIndex()) : QString();
+        cell.tone = toneOf(Health::Kind::Replication);
+        if (const auto progress = state.progressOf(one); progress && one.member.isLearner)
+            cell.second = tr("has %1 % of the log").arg(int(*progress * 100));
+        else if (one.now[Figure::Behind] > 0)
+            cell.second = tr("%1 behind").arg(figure(Figure::Behind, one.now[Figure::Behind]));
+        break;
+    case Database:
+        cell = database(state, one);
+        break;
+    case LogSync:
+        cell.text = figure(Figure::LogSync, one.disk.isConfirmed() ? one.disk.p99 : one.now[Figure::LogSync]);
+        cell.tone = toneOf(Health::Kind::Disk);
+    }
+    if (!one.answers())
+        cell.tone = Tone::Muted;
+    return cell;
+}
+
+Statistics MemberText::certificates(const ClusterState &state, const MemberState &one)
+{
+    Statistics rows;
+    // The labels are in the order of CertificateDate::Role.
+    const auto add = [&rows](const std::vector<CertificateDate> &chain, const QStringList &labels) {
+        for (const CertificateDate &date : chain)
+            rows.emplace_back(
+                labels.value(qsizetype(date.role), labels.back()),
+                tr("%1, subject “%2”").arg(formatExactTime(date.end), shortName(date.subject.toUtf8())));
+    };
+    add(one.certificates, {tr("Certificate expires"), tr("Intermediate authority expires"),
+                           tr("Root authority expires"), tr("Unused authority expires")});
+    if (!one.certificates.empty())
+        add(state.clientCertificates, {tr("Your certificate expires"), tr("Its authority expires")});
+    return rows;
+}
+
+Statistics MemberText::details(const ClusterState &state, const MemberState &one)
+{
+    const ListCell standing = role(state, one);
+    Statistics all{{tr("ID"), QString::number(one.member.id, 16)},
+                   {tr("Role"), standing.second.isEmpty()
+                                    ? standing.text
+                                    : tr("%1, %2").arg(standing.text, standing.second)}};
+    all.emplace_back(tr("Status"), status(state, Health::of(state), one).text);
+    if (one.error)
+        all.emplace_back(tr("Last attempt"), errorText(*one.error));
+    if (!one.endpoint.isEmpty())
+        all.emplace_back(tr("Asked at"), endpointText(one.endpoint));
+    for (const QString &url : one.member.clientUrls)
+        all.emplace_back(tr("Advertised client address"), one.unreachableUrls.contains(url)
+                                                              ? tr("%1 (not reachable from here)").arg(url)
+                                                              : url);
+    for (const QString &url : one.member.peerUrls)
+        all.emplace_back(tr("Peer address"), url);
+    if (const std::optional<MemberStatus> &status = one.status) {
+        all.emplace_back(tr("Last answer"), timeOfDayText(one.answeredAt));
+        all.emplace_back(tr("Version"), shortName(status->version));
+        all.emplace_back(tr("Cluster ID"), QString::number(status->clusterId, 16));
+        all.emplace_back(tr("Its leader"),
+                         status->leaderId != 0 ? name(state, status->leaderId) : tr("none"));
+        for (const auto &[label, number] :
+             {std::pair{status->raftIndex > 0 ? tr("Revision") : tr("Index"), status->position.value},
+              {tr("Raft term"), qint64(status->term)},
+              {tr("Raft index"), status->raftIndex},
+              {tr("Applied index"), status->appliedIndex}}) {
+            if (number > 0)
+                all.emplace_back(label, formatNumber(number));
+        }
+        for (const QByteArray &error : status->errors)
+            all.emplace_back(tr("Error"), shortName(error.trimmed()));
+    }
+    const Statistics dates = certificates(state, one);
+    all.insert(all.end(), dates.begin(), dates.end());
+    if (const auto hash = state.hashes.hashes.find(one.member.id); hash != state.hashes.hashes.end())
+        all.emplace_back(tr("Hash at revision %1").arg(formatNumber(state.hashes.at.value)),
+                         QString::number(hash->second.hash));
+    for (size_t i = 0; i < one.now.values.size(); ++i) {
+        if (!qIsNaN(one.now.values[i]))
+            all.emplace_back(title(Figure(i)), figure(Figure(i), one.now.values[i]));
+    }
+    return all;
+}
+
+QString MemberText::startCommand(const ClusterState &state, const Member &added, const QString &name,
+                                 const QString &clientUrl)
+{
+    QStringList peers;
+    for (const MemberState &one : state.members) {
+        const QString known =
+            one.member.name.isEmpty() ? QString::number(one.member.id, 16) : one.member.name;
+        for (const QString &url : one.member.peerUrls)
+            peers += (one.member.id == added.id ? name : known) + u'=' + url;
+    }
+    QStringList lines{QStringLiteral("etcd --initial-cluster-state=existing")};
+    for (const auto &[option, value] : {std::pair{"name", name},
+                                        {"initial-cluster", peers.join(u',')},
+                                        {"initial-advertise-peer-urls", added.peerUrls.join(u',')},
+                                        {"listen-peer-urls", listenUrls(added.peerUrls)},
+                                        {"advertise-client-urls", clientUrl},
+                                        {"listen-client-urls", listenUrls({clientUrl})}})
+        lines += QStringLiteral("  --%1=%2").arg(QLatin1String(option), shellWord(value));
+    return lines.join(u" \\\n");
+}
+
+QString MemberText::restoreCommands(const ClusterState &state, const QVersionNumber &version,
+                                    const QString &path)
+{
+    const bool hasEtcdutl = version >= QVersionNumber(3, 5);
+    QString command = QLatin1String(hasEtcdutl ? "etcdutl" : "ETCDCTL_API=3 etcdctl") +
+                      QLatin1String(" snapshot restore ") + shellWord(pathOnMember(path));
+    // Clients then read everything again, instead of seeing revisions go back.
+    if (canBumpRevision(version))
+        command += QLatin1String(" --bump-revision 1000000000 --mark-compacted");
+
+    QStringList peers;
+    QStringList commands;
+    for (const MemberState &one : state.members) {
+        const Member &member = one.member;
+        if (member.isLearner || member.name.isEmpty())
+            continue;
+        for (const QString &url : member.peerUrls)
+            peers += member.name + u'=' + url;
+        commands +=
+            QStringLiteral("%1 \\\n  --name %2 --data-dir restored-%3.etcd --initial-advertise-peer-urls %4")
+                .arg(command, shellWord(member.name), QString::number(commands.size() + 1),
+                     shellWord(member.peerUrls.join(u',')));
+    }
+    for (QString &line : commands)
+        line += QLatin1String(" \\\n  --initial-cluster ") + shellWord(peers.join(u','));
+    return commands.isEmpty() ? command + QLatin1String(" --data-dir restored.etcd") : commands.join(u"\n\n");
+}
+
+} // namespace etcdscope

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/cluster/clusterstate.h"
+#include "core/cluster/health.h"
+#include "ui/text/listcontent.h"
+
+#include <QCoreApplication>
+#include <QList>
+#include <QUrl>
+#include <QVersionNumber>
+
+namespace etcdscope {
+
+/// The words for members and their figures.
+struct MemberText
+{
+    Q_DECLARE_TR_FUNCTIONS(MemberText)
+
+public:
+    /// Its name, or its id while it has none.
+    [[nodiscard]] static QString name(const ClusterState &state, quint64 id);
+    /// With its unit: "612 ms", "4.2 GiB". A dash for NaN.
+    [[nodiscard]] static QString figure(Figure figure, double value);
+    [[nodiscard]] static QString title(Figure figure);
+    /// "3 members vote, and 2 are needed. 3 are known to run, so 1 may fail."
+    [[nodiscard]] static QString quorum(const Quorum &quorum);
+
+    /// Why NOSPACE cannot be ended beside this learner, and what helps.
+    [[nodiscard]] static QString fullLearner(const ClusterState &state, quint64 id);
+    /// Says that voters other than `except` do not run, and what helps; empty if all run.
+    [[nodiscard]] static QString missingVoters(const ClusterState &state, quint64 except);
+
+    [[nodiscard]] static QList<ListColumn> columns();
+    /// `inUse` is the endpoint of the session.
+    [[nodiscard]] static ListCell cell(const ClusterState &state, const Health &health,
+                                       const MemberState &one, int column, const QUrl &inUse);
+    /// Everything that is known of a member, each with its label.
+    [[nodiscard]] static Statistics details(const ClusterState &state, const MemberState &one);
+    /// When the member's certificate, its authorities and this program's certificate expire. A part of
+    /// details().
+    [[nodiscard]] static Statistics certificates(const ClusterState &state, const MemberState &one);
+    /// The command line that starts a member that was added.
+    [[nodiscard]] static QString startCommand(const ClusterState &state, const Member &added,
+                                              const QString &name, const QString &clientUrl);
+    /// The commands that restore a snapshot of this version, one for each voter.
+    [[nodiscard]] static QString restoreCommands(const ClusterState &state, const QVersionNumber &version,
+                                                 const QString &path);
+
+private:
+    [[nodiscard]] static ListCell status(const ClusterState &state, const Health &health,
+                                         const MemberState &one);
+    [[nodiscard]] static ListCell foreignCell(const StrayEndpoint &stray, int column);
+    [[nodiscard]] static ListCell role(const ClusterState &state, const MemberState &one);
+    [[nodiscard]] static ListCell database(const ClusterState &state, const MemberState &one);
+};
+
+} // namespace etcdscope

@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/connections/tunneltext.h"
+
+#include "core/net/unixendpoint.h"
+#include "core/session/session.h"
+#include "core/tunnel/tunnel.h"
+#include "ui/text/errortext.h"
+
+#include <QCoreApplication>
+
+namespace etcdscope {
+
+namespace {
+
+struct TunnelText
+{
+    Q_DECLARE_TR_FUNCTIONS(TunnelText)
+
+public:
+    /// The sentence and the remedy.
+    static std::pair<QString, QString> of(const TunnelFailure &failure);
+};
+
+std::pair<QString, QString> TunnelText::of(const TunnelFailure &failure)
+{
+    using enum TunnelFailure::Cause;
+    const bool isSsh = failure.kind == TunnelSettings::Kind::Ssh;
+    const QLatin1String program(isSsh ? "ssh" : "kubectl");
+    switch (failure.cause) {
+    case Ended:
+        break;
+    case BadSettings:
+        return {tr("The settings of the tunnel are not valid."), tr("Edit the connection under Tunnel.")};
+    case ProgramMissing:
+        return {tr("The program %1 was not found.").arg(program),
+                tr("Install it, or add its folder to PATH.")};
+    case HostNotFound:
+        return {isSsh ? tr("The name of the SSH server was not found.")
+                      : tr("The name of the Kubernetes API server was not found."),
+                tr("Check the spelling, and check that your network or VPN is connected.")};
+    case Unreachable:
+        return {isSsh ? tr("The SSH server cannot be reached.")
+                      : tr("The Kubernetes API server cannot be reached."),
+                tr("Check its address, and the network or VPN.")};
+    case NoAnswer:
+        return {tr("%1 did not get an answer in time.", "a program").arg(program),
+                isSsh ? tr("Check the network and any firewall, or allow more time.")
+                      : tr("Check the network. kubectl also waits if a service has no running pod.")};
+    case UnknownHostKey:
+        return {tr("The host key of the SSH server or of a jump host is not known yet."),
+                tr("Connect once with ssh in a terminal, and check the fingerprint there.")};
+    case ChangedHostKey:
+        return {
+            tr("The host key of the SSH server or of a jump host has changed. An attacker may be listening."),
+            tr("Ask the server's administrator before you remove the old key from known_hosts.")};
+    case LoginRefused:
+        if (isSsh)
+            return {tr("The SSH server refused the login."), tr("Check the user, and the password or key.")};
+        return {tr("Kubernetes refused the login."), tr("Sign in again with kubectl in a terminal.")};
+    case Cancelled:
+        return {tr("The SSH login was cancelled."), {}};
+    case NeedsAnswer:
+        return {tr("ssh needs an answer from you."), tr("Try again to see its question.")};
+    case AsksEachTime:
+        return {tr("ssh logs in for each connection, and would need an answer from you each time."),
+                tr("Use a key in ssh-agent, or check \"Log in only once\" under Tunnel.")};
+    case ForwardRefused:
+        if (isSsh)
+            return {tr("The SSH server does not allow forwarding to this address."),
+                    tr("Ask its administrator about AllowTcpForwarding and PermitOpen.")};
+        return {tr("Kubernetes does not allow this for your user."),
+                tr("A tunnel needs the rights to get pods and to create pods/portforward.")};
+    case FarHostNotFound:
+        return {tr("The SSH server does not know the host of the endpoint."),
+                tr("Enter the endpoints as the SSH server sees them.")};
+    case NoContext:
+        return {tr("kubectl does not know this context."), tr("Choose another context under Tunnel.")};
+    case NoTarget:
+        return {tr("This pod or service does not exist, or is not running."),
+                tr("Check the namespace and the name under Tunnel, and the state of the pod.")};
+    case NoPort:
+        return {tr("The pod or service does not answer on this port."),
+                tr("Check the port of the endpoint.")};
+    case ForwardBroken:
+        return {tr("Kubernetes could not carry the connection to the pod."),
+                tr("If this happens again, check the pod and its node.")};
+    case NotForwarded:
+        return {tr("kubectl forwards only the first endpoint."), tr("Remove the other endpoints.")};
+    }
+    return {tr("%1 has ended.", "a program").arg(program), {}};
+}
+
+} // namespace
+
+QString addressVia(const QString &address, const TunnelSettings &tunnel)
+{
+    return tunnel.isSet() ? TunnelText::tr("%1 via %2", "an endpoint, a tunnel").arg(address, tunnel.farEnd())
+                          : address;
+}
+
+QString endpointVia(const Session &session)
+{
+    return addressVia(endpointText(session.endpointInUse()), session.settings().tunnel);
+}
+
+QString tunnelSentence(const TunnelFailure &failure)
+{
+    return TunnelText::of(failure).first;
+}
+
+QString tunnelRemedy(const TunnelFailure &failure)
+{
+    return TunnelText::of(failure).second;
+}
+
+QString tunnelText(const TunnelFailure &failure)
+{
+    auto [sentence, remedy] = TunnelText::of(failure);
+    if (!failure.words.isEmpty())
+        sentence = TunnelText::tr("%1 (%2)", "what happened, the technical words for it")
+                       .arg(sentence, failure.words);
+    return QString(sentence + u' ' + remedy).trimmed();
+}
+
+const TunnelFailure *tunnelFailure(const Session &session)
+{
+    const Tunnel *const tunnel = session.tunnel();
+    return tunnel && tunnel->failure() ? &*tunnel->failure() : nullptr;
+}
+
+QString connectingFailureText(const Session &session)
+{
+    if (const TunnelFailure *failure = tunnelFailure(session))
+        return tunnelText(*failure);
+    return session.lastError() ? errorText(*session.lastError()) : QString();
+}
+
+} // namespace etcdscope

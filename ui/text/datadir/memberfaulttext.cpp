@@ -1,0 +1,282 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/datadir/membertext.h"
+
+#include "core/base/printable.h"
+#include "core/store/snapshotinfo.h"
+#include "ui/text/datadir/losstext.h"
+#include "ui/text/format.h"
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// An id must not change when its kind is renamed.
+class FaultWording final
+{
+    Q_DECLARE_TR_FUNCTIONS(FaultWording)
+
+public:
+    using Effect = MemberFault::Effect;
+    using Severity = ClusterFinding::Severity;
+
+    FaultWording(const MemberFault &fault, const MemberFiles &files)
+        : m_fault(fault)
+        , m_files(files)
+        , m_name(MemberFilesText::name(files))
+        , m_stops(fault.effect == Effect::StopsStart)
+    {
+        m_text.severity = fault.effect == Effect::Starts ? Severity::Warning : Severity::Critical;
+        if (!fault.etcdWords.isEmpty())
+            m_text.etcdWords = tr("etcd stops with “%1”.").arg(fault.etcdWords);
+    }
+
+    [[nodiscard]] MemberFaultText text()
+    {
+        using enum MemberFault::Kind;
+        switch (m_fault.kind) {
+        case Log:
+            sayLog(m_fault.log.value_or(RaftLogFault()));
+            break;
+        case NoLog:
+            sayNoLog();
+            break;
+        case LogNotRead:
+            sayNotRead(u"wal-unreadable"_s, tr("The write-ahead log of %1 cannot be read."));
+            break;
+        case NoDatabase:
+            sayNoDatabase();
+            break;
+        case DatabaseNotRead:
+            sayNotRead(u"db-unreadable"_s, tr("The database of %1 cannot be read."));
+            break;
+        case DatabaseDamaged:
+            sayDamagedDatabase();
+            break;
+        case DatabaseBehind:
+            say(u"db-behind"_s, tr("Old database"),
+                tr("%1 does not start because its database is behind its log."));
+            m_text.detail =
+                tr("The database ends at entry %1, but etcd needs one that has reached its last snapshot. "
+                   "That happens when a file is put back from a backup, or a disk loses writes.")
+                    .arg(formatNumber(m_fault.index));
+            addReplacement();
+            break;
+        case DatabaseAhead:
+            say(u"db-ahead"_s, tr("Short log"),
+                tr("%1 may not start because its log ends before its database."));
+            m_text.detail =
+                tr("The database has applied entry %1, but the log ends at %2. With a leader, etcd may "
+                   "stop with “tocommit is out of range”. Alone, it skips new requests.")
+                    .arg(formatNumber(m_fault.index), formatNumber(m_files.log->facts().lastIndex));
+            addReplacement();
+            break;
+        case MissingSnapshotFile:
+            sayMissingSnapshotFile();
+            break;
+        case Alarm:
+            sayAlarm();
+            break;
+        case Removed:
+            say(u"member-removed"_s, tr("Removed"),
+                tr("%1 does not start because it was removed from its cluster."));
+            m_text.steps += tr("To bring it back, move its data directory away, and add it as a new member.");
+            break;
+        case ArchiveDamaged:
+            say(u"archive-damaged"_s, tr("Damaged archive"),
+                tr("The archive with the files of %1 is damaged or incomplete."));
+            m_text.detail =
+                tr("What could be unpacked is shown. It does not tell whether the member starts.");
+            m_text.steps += tr("Copy the archive again, or make a new one.");
+            break;
+        }
+        return m_text;
+    }
+
+private:
+    void say(const QString &id, const QString &word, const QString &headline)
+    {
+        m_text.id = id;
+        m_text.word = word;
+        m_text.headline = headline.arg(m_name);
+    }
+
+    void addReplacement()
+    {
+        const bool isAlone = m_files.isOnlyVoter();
+        m_text.numbered = QStringList{
+            tr("Keep a copy of the data directory before you start etcd on it again. etcd changes "
+               "the files even when it fails."),
+            isAlone ? tr("This is the only voter. Restore it from a backup, or from a snapshot that you "
+                         "save from these files.")
+                    : tr("While the other members have a quorum, remove this member, move its data "
+                         "directory away, and add the member again. It gets all data from the leader.")};
+        m_text.steps += m_text.numbered;
+        if (!isAlone)
+            m_text.steps +=
+                tr("Without a quorum, restore the cluster from the newest data: another member, a "
+                   "backup, or a snapshot that you save from these files.");
+    }
+
+    void sayLog(const RaftLogFault &fault)
+    {
+        using enum RaftLogFault::Kind;
+        const QString segment = printable(fault.segment.toUtf8());
+        const QString place = tr("The fault is in %1 at byte %2, after entry %3.")
+                                  .arg(segment, formatNumber(fault.offset), formatNumber(fault.lastIndex));
+        if (fault.kind == TornTail) {
+            say(u"wal-torn"_s, tr("Torn record"), tr("The last record in the log of %1 is incomplete."));
+            m_text.detail = place;
+            m_text.steps +=
+                tr("That is usual after a power cut. Start the member: etcd drops the record by itself.");
+            m_text.severity = m_fault.effect == Effect::Starts ? Severity::Note : Severity::Warning;
+            if (m_fault.effect != Effect::Starts)
+                m_text.steps +=
+                    tr("If it stops with “max entry size limit exceeded”, use the newest patch release "
+                       "of etcd, or replace the member.");
+            return;
+        }
+        if (fault.kind == Unreadable) {
+            sayNotRead(u"wal-unreadable"_s, tr("The write-ahead log of %1 cannot be read."));
+            m_text.detail = place;
+            return;
+        }
+        if (fault.kind == MissingSegment) {
+            say(u"wal-segment-missing"_s, tr("Incomplete log"),
+                m_stops ? tr("%1 does not start because a segment of its write-ahead log is missing.")
+                        : tr("%1 may not start because a segment of its write-ahead log is missing."));
+            m_text.detail = tr("The gap is before %1.").arg(segment);
+        } else {
+            const QString id = fault.kind == WrongChecksum    ? u"wal-checksum"_s
+                               : fault.kind == CutShort       ? u"wal-cut-short"_s
+                               : fault.kind == MissingEntries ? u"wal-entries-missing"_s
+                               : fault.kind == OtherMember    ? u"wal-other-member"_s
+                                                              : u"wal-malformed"_s;
+            say(id, tr("Damaged log"),
+                m_stops ? tr("%1 does not start because its write-ahead log is damaged.")
+                        : tr("%1 may not start because its write-ahead log is damaged."));
+            m_text.detail = (fault.kind == WrongChecksum    ? tr("A checksum is wrong.")
+                             : fault.kind == CutShort       ? tr("A segment ends early.")
+                             : fault.kind == MissingEntries ? tr("Entries are missing.")
+                             : fault.kind == OtherMember    ? tr("A segment belongs to another member.")
+                                                            : tr("A record is malformed.")) +
+                            u' ' + place;
+        }
+        if (fault.looksTorn)
+            m_text.detail += u' ' + tr("etcd takes this for the end of the log, and drops all that follows.");
+        addReplacement();
+    }
+
+    void sayNoLog()
+    {
+        say(u"wal-missing"_s, tr("No log"),
+            m_stops ? tr("%1 does not start because its write-ahead log is empty.")
+                    : tr("The write-ahead log of %1 is not among these files."));
+        if (!m_stops) {
+            m_text.severity = Severity::Warning;
+            m_text.detail = tr("The newest writes may be only in the log.");
+            m_text.steps +=
+                tr("If the member runs with --wal-dir, its log is there, and nothing is wrong. To see "
+                   "both, open one archive with both folders. Otherwise the log is lost.");
+        }
+        addReplacement();
+    }
+
+    void sayNotRead(const QString &id, const QString &headline)
+    {
+        say(id, tr("Not readable"), headline);
+        m_text.severity = Severity::Warning;
+        if (m_fault.kind == MemberFault::Kind::DatabaseNotRead && m_fault.words.isEmpty()) {
+            m_text.detail = tr("The running member changes it faster than it can be copied.");
+            m_text.steps += tr("Stop the member, or save a snapshot of it and open that.");
+            return;
+        }
+        m_text.detail = m_fault.words.isEmpty() ? QString() : tr("The cause: %1.").arg(m_fault.words);
+        m_text.steps += tr("Check the permissions and the disk, or open a copy that you may read.");
+    }
+
+    void sayNoDatabase()
+    {
+        say(u"db-missing"_s, tr("No database"),
+            m_stops ? tr("%1 does not start because its database is missing or empty.")
+                    : tr("The database of %1 is not among these files, or is empty."));
+        if (m_fault.effect == Effect::Starts) {
+            m_text.steps +=
+                tr("The log begins with the first entry, so etcd makes the database again when it starts.");
+            return;
+        }
+        if (!m_files.databaseName.isEmpty())
+            m_text.detail = tr("The keys are from snap/%1. etcd deletes that file when it fails to start.")
+                                .arg(m_files.databaseName);
+        else if (!m_stops)
+            m_text.steps +=
+                tr("If this is the folder of --wal-dir, open one archive that has the data directory too.");
+        addReplacement();
+    }
+
+    void sayDamagedDatabase()
+    {
+        say(u"db-damaged"_s, tr("Damaged"),
+            m_stops ? tr("%1 does not start because its database is damaged.")
+            : m_fault.effect == Effect::Starts
+                ? tr("The database of %1 may be damaged, but that does not stop etcd.")
+                : tr("%1 may not start because its database is damaged."));
+        const std::optional<DatabaseLoss> &loss = m_files.facts().loss;
+        m_text.detail = m_files.facts().choice.ignoresDatabase
+                            ? tr("This tab leaves it out, and shows the keys that the log gives.")
+                        : loss && !m_files.databaseName.isEmpty()
+                            ? LossText::details(*loss).join(u' ')
+                            : tr("The file snap/db is no database of etcd.");
+        addReplacement();
+    }
+
+    void sayMissingSnapshotFile()
+    {
+        const bool starts = m_fault.effect == Effect::Starts;
+        say(u"snap-file-missing"_s, tr("No snapshot file"),
+            m_stops  ? tr("%1 does not start because a snapshot file is missing.")
+            : starts ? tr("A snapshot file of %1 is missing, but etcd does without it.")
+                     : tr("%1 may not start because a snapshot file is missing."));
+        m_text.detail = tr("The log names snap/%1, which is missing or damaged. That file has no keys of v3.")
+                            .arg(m_fault.words);
+        if (!starts)
+            return addReplacement();
+        m_text.severity = Severity::Note;
+        m_text.steps += tr("Start the member. It reads its log from an earlier point.");
+    }
+
+    void sayAlarm()
+    {
+        m_text.severity = Severity::Critical;
+        m_text.detail =
+            tr("The alarm does not stop the start. But /health fails, so a liveness probe may restart "
+               "the member again and again.");
+        if (m_fault.words == u"NOSPACE") {
+            say(u"no-space"_s, tr("Full"), tr("%1 refuses writes because the alarm NOSPACE is raised."));
+            m_text.steps +=
+                tr("Start the member. Then compact the history, defragment each member, and disarm the "
+                   "alarm. If the keys need more room, raise --quota-backend-bytes.");
+            return;
+        }
+        say(u"corrupt"_s, tr("Corrupt"), tr("%1 refuses writes because the alarm CORRUPT is raised."));
+        m_text.steps +=
+            tr("The members' data differed. Find the member that is wrong, remove it and add it again, "
+               "and only then disarm the alarm.");
+    }
+
+    const MemberFault &m_fault;
+    const MemberFiles &m_files;
+    const QString m_name;
+    const bool m_stops;
+    MemberFaultText m_text;
+};
+
+} // namespace
+
+MemberFaultText MemberFaultText::of(const MemberFault &fault, const MemberFiles &files)
+{
+    return FaultWording(fault, files).text();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/datadir/membertext.h"
+
+#include "core/store/snapshotinfo.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+
+#include <QDir>
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using CardMark = MemberFilesText::Card::Mark;
+
+/// The worst fault of the log, or of the database. Null if there is none.
+const MemberFault *faultOfPart(const MemberFiles &files, bool isOfLog)
+{
+    using enum MemberFault::Kind;
+    const auto found = std::ranges::find_if(files.faults, [isOfLog](const MemberFault &one) {
+        if (isOfLog)
+            return one.kind == Log || one.kind == NoLog || one.kind == LogNotRead ||
+                   one.kind == DatabaseAhead || one.kind == ArchiveDamaged;
+        return one.kind == NoDatabase || one.kind == DatabaseNotRead || one.kind == DatabaseDamaged ||
+               one.kind == DatabaseBehind;
+    });
+    return found == files.faults.end() ? nullptr : &*found;
+}
+
+QString dottedParts(QStringList parts)
+{
+    parts.removeAll(QString());
+    return parts.join(u" · "_s);
+}
+
+} // namespace
+
+QString MemberFilesText::name(const MemberFiles &files)
+{
+    if (!files.name.isEmpty())
+        return shortName(files.name.toUtf8());
+    if (files.memberId != 0)
+        return QString::number(files.memberId, 16);
+    const QFileInfo given(QDir::cleanPath(QFileInfo(files.path).absoluteFilePath()));
+    return shortName((given.fileName() == u"member" ? given.dir().dirName() : given.fileName()).toUtf8());
+}
+
+std::vector<MemberFilesText::Fact> MemberFilesText::identity(const MemberFiles &files)
+{
+    const auto known = [](bool isKnown, const QString &value) { return isKnown ? value : tr("unknown"); };
+    const RaftLog::Facts &log = files.log->facts();
+    // The files have the version of the cluster, whose patch is always 0.
+    const QByteArray version = files.version.endsWith(".0") ? files.version.chopped(2) : files.version;
+    return {{tr("Name"), known(!files.name.isEmpty(), name(files))},
+            {tr("Member"), known(files.memberId != 0, QString::number(files.memberId, 16))},
+            {tr("Cluster"), known(files.clusterId != 0, QString::number(files.clusterId, 16))},
+            {tr("Version"), known(!version.isEmpty(), shortName(version))},
+            {tr("Term"), known(log.term > 0, formatNumber(log.term))},
+            {tr("Last index"), known(log.lastIndex > 0, formatNumber(log.lastIndex))}};
+}
+
+QString MemberFilesText::identityLine(const MemberFiles &files)
+{
+    QStringList parts;
+    for (const Fact &fact : identity(files)) {
+        if (fact.value != tr("unknown"))
+            parts += tr("%1: %2", "a label, its value").arg(fact.label, fact.value);
+    }
+    return dottedParts(parts);
+}
+
+MemberFaultText MemberFilesText::verdict(const MemberFiles &files)
+{
+    if (!files.faults.empty())
+        return faults(files).front();
+    return {.headline = tr("Nothing is wrong with these files."),
+            .steps = {tr("If the member does not start, look elsewhere: at its flags, certificates, disk or "
+                         "peers. etcd's own log tells more.")}};
+}
+
+std::vector<MemberFaultText> MemberFilesText::faults(const MemberFiles &files)
+{
+    std::vector<MemberFaultText> texts;
+    texts.reserve(files.faults.size());
+    for (const MemberFault &fault : files.faults)
+        texts.push_back(MemberFaultText::of(fault, files));
+    std::ranges::stable_sort(texts, {}, &MemberFaultText::severity);
+    return texts;
+}
+
+QString MemberFilesText::inUse(const MemberFiles &files)
+{
+    return files.isInUse
+               ? tr("A member is running on these files. This is how they were when they were opened.")
+               : QString();
+}
+
+MemberFilesText::Card MemberFilesText::databaseCard(const MemberFiles &files)
+{
+    const MemberFault *const fault = faultOfPart(files, false);
+    if (files.databaseName.isEmpty()) {
+        const bool isThere = fault && fault->kind != MemberFault::Kind::NoDatabase;
+        return {.mark = CardMark::Critical,
+                .title = files.facts().choice.ignoresDatabase ? tr("The database is damaged")
+                         : isThere                            ? tr("The database cannot be read")
+                                                              : tr("There is no database"),
+                .line = files.facts().choice.ignoresDatabase ? tr("It is left out")
+                        : fault                              ? fault->words
+                                                             : QString(),
+                .note = u"snap/db"_s};
+    }
+    const LogReplay::Reach stored = files.replay->reachOf(RecoveryChoice::Apply::None);
+    const QStringList file{u"snap/"_s + files.databaseName, formatSize(files.databaseBytes)};
+    Card card{
+        .line =
+            tr("%1 at r %2", "keys, a revision").arg(keysText(stored.keys), formatNumber(stored.revision)),
+        .revision = stored.revision};
+    if (const std::optional<DatabaseLoss> &loss = files.facts().loss) {
+        const bool isMild = fault && fault->effect == MemberFault::Effect::Starts;
+        card.mark = isMild ? CardMark::Warning : CardMark::Critical;
+        card.title = isMild ? tr("The database may be damaged") : tr("The database is damaged");
+        card.note = dottedParts(file);
+        if (loss->isEndLost) {
+            card.line = tr("%1 can be read", "keys").arg(keysText(stored.keys));
+            card.revision = 0;
+        }
+        if (loss->uncertainKeys > 0)
+            card.line = tr("%1, not all certain", "keys").arg(card.line);
+        return card;
+    }
+    const bool isBehind = fault && fault->kind == MemberFault::Kind::DatabaseBehind;
+    card.mark = isBehind ? CardMark::Warning : CardMark::Good;
+    card.title = isBehind ? tr("The database is intact, but too old") : tr("The database is intact");
+    card.note = dottedParts(file + QStringList{tr("every page checked")});
+    return card;
+}
+
+MemberFilesText::Card MemberFilesText::logCard(const MemberFiles &files)
+{
+    const RaftLog::Facts &log = files.log->facts();
+    const MemberFault *const fault = faultOfPart(files, true);
+    if (files.log->size() == 0 && log.lastIndex == 0) {
+        const bool isThere = fault && fault->kind != MemberFault::Kind::NoLog;
+        return {.mark = CardMark::Warning,
+                .title = isThere ? tr("The log cannot be read") : tr("There is no log"),
+                .line = fault ? fault->words : QString(),
+                .note = u"wal/"_s};
+    }
+    Card card{.mark = fault ? CardMark::Warning : CardMark::Good,
+              .title = fault ? tr("The log is incomplete") : tr("The log is intact"),
+              .line = tr("Entries %1 to %2").arg(formatNumber(log.firstIndex), formatNumber(log.lastIndex))};
+    QString last = tr("every checksum fits");
+    if (fault && fault->log &&
+        (fault->log->row > 0 || fault->log->kind != RaftLogFault::Kind::MissingSegment)) {
+        const RaftLogFault &found = *fault->log;
+        card.title = found.kind == RaftLogFault::Kind::TornTail
+                         ? tr("The last record is torn")
+                         : tr("The log breaks at entry %1").arg(formatNumber(found.lastIndex + 1));
+        card.line = tr("All entries before it can be read");
+        constexpr qint64 leastShown = 1'024; // the size of one short record may tell that of a password
+        last = found.damagedBytes >= leastShown
+                   ? tr("%1 damaged", "a size").arg(formatSize(found.damagedBytes))
+               : found.damagedBytes > 0 ? tr("under %1 damaged", "a size").arg(formatSize(leastShown))
+                                        : QString();
+    } else if (fault && fault->kind == MemberFault::Kind::ArchiveDamaged) {
+        card.title = tr("The log may be incomplete");
+        last.clear();
+    }
+    card.note = dottedParts({u"wal/"_s, tr("%n file(s)", nullptr, int(log.segments)), last});
+    return card;
+}
+
+MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
+{
+    const LogReplay::Reach agreed = files.replay->reachOf(RecoveryChoice::Apply::Agreed);
+    const bool hasDatabase = !files.databaseName.isEmpty();
+    Card card{
+        .title = tr("What can be saved"),
+        .line =
+            tr("%1 at r %2", "keys, a revision").arg(keysText(agreed.keys), formatNumber(agreed.revision)),
+        .revision = agreed.revision};
+    if (!hasDatabase && agreed.requests == 0)
+        return {.title = card.title, .line = tr("No keys"), .note = tr("Single values may be in the log")};
+    const int entries = int(agreed.requests);
+    card.note = !hasDatabase   ? tr("From the log alone")
+                : entries == 0 ? tr("The database")
+                               : tr("The database and %n newer entry(s)", nullptr, entries);
+    const std::optional<DatabaseLoss> &loss = files.facts().loss;
+    if (!loss || !hasDatabase)
+        return card;
+    // The two kinds of keys are counted only for the requests that the tab has applied.
+    const LogReplay::Reach shown = files.replay->reachOf(files.facts().choice.apply);
+    QString keys = keysText(agreed.keys);
+    if (loss->uncertainKeys > 0 || shown.requests > agreed.requests) {
+        keys = tr("%Ln certain key(s)", nullptr, int(loss->certainKeys));
+        card.revision = shown.revision;
+        card.note = dottedParts(
+            {loss->uncertainKeys > 0 ? tr("Also %Ln uncertain key(s)", nullptr, int(loss->uncertainKeys))
+                                     : tr("keys may be missing"),
+             agreed.requests > shown.requests ? tr("without the newer entries") : QString()});
+    } else {
+        card.note = dottedParts({card.note, tr("keys may be missing")});
+    }
+    if (files.canBeRebuilt)
+        card.note = dottedParts({card.note, tr("the log may give more")});
+    card.mark = CardMark::Warning;
+    if (loss->isEndLost)
+        card.revision = 0;
+    card.line =
+        loss->isEndLost ? keys : tr("%1 at r %2", "keys, a revision").arg(keys, formatNumber(card.revision));
+    return card;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/datadir/requesttext.h"
+
+#include "core/base/printable.h"
+#include "core/datadir/loggedrequest.h"
+#include "core/datadir/raftlog.h"
+#include "core/datadir/requestfilter.h"
+#include "core/store/keyrange.h"
+#include "ui/text/format.h"
+#include "ui/text/storetext.h"
+
+#include <QCoreApplication>
+#include <QStringList>
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct RequestText
+{
+    Q_DECLARE_TR_FUNCTIONS(RequestText)
+};
+
+struct RequestKindWords
+{
+    const char *name;
+    const char *words;
+};
+
+constexpr RequestKindWords requestKindWords[] = {
+    {"put", QT_TRANSLATE_NOOP("RequestText", "Put")},
+    {"txn", QT_TRANSLATE_NOOP("RequestText", "Transaction")},
+    {"delete", QT_TRANSLATE_NOOP("RequestText", "Delete")},
+    {"range", QT_TRANSLATE_NOOP("RequestText", "Read")},
+    {"new-leader", QT_TRANSLATE_NOOP("RequestText", "New leader")},
+    {"compact", QT_TRANSLATE_NOOP("RequestText", "Compact")},
+    {"lease-grant", QT_TRANSLATE_NOOP("RequestText", "Grant lease")},
+    {"lease-revoke", QT_TRANSLATE_NOOP("RequestText", "Revoke lease")},
+    {"lease-checkpoint", QT_TRANSLATE_NOOP("RequestText", "Lease checkpoint")},
+    {"alarm-list", QT_TRANSLATE_NOOP("RequestText", "List alarms")},
+    {"alarm-activate", QT_TRANSLATE_NOOP("RequestText", "Raise alarm")},
+    {"alarm-deactivate", QT_TRANSLATE_NOOP("RequestText", "Disarm alarm")},
+    {"sign-in", QT_TRANSLATE_NOOP("RequestText", "Sign in")},
+    {"auth-enable", QT_TRANSLATE_NOOP("RequestText", "Enable authentication")},
+    {"auth-disable", QT_TRANSLATE_NOOP("RequestText", "Disable authentication")},
+    {"auth-status", QT_TRANSLATE_NOOP("RequestText", "Authentication status")},
+    {"user-add", QT_TRANSLATE_NOOP("RequestText", "Add user")},
+    {"user-delete", QT_TRANSLATE_NOOP("RequestText", "Delete user")},
+    {"user-get", QT_TRANSLATE_NOOP("RequestText", "Read user")},
+    {"user-passwd", QT_TRANSLATE_NOOP("RequestText", "Change password")},
+    {"user-grant-role", QT_TRANSLATE_NOOP("RequestText", "Grant role")},
+    {"user-revoke-role", QT_TRANSLATE_NOOP("RequestText", "Revoke role")},
+    {"user-list", QT_TRANSLATE_NOOP("RequestText", "List users")},
+    {"role-list", QT_TRANSLATE_NOOP("RequestText", "List roles")},
+    {"role-add", QT_TRANSLATE_NOOP("RequestText", "Add role")},
+    {"role-delete", QT_TRANSLATE_NOOP("RequestText", "Delete role")},
+    {"role-get", QT_TRANSLATE_NOOP("RequestText", "Read role")},
+    {"role-grant-permission", QT_TRANSLATE_NOOP("RequestText", "Grant permission")},
+    {"role-revoke-permission", QT_TRANSLATE_NOOP("RequestText", "Revoke permission")},
+    {"member-add", QT_TRANSLATE_NOOP("RequestText", "Add member")},
+    {"learner-add", QT_TRANSLATE_NOOP("RequestText", "Add learner")},
+    {"member-promote", QT_TRANSLATE_NOOP("RequestText", "Promote learner")},
+    {"member-remove", QT_TRANSLATE_NOOP("RequestText", "Remove member")},
+    {"member-update", QT_TRANSLATE_NOOP("RequestText", "Update member")},
+    {"member-change", QT_TRANSLATE_NOOP("RequestText", "Change members")},
+    {"member-publish", QT_TRANSLATE_NOOP("RequestText", "Member started")},
+    {"cluster-version", QT_TRANSLATE_NOOP("RequestText", "Cluster version")},
+    {"downgrade-enable", QT_TRANSLATE_NOOP("RequestText", "Enable downgrade")},
+    {"downgrade-cancel", QT_TRANSLATE_NOOP("RequestText", "End downgrade")},
+    {"downgrade-test", QT_TRANSLATE_NOOP("RequestText", "Test downgrade")},
+    {"v2-put", QT_TRANSLATE_NOOP("RequestText", "Put (v2)")},
+    {"v2-post", QT_TRANSLATE_NOOP("RequestText", "Create in order (v2)")},
+    {"v2-delete", QT_TRANSLATE_NOOP("RequestText", "Delete (v2)")},
+    {"v2-get", QT_TRANSLATE_NOOP("RequestText", "Read (v2)")},
+    {"v2-sync", QT_TRANSLATE_NOOP("RequestText", "Expire keys (v2)")},
+};
+
+/// A key can have a megabyte, and a row is one line.
+QString loggedNameText(const QByteArray &bytes)
+{
+    constexpr qsizetype maxBytes = 4'096;
+    return bytes.size() <= maxBytes ? printable(bytes) : printable(bytes.first(maxBytes)) + QChar(0x2026);
+}
+
+RequestSubjectText loggedRangeText(const QByteArray &key, const QByteArray &end)
+{
+    const QByteArray zero(1, '\0');
+    if (end.isEmpty())
+        return {loggedNameText(key)};
+    if (key == zero && end == zero)
+        return {.note = RequestText::tr("all keys")};
+    if (end == zero)
+        return {loggedNameText(key), RequestText::tr("and all keys after it")};
+    if (end == KeyRange::prefix(key).end)
+        return {loggedNameText(key), RequestText::tr("all keys with this prefix")};
+    return {loggedNameText(key), RequestText::tr("up to %1").arg(loggedNameText(end))};
+}
+
+/// A transaction is about the keys that it may change. Only if it has none, those that it reads count.
+RequestSubjectText loggedKeysText(const LoggedRequest &request)
+{
+    std::vector<const LoggedRequest::Step *> steps = request.keySteps();
+    const auto isRead = [](const LoggedRequest::Step *step) {
+        return step->kind == LoggedRequest::Kind::Range;
+    };
+    const bool onlyReads = std::ranges::all_of(steps, isRead);
+    if (!onlyReads)
+        std::erase_if(steps, isRead);
+    std::vector<std::pair<QByteArray, QByteArray>> ranges;
+    ranges.reserve(steps.size() + request.step.comparisons.size());
+    for (const LoggedRequest::Step *step : steps)
+        ranges.emplace_back(step->key, step->rangeEnd);
+    for (const LoggedRequest::Comparison &comparison : request.step.comparisons) {
+        if (onlyReads)
+            ranges.emplace_back(comparison.key, comparison.rangeEnd);
+    }
+    if (ranges.empty())
+        return {};
+    RequestSubjectText text = loggedRangeText(ranges.front().first, ranges.front().second);
+    std::ranges::sort(ranges);
+    if (const auto others = std::unique(ranges.begin(), ranges.end()) - ranges.begin() - 1; others > 0) {
+        text.note += (text.note.isEmpty() ? QString() : u", "_s) +
+                     RequestText::tr("and %Ln more", nullptr, int(others));
+    }
+    return text;
+}
+
+} // namespace
+
+QString RequestSubjectText::joined() const
+{
+    return key.isEmpty() || note.isEmpty() ? key + note : key + u"  "_s + note;
+}
+
+QString requestKindText(const LoggedRequest &request)
+{
+    for (const RequestKindWords &kind : requestKindWords) {
+        if (request.name == kind.name)
+            return RequestText::tr(kind.words);
+    }
+    return RequestText::tr("Unknown");
+}
+
+RequestSubjectText requestSubjectText(const LoggedRequest &request)
+{
+    using enum LoggedRequest::Kind;
+    switch (request.kind) {
+    case Range:
+    case Put:
+    case Delete:
+    case Txn:
+        return loggedKeysText(request);
+    case Compact:
+        return {.note = RequestText::tr("up to r %1").arg(formatNumber(request.number))};
+    case GrantLease:
+        return {.note = RequestText::tr("%1, %2 s", "a lease, its seconds")
+                            .arg(leaseText(request.lease), formatNumber(request.number))};
+    case RevokeLease:
+        return {.note = leaseText(request.lease)};
+    case CheckpointLeases:
+        return {.note = RequestText::tr("%Ln lease(s)", nullptr, int(request.checkpoints.size()))};
+    case V2:
+        return {loggedNameText(request.subject.startsWith("/1/") ? request.subject.mid(2) : request.subject)};
+    default:
+        break;
+    }
+    QStringList parts{loggedNameText(request.subject),
+                      request.memberId != 0 ? QString::number(request.memberId, 16) : QString(),
+                      loggedNameText(request.detail)};
+    parts.removeAll(QString());
+    return {.note = parts.join(u", "_s)};
+}
+
+QString requestGroupText(RequestGroup group)
+{
+    switch (group) {
+    case RequestGroup::All:
+        break;
+    case RequestGroup::Deletes:
+        return RequestText::tr("Deletes");
+    case RequestGroup::Writes:
+        return RequestText::tr("Writes");
+    case RequestGroup::Leases:
+        return RequestText::tr("Leases");
+    case RequestGroup::Members:
+        return RequestText::tr("Members");
+    case RequestGroup::Access:
+        return RequestText::tr("Access");
+    }
+    return RequestText::tr("All requests");
+}
+
+QString skippedRequestsText(const FilteredRequests &found)
+{
+    const QueryTally &tally = found.tally;
+    QStringList sentences;
+    if (tally.encrypted > 0)
+        sentences += RequestText::tr("%Ln request(s) with encrypted values could not be searched.", nullptr,
+                                     int(tally.encrypted));
+    if (const qint64 count = tally.undecodable + tally.tooCostly; count > 0)
+        sentences +=
+            RequestText::tr("The values of %Ln request(s) could not be decoded, or were too large to search.",
+                            nullptr, int(count));
+    if (tally.lackingFacts > 0)
+        sentences += RequestText::tr("For %Ln request(s), the log does not have what the query asks for.",
+                                     nullptr, int(tally.lackingFacts));
+    if (found.unreadable > 0)
+        sentences += RequestText::tr("%Ln request(s) could not be read.", nullptr, int(found.unreadable));
+    return sentences.join(u' ');
+}
+
+QString unfoundLeasesText(const RaftLog &log, const RequestFilter &filter)
+{
+    using enum RequestGroup;
+    const bool hasAllPuts =
+        log.facts().firstIndex <= 1 && log.facts().faults.empty() && log.size() >= log.facts().lastIndex;
+    if (hasAllPuts || filter.query.kind() == Query::Kind::Empty ||
+        (filter.group != All && filter.group != Deletes && filter.group != Leases))
+        return {};
+    return RequestText::tr("A key may also have ended with its lease. That is found only if the log has "
+                           "the put of the key.");
+}
+
+} // namespace etcdscope

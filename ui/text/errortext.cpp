@@ -1,0 +1,311 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/errortext.h"
+
+#include "core/base/error.h"
+#include "core/base/refusingalarm.h"
+#include "core/edit/guard/writeguard.h"
+#include "core/net/clusteridentity.h"
+#include "core/net/transporterror.h"
+#include "core/store/maintenance.h"
+
+#include <QCoreApplication>
+
+namespace etcdscope {
+
+namespace {
+
+struct ErrorText
+{
+    Q_DECLARE_TR_FUNCTIONS(ErrorText)
+
+public:
+    static QString summary(const Error &error)
+    {
+        switch (error.v2Code) {
+        case 102:
+            return tr("A directory with this name already exists.");
+        case 104:
+            return tr("Part of this path is a key, not a directory.");
+        case 108:
+            return tr(
+                "The directory is not empty. It has hidden keys (names starting with “_”) or new keys.");
+        default:
+            break;
+        }
+        switch (error.kind) {
+        case ErrorKind::Network:
+            return tr("The cluster cannot be reached.");
+        case ErrorKind::Tls:
+            return tr("The TLS connection failed.");
+        case ErrorKind::Timeout:
+            return tr("The cluster did not answer in time.");
+        case ErrorKind::Unauthenticated:
+            return error.serverMessage.contains(u"invalid auth token")
+                       ? tr("The login is no longer valid.")
+                       : tr("The cluster requires a user name and password.");
+        case ErrorKind::PermissionDenied:
+            return tr("This user is not allowed to do that.");
+        case ErrorKind::NotFound:
+            return tr("It does not exist.");
+        case ErrorKind::AlreadyExists:
+            return tr("It already exists.");
+        case ErrorKind::Conflict:
+            return tr("Somebody else changed it first.");
+        case ErrorKind::Compacted:
+            return tr("This revision has been compacted.");
+        case ErrorKind::NoSpace:
+            return tr("The alarm NOSPACE is raised: the cluster is full, and only reads and deletes.");
+        case ErrorKind::Unavailable:
+            return tr("The cluster has no leader or is not ready.");
+        case ErrorKind::Unsupported:
+            return tr("The server does not support this request.");
+        case ErrorKind::TooLarge:
+            return tr("The request is larger than the cluster allows.");
+        case ErrorKind::Protocol:
+            return tr("The server sent an invalid answer.");
+        case ErrorKind::ReadOnly:
+            return tr("This session is read-only. Nothing was sent.");
+        case ErrorKind::Local:
+            return error.tlsCause == TlsCause::None ? tr("The request could not be sent.")
+                                                    : tr("A certificate or a key cannot be used.");
+        case ErrorKind::Unreadable:
+            return tr("The snapshot cannot be read any more.");
+        }
+        return tr("The request failed.");
+    }
+
+    static QString foreignSummary(const Error &error)
+    {
+        if (error.kind == ErrorKind::TooLarge)
+            return tr("A proxy in front of the cluster does not let a request of this size through.");
+        if (error.kind == ErrorKind::Unavailable)
+            return tr("A proxy in front of the cluster answers %1.", "an HTTP status").arg(error.httpStatus);
+        return tr("A proxy or another web server answers %1 instead of etcd.", "an HTTP status")
+            .arg(error.httpStatus);
+    }
+
+    static QString foreignRemedy(const Error &error)
+    {
+        if (error.kind == ErrorKind::TooLarge)
+            return tr("Use a smaller value, or raise the proxy's limit. For nginx, that is "
+                      "“client_max_body_size”.");
+        if (error.httpStatus == 429)
+            return tr("The proxy limits how many requests it accepts. Wait a moment, or raise its limit.");
+        if (error.kind == ErrorKind::Unavailable)
+            return tr("Check that the members are running and that the proxy can reach them.");
+        return tr("Check the address, and the rules of the proxy if there is one.");
+    }
+
+    static QString tlsSummary(TlsCause cause)
+    {
+        switch (cause) {
+        case TlsCause::Expired:
+            return tr("The server's certificate has expired.");
+        case TlsCause::NotYetValid:
+            return tr("The server's certificate is not valid yet.");
+        case TlsCause::WrongName:
+            return tr("The server's certificate is for a different name.");
+        case TlsCause::UnknownAuthority:
+            return tr("The server's certificate comes from an unknown authority.");
+        case TlsCause::SelfSigned:
+            return tr("The server's certificate is self-signed.");
+        case TlsCause::Revoked:
+            return tr("The server's certificate was revoked.");
+        case TlsCause::NotAccepted:
+            return tr("The server's certificate is not the one you accepted.");
+        case TlsCause::ClientCertificateRequired:
+            return tr("The server requires a client certificate.");
+        case TlsCause::ClientCertificateRefused:
+            return tr("The server rejected the client certificate.");
+        case TlsCause::NotTls:
+            return tr("This port does not use TLS.");
+        default:
+            return {};
+        }
+    }
+
+    static QString tlsRemedy(TlsCause cause)
+    {
+        switch (cause) {
+        case TlsCause::Expired:
+        case TlsCause::NotYetValid:
+            return tr("Renew the certificate, or check the clocks of both computers.");
+        case TlsCause::WrongName:
+            return tr("Connect to a name in the certificate, or set the server name under TLS.");
+        case TlsCause::UnknownAuthority:
+            return tr("Choose the file of the certificate authority that issued it.");
+        case TlsCause::SelfSigned:
+            return tr("Choose this certificate as the authority, or check its fingerprint and accept it in "
+                      "the test of a saved connection.");
+        case TlsCause::Revoked:
+            return tr("Ask the cluster's administrator for a new one.");
+        case TlsCause::NotAccepted:
+            return tr("If it was renewed, check the new fingerprint with the cluster's administrator and "
+                      "accept it.");
+        case TlsCause::ClientCertificateRequired:
+            return tr("Choose your client certificate and its key.");
+        case TlsCause::ClientCertificateRefused:
+            return tr("Check that the cluster trusts its authority, and that its file includes any "
+                      "intermediate certificates.");
+        case TlsCause::NotTls:
+            return tr("Check the port.");
+        default:
+            return {};
+        }
+    }
+
+    static QString remedy(ErrorKind kind)
+    {
+        switch (kind) {
+        case ErrorKind::Network:
+            return tr(
+                "Check the address and that a member is running there. Etcdscope reconnects by itself.");
+        case ErrorKind::Tls:
+            return tr("Check the connection's certificates.");
+        case ErrorKind::Timeout:
+            return tr("Try again. If it keeps happening, check the network and the cluster's load.");
+        case ErrorKind::Unauthenticated:
+            return tr("Sign in and try again.");
+        case ErrorKind::PermissionDenied:
+            return tr("Ask the cluster's administrator for a role that includes this key.");
+        case ErrorKind::Compacted:
+            return tr("Reload to see the latest revision.");
+        case ErrorKind::NoSpace:
+            return tr("“End NOSPACE…” in the Cluster workspace makes room and disarms the alarm.");
+        case ErrorKind::Unavailable:
+            return tr("Wait for an election, or check that a majority of the members is running.");
+        case ErrorKind::TooLarge:
+            return tr("Use a smaller value, or raise --max-request-bytes on the members.");
+        case ErrorKind::Protocol:
+            return tr("Check that this is the client address of an etcd member.");
+        case ErrorKind::ReadOnly:
+            return tr("Allow writing in this session first.");
+        case ErrorKind::Unreadable:
+            return tr("Close this tab and open the file again.");
+        default:
+            return {};
+        }
+    }
+};
+
+/// The server has not answered at all, so no certificate is to blame.
+bool isSilentHandshake(const Error &error)
+{
+    return error.kind == ErrorKind::Tls && error.detail.contains(u"handshake was not finished");
+}
+
+} // namespace
+
+QString errorSentence(const Error &error)
+{
+    if (isDeclined(error))
+        return ErrorText::tr("Not written, as you chose.");
+    if (ClusterIdentity::isMismatch(error))
+        return ErrorText::tr("A different cluster answers at this address.");
+    if (MemberAddress::isOtherMember(error))
+        return ErrorText::tr("Another member answers at this member's address, so nothing was sent.");
+    if (isForeignAnswer(error)) // its words are a page of HTML
+        return ErrorText::foreignSummary(error);
+    const QString ofTls = error.kind == ErrorKind::Tls ? tlsSentence(error.tlsCause) : QString();
+    QString summary = ofTls.isEmpty() ? ErrorText::summary(error) : ofTls;
+    if (error.isOfLearner())
+        summary = ErrorText::tr("This member is a learner. It serves no keys until it is promoted.");
+    else if (refusingAlarm(error) == "CORRUPT")
+        summary = ErrorText::tr("The alarm CORRUPT is raised: the cluster refuses all writes.");
+    else if (error.isRedirect())
+        summary = ErrorText::tr("The server redirects to another address.");
+    const QString words = error.serverMessage.isEmpty() ? error.detail : error.serverMessage;
+    if (words.isEmpty())
+        return summary;
+    return ErrorText::tr("%1 (%2)", "what happened, the technical words for it").arg(summary, words);
+}
+
+QString errorRemedy(const Error &error)
+{
+    if (ClusterIdentity::isMismatch(error))
+        return ErrorText::tr("Check the endpoints of this connection.");
+    if (MemberAddress::isOtherMember(error))
+        return ErrorText::tr("Connect to the members directly, not through a load balancer.");
+    if (error.isOfLearner())
+        return ErrorText::tr(
+            "Add another member's address, or promote this member. Etcdscope reconnects by itself.");
+    if (refusingAlarm(error) == "CORRUPT")
+        return ErrorText::tr("Replace the member that the Cluster workspace names, then disarm the alarm.");
+    if (isSilentHandshake(error))
+        return ErrorText::remedy(ErrorKind::Timeout);
+    if (error.isRedirect())
+        return redirectRemedy();
+    if (isForeignAnswer(error))
+        return ErrorText::foreignRemedy(error);
+    if (error.kind == ErrorKind::Timeout && !error.serverMessage.isEmpty()) // so the network works
+        return ErrorText::tr("The member was reached, but could not finish. Check that a majority of the "
+                             "members is running and not overloaded.");
+    const QString ofTls = error.kind == ErrorKind::Tls ? tlsRemedy(error.tlsCause) : QString();
+    return ofTls.isEmpty() ? ErrorText::remedy(error.kind) : ofTls;
+}
+
+QString lostQuorumHint(const Error &error)
+{
+    const bool isSilent = error.kind == ErrorKind::Timeout || error.silence > 0 || isSilentHandshake(error);
+    if (!isSilent || error.detail.contains(u"no connection within"))
+        return {};
+    return ErrorText::tr(
+        "A member that was restarted without a quorum accepts connections, but does not answer.");
+}
+
+QString redirectRemedy()
+{
+    return ErrorText::tr("If the address belongs to the cluster, add it as an endpoint. For the v2 API you "
+                         "can also allow redirects.");
+}
+
+QString heldBackText()
+{
+    return ErrorText::tr(
+        "Live changes are held back, usually by a proxy. For nginx, set “proxy_buffering off;”.");
+}
+
+QString tlsSentence(TlsCause cause)
+{
+    return ErrorText::tlsSummary(cause);
+}
+
+QString tlsRemedy(TlsCause cause)
+{
+    return ErrorText::tlsRemedy(cause);
+}
+
+QString errorText(const Error &error)
+{
+    const QString remedy = errorRemedy(error);
+    return remedy.isEmpty() ? errorSentence(error) : errorSentence(error) + QLatin1Char(' ') + remedy;
+}
+
+bool isDeclined(const Error &error)
+{
+    return WriteGuard::isDeclined(error);
+}
+
+QString notWrittenText(const Error &error)
+{
+    return isDeclined(error) ? errorSentence(error)
+                             : ErrorText::tr("Nothing was written. %1").arg(errorText(error));
+}
+
+MessageBar::Severity severityOf(const std::optional<Error> &error, MessageBar::Severity ofFailure)
+{
+    return error && isDeclined(*error) ? MessageBar::Severity::Information : ofFailure;
+}
+
+QString changeFailureText(const Error &error)
+{
+    if (error.kind == ErrorKind::PermissionDenied)
+        return ErrorText::tr("This needs the role root. (%1)").arg(error.serverMessage);
+    const bool isPlainRefusal = error.fate == RequestFate::Answered && !error.mayPass() &&
+                                !error.concernsAll() && !isForeignAnswer(error) &&
+                                !error.serverMessage.isEmpty();
+    return isPlainRefusal ? ErrorText::tr("The cluster refuses: %1").arg(error.serverMessage)
+                          : errorText(error);
+}
+
+} // namespace etcdscope

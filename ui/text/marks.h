@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// The names of colours and icons that go with a text. ui/widgets paints them.
+
+namespace etcdscope {
+
+/// The meaning of a colour. A sign, a word or a shape always says the same, so that colour is never the only
+/// sign.
+enum class Tone {
+    Added,
+    Removed,
+    Changed,
+    Information,
+    Warning,
+    Error,
+    Good,   ///< live or healthy
+    Recent, ///< changed a moment ago
+    Muted,  ///< less important, such as line numbers and placeholders
+};
+
+/// The program's own icons: line drawings on a grid of 16.
+enum class Glyph {
+    Keys,
+    Log,
+    Add,
+    Close,
+    Playground,
+    Folder,
+    File,
+    Plug,
+    Refresh,
+    Locked,
+    Unlocked,
+    Clock,
+    Flag,
+    Cluster,
+    Usage,
+    Check,
+    Download,
+    Compact,
+    Defragment,
+    Bell,
+    Shield,
+    User,
+    Watch,
+    History,
+    Changes,
+    Transfer,
+    Undo,
+    Remove,
+    Edit,
+    Search,
+    GoTo,
+    Copy,
+    Star,
+    Columns,
+    Hourglass,
+    Rising,
+    More, ///< three dots: opens a menu
+    Information,
+    Warning,
+    Error,
+};
+
+} // namespace etcdscope

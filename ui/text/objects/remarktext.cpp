@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/objects/remarktext.h"
+
+#include "core/base/printable.h"
+#include "core/objects/namespaceplan.h"
+#include "core/objects/objectmembers.h"
+#include "core/values/encryption.h"
+#include "core/values/kubernetesobject.h"
+
+#include <QCoreApplication>
+
+namespace etcdscope {
+
+namespace {
+
+class RemarkText
+{
+    Q_DECLARE_TR_FUNCTIONS(RemarkText)
+
+public:
+    using Remark = PlannedObject::Remark;
+
+    explicit RemarkText(const PlannedObject &planned)
+        : m_object(planned)
+        , m_detail(printable(planned.detail))
+        , m_keyName(printable(planned.encryptedBy.value_or(EncryptedBy()).keyName))
+    {
+    }
+
+    [[nodiscard]] QString ofOne() const
+    {
+        switch (m_object.remark) {
+        case Remark::None:
+            return m_object.encryptedBy        ? tr("Decrypted with %1").arg(m_keyName)
+                   : m_object.kind == "Secret" ? tr("Was not encrypted")
+                                               : QString();
+        case Remark::MadeByKubernetes:
+            return m_object.kind == "Lease"
+                       ? tr("Its holder makes it again")
+                       : tr("Kubernetes makes “%1” itself").arg(printable(m_object.name));
+        case Remark::Event:
+            return tr("Only a record of the past");
+        case Remark::Owned:
+            return m_detail == u"CronJob" ? tr("A past run of its CronJob")
+                   : m_object.kind == "Secret"
+                       ? tr("Its %1 makes it again, perhaps with other values").arg(m_detail)
+                       : tr("Its %1 makes it again").arg(m_detail);
+        case Remark::OwnerGone:
+            return tr("Its %1 is not restored").arg(m_detail);
+        case Remark::FromService:
+            return tr("Made again from its Service");
+        case Remark::NewAddress:
+            return losesNodePorts() ? tr("Gets a new cluster IP and new node ports")
+                                    : tr("Gets a new cluster IP");
+        case Remark::ClaimOnly:
+            return tr("Brings back the claim, not its data");
+        case Remark::VolumeRetained:
+            return tr("Waits for its retained volume %1").arg(m_detail);
+        case Remark::Definition:
+            return m_object.advice == PlannedObject::Advice::Restore
+                       ? tr("Defines custom resources of the namespace")
+                       : tr("None of its objects is restored");
+        case Remark::CustomResource:
+            return tr("Needs its CRD in the cluster");
+        case Remark::RunsAgain:
+            return tr("Had finished, and runs again");
+        case Remark::NewToken:
+            return tr("Gets a new token");
+        case Remark::WasTerminating:
+            return tr("Was being deleted: objects may be missing");
+        case Remark::NamespaceGone:
+            return tr("Was not stored: comes back without labels");
+        case Remark::UnknownFields:
+            return tr("Loses %1").arg(m_detail);
+        case Remark::InvalidQuantity:
+            return tr("Invalid quantity in %1").arg(m_detail);
+        case Remark::Undecodable:
+            return tr("Cannot be decoded");
+        case Remark::UnknownKind:
+            return tr("The fields of its kind are not known");
+        case Remark::Misplaced:
+            return tr("Calls itself %1").arg(m_detail);
+        case Remark::Encrypted:
+            break;
+        }
+        switch (m_object.problem.value_or(DecryptionProblem::NoKeys)) {
+        case DecryptionProblem::NoKeys:
+            return tr("Encrypted with %1").arg(m_keyName);
+        case DecryptionProblem::MissingKey:
+            return tr("Encrypted with %1, which the file lacks").arg(m_keyName);
+        case DecryptionProblem::Kms:
+            return tr("Encrypted by the KMS plugin %1").arg(m_keyName);
+        case DecryptionProblem::Rejected:
+            break;
+        }
+        return tr("The file's %1 does not decrypt it").arg(m_keyName);
+    }
+
+    [[nodiscard]] QString ofSeveral() const
+    {
+        switch (m_object.remark) {
+        case Remark::None:
+            return {};
+        case Remark::MadeByKubernetes:
+            return m_object.kind == "Lease" ? tr("Their holders make them again")
+                                            : tr("Kubernetes makes them itself");
+        case Remark::Owned:
+            return m_detail == u"CronJob" ? tr("Past runs of CronJobs")
+                                          : tr("Their controllers make them again");
+        case Remark::OwnerGone:
+            return tr("Their controllers are not restored");
+        case Remark::FromService:
+            return tr("Made again from the Services");
+        case Remark::NewAddress:
+            return tr("They get new cluster IPs");
+        case Remark::ClaimOnly:
+            return tr("Brings back the claims, not their data");
+        case Remark::VolumeRetained:
+            return tr("They wait for their retained volumes");
+        case Remark::Definition:
+            return m_object.advice == PlannedObject::Advice::Restore
+                       ? tr("They define custom resources of the namespace")
+                       : tr("None of their objects is restored");
+        case Remark::CustomResource:
+            return tr("They need their CRD in the cluster");
+        case Remark::RunsAgain:
+            return tr("They had finished, and run again");
+        case Remark::NewToken:
+            return tr("They get new tokens");
+        case Remark::UnknownFields:
+            return tr("They lose fields");
+        case Remark::InvalidQuantity:
+            return tr("They have invalid quantities");
+        case Remark::UnknownKind:
+            return tr("The fields of their kind are not known");
+        case Remark::Misplaced:
+            return tr("Their names do not fit their keys");
+        case Remark::Encrypted:
+            return m_object.problem == DecryptionProblem::MissingKey ||
+                           m_object.problem == DecryptionProblem::Rejected
+                       ? tr("The chosen file does not decrypt them")
+                       : tr("They are encrypted");
+        case Remark::Undecodable:
+            return tr("They cannot be decoded");
+        case Remark::Event:
+        case Remark::WasTerminating:
+        case Remark::NamespaceGone:
+            break;
+        }
+        return ofOne();
+    }
+
+    [[nodiscard]] QString advice() const
+    {
+        switch (m_object.remark) {
+        case Remark::ClaimOnly:
+            return memberAt(m_object.manifest.datum, {"spec", "volumeName"}).text.empty()
+                       ? tr("The claim comes back without its data. Restore them from a backup of the "
+                            "volume.")
+                       : tr("The claim comes back without its data, and waits until the volume %1 exists and "
+                            "is "
+                            "free.")
+                             .arg(m_detail);
+        case Remark::VolumeRetained:
+            return tr("The volume %1 is retained, so it may still have the data. The claim waits for it. If "
+                      "the "
+                      "volume is Released, remove uid and resourceVersion from its spec.claimRef.")
+                .arg(m_detail);
+        case Remark::RunsAgain:
+            return tr("It had finished, and runs again when it is applied.");
+        case Remark::NewToken:
+            return tr("It gets a new token, because the old one is not valid for the new account.");
+        case Remark::WasTerminating:
+            return tr(
+                "It was being deleted, so some of its objects may be gone already. An older revision or "
+                "snapshot may have more.");
+        case Remark::NamespaceGone:
+            return tr("Only its objects are stored. It comes back without its labels and annotations.");
+        case Remark::InvalidQuantity:
+            return tr("%1 is no valid quantity. Correct it in the file, or the object is refused.")
+                .arg(m_detail);
+        case Remark::Undecodable:
+            return tr("It cannot be decoded. An older revision or snapshot may have it whole.");
+        case Remark::UnknownKind:
+            return tr("It is stored as protobuf, and the names of its fields are not known.");
+        case Remark::Misplaced:
+            return tr("It calls itself %1, unlike its key, and would overwrite that object.").arg(m_detail);
+        case Remark::Encrypted:
+            return decryptionAdvice();
+        default:
+            return {};
+        }
+    }
+
+    [[nodiscard]] QString loss() const
+    {
+        return tr("These fields are newer than Kubernetes %1 or are not UTF-8, and are not kept as stored: "
+                  "%2.")
+            .arg(QLatin1String(newestKubernetes()), printable(m_object.manifest.lost.join(", ")));
+    }
+
+private:
+    [[nodiscard]] bool losesNodePorts() const
+    {
+        return m_object.manifest.dropped.contains("spec.ports.nodePort");
+    }
+
+    [[nodiscard]] QString decryptionAdvice() const
+    {
+        switch (m_object.problem.value_or(DecryptionProblem::NoKeys)) {
+        case DecryptionProblem::NoKeys:
+            return tr("Decrypting needs %1 from the API server's EncryptionConfiguration.").arg(m_keyName);
+        case DecryptionProblem::MissingKey:
+            return tr("Decrypting needs %1, which this EncryptionConfiguration lacks. One from that time may "
+                      "have it.")
+                .arg(m_keyName);
+        case DecryptionProblem::Kms:
+            return tr("Decrypting needs an API server with the KMS plugin %1.").arg(m_keyName);
+        case DecryptionProblem::Rejected:
+            break;
+        }
+        return tr("%1 of this EncryptionConfiguration does not decrypt it. Another key had that name, or the "
+                  "value is damaged or was copied.")
+            .arg(m_keyName);
+    }
+
+    const PlannedObject &m_object;
+    const QString m_detail;
+    const QString m_keyName;
+};
+
+} // namespace
+
+QString remarkText(const PlannedObject &object)
+{
+    return RemarkText(object).ofOne();
+}
+
+QString sharedRemarkText(const PlannedObject &object)
+{
+    return RemarkText(object).ofSeveral();
+}
+
+QString remarkAdvice(const PlannedObject &object)
+{
+    const RemarkText text(object);
+    return QString(text.advice() + u' ' + (object.manifest.lost.isEmpty() ? QString() : text.loss()))
+        .trimmed();
+}
+
+bool needsAttention(const PlannedObject &object)
+{
+    return !remarkAdvice(object).isEmpty();
+}
+
+} // namespace etcdscope

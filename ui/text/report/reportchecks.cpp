@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/report/reportchecks.h"
+
+#include "core/base/steadytime.h"
+#include "core/net/unixendpoint.h"
+#include "ui/text/cluster/findingtext.h"
+#include "ui/text/cluster/healthtext.h"
+
+#include <QCoreApplication>
+#include <QJsonArray>
+#include <QJsonValue>
+#include <QStringList>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct ReportCheckText
+{
+    Q_DECLARE_TR_FUNCTIONS(ReportCheckText)
+};
+
+QString outcomeId(Health::Outcome outcome)
+{
+    using enum Health::Outcome;
+    return outcome == Passed ? u"passed"_s : outcome == Failed ? u"failed"_s : u"notChecked"_s;
+}
+
+} // namespace
+
+void addCheckSection(ReportDocument &document, const Health &health, const ClusterState &state)
+{
+    using enum Health::Outcome;
+    document.addHeading(2, ReportCheckText::tr("Health: %1").arg(HealthText::verdict(health)));
+    ReportDocument::Table table{{{ReportCheckText::tr("Check")},
+                                 {ReportCheckText::tr("Result")},
+                                 {.title = ReportCheckText::tr("Details"), .isProse = true}}};
+    for (const Health::Check &check : health.checks) {
+        if (check.outcome == NotApplicable)
+            continue;
+        QStringList details;
+        if (check.failure)
+            details += FindingText::withoutWindow(*check.failure, state, false).headline;
+        for (const Health::MemberResult &one : check.members) {
+            const QString evidence = HealthText::evidence(check.kind, one, state);
+            if (one.outcome == Failed)
+                details += evidence;
+            else if (one.outcome == NotChecked &&
+                     (check.kind != Health::Kind::Hashes || state.hashes.time != 0))
+                details += ReportCheckText::tr("%1: %2.").arg(HealthText::subject(one, state), evidence);
+        }
+        table.rows += {HealthText::name(check.kind), HealthText::outcome(check.outcome), details.join(u' ')};
+        table.inks += check.outcome == Failed ? ReportDocument::Ink::Critical : ReportDocument::Ink::Text;
+    }
+    document.addTable(table);
+}
+
+void addChecksToJson(QJsonObject &report, const Health &health, const ClusterState &state)
+{
+    using enum Health::Verdict;
+    QJsonArray checks;
+    for (const Health::Check &check : health.checks) {
+        QJsonArray members;
+        for (const Health::MemberResult &one : check.members) {
+            if (one.outcome == Health::Outcome::NotApplicable)
+                continue;
+            const MemberState *const member = state.find(one.memberId);
+            members +=
+                QJsonObject{{u"id"_s, member ? QString::number(one.memberId, 16) : QString()},
+                            {u"name"_s, member ? member->member.name : QString()},
+                            {u"endpoint"_s, endpointText(one.endpoint)},
+                            {u"status"_s, outcomeId(one.outcome)},
+                            {u"detail"_s, HealthText::evidence(check.kind, one, state)},
+                            {u"ageSeconds"_s,
+                             one.time != 0 ? QJsonValue((steadyNow() - one.time) / 1'000) : QJsonValue()}};
+        }
+        checks += QJsonObject{{u"name"_s, Health::idOf(check.kind)},
+                              {u"status"_s, outcomeId(check.outcome)},
+                              {u"members"_s, members}};
+    }
+    report[u"checks"] = checks;
+    report[u"health"] = health.verdict == Healthy     ? u"healthy"_s
+                        : health.verdict == Degraded  ? u"degraded"_s
+                        : health.verdict == Unhealthy ? u"unhealthy"_s
+                                                      : u"incomplete"_s;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/report/reportfacts.h"
+
+#include "core/base/error.h"
+#include "core/cluster/clustermonitor.h"
+#include "core/cluster/memberdiff.h"
+#include "core/datadir/lonefile.h"
+#include "core/datadir/memberfiles.h"
+#include "core/net/unixendpoint.h"
+#include "core/session/link.h"
+#include "core/session/session.h"
+#include "core/timeline/knowncluster.h"
+#include "core/timeline/logset.h"
+#include "core/usage/sessionusage.h"
+#include "core/usage/usagesurvey.h"
+#include "ui/text/usage/usagesentences.h"
+
+#include <QCoreApplication>
+#include <QStringList>
+#include <QTimeZone>
+#include <QUrl>
+
+#include <cstdlib>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct ReportTimeText
+{
+    Q_DECLARE_TR_FUNCTIONS(ReportTimeText)
+};
+
+/// A member may advertise an address with a password. With a tunnel, the detail of an error may be the words
+/// of its command.
+void removeSecrets(ClusterState &state, bool hasTunnel)
+{
+    state.endpoint = withoutLogins(state.endpoint);
+    if (hasTunnel && state.listError)
+        state.listError->detail.clear();
+    for (StrayEndpoint &stray : state.strays)
+        stray.endpoint.setUserInfo({});
+    for (MemberState &one : state.members) {
+        one.endpoint.setUserInfo({});
+        one.member.name = withoutLogins(one.member.name);
+        for (QStringList *urls : {&one.member.clientUrls, &one.member.peerUrls, &one.unreachableUrls}) {
+            for (QString &url : *urls)
+                url = withoutLogins(url).remove(u"…@"_s); // it stays an address
+        }
+        if (hasTunnel && one.error)
+            one.error->detail.clear();
+    }
+}
+
+} // namespace
+
+void ReportFacts::takeSession(Session &session)
+{
+    time = QDateTime::currentDateTimeUtc();
+    name = session.settings().name;
+    keyLevel.separator = session.firstLink()->keys().index().separator();
+    isV3 = session.firstLink()->api() == Api::V3;
+    if (const SnapshotInfo *file = session.snapshot())
+        snapshot = Snapshot{file->facts(), file->checksum(), memberFilesOf(file), hasCutChecksum(*file)};
+    const ClusterMonitor *const monitor = session.monitor();
+    if (!monitor)
+        return;
+    cluster = monitor->state();
+    for (const MemberState &one : cluster->members) {
+        if (session.settings().login.isSet() && !monitor->isTrusted(one.endpoint))
+            withoutLogin += one.member.id;
+    }
+    endpoint = endpointText(session.endpointInUse().adjusted(QUrl::RemoveUserInfo));
+    hasTunnel = session.tunnel() != nullptr;
+    removeSecrets(*cluster, hasTunnel);
+    if (const MemberDiff *diff = MemberDiff::lastOf(session.jobs()); diff && !diff->isActive()) {
+        differingKeys = diff->result();
+        for (ComparedMember &one : differingKeys->members) {
+            one.name = withoutLogins(one.name);
+            if (hasTunnel && one.error)
+                one.error->detail.clear();
+        }
+    }
+}
+
+void ReportFacts::takeLogs(const LogSet &set)
+{
+    logs = set.digest();
+    logCopies = set.copies();
+    isReadingLogs = set.isReading();
+    for (const LogSource &source : set.sources())
+        logZones.insert(source.path, source.utcOffset.value_or(0));
+}
+
+void ReportFacts::takeTimeline(const TimelineSources &sources, TimeSpan span)
+{
+    constexpr int points = 300;
+    KnownCluster known;
+    if (cluster) {
+        known.listAt = cluster->isListed ? time.toMSecsSinceEpoch() : 0;
+        for (const MemberState &one : cluster->members)
+            known.members.push_back({.id = one.member.id, .name = one.member.name});
+    }
+    TimelineSources named = sources;
+    named.cluster = sources.cluster ? sources.cluster : &known;
+    timeline = excerptOf(named, span.end > span.begin ? span : wholeSpanOf(sources), points);
+}
+
+void ReportFacts::takeUsage(const SessionUsage &of)
+{
+    usage = of.whole();
+    usageNotes = of.notes();
+    isUsageOld = of.isCompactedSince() || of.changedSizes();
+    usageFailure = of.survey() ? surveyFailureSentence(*of.survey()) : QString();
+    if (hasTunnel && !usageFailure.isEmpty() && of.survey()->error())
+        usageFailure.remove(u" (%1)"_s.arg(of.survey()->error()->detail));
+}
+
+QString ReportFacts::timeText(qint64 moment) const
+{
+    if (moment == 0)
+        return ReportTimeText::tr("unknown");
+    return QDateTime::fromMSecsSinceEpoch(moment + qint64(utcOffset) * 1'000, QTimeZone::utc())
+        .toString(u"yyyy-MM-dd HH:mm:ss");
+}
+
+QString ReportFacts::timesText(qint64 earliest, qint64 latest) const
+{
+    QString first = timeText(earliest);
+    const QString last = timeText(latest);
+    if (first == last)
+        return first;
+    if (earliest == 0)
+        return ReportTimeText::tr("before %1").arg(last);
+    const bool isOneDay = first.section(u' ', 0, 0) == last.section(u' ', 0, 0);
+    return ReportTimeText::tr("between %1 and %2").arg(first, isOneDay ? last.section(u' ', 1) : last);
+}
+
+QString zoneText(int utcOffset)
+{
+    const int minutes = std::abs(utcOffset) / 60;
+    return utcOffset == 0
+               ? u"UTC"_s
+               : QString::asprintf("UTC%c%02d:%02d", utcOffset < 0 ? '-' : '+', minutes / 60, minutes % 60);
+}
+
+TimelineEvent ReportFacts::shown(TimelineEvent event) const
+{
+    event.isFolder = event.isFolder || !keyLevel.allows(event.key);
+    event.key = keyLevel.cut(event.key);
+    if (event.kind == TimelineEvent::Kind::Panic)
+        event.words = keyLevel.elidedMessage(event.words);
+    for (QString *text : {&event.member, &event.words, &event.formerWords, &event.file})
+        *text = withoutLogins(*text);
+    return event;
+}
+
+} // namespace etcdscope

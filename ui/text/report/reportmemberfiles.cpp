@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/datadir/losstext.h"
+#include "ui/text/datadir/membertext.h"
+#include "ui/text/report/reportdocument.h"
+#include "ui/text/report/reportfacts.h"
+#include "ui/text/report/reportfindings.h"
+#include "ui/text/report/reportsections.h"
+
+#include <QCoreApplication>
+#include <QStringList>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct ReportFilesText
+{
+    Q_DECLARE_TR_FUNCTIONS(ReportFilesText)
+};
+
+QString joinedSentences(QStringList sentences, const QString &between = u" "_s)
+{
+    sentences.removeAll(QString());
+    return withoutLogins(sentences.join(between));
+}
+
+} // namespace
+
+std::vector<ReportFinding> storedFileFindings(const ReportFacts &facts)
+{
+    using enum ClusterFinding::Severity;
+    if (!facts.snapshot)
+        return {};
+    const auto &[file, checksum, member, isChecksumCut] = *facts.snapshot;
+    std::vector<ReportFinding> findings;
+    if (member) {
+        for (const MemberFaultText &one : MemberFilesText::faults(*member))
+            findings.push_back(
+                {one.id, one.severity,
+                 joinedSentences(QStringList{one.headline, one.etcdWords, one.detail} + one.steps)});
+        if (member->isInUse)
+            findings.push_back({u"in-use"_s, Note, MemberFilesText::inUse(*member)});
+    }
+    if (checksum == SnapshotInfo::Checksum::Differs)
+        findings.push_back({u"snapshot-checksum"_s, Critical,
+                            ReportFilesText::tr("The SHA-256 does not match. The file is damaged.")});
+    if (isChecksumCut)
+        findings.push_back({u"snapshot-checksum"_s, Critical, LossText::cutChecksum()});
+    if (file.loss) {
+        QStringList sentences{LossText::headline(*file.loss, member.get()), LossText::shownKeys(*file.loss),
+                              LossText::meaning(*file.loss)};
+        if (!member) // or its fault has said that
+            sentences += LossText::details(*file.loss);
+        findings.push_back({u"db-loss"_s, member ? Warning : Critical, joinedSentences(sentences)});
+    }
+    if (file.appliedRequests > 0)
+        findings.push_back({u"requests-applied"_s, Note, LossText::applied(file)});
+    return findings;
+}
+
+void addMemberFilesSection(ReportDocument &document, const ReportFacts &facts)
+{
+    if (!facts.snapshot || !facts.snapshot->member)
+        return;
+    const MemberFiles &files = *facts.snapshot->member;
+    ReportDocument::Table table;
+    table.rows.resize(1);
+    for (const MemberFilesText::Fact &fact : MemberFilesText::identity(files)) {
+        table.columns.push_back({fact.label});
+        table.rows.last() += withoutLogins(fact.value);
+    }
+    document.addHeading(2, ReportFilesText::tr("Data directory"));
+    document.addTable(table);
+
+    ReportDocument::Table parts{
+        {{ReportFilesText::tr("Files")}, {.title = ReportFilesText::tr("Details"), .isProse = true}}};
+    for (const MemberFilesText::Card &card :
+         {MemberFilesText::databaseCard(files), MemberFilesText::logCard(files),
+          MemberFilesText::savedCard(files)})
+        parts.rows += {card.title, joinedSentences({card.line, card.note}, u" · "_s)};
+    document.addTable(parts);
+}
+
+} // namespace etcdscope

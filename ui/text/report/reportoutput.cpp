@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/report/reportoutput.h"
+
+#include "ui/text/cluster/membertext.h"
+#include "ui/text/format.h"
+#include "ui/text/report/reportcharts.h"
+#include "ui/text/report/reportchecks.h"
+#include "ui/text/report/reportfacts.h"
+#include "ui/text/report/reportsections.h"
+
+#include <QCoreApplication>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QLocale>
+#include <QStringList>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct ReportText
+{
+    Q_DECLARE_TR_FUNCTIONS(ReportText)
+
+public:
+    /// Sentences about what could not be asked.
+    static QStringList unknowns(const ReportFacts &facts)
+    {
+        if (facts.snapshot && facts.snapshot->member)
+            return {
+                tr("A member's files tell neither the health of its cluster nor when something happened.")};
+        if (facts.snapshot)
+            return {tr("A snapshot tells neither the health of its cluster nor when something happened.")};
+        if (!facts.cluster)
+            return {facts.isOfVerb
+                        ? tr("Only logs were read. To ask a cluster too, give --endpoint or --profile.")
+                        : tr("Only logs were read.")};
+        const ClusterState &state = *facts.cluster;
+        QStringList sentences;
+        if (!state.isListed || state.listError || state.isProxy)
+            sentences += tr("Which members the cluster has is unknown.");
+        if (!facts.isV3 ||
+            (state.alarms.empty() && std::ranges::none_of(state.members, &MemberState::answers)))
+            sentences += tr("Whether an alarm is raised is unknown.");
+        QStringList withoutQuota;
+        for (const MemberState &one : state.members) {
+            const QString name = MemberText::name(state, one.member.id);
+            if (!one.answers())
+                sentences += tr("The status of %1 is unknown.").arg(name);
+            else if (qIsNaN(one.now[Figure::DatabaseSize] / one.now[Figure::Quota]))
+                withoutQuota += name;
+        }
+        if (!withoutQuota.isEmpty()) {
+            sentences += (withoutQuota.size() == 1 ? tr("How near %1 is to its quota is unknown.")
+                                                   : tr("How near %1 are to their quotas is unknown."))
+                             .arg(QLocale().createSeparatedList(withoutQuota));
+        }
+        if (sentences.isEmpty() && reportHealth(facts).verdict < Health::Verdict::Healthy)
+            sentences += tr("Some health checks have no result.");
+        return sentences;
+    }
+
+    static QString verdict(const ReportFacts &facts, const std::vector<ReportFinding> &findings)
+    {
+        if (facts.snapshot && facts.snapshot->checksum == SnapshotInfo::Checksum::Differs)
+            return tr("The snapshot is damaged");
+        if (const int serious = seriousCount(findings); serious > 0)
+            return tr("%n thing(s) need attention", nullptr, serious);
+        if (facts.snapshot)
+            return facts.snapshot->member ? tr("No fault was found that stops the member") : tr("A snapshot");
+        if (!facts.cluster)
+            return tr("No cluster was asked, so its health is unknown");
+        return unknowns(facts).isEmpty() ? tr("All is well") : tr("Not all members can be checked");
+    }
+
+    static QString severity(ClusterFinding::Severity level)
+    {
+        using enum ClusterFinding::Severity;
+        return level == Critical ? tr("Critical") : level == Warning ? tr("Warning") : tr("Note");
+    }
+
+    static ReportDocument::Ink ink(ClusterFinding::Severity level)
+    {
+        using enum ClusterFinding::Severity;
+        using Ink = ReportDocument::Ink;
+        return level == Critical ? Ink::Critical : level == Warning ? Ink::Warning : Ink::Text;
+    }
+
+    static QString keyNames(KeyLevel level)
+    {
+        if (level.levels == 0)
+            return tr("The report has no values, and names no keys.");
+        if (level.levels == KeyLevel::all)
+            return tr("The report has no values, but whole names of keys.");
+        return tr("The report has no values, and names keys down to level %1.").arg(level.levels);
+    }
+
+    static void addHead(ReportDocument &document, const ReportFacts &facts,
+                        const std::vector<ReportFinding> &findings)
+    {
+        using Ink = ReportDocument::Ink;
+        const QStringList gaps = unknowns(facts);
+        document.addHeading(1, tr("etcd report: %1").arg(verdict(facts, findings)),
+                            seriousCount(findings) > 0        ? ink(findings.front().severity)
+                            : facts.cluster && gaps.isEmpty() ? Ink::Good
+                                                              : Ink::Muted);
+        QStringList about{
+            tr("Made at %1 %2. All times are in this time zone.")
+                .arg(facts.timeText(facts.time.toMSecsSinceEpoch()), zoneText(facts.utcOffset))};
+        if (facts.cluster && !facts.name.isEmpty())
+            about += tr("The connection is called “%1”.").arg(facts.name);
+        if (facts.cluster)
+            about += facts.hasTunnel
+                         ? tr("The cluster was reached at %1, through a tunnel.").arg(facts.endpoint)
+                         : tr("The cluster was reached at %1.").arg(facts.endpoint);
+        if (facts.cluster && facts.isOfVerb)
+            about += tr("This is a short reading, so rates, network latencies and growth were not checked.");
+        about += keyNames(facts.keyLevel);
+        document.addParagraph(about.join(u' '));
+        if (!gaps.isEmpty())
+            document.addParagraph(gaps.join(u' '));
+        const auto troubles = std::ranges::count_if(
+            facts.timeline.events, [](const TimelineEvent &one) { return inkOf(one) != Ink::Text; });
+        if (facts.cluster && troubles > 0)
+            document.addParagraph(tr("The headline is about the present. Events in the timeline that were a "
+                                     "warning or worse: %1.")
+                                      .arg(formatNumber(troubles)));
+    }
+};
+
+} // namespace
+
+ReportDocument reportAsDocument(const ReportFacts &facts, const std::vector<ReportFinding> &findings)
+{
+    ReportDocument document;
+    ReportText::addHead(document, facts, findings);
+    if (!findings.empty()) {
+        document.addHeading(2, ReportText::tr("Findings"));
+        ReportDocument::Table table{{{ReportText::tr("Severity")},
+                                     {.title = ReportText::tr("Finding"), .isProse = true},
+                                     {ReportText::tr("ID")}}};
+        for (const ReportFinding &one : findings) {
+            table.rows += {ReportText::severity(one.severity), one.text, one.id};
+            table.inks += ReportText::ink(one.severity);
+        }
+        document.addTable(table);
+    }
+    if (facts.cluster)
+        addCheckSection(document, reportHealth(facts), *facts.cluster);
+    addMemberFilesSection(document, facts);
+    addSnapshotSection(document, facts);
+    addMemberSection(document, facts);
+    addTimelineSection(document, facts);
+    addLogSection(document, facts);
+    addUsageSection(document, facts);
+    return document;
+}
+
+QByteArray reportAsJson(const ReportFacts &facts, const std::vector<ReportFinding> &findings)
+{
+    using enum ClusterFinding::Severity;
+    QJsonArray list;
+    for (const ReportFinding &one : findings) {
+        const QString severity = one.severity == Critical  ? u"critical"_s
+                                 : one.severity == Warning ? u"warning"_s
+                                                           : u"note"_s;
+        list += QJsonObject{{u"id"_s, one.id}, {u"severity"_s, severity}, {u"text"_s, one.text}};
+    }
+    QJsonObject report{{u"verdict"_s, ReportText::verdict(facts, findings)},
+                       {u"complete"_s, ReportText::unknowns(facts).isEmpty()},
+                       {u"findings"_s, list}};
+    if (facts.cluster)
+        addChecksToJson(report, reportHealth(facts), *facts.cluster);
+    return QJsonDocument(report).toJson();
+}
+
+} // namespace etcdscope

@@ -1,0 +1,373 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/timeline/eventtext.h"
+
+#include "core/base/printable.h"
+#include "core/cluster/clusterstate.h"
+#include "ui/text/cluster/healthtext.h"
+#include "ui/text/cluster/membertext.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+
+#include <QLocale>
+#include <QStringList>
+
+#include <algorithm>
+#include <chrono>
+#include <climits>
+#include <cmath>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The words for one event, without its source.
+class EventWords final
+{
+    Q_DECLARE_TR_FUNCTIONS(EventWords)
+
+public:
+    using enum EventText::Severity;
+
+    explicit EventWords(const TimelineEvent &event)
+        : m_event(event)
+        , m_member(event.member.isEmpty() ? tr("A member") : name(event.member))
+        , m_words(name(event.words))
+        , m_isOwn(event.source == TimelineEvent::Source::You)
+        , m_isLogged(event.source == TimelineEvent::Source::Log)
+    {
+    }
+
+    static QString name(const QString &text) { return shortName(text.toUtf8()); }
+
+    static QString duration(double seconds)
+    {
+        constexpr double maxSeconds = 1e12; // a log can claim any number
+        const double bounded = std::fmax(std::fmin(seconds, maxSeconds), 0);
+        return bounded >= 1 && bounded < 9.95
+                   ? tr("%1 s").arg(QLocale().toString(bounded, 'f', 1))
+                   : formatDuration(std::chrono::milliseconds(qRound64(bounded * 1'000)));
+    }
+
+    [[nodiscard]] EventText text() const
+    {
+        using enum TimelineEvent::Kind;
+        switch (m_event.kind) {
+        case LeaderChanged:
+            return leaderChanged();
+        case LeaderLost:
+            return leaderLost();
+        case MemberStopped:
+            return {.title = tr("%1 stopped answering").arg(m_member),
+                    .sentence = tr("It may have ended, be frozen, or be cut off from this computer."),
+                    .severity = Warning};
+        case MemberReturned:
+            return {tr("%1 answers again").arg(m_member), absence(), tr("No restart was seen.")};
+        case MemberRestarted:
+            return {tr("%1 restarted").arg(m_member), absence()};
+        case MemberJoined:
+            return {tr("%1 was added to the cluster").arg(m_member),
+                    m_event.words == u"learner" ? tr("as a learner") : QString()};
+        case MemberPromoted:
+            return {tr("%1 was promoted").arg(m_member), tr("it votes now")};
+        case MemberRemoved:
+            return {tr("%1 was removed from the cluster").arg(m_member)};
+        case VersionChanged:
+            return {tr("%1 runs another version").arg(m_member),
+                    tr("from %1 to %2").arg(name(m_event.formerWords), m_words)};
+        case ConnectionLost:
+            return {.title = tr("No member answered"),
+                    .sentence = tr("This computer reached no member. The cluster may have gone on working."),
+                    .severity = Warning};
+        case AlarmRaised:
+            return alarmRaised();
+        case AlarmCleared:
+            return {(m_isOwn ? tr("You disarmed the alarm %1") : tr("Alarm %1 disarmed")).arg(m_words)};
+        case QuotaPassed:
+            return {.title = tr("The database passed %1 % of its quota").arg(m_event.count),
+                    .detail = tr("%1 on %2").arg(formatSize(m_event.bytes), name(m_event.member)),
+                    .severity = Warning};
+        case Compacted:
+            return compacted();
+        case Defragmented:
+            return {(m_isOwn ? tr("You defragmented %1") : tr("%1 was defragmented")).arg(m_member),
+                    m_event.bytes > 0 ? tr("its file shrank by %1").arg(formatSize(m_event.bytes))
+                                      : QString()};
+        case CheckFailed:
+            for (int i = 0; i <= int(Health::Kind::Hashes); ++i) {
+                if (const auto check = Health::Kind(i); Health::idOf(check) == m_event.words)
+                    return {.title = tr("%1 failed the check “%2”").arg(m_member, HealthText::name(check)),
+                            .sentence = HealthText::purpose(check),
+                            .severity = Warning};
+            }
+            return {.title = tr("%1 failed the check “%2”").arg(m_member, printable(m_event.words.toUtf8()))};
+        case Restored:
+            if (m_event.formerWords == u"cluster")
+                return {.title = tr("A different cluster answers"),
+                        .detail = restoredRevisions(),
+                        .sentence =
+                            tr("The cluster ID has changed. Revisions of earlier events no longer apply."),
+                        .severity = Warning};
+            return {.title = tr("The cluster was restored or replaced"),
+                    .detail = restoredRevisions(),
+                    .sentence =
+                        tr("It was restored from a backup, or another cluster answers at this address. "
+                           "Revisions of earlier events no longer apply."),
+                    .severity = Warning};
+        case Burst:
+            return {tr("Burst of writes"),
+                    joined({m_event.count > 0
+                                ? tr("%1 write(s)", nullptr, plural()).arg(formatNumber(m_event.count))
+                                : QString(),
+                            place()}),
+                    withNote(tr("Their values have %1 in all.").arg(formatSize(m_event.bytes)))};
+        case LargeDeletion:
+            return {tr("%1 deleted").arg(keysText(m_event.count)), place(),
+                    withNote(tr("They were deleted by a client, or have expired."))};
+        case LeasesEnded:
+            return leasesEnded();
+        case OwnWrites:
+            return ownWrites();
+        case OwnAction:
+            if (m_event.words == u"snapshot")
+                return {tr("You saved a snapshot"), formatSize(m_event.bytes)};
+            return {tr("You changed users, roles or authentication")};
+        case Started:
+            return {tr("%1 started").arg(m_member),
+                    m_words.isEmpty() ? QString() : tr("version %1").arg(m_words)};
+        case Stopping:
+            return {tr("%1 was told to stop").arg(m_member),
+                    m_words.isEmpty() ? QString() : tr("signal %1").arg(m_words)};
+        case Election:
+            return election();
+        case SlowSyncs:
+            return slow(tr("%1 slow sync(s) to disk on %2", nullptr, plural()), Warning);
+        case SlowRequests:
+            return slow(tr("%1 slow request(s) on %2", nullptr, plural()), Usual);
+        case Panic:
+            return {.title = tr("Panic or fatal error on %1").arg(m_member),
+                    .detail = printable(m_event.words.toUtf8()),
+                    .severity = Critical};
+        }
+        return {};
+    }
+
+private:
+    static QString joined(QStringList parts)
+    {
+        parts.removeAll(QString());
+        return parts.join(tr(", "));
+    }
+
+    [[nodiscard]] int plural() const { return int(std::clamp<qint64>(m_event.count, 0, INT_MAX)); }
+
+    [[nodiscard]] QString term() const
+    {
+        return m_event.term > 0 ? tr("term %1").arg(m_event.term) : QString();
+    }
+
+    [[nodiscard]] QString absence() const
+    {
+        const std::chrono::seconds whole(qRound64(std::fmin(std::fmax(m_event.seconds, 1), 1e12)));
+        return m_event.seconds > 0 ? tr("it was away for about %1").arg(formatDuration(whole)) : QString();
+    }
+
+    [[nodiscard]] QString place() const
+    {
+        if (m_event.key.isEmpty())
+            return {};
+        return m_event.isFolder ? tr("below %1").arg(shortName(m_event.key)) : shortName(m_event.key);
+    }
+
+    [[nodiscard]] QString withNote(const QString &sentence) const
+    {
+        return m_event.formerWords == u"usual"
+                   ? tr("%1 It went on for over an hour, and counts as usual since then.").arg(sentence)
+                   : sentence;
+    }
+
+    [[nodiscard]] QString restoredRevisions() const
+    {
+        const qint64 after = m_event.words.toLongLong();
+        return joined({m_event.count > 0 ? tr("it was at r %1").arg(formatNumber(m_event.count)) : QString(),
+                       after > 0 ? tr("next seen at r %1").arg(formatNumber(after)) : QString()});
+    }
+
+    [[nodiscard]] EventText leaderChanged() const
+    {
+        if (m_isLogged && !m_event.formerWords.isEmpty()) {
+            return {
+                tr("%1 learned that %2 is the leader").arg(name(m_event.formerWords), m_member),
+                joined({m_words.isEmpty() || m_event.words == m_event.member ? QString()
+                                                                             : tr("it was %1").arg(m_words),
+                        term()}),
+                tr("The election may have been earlier. The leader's own log has its time.")};
+        }
+        if (m_event.words.isEmpty())
+            return {tr("%1 became the leader").arg(m_member), term()};
+        if (m_event.words == m_event.member)
+            return {tr("%1 was elected again").arg(m_member), term()};
+        return {m_isOwn ? tr("You moved the leader") : tr("Leader changed"),
+                joined({tr("from %1 to %2").arg(m_words, m_member), term()})};
+    }
+
+    [[nodiscard]] EventText leaderLost() const
+    {
+        const QString former = m_event.member.isEmpty() ? QString() : tr("it was %1").arg(m_member);
+        if (m_isLogged) {
+            return {.title = tr("A member lost its leader"),
+                    .detail = former, // the term is that of the writer, not of that leader
+                    .sentence = tr("Other members may still have had a leader."),
+                    .severity = Warning};
+        }
+        return {.title = tr("No leader"),
+                .detail = former,
+                .sentence = tr("No member that answered knew a leader. Without one, etcd takes no writes."),
+                .severity = Critical};
+    }
+
+    [[nodiscard]] EventText alarmRaised() const
+    {
+        const QString member = m_event.member.isEmpty() ? QString() : tr("on %1").arg(m_member);
+        return {.title = (m_isOwn ? tr("You raised the alarm %1") : tr("Alarm %1")).arg(m_words),
+                .detail = joined({member, m_event.isOngoing ? tr("still on") : QString()}),
+                .sentence = m_event.words == u"NOSPACE"
+                                ? tr("While this alarm is on, etcd refuses every write except deletes.")
+                                : QString(),
+                .severity = Critical};
+    }
+
+    [[nodiscard]] EventText compacted() const
+    {
+        const QString revision = formatNumber(m_event.count);
+        if (m_event.words == u"repeated") {
+            return {tr("Compacted several times"), tr("the last time at r %1").arg(revision),
+                    tr("Only the newest compactions are listed one by one.")};
+        }
+        return {m_isOwn ? tr("You compacted") : tr("Compacted"),
+                tr("history now starts at r %1").arg(revision)};
+    }
+
+    [[nodiscard]] EventText leasesEnded() const
+    {
+        const QString title = m_event.words == u"more" ? tr("At least %1 leases ended together")
+                                                       : tr("%1 leases ended together");
+        return {.title = title.arg(formatNumber(m_event.count)),
+                .detail =
+                    m_event.key.isEmpty() ? QString() : tr("with keys below %1").arg(shortName(m_event.key)),
+                .sentence =
+                    withNote(tr("Their keys were deleted, and the leases no longer exist. etcd does not "
+                                "tell whether they expired or were revoked.")),
+                .severity = Warning};
+    }
+
+    [[nodiscard]] EventText ownWrites() const
+    {
+        const QString keys = keysText(m_event.count);
+        if (m_event.formerWords == u"unknown") {
+            return {.title = tr("You may have changed %1").arg(keys),
+                    .detail = place(),
+                    .sentence = tr("An answer of the cluster was lost, so not every outcome is known."),
+                    .severity = Warning};
+        }
+        const QString title = m_event.formerWords == u"undo" ? tr("You undid changes of %1")
+                              : m_event.words == u"put"      ? tr("You wrote %1")
+                              : m_event.words == u"delete"   ? tr("You deleted %1")
+                                                             : tr("You changed %1");
+        return {title.arg(keys), place()};
+    }
+
+    [[nodiscard]] EventText election() const
+    {
+        const bool isOnce = m_event.count <= 1 || m_event.term <= 0;
+        return {tr("%1 stood for election").arg(m_member),
+                isOnce ? term()
+                       : tr("terms %1 to %2")
+                             .arg(m_event.term)
+                             .arg(quint64(m_event.term) + quint64(m_event.count - 1))};
+    }
+
+    [[nodiscard]] EventText slow(const QString &title, EventText::Severity severity) const
+    {
+        return {.title = title.arg(formatNumber(m_event.count), m_member),
+                .detail = tr("the slowest took %1").arg(duration(m_event.seconds)),
+                .severity = severity};
+    }
+
+    const TimelineEvent &m_event;
+    const QString m_member;
+    const QString m_words;
+    const bool m_isOwn;
+    const bool m_isLogged;
+};
+
+} // namespace
+
+EventText EventText::of(const TimelineEvent &event)
+{
+    EventText text = EventWords(event).text();
+    switch (event.source) {
+    case TimelineEvent::Source::Cluster:
+        text.source = tr("Cluster");
+        break;
+    case TimelineEvent::Source::Watch:
+        text.source = tr("Watch");
+        break;
+    case TimelineEvent::Source::You:
+        text.source = tr("You");
+        break;
+    case TimelineEvent::Source::Log:
+        text.source = event.file.isEmpty() ? tr("Log") : EventWords::name(event.file);
+        break;
+    }
+    return text;
+}
+
+QString EventText::titleOf(TimelineChart::Kind kind)
+{
+    using enum TimelineChart::Kind;
+    switch (kind) {
+    case DatabaseSize:
+        return MemberText::title(Figure::DatabaseSize);
+    case WrittenBytes:
+        return tr("Written per second");
+    case Writes:
+        return tr("Revisions per second");
+    case SlowestRequest:
+        return tr("Slowest request");
+    case Memory:
+        return MemberText::title(Figure::Memory);
+    case LogSync:
+        return MemberText::title(Figure::LogSync);
+    case Commit:
+        return MemberText::title(Figure::Commit);
+    case Calls:
+        return MemberText::title(Figure::Calls);
+    case RoundTrip:
+        break;
+    }
+    return MemberText::title(Figure::RoundTrip);
+}
+
+QString EventText::figureOf(TimelineChart::Kind kind, double value)
+{
+    using enum TimelineChart::Kind;
+    switch (kind) {
+    case DatabaseSize:
+    case WrittenBytes:
+    case Memory:
+        return MemberText::figure(Figure::Memory, value);
+    case Writes:
+    case Calls:
+        return MemberText::figure(Figure::Calls, value);
+    case SlowestRequest:
+    case LogSync:
+    case Commit:
+    case RoundTrip:
+        break;
+    }
+    return value >= 1 ? EventWords::duration(value) : MemberText::figure(Figure::RoundTrip, value);
+}
+
+} // namespace etcdscope

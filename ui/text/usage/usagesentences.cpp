@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/usage/usagesentences.h"
+
+#include "core/base/error.h"
+#include "core/base/printable.h"
+#include "core/query/querymatcher.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+#include <limits>
+
+namespace etcdscope {
+
+namespace {
+
+struct UsageSentences
+{
+    Q_DECLARE_TR_FUNCTIONS(UsageSentences)
+};
+
+QString overheadExplanation(const UsageReport &report)
+{
+    if (report.fileBytes == 0)
+        return UsageSentences::tr("The member does not tell the size of its file.");
+    QString text =
+        UsageSentences::tr("Names of keys, the records around values, unfilled pages, leases and users.");
+    if (report.isPartial)
+        text += u' ' + UsageSentences::tr("The keys that are not counted are in here too.");
+    else if (!report.isExact)
+        text += u' ' + UsageSentences::tr("Whatever the estimate misses is in here too.");
+    return text;
+}
+
+/// What an estimate cannot explain, if that matters. It may be history, which a compaction frees, or unfilled
+/// pages, which a defragmentation frees.
+qint64 bytesInDoubt(const UsageReport &report)
+{
+    if (report.isExact || report.isPartial || report.defragmentedBytes > 0 || report.at <= report.oldest)
+        return 0;
+    const qint64 unexplained = report.overheadBytes() - report.total.overheadBytes;
+    return unexplained * 10 > report.fileBytes ? unexplained : 0;
+}
+
+QString ungroupedName(const UsageRow &row)
+{
+    if (!row.obstacle)
+        return UsageSentences::tr("none", "the keys without a group");
+    if (*row.obstacle == QueryVerdict::Encrypted)
+        return UsageSentences::tr("encrypted");
+    if (*row.obstacle == QueryVerdict::Undecodable)
+        return UsageSentences::tr("cannot be decoded");
+    return UsageSentences::tr("not known");
+}
+
+} // namespace
+
+QString usagePartName(UsagePart part)
+{
+    switch (part) {
+    case UsagePart::Current:
+        return UsageSentences::tr("Current values");
+    case UsagePart::Old:
+        return UsageSentences::tr("Old revisions");
+    case UsagePart::Deleted:
+        return UsageSentences::tr("Deleted keys");
+    case UsagePart::Overhead:
+        return UsageSentences::tr("Overhead");
+    case UsagePart::Free:
+        break;
+    }
+    return UsageSentences::tr("Free pages");
+}
+
+std::optional<qint64> usagePartBytes(const UsageReport &report, UsagePart part)
+{
+    switch (part) {
+    case UsagePart::Current:
+        return report.total.currentBytes;
+    case UsagePart::Old:
+        return report.total.oldBytes;
+    case UsagePart::Deleted: // that an estimate has seen none does not mean that there are none
+        if (!report.isExact && report.total.deletedKeys == 0 && report.total.deletedBytes == 0 &&
+            report.oldest.value != report.at.value)
+            return std::nullopt;
+        return report.total.deletedBytes;
+    case UsagePart::Overhead:
+        if (report.fileBytes == 0)
+            return std::nullopt;
+        return report.overheadBytes();
+    case UsagePart::Free:
+        break;
+    }
+    return report.freeBytes;
+}
+
+QString usagePartExplanation(const UsageReport &report, UsagePart part)
+{
+    const auto withCaveat = [&report](const QString &text, const QString &caveat) {
+        return report.isExact ? text : QString(text + u' ' + caveat);
+    };
+    switch (part) {
+    case UsagePart::Current:
+        return UsageSentences::tr("The newest value of each key.");
+    case UsagePart::Old:
+        return withCaveat(UsageSentences::tr("Former values of keys that exist. A compaction frees them."),
+                          UsageSentences::tr("The estimate counts them, but does not read their sizes."));
+    case UsagePart::Deleted:
+        return withCaveat(UsageSentences::tr("Values of keys that no longer exist. A compaction frees them."),
+                          UsageSentences::tr("The estimate misses most keys that came and went unwatched."));
+    case UsagePart::Overhead:
+        return overheadExplanation(report);
+    case UsagePart::Free:
+        break;
+    }
+    return report.freeBytes
+               ? UsageSentences::tr(
+                     "etcd reuses them for new writes. A defragmentation gives them back to the disk.")
+               : UsageSentences::tr("The member does not tell how much of its file is free.");
+}
+
+QString usageRowName(const UsageRow &row, const QByteArray &parent)
+{
+    const auto count = int(std::min<qint64>(row.count, std::numeric_limits<int>::max()));
+    switch (row.kind) {
+    case UsageRow::Kind::Root:
+        return UsageSentences::tr("All keys");
+    case UsageRow::Kind::Ungrouped:
+        return ungroupedName(row);
+    case UsageRow::Kind::MoreFolders:
+        return count > 0 ? UsageSentences::tr("%Ln more folder(s)", nullptr, count)
+                         : UsageSentences::tr("more folders");
+    case UsageRow::Kind::MoreKeys:
+        return count > 0 ? UsageSentences::tr("%Ln more key(s)", nullptr, count)
+                         : UsageSentences::tr("more keys");
+    case UsageRow::Kind::MoreGroups:
+        return count > 0 ? UsageSentences::tr("%Ln more group(s)", nullptr, count)
+                         : UsageSentences::tr("more groups");
+    case UsageRow::Kind::Folder:
+    case UsageRow::Kind::Key:
+    case UsageRow::Kind::Group:
+        break;
+    }
+    if (row.name.isEmpty())
+        return UsageSentences::tr("(empty)");
+    // A key may have the very name of its folder.
+    const bool isInside = row.name.size() > parent.size() && row.name.startsWith(parent);
+    return printable(isInside ? row.name.sliced(parent.size()) : row.name);
+}
+
+QString compactionSentence(const UsageReport &report, qint64 revision)
+{
+    const qint64 gain = report.compactionGain(revision);
+    if (report.isPartial)
+        return UsageSentences::tr(
+                   "A compaction to revision %1 frees about %2 of the counted keys, and an unknown "
+                   "amount of the others.")
+            .arg(formatNumber(revision), formatSize(gain));
+    if (const qint64 doubt = bytesInDoubt(report); doubt > 0 && gain > 0) {
+        const double share = std::min(1.0, double(revision - report.oldest.value) /
+                                               double(report.at.value - report.oldest.value));
+        return UsageSentences::tr("A compaction to revision %1 frees between %2 and %3 inside the file.")
+            .arg(formatNumber(revision),
+                 formatSize(std::max<qint64>(0, gain - qint64(share * double(doubt)))), formatSize(gain));
+    }
+    if (gain > 0)
+        return UsageSentences::tr("A compaction to revision %1 frees about %2 inside the file.")
+            .arg(formatNumber(revision), formatSize(gain));
+    return (report.isExact
+                ? UsageSentences::tr("A compaction to revision %1 frees nothing.")
+                : UsageSentences::tr("The estimate finds nothing that a compaction to revision %1 frees."))
+        .arg(formatNumber(revision));
+}
+
+QString defragmentationSentence(qint64 gain)
+{
+    return gain > 0
+               ? UsageSentences::tr("A defragmentation shrinks the file by about %1.").arg(formatSize(gain))
+               : UsageSentences::tr("A defragmentation alone does not shrink the file.");
+}
+
+QString defragmentationSentence(const UsageReport &report, qint64 revision)
+{
+    const std::optional<qint64> alone = report.sizeAfterDefragmenting();
+    if (!alone)
+        return UsageSentences::tr("What a defragmentation frees is not known.");
+    const qint64 gain = report.fileBytes - *alone;
+    const qint64 doubt = bytesInDoubt(report);
+    QString text = doubt > 0 ? UsageSentences::tr("A defragmentation shrinks the file by between %1 and %2.")
+                                   .arg(formatSize(gain), formatSize(gain + doubt))
+                             : defragmentationSentence(gain);
+    const qint64 both =
+        report.sizeAfterDefragmenting(revision > 0 ? revision : report.at.value).value_or(*alone);
+    if (!report.isPartial && both < *alone && formatSize(both) != formatSize(*alone))
+        text += u' ' + UsageSentences::tr("Compact first, and it shrinks to about %1.").arg(formatSize(both));
+    return text;
+}
+
+QString partialUsageSentence(const UsageReport &report, const QString &user)
+{
+    if (!report.isPartial)
+        return {};
+    if (user.isEmpty())
+        return UsageSentences::tr("Only keys with the chosen prefixes are counted.");
+    return UsageSentences::tr("Only keys that %1 may read are counted.").arg(printable(user.toUtf8()));
+}
+
+QString surveyFailureSentence(const UsageSurvey &survey)
+{
+    if (const auto &error = survey.error()) {
+        if (error->kind == ErrorKind::PermissionDenied && survey.step() != UsageSurvey::Step::Estimating)
+            return UsageSentences::tr("Measuring exactly needs the role root. An estimate does not.");
+        return errorText(*error);
+    }
+    const auto &fault = survey.fault();
+    if (!fault)
+        return {};
+    using enum SnapshotFault::Kind;
+    if (fault->kind == NoSpace)
+        return lackOfRoomSentence(fault->neededBytes, fault->freeBytes, fault->detail);
+    if (fault->kind == NotUnpacked)
+        return UsageSentences::tr("The snapshot cannot be written to %1. Set TMPDIR to another folder.",
+                                  "a folder and why")
+            .arg(fault->detail);
+    if (fault->kind == Unreadable)
+        return UsageSentences::tr("The snapshot cannot be read: %1.").arg(fault->detail);
+    if (fault->kind == Changed)
+        return UsageSentences::tr("The file changed while it was read. Open it again.");
+    return UsageSentences::tr("The snapshot is damaged or incomplete, so it cannot be measured.");
+}
+
+QString lackOfRoomSentence(qint64 neededBytes, qint64 freeBytes, const QString &folder)
+{
+    const QString lack =
+        neededBytes > 0
+            ? UsageSentences::tr("The snapshot of %1 needs more room than the %2 that are free in %3.")
+                  .arg(formatSize(neededBytes), formatSize(freeBytes), folder)
+            : UsageSentences::tr("The snapshot needs more room than the %1 that are free in %2.")
+                  .arg(formatSize(freeBytes), folder);
+    return lack + u' ' + UsageSentences::tr("Make room, or set TMPDIR to a folder on a larger disk.");
+}
+
+QString percentText(double share)
+{
+    const qint64 percent = qRound64(share * 100);
+    return percent == 0 && share > 0 ? UsageSentences::tr("less than 1 %")
+                                     : UsageSentences::tr("%1 %").arg(formatNumber(percent));
+}
+
+} // namespace etcdscope
