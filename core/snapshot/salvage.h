@@ -14,7 +14,7 @@ struct SnapshotProgress;
 /// what is missing and what is certain. A loss that is there already, from unpacking, is added to. An intact
 /// database gives what readIntactDatabase() gives. Damage is a fault only where no page of bbolt is left.
 ///
-/// docs/limits.md says what damage cannot be noticed.
+/// docs/design/datadir.md says what damage cannot be noticed.
 [[nodiscard]] std::optional<SnapshotFault> salvageDatabase(SnapshotContents &contents,
                                                            SnapshotProgress &progress);
 
