@@ -7,13 +7,6 @@
 
 namespace etcdscope {
 
-namespace {
-
-constexpr qint64 shortestInterval = 2'000;
-constexpr qint64 longestInterval = 60'000;
-
-} // namespace
-
 LeaseTimes::LeaseTimes(Leases &leases, QObject *parent)
     : QObject(parent)
     , m_leases(leases)
@@ -27,10 +20,10 @@ LeaseTimes::LeaseTimes(Leases &leases, QObject *parent)
 
 LeaseTimes::~LeaseTimes() = default;
 
-const LeaseTimes::Time *LeaseTimes::find(qint64 id) const
+const LeaseCountdown *LeaseTimes::find(qint64 id) const
 {
     const auto followed = m_followed.find(id);
-    return followed == m_followed.end() || followed->second.time.ends == 0 ? nullptr : &followed->second.time;
+    return followed == m_followed.end() || !followed->second.exists() ? nullptr : &followed->second;
 }
 
 void LeaseTimes::follow(const std::set<qint64> &ids)
@@ -63,7 +56,8 @@ void LeaseTimes::answered(qint64 id, const Result<LeaseState> &result)
     if (result)
         take(*result);
     else if (const auto followed = m_followed.find(id); followed != m_followed.end())
-        followed->second.due = steadyNow() + shortestInterval; // the end that was known still counts
+        followed->second.due =
+            steadyNow() + LeaseCountdown::minInterval; // the end that was known still counts
     askNext();
 }
 
@@ -72,12 +66,7 @@ void LeaseTimes::take(const LeaseState &state)
     const auto followed = m_followed.find(state.id);
     if (followed == m_followed.end())
         return;
-    const qint64 granted = state.granted * 1'000;
-    const qint64 left = std::min(state.left * 1'000, granted);
-    followed->second.due =
-        steadyNow() + std::clamp(std::min(granted / 4, left), shortestInterval, longestInterval);
-    followed->second.time = {.ends = state.exists() ? steadyNow() + std::max<qint64>(left, 0) : 0,
-                             .granted = granted};
+    followed->second = LeaseCountdown::start(state, steadyNow());
     emit changed(state.id);
 }
 

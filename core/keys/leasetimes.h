@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/store/leases.h"
+#include "core/store/leasecountdown.h"
 
 #include <QObject>
 #include <QTimer>
@@ -19,12 +19,6 @@ class LeaseTimes final : public QObject
     Q_DISABLE_COPY_MOVE(LeaseTimes)
 
 public:
-    struct Time
-    {
-        qint64 ends = 0;    ///< as steadyNow()
-        qint64 granted = 0; ///< the full time to live, in milliseconds
-    };
-
     /// `leases` is borrowed.
     explicit LeaseTimes(Leases &leases, QObject *parent = nullptr);
     ~LeaseTimes() override;
@@ -32,25 +26,19 @@ public:
     /// Replaces the leases that the store is asked for.
     void follow(const std::set<qint64> &ids);
     /// Null while the end is unknown, and for a lease that is over.
-    [[nodiscard]] const Time *find(qint64 id) const;
+    [[nodiscard]] const LeaseCountdown *find(qint64 id) const;
 
 signals:
     /// The store has said when this lease ends.
     void changed(qint64 id);
 
 private:
-    struct Followed
-    {
-        Time time;
-        qint64 due = 0; ///< when to ask next, as steadyNow()
-    };
-
     void askNext();
     void answered(qint64 id, const Result<LeaseState> &result);
     void take(const LeaseState &state);
 
     Leases &m_leases;
-    std::map<qint64, Followed> m_followed;
+    std::map<qint64, LeaseCountdown> m_followed;
     Call<LeaseState> m_asking;
     QTimer m_next;
 };

@@ -59,7 +59,7 @@ public:
     }
     /// The lease of a row. Where the index does not know it, it comes with the value.
     [[nodiscard]] KeyLease lease(RowRef at) const;
-    [[nodiscard]] const LeaseTimes::Time *leaseTime(qint64 lease) const
+    [[nodiscard]] const LeaseCountdown *leaseTime(qint64 lease) const
     {
         return m_leases ? m_leases->find(lease) : nullptr;
     }

@@ -77,13 +77,9 @@ void LeaseDeadlines::askNext()
 
 void LeaseDeadlines::note(qint64 id, const LeaseState &state)
 {
-    const qint64 now = steadyNow();
-    const qint64 left = std::max<qint64>(std::min(state.left, state.granted), 0);
-    if (m_countsDown)
-        m_deadlines[id] = {left, now,
-                           now + std::clamp<qint64>(std::min(state.granted / 4, left), 2, 60) * 1'000};
-    else
-        m_deadlines[id] = {state.exists() ? left : -1, now, std::numeric_limits<qint64>::max()};
+    m_deadlines[id] = LeaseCountdown::start(state, steadyNow());
+    if (!m_countsDown)
+        m_deadlines[id].due = std::numeric_limits<qint64>::max();
 }
 
 void LeaseDeadlines::answer(const Result<void> &asked)
@@ -93,10 +89,11 @@ void LeaseDeadlines::answer(const Result<void> &asked)
     LeaseSeconds seconds;
     const qint64 now = steadyNow();
     for (const qint64 id : question.ids) {
-        const Deadline deadline = m_deadlines.value(id);
-        const qint64 passed = m_countsDown ? (now - deadline.heard) / 1'000 : 0;
-        if (deadline.seconds >= 0)
-            seconds.insert(id, std::max<qint64>(deadline.seconds - passed, 0));
+        const LeaseCountdown countdown = m_deadlines.value(id);
+        if (m_countsDown)
+            seconds.insert(id, countdown.secondsLeft(now));
+        else if (countdown.exists())
+            seconds.insert(id, countdown.granted / 1'000);
     }
     askNext();
     question.promise.finish(asked ? Result<LeaseSeconds>(seconds) : asked.error());

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/store/leasecountdown.h"
 
 #include <QHash>
 #include <QObject>
@@ -13,8 +14,6 @@
 namespace etcdscope {
 
 class EntryBatch;
-class Leases;
-struct LeaseState;
 
 /// The seconds that are left, by the id of the lease.
 using LeaseSeconds = QHash<qint64, qint64>;
@@ -36,12 +35,6 @@ public:
     [[nodiscard]] bool countsDown() const { return m_countsDown; }
 
 private:
-    struct Deadline
-    {
-        qint64 seconds = -1; ///< -1 = not known
-        qint64 heard = 0;    ///< as steadyNow()
-        qint64 due = 0;      ///< when to ask again
-    };
     struct Question
     {
         std::vector<qint64> ids;
@@ -55,7 +48,7 @@ private:
     const QPointer<Leases> m_leases;
     const bool m_hadLeases;
     const bool m_countsDown;
-    QHash<qint64, Deadline> m_deadlines;
+    QHash<qint64, LeaseCountdown> m_deadlines;
     std::deque<Question> m_questions; // the first is under way
     Call<void> m_asking;
 };

@@ -16,6 +16,7 @@ etcdscope_room(
   keyranges.cpp
   keyranges.h
   keystore.h
+  leasecountdown.h
   leases.h
   listedpage.h
   lockrecipe.cpp

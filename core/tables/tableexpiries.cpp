@@ -7,7 +7,7 @@
 #include "core/edit/keyspace.h"
 #include "core/keys/keyindex.h"
 #include "core/query/querymatcher.h"
-#include "core/store/leases.h"
+#include "core/store/leasecountdown.h"
 
 #include <QByteArrayView>
 
@@ -57,9 +57,11 @@ void TableExpiryReader::refresh(const QByteArray &prefix, const std::vector<qint
     m_asking = forEachCall(next->leases.size(), callsAtOnce, this, [this, next](size_t i) -> Call<void> {
         if (!m_keys.leases())
             return answered(Result<void>());
-        return withoutValue(
-            m_keys.leases()->state(next->leases[i], false),
-            [next, i](const LeaseState &state) { next->ofLeases[i] = std::max<qint64>(state.left, 0); });
+        return withoutValue(m_keys.leases()->state(next->leases[i], false),
+                            [next, i](const LeaseState &state) {
+                                const qint64 now = steadyNow();
+                                next->ofLeases[i] = LeaseCountdown::start(state, now).secondsLeft(now);
+                            });
     });
     // After an error the other leases stay unknown, and their rows count as skipped.
     m_asking.then(this, [this, next](const Result<void> &) {

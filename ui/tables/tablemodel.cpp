@@ -135,7 +135,7 @@ QString TableModel::timeLeft(const Entry &entry) const
     if (entry.lease != 0 && !m_keys.store().features().changes)
         return tr("not known", "the time left of a key in a snapshot");
     if (entry.lease != 0) {
-        const LeaseTimes::Time *const time = m_leases ? m_leases->find(entry.lease.idIfKnown()) : nullptr;
+        const LeaseCountdown *const time = m_leases ? m_leases->find(entry.lease.idIfKnown()) : nullptr;
         return time ? timeLeftText(time->ends - steadyNow()) : QStringLiteral("…");
     }
     const auto place = m_keys.index().find(entry.key);

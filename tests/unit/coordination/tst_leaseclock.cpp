@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/coordination/leaseclock.h"
+#include "core/store/leasecountdown.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>
@@ -15,6 +16,22 @@ class TestLeaseClock : public QObject
 
 private slots:
     void init() { m_clock = {}; }
+
+    void aCountdownStaysWithinTheGrantedTime()
+    {
+        const auto start = [](qint64 granted, qint64 left) {
+            return LeaseCountdown::start({.granted = granted, .left = left}, 1'000);
+        };
+        QCOMPARE(start(60, 40).secondsLeft(1'999), 40);
+        QCOMPARE(start(60, 40).secondsLeft(2'000), 39);
+        QCOMPARE(start(60, 40).secondsLeft(99'000), 0);
+        QCOMPARE(start(60, 62).secondsLeft(1'000), 60);
+        QCOMPARE(start(60, -3).ends, 1'000);
+        QVERIFY(!start(0, -1).exists());
+        QCOMPARE(start(60, 40).due, 16'000);
+        QCOMPARE(start(60, 0).due, 3'000);
+        QCOMPARE(start(3'600, 3'000).due, 61'000);
+    }
 
     void roundingIsNoRenewal()
     {
