@@ -2,13 +2,9 @@
 #include "app/storage/healthstore.h"
 
 #include "core/base/background.h"
-#include "core/base/fileaccess.h"
-#include "core/base/wholefile.h"
+#include "core/base/storedfile.h"
 #include "core/profiles/profile.h"
 
-#include <QDir>
-#include <QFile>
-#include <QFileInfo>
 #include <QJsonDocument>
 #include <QStringList>
 
@@ -25,11 +21,11 @@ constexpr int pauseWithoutNews = 60'000; // an open tab renews the time all the 
 
 QHash<QString, HealthStore::Record> readHealthFile(const QString &path)
 {
-    QFile file(path);
     constexpr qint64 largestFile = 16 * 1024 * 1024; // it only spares a check, and is written anew
-    if (path.isEmpty() || !openFile(file, QIODevice::ReadOnly) || file.size() > largestFile)
+    if (path.isEmpty())
         return {};
-    const QJsonObject root = QJsonDocument::fromJson(file.readAll()).object();
+    const Result<QByteArray> bytes = StoredFile::readBytes(path, largestFile);
+    const QJsonObject root = bytes ? QJsonDocument::fromJson(*bytes).object() : QJsonObject();
     if (root[u"version"].toInt() != healthFileVersion)
         return {};
     QHash<QString, HealthStore::Record> records;
@@ -54,8 +50,7 @@ void writeHealthFile(const QString &path, const QHash<QString, HealthStore::Reco
     }
     const QJsonObject root{{QStringLiteral("version"), healthFileVersion},
                            {QStringLiteral("clusters"), clusters}};
-    QDir().mkpath(QFileInfo(path).path());
-    (void)WholeFile(path, WholeFile::Rights::Owner).write(QJsonDocument(root).toJson());
+    (void)StoredFile::write(path, QJsonDocument(root).toJson());
 }
 
 } // namespace

@@ -11,7 +11,6 @@
 
 #include <QCoreApplication>
 #include <QDir>
-#include <QFile>
 #include <QFileInfo>
 #include <QPointer>
 #include <QUuid>
@@ -29,8 +28,7 @@ constexpr qsizetype mostTabs = 100;
 
 QString writeFile(const QString &path, const QByteArray &json)
 {
-    QDir().mkpath(QFileInfo(path).path());
-    const auto written = WholeFile(path, WholeFile::Rights::Owner).write(json);
+    const auto written = StoredFile::write(path, json);
     return written ? QString()
                    : QStringLiteral("%1: %2").arg(QDir::toNativeSeparators(path), written.error().detail);
 }
@@ -40,7 +38,7 @@ QString writeFile(const QString &path, const QByteArray &json)
 SessionRestore::SessionRestore(MainWindow &window, const QString &path)
     : m_window(window)
     , m_path(path)
-    , m_claim(std::make_unique<FileClaim>(path))
+    , m_file(std::make_unique<StoredFile>(path))
 {
     m_writer.setMaxThreadCount(1);
     m_pause.setSingleShot(true);
@@ -69,17 +67,13 @@ void SessionRestore::heedConsentIn(const ProfileStore &profiles)
 
 bool SessionRestore::start()
 {
-    QDir().mkpath(QFileInfo(m_path).path());
-    if (m_claim->take() == FileClaim::Outcome::Others) {
+    if (m_file->claim() == FileClaim::Outcome::Others) {
         startAside();
         return false;
     }
     RememberedTabs remembered;
-    QFile file(m_path);
-    if (m_window.restoresSessions() && file.exists()) {
-        auto read = openFile(file, QIODevice::ReadOnly) ? RememberedTabs::fromJson(file.readAll())
-                                                        : Error::local(file.errorString());
-        file.close();
+    if (m_window.restoresSessions()) {
+        auto read = StoredFile::read(m_path, &RememberedTabs::fromJson);
         if (read) {
             remembered = std::move(*read);
         } else {
@@ -103,11 +97,10 @@ bool SessionRestore::start()
 
 void SessionRestore::startAside()
 {
-    QDir().mkpath(QFileInfo(m_path).path());
     m_isAside = true;
     m_path += u'.' + QUuid::createUuid().toString(QUuid::Id128) + QLatin1String(".open");
-    m_claim = std::make_unique<FileClaim>(m_path);
-    if (m_claim->take() == FileClaim::Outcome::Ours)
+    m_file = std::make_unique<StoredFile>(m_path);
+    if (m_file->claim() == FileClaim::Outcome::Ours)
         follow();
 }
 
@@ -124,11 +117,9 @@ void SessionRestore::restoreCrashed(QList<RememberedTab> &tabs)
     const QFileInfo own(m_path);
     for (const QFileInfo &left :
          own.dir().entryInfoList({own.fileName() + QLatin1String(".*.open")}, QDir::Files, QDir::Time)) {
-        QFile file(left.filePath());
-        if (FileClaim(left.filePath()).take() != FileClaim::Outcome::Ours ||
-            !openFile(file, QIODevice::ReadOnly))
+        if (FileClaim(left.filePath()).take() != FileClaim::Outcome::Ours)
             continue;
-        const auto read = RememberedTabs::fromJson(file.readAll());
+        const auto read = StoredFile::read(left.filePath(), &RememberedTabs::fromJson);
         if (!read)
             continue;
         m_crashed += left.filePath();

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/tabs/rememberedtabs.h"
-#include "core/base/fileclaim.h"
+#include "core/base/storedfile.h"
 
 #include <QHash>
 #include <QObject>
@@ -82,7 +82,7 @@ private:
     MainWindow &m_window;
     const ProfileStore *m_profiles = nullptr;
     QString m_path;
-    std::unique_ptr<FileClaim> m_claim; // held until the last write is done
+    std::unique_ptr<StoredFile> m_file; // claimed until the last write is done
     bool m_isAside = false;
     QStringList m_crashed; // files to remove once their tabs are saved
     QHash<const QObject *, RememberedTab> m_pages;

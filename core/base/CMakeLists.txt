@@ -43,6 +43,8 @@ etcdscope_room(
   slicer.h
   steadytime.cpp
   steadytime.h
+  storedfile.cpp
+  storedfile.h
   threadclock.cpp
   threadclock.h
   utf8.cpp

@@ -6,15 +6,13 @@
 #include "core/base/fileaccess.h"
 #include "core/base/fileclaim.h"
 #include "core/base/onworker.h"
-#include "core/base/owneronly.h"
+#include "core/base/storedfile.h"
 #include "core/base/wholefile.h"
 #include "core/edit/savedwork.h"
 #include "core/edit/writeaheadlog.h"
 
 #include <QDir>
 #include <QFile>
-#include <QFileInfo>
-#include <QMutex>
 
 #include <algorithm>
 #include <atomic>
@@ -30,46 +28,26 @@ constexpr int firstWait = 100;
 constexpr int waitsUntilSaid = 3;
 constexpr int mostDoublings = 5;
 
-/// What is wrong, or nothing.
-QString ensureFolder(const QString &path)
-{
-    const QString folder = QFileInfo(path).path();
-    if (!makeOwnerOnlyFolder(folder))
-        return QStringLiteral("%1 cannot be made").arg(folder);
-    return {};
-}
-
-/// What is wrong, or nothing.
-QString writeFile(const QString &path, const SavedWork &work, WriteAheadFile &log)
+Result<void> writeFile(const QString &path, const SavedWork &work, WriteAheadFile &log)
 {
     if (work.isEmpty() && work.openIntents.isEmpty() && work.origin.otherClusters.isEmpty()) {
         log.removeUpTo(work.lastIntent);
         if (QFile::exists(path) && !removeFile(path))
-            return QStringLiteral("%1 cannot be removed").arg(path);
+            return Error::local(QStringLiteral("the file cannot be removed"));
         return {};
     }
     const auto written = WholeFile(path, WholeFile::Rights::Owner).writeDurably(work.toBytes());
     if (!written)
-        return QStringLiteral("%1: %2").arg(path, written.error().detail);
+        return written.error();
     synchronizeFolderOf(path);
     if (work.openIntents.isEmpty())
         log.removeUpTo(work.lastIntent);
     return {};
 }
 
-Result<SavedWork> readWork(const QString &path)
-{
-    QFile file(path);
-    if (!file.exists())
-        return SavedWork();
-    if (!openFile(file, QIODevice::ReadOnly))
-        return Error::local(file.errorString());
-    return SavedWork::fromBytes(file.readAll());
-}
-
 Result<SavedWork> readWorkAndLog(const QString &path)
 {
-    auto work = readWork(path);
+    auto work = StoredFile::read(path, &SavedWork::fromBytes);
     const auto records = WriteAheadFile(path).read();
     if (!records)
         return records.error();
@@ -92,18 +70,13 @@ void removeWorkAndLog(const QString &path)
 struct WorkKeeper::File
 {
     explicit File(const QString &path)
-        : claim(path)
+        : stored(path)
         , log(std::make_shared<WriteAheadFile>(path))
     {
     }
 
-    QMutex mutex;
-    FileClaim claim;
+    StoredFile stored;
     const std::shared_ptr<WriteAheadFile> log;
-    // Workers may be overtaken by later ones: only what is newer than what was written is written.
-    quint64 asked = 0; // on the thread of the keeper
-    quint64 written = 0;
-    QString complaint; // about the newest writing
     std::atomic<bool> withholds = false;
 };
 
@@ -169,15 +142,13 @@ void WorkKeeper::stop()
     m_drafts.setKept(false);
     if (!std::exchange(m_started, false))
         return;
+    m_file->stored.withdrawConsent();
     inBackground(
         this,
-        [path = m_path, file = m_file, number = ++m_file->asked] {
-            const QMutexLocker lock(&file->mutex);
-            file->written = number; // saves that still wait are skipped
+        [file = m_file] {
+            const auto guard = file->stored.lock();
             file->log->discard();
-            const bool isRemoved = !QFile::exists(path) || removeFile(path);
-            file->claim.giveBack();
-            return isRemoved;
+            return file->stored.remove();
         },
         [this](bool isRemoved) {
             if (!isRemoved)
@@ -227,10 +198,9 @@ QStringList WorkKeeper::filesIn(const QString &folder, const QString &pattern)
 
 WorkKeeper::Reading WorkKeeper::readFile(const QString &path, File &file)
 {
-    const QMutexLocker lock(&file.mutex);
+    const auto guard = file.stored.lock();
     Reading reading;
-    (void)ensureFolder(path); // whoever writes says what is wrong
-    reading.claim = file.claim.take();
+    reading.claim = file.stored.claim();
     if (reading.claim == FileClaim::Outcome::Others)
         return reading;
     const auto setAside = [&reading](const QString &unreadable, const Error &error) {
@@ -242,7 +212,7 @@ WorkKeeper::Reading WorkKeeper::readFile(const QString &path, File &file)
                   : QStringLiteral("%1: %2; it cannot be renamed: %3")
                         .arg(unreadable, error.detail, aside.error().detail);
     };
-    if (auto work = readWork(path))
+    if (auto work = StoredFile::read(path, &SavedWork::fromBytes))
         reading.work = std::move(*work);
     else
         setAside(path, work.error());
@@ -261,11 +231,11 @@ void WorkKeeper::read()
         this, [path = m_path, file = m_file] { return readFile(path, *file); },
         [this](const Reading &reading) {
             if (m_stopped) {
-                m_file->claim.giveBack();
+                m_file->stored.release();
             } else if (reading.claim == FileClaim::Outcome::Others) {
                 wait();
             } else if (m_waits > 0 && wouldLose(reading.work)) {
-                m_file->claim.giveBack(); // no worker has it: none is asked before the next turn
+                m_file->stored.release(); // no worker has it: none is asked before the next turn
                 wait();
             } else {
                 take(reading);
@@ -372,19 +342,13 @@ Call<void> WorkKeeper::save()
     if (work.draftsLeftOut > 0)
         emit failed(QStringLiteral("%1 drafts are too large to be kept").arg(work.draftsLeftOut));
     auto writing = onWorker<QString>(this, [path = m_path, all = std::move(work), secrets = m_secrets,
-                                            file = m_file, number = ++m_file->asked] {
-        const QMutexLocker lock(&file->mutex);
-        if (number <= file->written)
-            return file->complaint;
-        file->written = number;
-        SavedWork kept = all;
-        file->withholds = !secrets.keepsAll && kept.withhold(secrets);
-        file->complaint = ensureFolder(path);
-        if (file->complaint.isEmpty())
-            file->complaint = file->claim.take() == FileClaim::Outcome::Ours
-                                  ? writeFile(path, kept, *file->log)
-                                  : QStringLiteral("%1 cannot be locked").arg(path);
-        return file->complaint;
+                                            file = m_file, version = m_file->stored.nextVersion()] {
+        const Result<void> saved = file->stored.save(version, [&] {
+            SavedWork kept = all;
+            file->withholds = !secrets.keepsAll && kept.withhold(secrets);
+            return writeFile(path, kept, *file->log);
+        });
+        return saved ? QString() : QStringLiteral("%1: %2").arg(path, saved.error().detail);
     });
     const Promise<void> promise;
     letFinish(std::move(writing), this, [this, promise, isWhole](const Result<QString> &complaint) {

@@ -2,18 +2,12 @@
 #include "core/timeline/timelinestore.h"
 
 #include "core/base/background.h"
-#include "core/base/fileaccess.h"
-#include "core/base/fileclaim.h"
-#include "core/base/owneronly.h"
+#include "core/base/storedfile.h"
 #include "core/base/wholefile.h"
 #include "core/timeline/savedtimeline.h"
 
-#include <QFile>
-#include <QFileInfo>
 #include <QThreadPool>
 
-#include <atomic>
-#include <mutex>
 #include <optional>
 #include <utility>
 
@@ -27,81 +21,37 @@ struct TimelineStore::Attempt
     QString detail = {};
 };
 
-struct TimelineStore::Disk
+TimelineStore::Attempt TimelineStore::load(StoredFile &file, bool readsAnyway)
 {
-    explicit Disk(const QString &ofPath)
-        : path(ofPath)
-        , claim(ofPath)
-    {
-    }
+    const auto guard = file.lock();
+    if (!file.hasConsent())
+        return {};
+    const QString &path = file.path();
+    const FileClaim::Outcome outcome = file.claim();
+    if (outcome == FileClaim::Outcome::Others && !readsAnyway)
+        return {};
+    Attempt attempt{.isOurs = outcome == FileClaim::Outcome::Ours};
+    if (outcome == FileClaim::Outcome::Impossible)
+        attempt = {.problem = Problem::NotWritten, .detail = path};
+    Result<SavedTimeline> saved = StoredFile::read(path, &SavedTimeline::fromBytes, SavedTimeline::maxBytes);
+    if (saved)
+        attempt.saved = std::move(*saved);
+    if (saved || !attempt.isOurs)
+        return attempt;
 
-    [[nodiscard]] Result<SavedTimeline> read() const
-    {
-        QFile file(path);
-        if (!file.exists())
-            return SavedTimeline();
-        if (!openFile(file, QIODevice::ReadOnly))
-            return Error::local(file.errorString());
-        if (file.size() > SavedTimeline::maxBytes)
-            return Error::local(QStringLiteral("the file is too large"));
-        return SavedTimeline::fromBytes(file.readAll());
-    }
-
-    [[nodiscard]] Attempt take(bool readsAnyway)
-    {
-        const std::scoped_lock lock(working);
-        if (isWithdrawn)
-            return {};
-        (void)makeOwnerOnlyFolder(QFileInfo(path).path()); // without it, the claim is impossible
-        const FileClaim::Outcome outcome = claim.take();
-        if (outcome == FileClaim::Outcome::Others && !readsAnyway)
-            return {};
-        Attempt attempt{.isOurs = outcome == FileClaim::Outcome::Ours};
-        if (outcome == FileClaim::Outcome::Impossible)
-            attempt = {.problem = Problem::NotWritten, .detail = path};
-        Result<SavedTimeline> saved = read();
-        if (saved)
-            attempt.saved = std::move(*saved);
-        if (saved || !attempt.isOurs)
-            return attempt;
-
-        const bool isNewer = saved.error().kind == ErrorKind::Unsupported;
-        const Result<QString> aside =
-            WholeFile(path, WholeFile::Rights::Owner).setAside(QLatin1String(isNewer ? "newer" : "damaged"));
-        if (!aside)
-            return {.problem = Problem::NotWritten,
-                    .detail = path + QLatin1String(": ") + aside.error().detail};
-        return {.isOurs = true,
-                .problem = isNewer ? Problem::Newer : Problem::Damaged,
-                .detail = *aside + QLatin1String(": ") + saved.error().detail};
-    }
-
-    /// Writes the newest timeline that waits. Empty if another worker has done that.
-    [[nodiscard]] std::optional<Result<void>> write()
-    {
-        const std::scoped_lock lock(working);
-        std::unique_lock handing(handOver);
-        const std::optional<SavedTimeline> saved = std::exchange(waiting, std::nullopt);
-        handing.unlock();
-        if (!saved || isWithdrawn)
-            return std::nullopt;
-        const QByteArray bytes = saved->toBytes();
-        if (bytes.size() > SavedTimeline::maxBytes)
-            return Result<void>(Error::local(QStringLiteral("the timeline is too large")));
-        return WholeFile(path, WholeFile::Rights::Owner).write(bytes);
-    }
-
-    const QString path;
-    std::mutex working; // the claim and the file
-    FileClaim claim;
-    std::mutex handOver; // `waiting`; the window's thread never waits for the disk
-    std::optional<SavedTimeline> waiting;
-    std::atomic<bool> isWithdrawn = false;
-};
+    const bool isNewer = saved.error().kind == ErrorKind::Unsupported;
+    const Result<QString> aside =
+        WholeFile(path, WholeFile::Rights::Owner).setAside(QLatin1String(isNewer ? "newer" : "damaged"));
+    if (!aside)
+        return {.problem = Problem::NotWritten, .detail = path + QLatin1String(": ") + aside.error().detail};
+    return {.isOurs = true,
+            .problem = isNewer ? Problem::Newer : Problem::Damaged,
+            .detail = *aside + QLatin1String(": ") + saved.error().detail};
+}
 
 TimelineStore::TimelineStore(const QString &path, QObject *parent)
     : QObject(parent)
-    , m_disk(std::make_shared<Disk>(path))
+    , m_file(std::make_shared<StoredFile>(path))
 {
     m_retry.setSingleShot(true);
     connect(&m_retry, &QTimer::timeout, this, &TimelineStore::claim);
@@ -122,11 +72,11 @@ void TimelineStore::claim()
     constexpr int quickAttempts = 4;
     const bool readsAnyway = !m_isOpen && ++m_attempts >= quickAttempts;
     inBackground(
-        this, [disk = m_disk, readsAnyway] { return std::make_shared<Attempt>(disk->take(readsAnyway)); },
+        this, [file = m_file, readsAnyway] { return std::make_shared<Attempt>(load(*file, readsAnyway)); },
         [this, readsAnyway](const std::shared_ptr<Attempt> &attempt) {
             if (attempt->isOurs || attempt->problem || readsAnyway)
                 take(*attempt);
-            if (!m_isWriter && !(m_isOpen && m_disk->isWithdrawn))
+            if (!m_isWriter && (!m_isOpen || m_file->hasConsent()))
                 m_retry.start(m_isOpen ? 3'000 : 150);
         });
 }
@@ -137,7 +87,7 @@ void TimelineStore::take(Attempt &attempt)
         emit opened(attempt.saved);
     else if (attempt.isOurs)
         emit tookOver(attempt.saved);
-    if (attempt.isOurs && !m_disk->isWithdrawn) {
+    if (attempt.isOurs && m_file->hasConsent()) {
         m_isWriter = true;
         m_hasFailed = false;
         emit keptChanged();
@@ -160,29 +110,29 @@ void TimelineStore::save(SavedTimeline saved)
 {
     if (!m_isWriter)
         return;
-    {
-        const std::scoped_lock lock(m_disk->handOver);
-        m_disk->waiting = std::move(saved);
-    }
+    auto write = [path = m_file->path(),
+                  timeline = std::make_shared<SavedTimeline>(std::move(saved))]() -> Result<void> {
+        const QByteArray bytes = timeline->toBytes();
+        if (bytes.size() > SavedTimeline::maxBytes)
+            return Error::local(QStringLiteral("the timeline is too large"));
+        return StoredFile::write(path, bytes);
+    };
     inBackground(
-        this, [disk = m_disk] { return disk->write(); },
-        [this](const std::optional<Result<void>> &written) {
-            if (written && !*written)
-                noteFailure(m_disk->path + QLatin1String(": ") + written->error().detail);
-            else if (written && std::exchange(m_hasFailed, false))
+        this, [file = m_file, version = m_file->nextVersion(), write] { return file->save(version, write); },
+        [this](const Result<void> &written) {
+            if (!written)
+                noteFailure(m_file->path() + QLatin1String(": ") + written.error().detail);
+            else if (std::exchange(m_hasFailed, false))
                 emit keptChanged();
         });
 }
 
 void TimelineStore::withdrawConsent()
 {
-    if (m_disk->isWithdrawn.exchange(true))
+    if (!m_file->hasConsent())
         return;
-    QThreadPool::globalInstance()->start([disk = m_disk] {
-        const std::scoped_lock lock(disk->working);
-        removeFile(disk->path);
-        disk->claim.giveBack();
-    });
+    m_file->withdrawConsent();
+    QThreadPool::globalInstance()->start([file = m_file] { file->remove(); });
     if (std::exchange(m_isWriter, false))
         emit keptChanged();
 }

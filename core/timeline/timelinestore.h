@@ -9,6 +9,7 @@
 
 namespace etcdscope {
 
+class StoredFile;
 struct SavedTimeline;
 
 /// The file of one connection's timeline. Workers read and write it. Of all stores with the same path, in
@@ -47,14 +48,14 @@ signals:
     void problemFound(etcdscope::TimelineStore::Problem problem, const QString &detail);
 
 private:
-    struct Disk;
     struct Attempt;
 
+    [[nodiscard]] static Attempt load(StoredFile &file, bool readsAnyway);
     void claim();
     void take(Attempt &attempt);
     void noteFailure(const QString &detail);
 
-    const std::shared_ptr<Disk> m_disk; // shared with the workers
+    const std::shared_ptr<StoredFile> m_file; // shared with the workers
     QTimer m_retry;
     int m_attempts = 0;
     bool m_isOpen = false;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/fileclaim.h"
+#include "core/base/storedfile.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>
@@ -26,6 +27,7 @@ class TestFileClaim : public QObject
 private slots:
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
     void onlyOneHasIt();
+    void aStoredFileTakesNewerSavesWhileItHasConsent();
     void itGoesOnWithTheNextOne();
     void howeverOldItIsNotTakenAway();
     void whatACrashLeftIsNobodys();
@@ -63,6 +65,28 @@ void TestFileClaim::onlyOneHasIt()
     QCOMPARE(first.take(), Outcome::Ours);
     FileClaim other(path() + QLatin1Char('2'));
     QCOMPARE(other.take(), Outcome::Ours);
+}
+
+void TestFileClaim::aStoredFileTakesNewerSavesWhileItHasConsent()
+{
+    StoredFile file(m_folder->filePath(QStringLiteral("new/file")));
+    StoredFile other(file.path());
+    const auto save = [](StoredFile &to, quint64 version, const QByteArray &bytes) {
+        return to.save(version, [&] { return StoredFile::write(to.path(), bytes); }).ok();
+    };
+    const quint64 overtaken = file.nextVersion();
+    QVERIFY(save(file, file.nextVersion(), "newer"));
+    QVERIFY(save(file, overtaken, "older"));
+    QVERIFY(!save(other, other.nextVersion(), "other"));
+    const quint64 waiting = file.nextVersion();
+    file.withdrawConsent();
+    QVERIFY(save(file, waiting, "late"));
+    QCOMPARE(StoredFile::readBytes(file.path(), 5).value(), "newer");
+    QVERIFY(!StoredFile::readBytes(file.path(), 4));
+
+    QVERIFY(file.remove());
+    QVERIFY(!QFile::exists(file.path()));
+    QCOMPARE(other.claim(), Outcome::Ours);
 }
 
 void TestFileClaim::itGoesOnWithTheNextOne()
