@@ -358,8 +358,10 @@ void SnapshotWorkspace::focusFirst()
     m_pages->currentWidget()->setFocus(Qt::OtherFocusReason);
 }
 
-void SnapshotWorkspace::showJob(const Job &)
+void SnapshotWorkspace::showJob(const Job &job)
 {
+    if (job.type() == Job::Type::Snapshot)
+        return m_saveSnapshot->trigger();
     showPage(m_objectCheck->page() ? m_objectCheck->page() : m_pages->widget(0));
 }
 

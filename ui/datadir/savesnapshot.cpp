@@ -8,9 +8,14 @@ namespace etcdscope {
 
 void saveAsSnapshot(Session &session, QWidget *parent)
 {
-    auto *const dialog = new SaveSnapshotDialog(*session.snapshot(), parent);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->open();
+    auto *dialog = parent->findChild<SaveSnapshotDialog *>(QString(), Qt::FindDirectChildrenOnly);
+    if (!dialog) {
+        dialog = new SaveSnapshotDialog(*session.snapshot(), session.jobs(), parent);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+    }
+    dialog->show();
+    dialog->raise();
+    dialog->activateWindow();
 }
 
 } // namespace etcdscope

@@ -7,7 +7,8 @@ namespace etcdscope {
 
 class Session;
 
-/// Opens the dialog Save as Snapshot. `session` is that of a data directory, a database or a snapshot.
+/// Opens the dialog Save as Snapshot, which is not modal, or raises the one that `parent` has.
+/// `session` is that of a data directory, a database or a snapshot.
 void saveAsSnapshot(Session &session, QWidget *parent);
 
 } // namespace etcdscope

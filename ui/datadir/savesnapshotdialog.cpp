@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/datadir/savesnapshotdialog.h"
 
+#include "core/base/joblist.h"
 #include "core/commands/restorecommands.h"
 #include "core/datadir/lonefile.h"
 #include "core/datadir/memberfiles.h"
@@ -34,9 +35,10 @@ namespace etcdscope {
 
 using namespace Qt::StringLiterals;
 
-SaveSnapshotDialog::SaveSnapshotDialog(const SnapshotInfo &source, QWidget *parent)
+SaveSnapshotDialog::SaveSnapshotDialog(const SnapshotInfo &source, JobList &jobs, QWidget *parent)
     : QDialog(parent)
     , m_source(source)
+    , m_jobs(jobs)
     , m_member(memberFilesOf(&source))
     , m_requests(new QButtonGroup(this))
     , m_warning(new MessageBar(this))
@@ -81,7 +83,13 @@ SaveSnapshotDialog::SaveSnapshotDialog(const SnapshotInfo &source, QWidget *pare
     resize(usualWidth, layout->totalHeightForWidth(usualWidth) + 3 * fontMetrics().height());
 }
 
-SaveSnapshotDialog::~SaveSnapshotDialog() = default;
+SaveSnapshotDialog::~SaveSnapshotDialog()
+{
+    if (m_saving && m_saving->isActive()) // it stays listed until it has stopped
+        connect(m_saving.get(), &Job::finished, m_saving.get(), &QObject::deleteLater);
+    else if (m_saving)
+        m_saving->deleteLater();
+}
 
 /// A window does not grow by itself for text that wraps, and a new message would squeeze the rest.
 bool SaveSnapshotDialog::event(QEvent *event)
@@ -245,7 +253,9 @@ void SaveSnapshotDialog::save(const QString &path)
 
     m_message->dismiss();
     m_path = QFileInfo(path).absoluteFilePath();
-    m_saving = std::make_unique<SnapshotSaving>(facts.path, choice(), m_path);
+    if (m_saving)
+        m_saving->deleteLater();
+    m_saving = m_jobs.adopt(std::make_unique<SnapshotSaving>(facts.path, choice(), m_path));
     connect(m_saving.get(), &Job::finished, this, &SaveSnapshotDialog::showOutcome);
     m_progress->setJob(m_saving.get());
     m_close->setFocus();

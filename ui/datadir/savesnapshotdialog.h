@@ -4,6 +4,7 @@
 #include "core/store/recovery.h"
 
 #include <QDialog>
+#include <QPointer>
 
 #include <memory>
 
@@ -15,6 +16,7 @@ class QPushButton;
 namespace etcdscope {
 
 class JobBar;
+class JobList;
 class MessageBar;
 class RestoreCommandsView;
 class SnapshotInfo;
@@ -29,8 +31,8 @@ class SaveSnapshotDialog final : public QDialog
     Q_DISABLE_COPY_MOVE(SaveSnapshotDialog)
 
 public:
-    /// `source` is borrowed and outlives `parent`.
-    SaveSnapshotDialog(const SnapshotInfo &source, QWidget *parent);
+    /// `source` and `jobs` are borrowed and outlive `parent`.
+    SaveSnapshotDialog(const SnapshotInfo &source, JobList &jobs, QWidget *parent);
     ~SaveSnapshotDialog() override;
 
     void reject() override;
@@ -50,6 +52,7 @@ private:
     void showSaved();
 
     const SnapshotInfo &m_source;
+    JobList &m_jobs;
     const std::shared_ptr<const MemberFiles> m_member; // null for a single file
     QButtonGroup *m_requests;
     QCheckBox *m_uncertain = nullptr;
@@ -62,7 +65,7 @@ private:
     QPushButton *m_save = nullptr;
     QPushButton *m_close = nullptr;
     QString m_path;
-    std::unique_ptr<SnapshotSaving> m_saving;
+    QPointer<SnapshotSaving> m_saving; // owned by m_jobs
 };
 
 } // namespace etcdscope

@@ -8,6 +8,7 @@
 #include "ui/datadir/restorecommandsview.h"
 #include "ui/datadir/savesnapshot.h"
 #include "ui/datadir/savesnapshotdialog.h"
+#include "ui/window/closing.h"
 #include "ui/window/sessionview.h"
 
 #include <QCheckBox>
@@ -99,8 +100,18 @@ private Q_SLOTS:
         QVERIFY(note->height() >= note->heightForWidth(note->width()));
         saveTo(*dialog, state.filePath(u"no/such/folder.db"_s));
         QTRY_VERIFY(barText(*dialog, u"saveSnapshotMessage"_s).contains(u"cannot be written"));
+        SessionView *const view = run.window->currentSession();
+        QStringList atRisk;
+        connect(
+            &view->session().jobs(), &JobList::changed, dialog,
+            [&] { atRisk = ClosingLoss::of({view}).jobs; }, Qt::SingleShotConnection);
         saveTo(*dialog, state.filePath(u"new.db"_s));
+        QTRY_VERIFY(atRisk.value(0).startsWith(u"Saving a snapshot"));
+        QVERIFY(!dialog->isModal());
+        saveAsSnapshot(view->session(), view);
+        QCOMPARE(view->findChildren<SaveSnapshotDialog *>().size(), 1);
         QTRY_VERIFY(hasSaved(*dialog));
+        QVERIFY(ClosingLoss::of({view}).isNothing());
         QVERIFY(
             dialog->findChild<QLabel *>(u"saveSnapshotStatus"_s)->text().contains(u"Keys: 1. Revision: 2."));
         audit(*dialog, u"saved"_s);
