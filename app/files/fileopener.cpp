@@ -8,6 +8,7 @@
 #include "core/datadir/snapshotopening.h"
 #include "core/logs/logfile.h"
 #include "core/session/session.h"
+#include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinerecorder.h"
 #include "core/transfer/import/importchoice.h"
 #include "ui/connections/connections.h"
@@ -295,7 +296,7 @@ void FileOpener::addToTimeline(const std::function<QString(LogSet &)> &add)
     SessionView *const view = m_window.currentSession();
     if (Workspace *const cluster = view ? view->workspace("cluster") : nullptr;
         cluster && !view->session().snapshot() && view->session().monitor()) {
-        const std::shared_ptr<TimelineRecorder> recorder = TimelineRecorder::of(view->session());
+        TimelineRecorder *const recorder = view->observers().recorder();
         view->showWorkspace("cluster");
         cluster->showItem({.workspace = "cluster", .item = "timeline"});
         refusal = add(recorder->logs());

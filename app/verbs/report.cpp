@@ -205,7 +205,7 @@ private:
 
     void survey()
     {
-        m_usage = SessionUsage::of(m_source->session());
+        m_usage = std::make_unique<SessionUsage>(m_source->session());
         m_usage->refresh();
         m_console.showProgress([this] {
             return tr("Keys read: %1")
@@ -241,7 +241,7 @@ private:
     Console &m_console;
     ReportFacts m_facts;
     std::unique_ptr<VerbSource> m_source;
-    std::shared_ptr<SessionUsage> m_usage; // ends before the session
+    std::unique_ptr<SessionUsage> m_usage; // ends before the session
     ClusterMonitor *m_monitor = nullptr;   // of the source's session
     QElapsedTimer m_asking;
     Call<void> m_reading;

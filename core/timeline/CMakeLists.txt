@@ -26,6 +26,8 @@ etcdscope_room(
   samehistory.h
   savedtimeline.cpp
   savedtimeline.h
+  sessionobservers.cpp
+  sessionobservers.h
   surgedetector.cpp
   surgedetector.h
   timeline.cpp

@@ -13,7 +13,6 @@
 
 #include <QDateTime>
 #include <QTimer>
-#include <QVariant>
 
 #include <algorithm>
 #include <optional>
@@ -51,7 +50,7 @@ std::optional<TimelineEvent::Kind> eventKindOf(MemberChange::Kind kind)
 class TimelineRecorder::Private final
 {
 public:
-    Private(TimelineRecorder &recorder, Session &ofSession)
+    Private(TimelineRecorder &recorder, Session &ofSession, SessionUsage *usage)
         : q(recorder)
         , session(ofSession)
         , link(*ofSession.firstLink())
@@ -65,7 +64,8 @@ public:
         followFeed();
         followRequests();
         connect(&session.jobs(), &JobList::changed, &q, [this] { followJobs(); });
-        writes.emplace(session, timeline); // last, so that it hears of a restore after the timeline has
+        // Last, so that it hears of a restore after the timeline has.
+        writes.emplace(session, timeline, usage);
     }
 
     void followStore()
@@ -224,19 +224,8 @@ public:
     bool isRequestExpected = false;
 };
 
-std::shared_ptr<TimelineRecorder> TimelineRecorder::of(Session &session)
-{
-    const char *const property = "timelineRecorder";
-    auto recorder = session.property(property).value<std::weak_ptr<TimelineRecorder>>().lock();
-    if (!recorder) {
-        recorder = std::make_shared<TimelineRecorder>(session);
-        session.setProperty(property, QVariant::fromValue(std::weak_ptr(recorder)));
-    }
-    return recorder;
-}
-
-TimelineRecorder::TimelineRecorder(Session &session)
-    : d(std::make_unique<Private>(*this, session))
+TimelineRecorder::TimelineRecorder(Session &session, SessionUsage *usage)
+    : d(std::make_unique<Private>(*this, session, usage))
 {
 }
 

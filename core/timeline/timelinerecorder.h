@@ -12,6 +12,7 @@
 namespace etcdscope {
 
 class Session;
+class SessionUsage;
 
 /// Fills the timeline of a session from its monitor, its watch and its own work, whichever page is shown.
 /// If the session has a TimelineStore as its child, the timeline goes on from the one that is saved there.
@@ -21,11 +22,8 @@ class TimelineRecorder final : public QObject
     Q_DISABLE_COPY_MOVE(TimelineRecorder)
 
 public:
-    /// The object that the parts of a session share; made at the first call. Requires an open session with a
-    /// monitor. Let go of it before the session is destroyed.
-    [[nodiscard]] static std::shared_ptr<TimelineRecorder> of(Session &session);
-
-    explicit TimelineRecorder(Session &session);
+    /// `session` is open and has a monitor. `usage` is null for v2. Both outlive this object.
+    TimelineRecorder(Session &session, SessionUsage *usage);
     ~TimelineRecorder() override;
 
     [[nodiscard]] Timeline &timeline();

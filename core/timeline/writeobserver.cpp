@@ -51,10 +51,11 @@ bool isCompactionCall(const Operation &operation)
 class WriteObserver::Private
 {
 public:
-    Private(WriteObserver &observer, Session &ofSession, Timeline &toTimeline)
+    Private(WriteObserver &observer, Session &ofSession, Timeline &toTimeline, SessionUsage *ofUsage)
         : q(observer)
         , session(ofSession)
         , timeline(toTimeline)
+        , usage(ofUsage)
         , compactions(toTimeline)
     {
         for (Link *const link : session.links())
@@ -69,7 +70,7 @@ public:
         connect(&session.network(), &NetworkAccess::operationFinished, &q,
                 [this](const Operation &operation) { takeFinished(operation); });
         connect(&session.jobs(), &JobList::changed, &q, [this] { takeSnapshots(); });
-        if (session.firstLink()->api() == Api::V3)
+        if (usage)
             followCompactions();
         connect(&timer, &QTimer::timeout, &q, [this] { tick(); });
         timer.start(1'000);
@@ -83,11 +84,10 @@ public:
 
     void followCompactions()
     {
-        usage = SessionUsage::of(session);
         usage->followCompactions();
         const LiveFeed &feed = session.firstLink()->keys().feed();
         connect(&feed, &LiveFeed::historyReplaced, &q, [this] { compactions.clear(); });
-        connect(usage.get(), &SessionUsage::historySpanRead, &q,
+        connect(usage, &SessionUsage::historySpanRead, &q,
                 [this](qint64 oldest, qint64 newest, qint64 askedAt) {
                     // Until the answer has come, a new oldest revision may be anybody's work.
                     if (compactionsUnderWay == 0)
@@ -169,7 +169,7 @@ public:
     Timeline &timeline;
     std::map<Api, std::unique_ptr<KeysObserver>> observers;
     std::map<quint64, qint64> writesUnderWay; // when each began, by its id
-    std::shared_ptr<SessionUsage> usage;      // null for v2, which keeps no history
+    SessionUsage *const usage;                // null for v2, which keeps no history
     CompactionLog compactions;
     int compactionsUnderWay = 0;
     TimelineEvent access;
@@ -177,8 +177,8 @@ public:
     QTimer timer;
 };
 
-WriteObserver::WriteObserver(Session &session, Timeline &timeline)
-    : d(std::make_unique<Private>(*this, session, timeline))
+WriteObserver::WriteObserver(Session &session, Timeline &timeline, SessionUsage *usage)
+    : d(std::make_unique<Private>(*this, session, timeline, usage))
 {
 }
 

@@ -8,6 +8,7 @@
 namespace etcdscope {
 
 class Session;
+class SessionUsage;
 class Timeline;
 
 /// Notes in a timeline what is written to the cluster of an open session: Burst, LargeDeletion, LeasesEnded,
@@ -19,7 +20,8 @@ class WriteObserver final : public QObject
     Q_DISABLE_COPY_MOVE(WriteObserver)
 
 public:
-    WriteObserver(Session &session, Timeline &timeline);
+    /// `usage` is borrowed; null = compactions are not followed.
+    WriteObserver(Session &session, Timeline &timeline, SessionUsage *usage);
     ~WriteObserver() override;
 
 private:

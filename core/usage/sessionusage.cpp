@@ -18,7 +18,6 @@
 #include <QDateTime>
 #include <QTimer>
 #include <QUrl>
-#include <QVariant>
 
 #include <algorithm>
 #include <cstddef>
@@ -330,17 +329,6 @@ public:
     qint64 oldestSince = 0;
     qint64 lastCompaction = 0;
 };
-
-std::shared_ptr<SessionUsage> SessionUsage::of(Session &session)
-{
-    const char *const property = "sessionUsage";
-    auto usage = session.property(property).value<std::weak_ptr<SessionUsage>>().lock();
-    if (!usage) {
-        usage = std::make_shared<SessionUsage>(session);
-        session.setProperty(property, QVariant::fromValue(std::weak_ptr(usage)));
-    }
-    return usage;
-}
 
 SessionUsage::SessionUsage(Session &session)
     : d(std::make_unique<Private>(*this, session))

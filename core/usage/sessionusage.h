@@ -25,10 +25,7 @@ class SessionUsage final : public QObject
     Q_DISABLE_COPY_MOVE(SessionUsage)
 
 public:
-    /// The object that the workspaces of a session share; made at the first call. Requires an open session
-    /// whose first link is v3. Let go of it before the session is destroyed.
-    [[nodiscard]] static std::shared_ptr<SessionUsage> of(Session &session);
-
+    /// `session` is open, its first link is v3, and it outlives this object.
     explicit SessionUsage(Session &session);
     ~SessionUsage() override;
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/steadytime.h"
+#include "core/timeline/sessionobservers.h"
 #include "tests/bench/workspacebench.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/tcprelay.h"
@@ -102,7 +103,8 @@ void measureHidden(QJsonObject &figures)
         wires[size_t(i)].setTargets({cluster.at(i).port()});
     const int leader = cluster.leader();
     WorkspaceBench bench({urlOf(leader)});
-    const ClusterWorkspace workspace(bench.session, bench.actions);
+    SessionObservers observers(bench.session);
+    const ClusterWorkspace workspace(bench.session, observers, bench.actions);
     const auto bytes = [&wires] {
         qint64 sum = 0;
         for (const TcpRelay &wire : wires)

@@ -15,7 +15,7 @@ int main(int argc, char **argv)
 {
     const QApplication application(argc, argv);
     WorkspaceBench bench({QApplication::arguments().value(1)});
-    const std::shared_ptr<SessionUsage> usage = SessionUsage::of(bench.session);
+    const std::unique_ptr<SessionUsage> usage = std::make_unique<SessionUsage>(bench.session);
     bench.begin();
     usage->refresh();
     const double time = bench.waitFor([&usage] { return !usage->survey() || !usage->survey()->isActive(); });

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/timeline/savedtimeline.h"
+#include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinerecorder.h"
 #include "tests/bench/workspacebench.h"
 #include "tests/support/etcdcluster.h"
@@ -58,8 +59,9 @@ void measureBackground(QJsonObject &figures)
     if (!cluster.start())
         qFatal("etcd did not start");
     WorkspaceBench bench(QUrl::toStringList(cluster.urls()));
-    const ClusterWorkspace workspace(bench.session, bench.actions);
-    const auto recorder = TimelineRecorder::of(bench.session);
+    SessionObservers observers(bench.session);
+    const ClusterWorkspace workspace(bench.session, observers, bench.actions);
+    auto *const recorder = observers.recorder();
     bench.live(5'000);
     const std::clock_t before = std::clock();
     QElapsedTimer clock;

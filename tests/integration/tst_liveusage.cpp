@@ -89,7 +89,8 @@ class TestLiveUsage final : public QObject
         if (adjust)
             adjust(settings);
         m_session.emplace(settings);
-        connect(&*m_session, &Session::opened, this, [this] { m_usage = SessionUsage::of(*m_session); });
+        connect(&*m_session, &Session::opened, this,
+                [this] { m_usage = std::make_unique<SessionUsage>(*m_session); });
         connect(&m_session->network(), &NetworkAccess::operationStarted, this, [this](const Operation &call) {
             if (!call.isAutomatic || (call.key != QByteArray(1, '\0') && call.key != "health")) // no data
                 m_calls += call.method;
@@ -334,7 +335,7 @@ private slots:
             return settings;
         }());
         connect(&*m_session, &Session::opened, this, [this] {
-            m_usage = SessionUsage::of(*m_session);
+            m_usage = std::make_unique<SessionUsage>(*m_session);
             m_usage->refresh(); // before the rights are known
         });
         m_session->open();
@@ -360,7 +361,6 @@ private slots:
     {
         QVERIFY(begin() && rewrite("/app/hot", 20, 1'000) && fill("/blob/", 1, 100) && look());
         (void)settled();
-        QCOMPARE(SessionUsage::of(*m_session), m_usage);
         const UsageRequest byLevel{.grouping = {.kind = UsageGrouping::Kind::Level}};
         m_usage->refresh();
         m_usage->setRequest(byLevel);
@@ -413,7 +413,7 @@ private:
     std::optional<EtcdServer> m_server;
     std::optional<Session> m_writer;
     std::optional<Session> m_session;
-    std::shared_ptr<SessionUsage> m_usage;
+    std::unique_ptr<SessionUsage> m_usage;
     QByteArrayList m_calls;
 };
 

@@ -383,9 +383,8 @@ WorkspaceSpec accessWorkspace()
     return {.id = "access",
             .title = AccessWorkspace::tr("Access"),
             .icon = glyphIcon(Glyph::User),
-            .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
-                return new AccessWorkspace(session, actions, parent);
-            },
+            .make = [](Session &session, SessionObservers &, ActionRegistry &actions, QWidget *parent)
+                -> Workspace * { return new AccessWorkspace(session, actions, parent); },
             .whyNot =
                 [](Session &session) {
                     return session.firstLink()->access() ? QString()

@@ -257,9 +257,8 @@ WorkspaceSpec changesWorkspace()
     return {.id = "changes",
             .title = ChangesWorkspace::tr("Changes"),
             .icon = glyphIcon(Glyph::Changes),
-            .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
-                return new ChangesWorkspace(session, actions, parent);
-            },
+            .make = [](Session &session, SessionObservers &, ActionRegistry &actions, QWidget *parent)
+                -> Workspace * { return new ChangesWorkspace(session, actions, parent); },
             .whyNot = [](Session &session) { return session.snapshot() ? unchangeableText() : QString(); }};
 }
 

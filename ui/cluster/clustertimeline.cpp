@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/clustertimeline.h"
 
+#include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinerecorder.h"
 #include "ui/cluster/findinglist.h"
 #include "ui/timeline/timelinepage.h"
@@ -23,14 +24,14 @@
 
 namespace etcdscope {
 
-ClusterTimeline::ClusterTimeline(Session &session, ActionRegistry &registry, QAction *showMembers,
-                                 QWidget &workspace)
+ClusterTimeline::ClusterTimeline(Session &session, SessionObservers &observers, ActionRegistry &registry,
+                                 QAction *showMembers, QWidget &workspace)
     : QObject(&workspace)
-    , m_recorder(TimelineRecorder::of(session))
+    , m_recorder(observers.recorder())
     , m_showMembers(showMembers)
     , m_show(registry.add(&workspace,
                           {.id = "timeline.show", .text = tr("Show &Timeline"), .group = tr("Timeline")}))
-    , m_page(new TimelinePage(session, registry, &workspace))
+    , m_page(new TimelinePage(session, observers, registry, &workspace))
     , m_finding(new FindingList(m_page))
     , m_verdict(new VerdictLabel(QStringLiteral("timelineVerdict"), m_page))
 {

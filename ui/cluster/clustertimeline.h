@@ -3,7 +3,6 @@
 
 #include <QObject>
 
-#include <memory>
 #include <vector>
 
 #include "ui/cluster/verdictlabel.h"
@@ -17,6 +16,7 @@ class ActionRegistry;
 class FindingList;
 class NoteLine;
 class Session;
+class SessionObservers;
 class TimelinePage;
 class TimelineRecorder;
 struct FindingText;
@@ -30,7 +30,8 @@ class ClusterTimeline final : public QObject
 
 public:
     /// All are borrowed. `workspace` owns this object and the page. `showMembers` leads away from the page.
-    ClusterTimeline(Session &session, ActionRegistry &registry, QAction *showMembers, QWidget &workspace);
+    ClusterTimeline(Session &session, SessionObservers &observers, ActionRegistry &registry,
+                    QAction *showMembers, QWidget &workspace);
 
     /// Hidden until the workspace shows it.
     [[nodiscard]] TimelinePage *page() const { return m_page; }
@@ -49,7 +50,7 @@ private:
     [[nodiscard]] QWidget *newSwitch(bool isOnTimeline, QWidget *parent);
     void showRecent();
 
-    std::shared_ptr<TimelineRecorder> m_recorder;
+    TimelineRecorder *const m_recorder;
     QAction *m_showMembers;
     QAction *m_show;
     TimelinePage *m_page;

@@ -4,6 +4,7 @@
 #include "core/base/background.h"
 #include "core/base/wholefile.h"
 #include "core/session/session.h"
+#include "core/timeline/sessionobservers.h"
 #include "core/usage/sessionusage.h"
 #include "ui/cluster/clusterboard.h"
 #include "ui/cluster/clustertimeline.h"
@@ -44,11 +45,12 @@
 
 namespace etcdscope {
 
-ClusterWorkspace::ClusterWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
+ClusterWorkspace::ClusterWorkspace(Session &session, SessionObservers &observers, ActionRegistry &registry,
+                                   QWidget *parent)
     : AlertingWorkspace(parent)
     , m_session(session)
     , m_monitor(*session.monitor())
-    , m_usage(isV3() ? SessionUsage::of(session) : nullptr)
+    , m_usage(observers.usage())
     , m_target(new WriteTarget(session, this))
     , m_sheets(new SheetStack(QStringLiteral("cluster"), this))
 {
@@ -57,12 +59,11 @@ ClusterWorkspace::ClusterWorkspace(Session &session, ActionRegistry &registry, Q
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_sheets);
     buildActions(registry);
-    m_timeline = new ClusterTimeline(session, registry, m_actions.showBoard, *this);
+    m_timeline = new ClusterTimeline(session, observers, registry, m_actions.showBoard, *this);
     m_actions.saveReport = m_timeline->page()->reportAction();
     connect(m_timeline, &ClusterTimeline::pageRequested, this, &ClusterWorkspace::showPage);
     connect(m_timeline, &ClusterTimeline::stepChosen, this, &ClusterWorkspace::takeStep);
-    m_tools =
-        new MaintenanceTools(session, m_monitor, m_usage.get(), *m_target, *m_sheets, m_actions, registry);
+    m_tools = new MaintenanceTools(session, m_monitor, m_usage, *m_target, *m_sheets, m_actions, registry);
     connect(m_tools, &MaintenanceTools::pageRequested, this, &ClusterWorkspace::showPage);
     connect(m_tools, &MaintenanceTools::copyRequested, this, &ClusterWorkspace::copy);
     connect(m_tools, &MaintenanceTools::messageRequested, this, &Workspace::messageRequested);
@@ -490,10 +491,11 @@ WorkspaceSpec clusterWorkspace()
     return {.id = "cluster",
             .title = ClusterWorkspace::tr("Cluster"),
             .icon = glyphIcon(Glyph::Cluster),
-            .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
+            .make = [](Session &session, SessionObservers &observers, ActionRegistry &actions,
+                       QWidget *parent) -> Workspace * {
                 if (session.snapshot())
-                    return new SnapshotWorkspace(session, actions, parent);
-                return new ClusterWorkspace(session, actions, parent);
+                    return new SnapshotWorkspace(session, observers, actions, parent);
+                return new ClusterWorkspace(session, observers, actions, parent);
             },
             .whyNot =
                 [](Session &session) {

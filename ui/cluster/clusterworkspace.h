@@ -12,7 +12,6 @@
 #include <QWidget>
 
 #include <functional>
-#include <memory>
 
 class QHideEvent;
 class QKeyEvent;
@@ -27,6 +26,7 @@ class MaintenanceTools;
 class MemberPage;
 class MemberSheet;
 class ObjectCheckTool;
+class SessionObservers;
 class SessionUsage;
 class SheetStack;
 class WriteTarget;
@@ -41,7 +41,8 @@ class ClusterWorkspace final : public AlertingWorkspace
 
 public:
     /// Everything is borrowed and must outlive the workspace. The first link of the session has members.
-    ClusterWorkspace(Session &session, ActionRegistry &registry, QWidget *parent = nullptr);
+    ClusterWorkspace(Session &session, SessionObservers &observers, ActionRegistry &registry,
+                     QWidget *parent = nullptr);
     ~ClusterWorkspace() override;
 
     [[nodiscard]] QString title() const override { return tr("Cluster"); }
@@ -92,7 +93,7 @@ private:
 
     Session &m_session;
     ClusterMonitor &m_monitor;
-    std::shared_ptr<SessionUsage> m_usage; // null with the v2 API
+    SessionUsage *const m_usage; // null with the v2 API
     WriteTarget *m_target;
     SheetStack *m_sheets;
     ClusterActions m_actions;

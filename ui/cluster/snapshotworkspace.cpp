@@ -42,7 +42,8 @@
 
 namespace etcdscope {
 
-SnapshotWorkspace::SnapshotWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
+SnapshotWorkspace::SnapshotWorkspace(Session &session, SessionObservers &observers, ActionRegistry &registry,
+                                     QWidget *parent)
     : Workspace(parent)
     , m_link(*session.firstLink())
     , m_files(memberFilesOf(session.snapshot()))
@@ -86,7 +87,8 @@ SnapshotWorkspace::SnapshotWorkspace(Session &session, ActionRegistry &registry,
     connect(m_objectCheck, &ObjectCheckTool::pageRequested, this, &SnapshotWorkspace::showPage);
     connect(m_showUsage, &QAction::triggered, this,
             [this] { emit itemRequested({.workspace = "usage", .item = {}}); });
-    connect(m_saveReport, &QAction::triggered, this, [this, &session] { saveReport(session, {}, this); });
+    connect(m_saveReport, &QAction::triggered, this,
+            [this, &session, &observers] { saveReport(session, observers, {}, this); });
     m_listing = m_link.members()->list().then(this, [this](Result<std::vector<Member>> members) {
         if (members)
             m_members = std::move(*members);

@@ -23,6 +23,7 @@ class ObjectCheckTool;
 class PageStack;
 class RestoreCommandsView;
 class Session;
+class SessionObservers;
 struct MemberFiles;
 
 /// Takes the place of the Cluster workspace in a snapshot: the facts of the file, and the members that it
@@ -34,7 +35,8 @@ class SnapshotWorkspace final : public Workspace
 
 public:
     /// Both are borrowed and must outlive the workspace. `session` is that of a snapshot.
-    SnapshotWorkspace(Session &session, ActionRegistry &registry, QWidget *parent = nullptr);
+    SnapshotWorkspace(Session &session, SessionObservers &observers, ActionRegistry &registry,
+                      QWidget *parent = nullptr);
 
     [[nodiscard]] QString title() const override { return tr("Cluster"); }
     [[nodiscard]] QIcon icon() const override;

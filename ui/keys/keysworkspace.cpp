@@ -322,9 +322,8 @@ WorkspaceSpec keysWorkspace()
     return {.id = "keys",
             .title = KeysWorkspace::tr("Keys"),
             .icon = glyphIcon(Glyph::Keys),
-            .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
-                return new KeysWorkspace(session, actions, parent);
-            }};
+            .make = [](Session &session, SessionObservers &, ActionRegistry &actions, QWidget *parent)
+                -> Workspace * { return new KeysWorkspace(session, actions, parent); }};
 }
 
 } // namespace etcdscope

@@ -375,9 +375,8 @@ WorkspaceSpec leasesWorkspace()
     return {.id = "leases",
             .title = LeasesWorkspace::tr("Leases"),
             .icon = glyphIcon(Glyph::Clock),
-            .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
-                return new LeasesWorkspace(session, actions, parent);
-            },
+            .make = [](Session &session, SessionObservers &, ActionRegistry &actions, QWidget *parent)
+                -> Workspace * { return new LeasesWorkspace(session, actions, parent); },
             .whyNot =
                 [](Session &session) {
                     return session.firstLink()->leases() ? QString()

@@ -461,9 +461,8 @@ WorkspaceSpec locksWorkspace()
     return {.id = "locks",
             .title = LocksWorkspace::tr("Locks"),
             .icon = glyphIcon(Glyph::Locked),
-            .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
-                return new LocksWorkspace(session, actions, parent);
-            },
+            .make = [](Session &session, SessionObservers &, ActionRegistry &actions, QWidget *parent)
+                -> Workspace * { return new LocksWorkspace(session, actions, parent); },
             .whyNot =
                 [](Session &session) {
                     if (session.snapshot())

@@ -3,6 +3,7 @@
 
 #include "core/session/session.h"
 #include "core/timeline/logset.h"
+#include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinerecorder.h"
 #include "core/usage/sessionusage.h"
 #include "ui/report/savereportdialog.h"
@@ -10,17 +11,16 @@
 
 #include <QDateTime>
 
-#include <memory>
 #include <utility>
 
 namespace etcdscope {
 
 namespace {
 
-QDialog *openReportDialog(ReportFacts facts, std::shared_ptr<SessionUsage> usage, QWidget *parent)
+QDialog *openReportDialog(ReportFacts facts, SessionUsage *usage, QWidget *parent)
 {
     facts.utcOffset = QDateTime::currentDateTime().offsetFromUtc();
-    auto *const dialog = new SaveReportDialog(std::move(facts), std::move(usage), parent);
+    auto *const dialog = new SaveReportDialog(std::move(facts), usage, parent);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->open();
     return dialog;
@@ -28,19 +28,19 @@ QDialog *openReportDialog(ReportFacts facts, std::shared_ptr<SessionUsage> usage
 
 } // namespace
 
-QDialog *saveReport(Session &session, TimeSpan span, QWidget *parent)
+QDialog *saveReport(Session &session, SessionObservers &observers, TimeSpan span, QWidget *parent)
 {
     ReportFacts facts;
     facts.takeSession(session);
     if (facts.cluster) {
-        const std::shared_ptr<TimelineRecorder> recorder = TimelineRecorder::of(session);
+        TimelineRecorder *const recorder = observers.recorder();
         facts.takeLogs(recorder->logs());
         facts.takeTimeline(recorder->sources(), span);
     }
-    std::shared_ptr<SessionUsage> usage = facts.isV3 ? SessionUsage::of(session) : nullptr;
+    SessionUsage *usage = facts.isV3 ? observers.usage() : nullptr;
     if (facts.snapshot)
         usage->refreshIfStale(); // it costs no cluster anything
-    return openReportDialog(std::move(facts), std::move(usage), parent);
+    return openReportDialog(std::move(facts), usage, parent);
 }
 
 QDialog *saveReport(const LogSet &logs, TimeSpan span, QWidget *parent)

@@ -10,13 +10,14 @@ namespace etcdscope {
 
 class LogSet;
 class Session;
+class SessionObservers;
 
 // "Save Report…": a dialog that previews the report and writes it. It is open when it is returned, is modal
 // for the window of `parent`, and deletes itself when it closes. `span` is what the timeline and the charts
 // show; without one they show all that is known.
 
 /// Of a cluster or a snapshot. The session is open, and outlives `parent`.
-QDialog *saveReport(Session &session, TimeSpan span, QWidget *parent);
+QDialog *saveReport(Session &session, SessionObservers &observers, TimeSpan span, QWidget *parent);
 /// Of the logs that have been read so far.
 QDialog *saveReport(const LogSet &logs, TimeSpan span, QWidget *parent);
 

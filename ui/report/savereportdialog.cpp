@@ -32,10 +32,10 @@ namespace etcdscope {
 
 using namespace Qt::StringLiterals;
 
-SaveReportDialog::SaveReportDialog(ReportFacts facts, std::shared_ptr<SessionUsage> usage, QWidget *parent)
+SaveReportDialog::SaveReportDialog(ReportFacts facts, SessionUsage *usage, QWidget *parent)
     : QDialog(parent)
     , m_facts(std::move(facts))
-    , m_usage(std::move(usage))
+    , m_usage(usage)
     , m_format(new QComboBox(this))
     , m_level(new QComboBox(this))
     , m_usageBar(new MessageBar(this))
@@ -71,8 +71,8 @@ SaveReportDialog::SaveReportDialog(ReportFacts facts, std::shared_ptr<SessionUsa
     resize(QSize(1'040, 660).boundedTo(screen()->availableSize() - QSize(32, 64)));
 
     if (m_usage) {
-        connect(m_usage.get(), &SessionUsage::surveyChanged, this, &SaveReportDialog::followUsage);
-        connect(m_usage.get(), &SessionUsage::reportChanged, this, &SaveReportDialog::followUsage);
+        connect(m_usage, &SessionUsage::surveyChanged, this, &SaveReportDialog::followUsage);
+        connect(m_usage, &SessionUsage::reportChanged, this, &SaveReportDialog::followUsage);
     }
     m_usage ? followUsage() : preview();
 }

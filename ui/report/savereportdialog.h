@@ -27,8 +27,8 @@ class SaveReportDialog final : public QDialog
     Q_DISABLE_COPY_MOVE(SaveReportDialog)
 
 public:
-    /// `usage` may be null. Its session outlives the dialog.
-    SaveReportDialog(ReportFacts facts, std::shared_ptr<SessionUsage> usage, QWidget *parent);
+    /// `usage` may be null. It outlives the dialog.
+    SaveReportDialog(ReportFacts facts, SessionUsage *usage, QWidget *parent);
 
     /// Stops a survey that was started here.
     void done(int result) override;
@@ -42,7 +42,7 @@ private:
     void save(const QString &path);
 
     ReportFacts m_facts;
-    const std::shared_ptr<SessionUsage> m_usage;
+    SessionUsage *const m_usage;
     bool m_hasStartedSurvey = false;
     QByteArray m_bytes; // of what is previewed
     QComboBox *m_format;

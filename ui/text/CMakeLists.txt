@@ -117,5 +117,6 @@ etcdscope_room(
   tunnel
   usage
   values
+  widgets
   LIBRARIES
   Qt6::Network)

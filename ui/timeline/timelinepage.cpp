@@ -4,6 +4,7 @@
 #include "core/keys/revisionclock.h"
 #include "core/session/session.h"
 #include "core/timeline/logset.h"
+#include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinerecorder.h"
 #include "ui/report/savereport.h"
 #include "ui/timeline/eventlist.h"
@@ -47,10 +48,12 @@ bool isChangeOfKeys(const TimelineEvent &event)
 
 } // namespace
 
-TimelinePage::TimelinePage(Session &session, ActionRegistry &registry, QWidget *parent)
+TimelinePage::TimelinePage(Session &session, SessionObservers &observers, ActionRegistry &registry,
+                           QWidget *parent)
     : QWidget(parent)
     , m_session(&session)
-    , m_recorder(TimelineRecorder::of(session))
+    , m_observers(&observers)
+    , m_recorder(observers.recorder())
     , m_logs(m_recorder->logs())
     , m_past(new PastKeys(&session.firstLink()->keys(), &m_recorder->timeline(), this))
 {
@@ -174,7 +177,7 @@ void TimelinePage::connectParts()
     connect(m_back, &QAction::triggered, m_span, &SpanChooser::goBack);
     connect(m_report, &QAction::triggered, this, [this] {
         const TimeSpan shown = isVisible() ? span() : TimeSpan();
-        m_session ? saveReport(*m_session, shown, this) : saveReport(m_logs, shown, this);
+        m_session ? saveReport(*m_session, *m_observers, shown, this) : saveReport(m_logs, shown, this);
     });
 
     connect(m_charts, &TimelineCharts::spanChosen, m_span, &SpanChooser::choose);

@@ -26,6 +26,7 @@ class LogSet;
 class MomentPage;
 class PastKeys;
 class Session;
+class SessionObservers;
 class SpanChooser;
 class TimelineCharts;
 class TimelineRecorder;
@@ -38,9 +39,10 @@ class TimelinePage final : public QWidget
     Q_DISABLE_COPY_MOVE(TimelinePage)
 
 public:
-    /// The timeline of a cluster, whose recorder it holds. Both are borrowed. `parent` owns reportAction(),
+    /// The timeline of a cluster. All arguments are borrowed. `parent` owns reportAction(),
     /// so that choosing it does not bring this page to the front.
-    TimelinePage(Session &session, ActionRegistry &registry, QWidget *parent = nullptr);
+    TimelinePage(Session &session, SessionObservers &observers, ActionRegistry &registry,
+                 QWidget *parent = nullptr);
     /// Logs alone. Both are borrowed.
     TimelinePage(LogSet &logs, ActionRegistry &registry, QWidget *parent = nullptr);
     ~TimelinePage() override;
@@ -84,7 +86,8 @@ private:
     void showKeysAt(qint64 revision);
 
     Session *const m_session = nullptr;
-    const std::shared_ptr<TimelineRecorder> m_recorder;
+    SessionObservers *const m_observers = nullptr;
+    TimelineRecorder *const m_recorder = nullptr;
     LogSet &m_logs;
     std::shared_ptr<const LogDigest> m_digest; // that is shown
     std::shared_ptr<const TimelineExcerpt> m_excerpt = std::make_shared<TimelineExcerpt>();

@@ -211,7 +211,8 @@ WorkspaceSpec transferWorkspace()
     return {.id = "transfer",
             .title = TransferWorkspace::tr("Transfer"),
             .icon = glyphIcon(Glyph::Transfer),
-            .make = [places = std::make_shared<OpenPlaces>()](Session &session, ActionRegistry &,
+            .make = [places = std::make_shared<OpenPlaces>()](Session &session, SessionObservers &,
+                                                              ActionRegistry &,
                                                               QWidget *parent) -> Workspace * {
                 return new TransferWorkspace(session, places, parent);
             }};

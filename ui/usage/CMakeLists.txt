@@ -51,6 +51,7 @@ etcdscope_room(
   ui_query
   ui_text
   ui_cluster
+  timeline
   LIBRARIES
   Qt6::Gui
   Qt6::Network

@@ -3,6 +3,7 @@
 
 #include "core/base/background.h"
 #include "core/session/session.h"
+#include "core/timeline/sessionobservers.h"
 #include "core/usage/exactusage.h"
 #include "core/usage/sessionusage.h"
 #include "ui/text/usage/usagesentences.h"
@@ -27,11 +28,12 @@
 
 namespace etcdscope {
 
-UsageWorkspace::UsageWorkspace(Session &session, ActionRegistry &registry, QWidget *parent)
+UsageWorkspace::UsageWorkspace(Session &session, SessionObservers &observers, ActionRegistry &registry,
+                               QWidget *parent)
     : Workspace(parent)
     , m_session(session)
     , m_registry(registry)
-    , m_usage(SessionUsage::of(session))
+    , m_usage(observers.usage())
     , m_target(new WriteTarget(session, this))
     , m_sheets(new SheetStack(QStringLiteral("usage"), this))
 {
@@ -41,9 +43,9 @@ UsageWorkspace::UsageWorkspace(Session &session, ActionRegistry &registry, QWidg
     layout->addWidget(m_sheets);
     buildActions();
     connect(m_sheets, &SheetStack::sheetLeft, this, &UsageWorkspace::focusFirst);
-    connect(m_usage.get(), &SessionUsage::surveyChanged, this, &UsageWorkspace::followSurvey);
-    connect(m_usage.get(), &SessionUsage::reportChanged, this, &UsageWorkspace::updateActions);
-    connect(m_usage.get(), &SessionUsage::ticked, this, &UsageWorkspace::refreshAfterMaintenance);
+    connect(m_usage, &SessionUsage::surveyChanged, this, &UsageWorkspace::followSurvey);
+    connect(m_usage, &SessionUsage::reportChanged, this, &UsageWorkspace::updateActions);
+    connect(m_usage, &SessionUsage::ticked, this, &UsageWorkspace::refreshAfterMaintenance);
     connect(&session, &Session::rightsChanged, this, &UsageWorkspace::updateActions);
     connect(&session, &Session::stateChanged, this, &UsageWorkspace::updateActions);
     connect(&session, &Session::refreshed, this, [this] {
@@ -265,8 +267,9 @@ WorkspaceSpec usageWorkspace()
     return {.id = "usage",
             .title = UsageWorkspace::tr("Usage"),
             .icon = glyphIcon(Glyph::Usage),
-            .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
-                return new UsageWorkspace(session, actions, parent);
+            .make = [](Session &session, SessionObservers &observers, ActionRegistry &actions,
+                       QWidget *parent) -> Workspace * {
+                return new UsageWorkspace(session, observers, actions, parent);
             },
             .whyNot =
                 [](Session &session) {

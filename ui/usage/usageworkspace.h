@@ -7,12 +7,11 @@
 
 #include <QJsonObject>
 
-#include <memory>
-
 namespace etcdscope {
 
 class ActionRegistry;
 class Session;
+class SessionObservers;
 class SessionUsage;
 class SheetStack;
 class UsageBreakdown;
@@ -27,7 +26,7 @@ class UsageWorkspace final : public Workspace
 
 public:
     /// `session` is borrowed, and its first link is v3.
-    UsageWorkspace(Session &session, ActionRegistry &registry, QWidget *parent);
+    UsageWorkspace(Session &session, SessionObservers &observers, ActionRegistry &registry, QWidget *parent);
     ~UsageWorkspace() override;
 
     [[nodiscard]] QString title() const override { return tr("Usage"); }
@@ -65,7 +64,7 @@ private:
 
     Session &m_session;
     ActionRegistry &m_registry;
-    std::shared_ptr<SessionUsage> m_usage;
+    SessionUsage *const m_usage;
     WriteTarget *m_target;
     SheetStack *m_sheets;
     UsageActions m_actions;

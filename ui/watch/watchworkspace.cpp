@@ -440,9 +440,8 @@ WorkspaceSpec watchWorkspace()
     return {.id = "watch",
             .title = WatchWorkspace::tr("Watch"),
             .icon = glyphIcon(Glyph::Watch),
-            .make = [](Session &session, ActionRegistry &actions, QWidget *parent) -> Workspace * {
-                return new WatchWorkspace(session, actions, parent);
-            },
+            .make = [](Session &session, SessionObservers &, ActionRegistry &actions, QWidget *parent)
+                -> Workspace * { return new WatchWorkspace(session, actions, parent); },
             .whyNot =
                 [](Session &session) {
                     return session.snapshot()

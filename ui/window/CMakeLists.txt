@@ -90,6 +90,7 @@ etcdscope_room(
   ui_datadir
   ui_log
   ui_connections
+  timeline
   LIBRARIES
   Qt6::Gui
   Qt6::Network

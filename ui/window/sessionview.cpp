@@ -3,6 +3,7 @@
 
 #include "core/models/operationlogmodel.h"
 #include "core/session/session.h"
+#include "core/timeline/sessionobservers.h"
 #include "ui/datadir/quorumguide.h"
 #include "ui/log/logpanel.h"
 #include "ui/log/logworkspace.h"
@@ -75,6 +76,7 @@ SessionView::SessionView(std::unique_ptr<Session> session, std::vector<Workspace
                          ActionRegistry &actions, QSettings &settings, QWidget *parent)
     : QWidget(parent)
     , m_session(std::move(session))
+    , m_observers(std::make_unique<SessionObservers>(*m_session))
     , m_actions(actions)
     , m_settings(settings)
     , m_log(new OperationLogModel(10'000, this))
@@ -497,7 +499,7 @@ void SessionView::makeEntry(int index)
     m_rail->setUnavailable(index, reason);
     ActionRegistry::setUnavailable(entry.action, reason);
     if (reason.isEmpty())
-        adopt(entry, entry.spec.make(*m_session, m_actions, this));
+        adopt(entry, entry.spec.make(*m_session, *m_observers, m_actions, this));
     else if (m_current == index && index != 0)
         setCurrent(0);
 }

@@ -58,6 +58,7 @@ public:
     ~SessionView() override;
 
     [[nodiscard]] Session &session() { return *m_session; }
+    [[nodiscard]] SessionObservers &observers() { return *m_observers; }
     [[nodiscard]] const SessionSummary &summary() const { return m_summary; }
     [[nodiscard]] OperationLogModel &log() { return *m_log; }
 
@@ -175,6 +176,7 @@ private:
     void showRefusingMember(const QUrl &endpoint, const Error &error);
 
     const std::unique_ptr<Session> m_session;
+    const std::unique_ptr<SessionObservers> m_observers;
     ActionRegistry &m_actions;
     QSettings &m_settings;
     OperationLogModel *m_log;

@@ -13,6 +13,7 @@ namespace etcdscope {
 
 class ActionRegistry;
 class Session;
+class SessionObservers;
 class Workspace;
 
 /// Describes a workspace for all sessions, so that the rail can show its entry before the session is open.
@@ -22,7 +23,7 @@ struct WorkspaceSpec
     QString title; ///< translated
     QIcon icon;
     /// Makes the workspace. Called once for each session, after it has opened.
-    std::function<Workspace *(Session &, ActionRegistry &, QWidget *parent)> make;
+    std::function<Workspace *(Session &, SessionObservers &, ActionRegistry &, QWidget *parent)> make;
     /// Returns why an open session does not have this workspace; empty when it has. It is called again
     /// whenever the session gets further keys, until the result is empty. Null = every session has this
     /// workspace.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/logs/logdigest.h"
 #include "core/store/leases.h"
+#include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelineexcerpt.h"
 #include "core/timeline/timelinerecorder.h"
 #include "tests/support/testclass.h"
@@ -69,7 +70,7 @@ private slots:
         SessionSettings settings = settingsAt(member(0).port());
         settings.endpoints = *EndpointSet::parse(QUrl::toStringList(m_cluster->urls()));
         open(settings);
-        m_recorder = TimelineRecorder::of(w->view->session());
+        m_recorder = w->view->observers().recorder();
         QVERIFY(w->window.addSession(sessionOn(deafAddress())) && !w->view->isVisible());
         ETCDSCOPE_SOON(std::ranges::all_of(state().members,
                                            [](const MemberState &one) { return one.metrics.size() >= 2; }));
@@ -77,7 +78,7 @@ private slots:
 
     void cleanupTestCase()
     {
-        m_recorder.reset();
+        m_recorder = nullptr;
         w.reset();
         m_operator.run([this] { m_cluster.reset(); });
     }
@@ -389,7 +390,7 @@ private:
 
     OperatorThread m_operator;
     std::unique_ptr<EtcdCluster> m_cluster; // lives on the operator's thread
-    std::shared_ptr<TimelineRecorder> m_recorder;
+    TimelineRecorder *m_recorder = nullptr;
     std::vector<Truth> m_truths;
     int m_leader = -1;
     int m_step = 0;

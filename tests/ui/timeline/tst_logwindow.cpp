@@ -2,6 +2,7 @@
 #include "app/files/logtab.h"
 #include "core/session/session.h"
 #include "core/timeline/logset.h"
+#include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinerecorder.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/testclass.h"
@@ -182,7 +183,7 @@ private Q_SLOTS:
         QTest::keyClick(address, Qt::Key_Return);
         QTRY_VERIFY(run.window->currentSession() && run.window->currentSession()->workspace("cluster"));
         drop(run.window, {write(u"one.log"_s, logOfMember("one", {"a"}))});
-        QTRY_VERIFY(TimelineRecorder::of(run.window->currentSession()->session())->logs().digest());
+        QTRY_VERIFY(run.window->currentSession()->observers().recorder()->logs().digest());
         QCOMPARE(run.window->tabs().size(), 1);
         QTRY_VERIFY(run.window->findChild<LogBar *>() && run.window->findChild<LogBar *>()->isVisible());
     }

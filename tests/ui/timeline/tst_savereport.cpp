@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cluster/clustermonitor.h"
 #include "core/timeline/logset.h"
+#include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinerecorder.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
@@ -363,10 +364,10 @@ private slots:
         settings.login.password = u"planted-password"_s;
         open(settings);
         Session &session = w->view->session();
-        const auto recorder = TimelineRecorder::of(session);
+        const auto recorder = w->view->observers().recorder();
         ETCDSCOPE_SOON(!recorder->timeline().charts(wholeSpanOf(recorder->sources()), 10).empty());
 
-        const QPointer<QDialog> dialog = saveReport(session, {}, w->view);
+        const QPointer<QDialog> dialog = saveReport(session, w->view->observers(), {}, w->view);
         ETCDSCOPE_SOON(previewOf(*dialog).contains(u"Usage is left out"));
         dialog->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(dialog.data()));

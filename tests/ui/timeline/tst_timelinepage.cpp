@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/timeline/logset.h"
+#include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinerecorder.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/clusterfixture.h"
@@ -343,7 +344,7 @@ private:
         QVERIFY(w->trigger("view.cluster") && w->click("clusterShowTimeline") && w->part("timelinePage"));
     }
     [[nodiscard]] TimelinePage *page() const { return w->view->findChild<TimelinePage *>(); }
-    [[nodiscard]] Timeline &timeline() const { return TimelineRecorder::of(w->view->session())->timeline(); }
+    [[nodiscard]] Timeline &timeline() const { return w->view->observers().recorder()->timeline(); }
     void addDeletion(qint64 time, const QByteArray &folder, qint64 uncertainty = 0) const
     {
         timeline().add({.kind = TimelineEvent::Kind::LargeDeletion,

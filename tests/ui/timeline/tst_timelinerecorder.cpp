@@ -3,6 +3,7 @@
 #include "core/maintenance/maintenancerun.h"
 #include "core/session/session.h"
 #include "core/timeline/savedtimeline.h"
+#include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinerecorder.h"
 #include "core/timeline/timelinestore.h"
 #include "tests/support/etcdcluster.h"
@@ -42,7 +43,7 @@ class TestTimelineRecorder : public QObject
             session.open();
             if (!QTest::qWaitFor([this] { return session.firstLink() != nullptr; }, patience))
                 qFatal("the session has not opened");
-            recorder = TimelineRecorder::of(session);
+            recorder = observers.recorder();
         }
         /// Waits for the first look, with the metrics of all members.
         [[nodiscard]] bool looks()
@@ -67,7 +68,8 @@ class TestTimelineRecorder : public QObject
 
         Session session;
         TimelineStore *store = nullptr;
-        std::shared_ptr<TimelineRecorder> recorder;
+        SessionObservers observers{session};
+        TimelineRecorder *recorder = nullptr;
     };
 
     static void close(std::unique_ptr<Tab> &tab)
@@ -241,9 +243,8 @@ private slots:
                 const ProgramRun run(folder);
                 const auto hasLooked = [&] {
                     auto *const view = run.window->findChild<SessionView *>();
-                    return view && view->workspace("cluster") &&
-                           view->session().property("timelineRecorder").isValid() &&
-                           !TimelineRecorder::of(view->session())->timeline().seen().empty();
+                    return view && view->workspace("cluster") && view->observers().isRecording() &&
+                           !view->observers().recorder()->timeline().seen().empty();
                 };
                 said = QTest::qWaitFor(hasLooked, patience) ? run.said() : u"nothing was recorded"_s;
                 run.window->close(); // which saves the tabs

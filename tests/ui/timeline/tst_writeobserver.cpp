@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/foreachcall.h"
 #include "core/maintenance/snapshotsave.h"
+#include "core/timeline/sessionobservers.h"
 #include "core/timeline/timeline.h"
 #include "core/timeline/writeobserver.h"
+#include "core/usage/sessionusage.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/support/otherclient.h"
 
@@ -77,8 +79,8 @@ private slots:
         m_own->open();
         m_narrow->open();
         ETCDSCOPE_SOON(isLive(*m_own) && isLive(*m_narrow));
-        m_observer.emplace(*m_own, m_timeline);
-        m_narrowObserver.emplace(*m_narrow, m_narrowTimeline);
+        m_observer.emplace(*m_own, m_timeline, &m_usage.emplace(*m_own));
+        m_narrowObserver.emplace(*m_narrow, m_narrowTimeline, &m_narrowUsage.emplace(*m_narrow));
         m_began = QDateTime::currentMSecsSinceEpoch();
     }
 
@@ -164,7 +166,8 @@ private slots:
         session.open();
         ETCDSCOPE_SOON(isLive(session));
         Timeline timeline;
-        const WriteObserver observer(session, timeline);
+        SessionObservers shared(session);
+        const WriteObserver observer(session, timeline, shared.usage());
         ETCDSCOPE_SOON(!timeline.contents().series.empty());
 
         // The clock learns of a revision that the watch does not bring.
@@ -209,7 +212,8 @@ private slots:
         session.open();
         ETCDSCOPE_SOON(isLive(session));
         Timeline timeline;
-        const WriteObserver observer(session, timeline);
+        SessionObservers shared(session);
+        const WriteObserver observer(session, timeline, shared.usage());
         session.firstLink()->keys().writer().start(Write::create("/mine", "value"));
         QVERIFY(commit(*writer.firstLink(), {RemoveStep{KeyRange::prefix("/dir/")}}));
         ETCDSCOPE_SOON(timeline.events().size() == 2);
@@ -223,6 +227,8 @@ private:
     std::optional<Session> m_other;
     std::optional<Session> m_own;
     std::optional<Session> m_narrow;
+    std::optional<SessionUsage> m_usage;
+    std::optional<SessionUsage> m_narrowUsage;
     Timeline m_timeline;
     Timeline m_narrowTimeline;
     std::optional<WriteObserver> m_observer;

@@ -42,7 +42,7 @@ WorkspaceSpec unsavedSpec()
     return {.id = "unsaved",
             .title = QStringLiteral("Unsaved"),
             .icon = {},
-            .make = [](Session &, ActionRegistry &, QWidget *parent) -> Workspace * {
+            .make = [](Session &, SessionObservers &, ActionRegistry &, QWidget *parent) -> Workspace * {
                 return new UnsavedWorkspace(parent);
             }};
 }

@@ -2,6 +2,7 @@
 #include "core/cluster/clustermonitor.h"
 #include "core/cluster/clusterstate.h"
 #include "core/session/session.h"
+#include "core/timeline/sessionobservers.h"
 #include "core/usage/sessionusage.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
@@ -73,7 +74,7 @@ private slots:
         fill(server, [](int) { return QByteArray("/app/hot"); });
         open(server);
         ETCDSCOPE_SOON(w->says("window.tabAlert", "Full"));
-        QVERIFY(!SessionUsage::of(w->view->session())->whole());
+        QVERIFY(!w->view->observers().usage()->whole());
         QVERIFY(w->click("window.tabAlert") && isInFront("usage"));
         ETCDSCOPE_SOON(w->says("usageSentence", "/app/hot"));
         ETCDSCOPE_SOON(isInFront("cluster") || takeStep(u"End NOSPACE…"_s));
@@ -128,7 +129,7 @@ private slots:
         QVERIFY(w->says("planDanger", "before revision 4") && !w->says("planEffect", "frees"));
 
         QVERIFY(w->trigger("maintenance.space") && isInFront("usage"));
-        ETCDSCOPE_SOON(SessionUsage::of(w->view->session())->whole());
+        ETCDSCOPE_SOON(w->view->observers().usage()->whole());
         lead({.workspace = "cluster", .item = "compact", .revision = 5});
         QVERIFY(w->says("planEffect", "revision 5 frees about 4."));
         QVERIFY(w->click("planCancel"));

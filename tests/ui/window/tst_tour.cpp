@@ -7,6 +7,7 @@
 #include "core/query/querymatcher.h"
 #include "core/session/session.h"
 #include "core/tables/slots.h"
+#include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinerecorder.h"
 #include "core/usage/sessionusage.h"
 #include "tests/support/etcdserver.h"
@@ -101,7 +102,7 @@ private slots:
 
     void theTimelineHasSomethingToShow()
     {
-        const auto recorder = TimelineRecorder::of(m_view->session());
+        const auto recorder = m_view->observers().recorder();
         QTRY_VERIFY_WITH_TIMEOUT(std::ranges::count(recorder->timeline().events(),
                                                     QByteArray("/price-cache/"), &TimelineEvent::key) == 1,
                                  patience);
@@ -177,7 +178,8 @@ private slots:
     void runawayWriterIsFoundAndStopped()
     {
         const QByteArray key = "/reports/export-progress";
-        const auto usage = SessionUsage::of(m_view->session());
+        const auto usage = m_view->observers().usage();
+        QCOMPARE(m_view->observers().usage(), usage);
         QVERIFY(usage->notes().empty());
         QVERIFY(!action("playground.stopRunaway")->isEnabled());
         action("playground.startRunaway")->trigger();

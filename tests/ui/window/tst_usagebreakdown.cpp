@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/datadir/snapshotopening.h"
+#include "core/timeline/sessionobservers.h"
 #include "core/usage/sessionusage.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/testclass.h"
@@ -78,7 +79,7 @@ class TestUsageBreakdown : public QObject
     void readAgain() const
     {
         const QSignalSpy reset(&model(), &UsageModel::modelReset);
-        SessionUsage::of(w->view->session())->refresh();
+        w->view->observers().usage()->refresh();
         ETCDSCOPE_SOON(!reset.isEmpty());
     }
     void filter(const QByteArray &text) const
@@ -188,7 +189,7 @@ private slots:
         QVERIFY(w->view->showWorkspace("keys"));
         const QSignalSpy inserted(&hidden, &UsageModel::rowsInserted);
         put("/app/later", QByteArray(1'000, 'l'));
-        const QSignalSpy ticks(SessionUsage::of(w->view->session()).get(), &SessionUsage::ticked);
+        const QSignalSpy ticks(w->view->observers().usage(), &SessionUsage::ticked);
         ETCDSCOPE_SOON(ticks.size() >= 2);
         QVERIFY(inserted.isEmpty() && w->view->showWorkspace("usage"));
         ETCDSCOPE_SOON(has("/app/later"));
@@ -247,7 +248,7 @@ private slots:
         filter("has a and {");
         QVERIFY(lineSays(u"Expected"_s) && model().report().request.isPlain());
         QVERIFY(w->type("usageFilter", "team = red") && lineSays(u"Press Enter"_s));
-        QVERIFY(SessionUsage::of(w->view->session())->request().isPlain());
+        QVERIFY(w->view->observers().usage()->request().isPlain());
         filter("team = red");
         ETCDSCOPE_SOON(!has("/app/state/hot") && has("/app/users/ann") && lineSays(u"1 key"_s));
         filter("teem = red");
@@ -273,8 +274,7 @@ private slots:
         ETCDSCOPE_SOON(rows().contains("configmaps namespaces"));
         QVERIFY(w->click("usageByWriter"));
         ETCDSCOPE_SOON(rows() == "reporter");
-        ETCDSCOPE_SOON(SessionUsage::of(w->view->session())->managerOf("/registry/configmaps/shop/a") ==
-                       "reporter");
+        ETCDSCOPE_SOON(w->view->observers().usage()->managerOf("/registry/configmaps/shop/a") == "reporter");
     }
 
     void rowsLeadToTheirKeys()

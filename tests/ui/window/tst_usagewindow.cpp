@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/timeline/sessionobservers.h"
 #include "core/usage/sessionusage.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
@@ -47,7 +48,7 @@ class TestUsageWindow : public QObject
         QVERIFY(w->trigger("view.usage"));
         ETCDSCOPE_SOON(w->says("usageMark", "Sizes are estimated"));
     }
-    [[nodiscard]] std::shared_ptr<SessionUsage> usage() const { return SessionUsage::of(w->view->session()); }
+    [[nodiscard]] SessionUsage *usage() const { return w->view->observers().usage(); }
     [[nodiscard]] QAction *action(const char *id) const
     {
         return w->view->findChild<QAction *>(QLatin1String(id));
