@@ -149,9 +149,9 @@ void CacheShelf::tellOf(const IndexCache &cache, SessionView &view)
     });
     connect(view.session().findChild<TimelineStore *>(), &TimelineStore::problemFound, &view,
             [&view](TimelineStore::Problem problem, const QString &detail) {
-                view.messages().show("timeline file", {.severity = MessageBar::Severity::Warning,
-                                                       .text = timelineProblemText(problem),
-                                                       .details = detail});
+                view.messages().show(
+                    "timeline file",
+                    {.severity = Severity::Warning, .text = timelineProblemText(problem), .details = detail});
             });
 }
 

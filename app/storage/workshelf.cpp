@@ -223,7 +223,7 @@ void WorkShelf::keep(KeySpace &space, const QString &path)
     });
     connect(&keeper, &WorkKeeper::undoNotKept, this, [this](const QString &detail) {
         m_view.messages().show("undo",
-                               {.severity = MessageBar::Severity::Warning,
+                               {.severity = Severity::Warning,
                                 .text = tr("The old values could not be kept on disk. The change went ahead, "
                                            "but Undo may only work until you close this tab."),
                                 .details = detail});
@@ -261,7 +261,7 @@ void WorkShelf::followSecrets(WorkKeeper &keeper)
         };
         m_view.messages().show(
             "stored secrets",
-            {.severity = MessageBar::Severity::Warning,
+            {.severity = Severity::Warning,
              .text = tr("Earlier work on disk has the values of Secrets. If you remove them, those edits and "
                         "their undo last until this tab is closed."),
              .details = keeper.path(),

@@ -147,7 +147,7 @@ void TroubleMenu::stopLeader()
             m_playground.stopMember(**leader);
         else
             m_view.messages().show(leaderTopic,
-                                   {.severity = MessageBar::Severity::Warning,
+                                   {.severity = Severity::Warning,
                                     .text = tr("No member was stopped: none says that it leads.")});
         updateActions();
     });
@@ -166,7 +166,7 @@ void TroubleMenu::showEnded(const PlaygroundMember &member)
     if (stopped.isEmpty())
         return;
     m_view.messages().show(membersTopic,
-                           {.severity = MessageBar::Severity::Warning,
+                           {.severity = Severity::Warning,
                             .text = !member.wasKilled() ? tr("%1 has ended by itself.").arg(member.name())
                                     : stopped.size() == 1
                                         ? tr("You have stopped the leader, %1.").arg(member.name())
@@ -193,7 +193,7 @@ void TroubleMenu::setSplit(bool isSplit)
     if (!m_playground.isSplit())
         return m_view.messages().dismiss(splitTopic);
     m_view.messages().show(splitTopic,
-                           {.severity = MessageBar::Severity::Warning,
+                           {.severity = Severity::Warning,
                             .text = tr("You have restarted %1 alone, with an empty data directory.")
                                         .arg(m_playground.members().constLast()->name()),
                             .buttons = {{tr("Show Health"), QStringLiteral("playground.showHealth"),
@@ -230,14 +230,14 @@ void TroubleMenu::showFilled(const Result<void> &outcome)
     if (m_isFull) {
         m_view.messages().show(
             quotaTopic,
-            {.severity = MessageBar::Severity::Warning,
+            {.severity = Severity::Warning,
              .text = tr("Old versions of %1 have filled the quota.").arg(QLatin1String(ballastKey)),
              .buttons = {{tr("Show What Helps"), QStringLiteral("playground.showFindings"),
                           [view = &m_view] { view->showFindings(); }}}});
     } else {
         m_view.messages().show(
             quotaTopic,
-            {.severity = MessageBar::Severity::Error,
+            {.severity = Severity::Critical,
              .text = outcome ? tr("The quota was not reached. Try again.")
                              : tr("The quota could not be filled. %1").arg(errorText(outcome.error())),
              .details = outcome ? QString() : outcome.error().toString()});

@@ -168,8 +168,7 @@ QStringList VerbSource::recoveryNotes() const
     if (const LogReplay::Reach &wanted = facts.choice.apply == Apply::All ? all : agreed; wanted.isCutShort)
         notes += tr("Requests after entry %1 of the log cannot be applied, so newer changes may be missing.")
                      .arg(formatNumber(wanted.lastIndex));
-    if (const MemberFaultText verdict = MemberFilesText::verdict(*member);
-        verdict.severity != ClusterFinding::Severity::Note)
+    if (const MemberFaultText verdict = MemberFilesText::verdict(*member); verdict.severity != Severity::Note)
         notes += verdict.headline;
     return notes;
 }

@@ -38,6 +38,7 @@ etcdscope_room(
   printable.h
   refusingalarm.h
   result.h
+  severity.h
   shell.h
   slicer.cpp
   slicer.h

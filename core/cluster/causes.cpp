@@ -12,7 +12,7 @@ namespace {
 bool explains(const ClusterFinding &cause, const ClusterFinding &effect)
 {
     using enum ClusterFinding::Kind;
-    if (cause.severity == ClusterFinding::Severity::Note || effect.severity == ClusterFinding::Severity::Note)
+    if (cause.severity == Severity::Note || effect.severity == Severity::Note)
         return false;
     const auto is = [&cause](std::initializer_list<ClusterFinding::Kind> kinds) {
         return std::ranges::count(kinds, cause.kind) > 0;

@@ -16,7 +16,6 @@ namespace etcdscope {
 namespace {
 
 using FindingKind = ClusterFinding::Kind;
-using FindingSeverity = ClusterFinding::Severity;
 
 /// Each once, the oldest first. A member that is down counts with the version that it told last.
 QStringList reportedVersions(const ClusterState &state)
@@ -66,7 +65,7 @@ QString unguardedAddress(const ClusterState &state)
 }
 
 /// Nothing if the fault cannot hit this cluster. A note if it is rare, or if that is not known.
-std::optional<FindingSeverity> severityOfFault(const ReleaseFault &fault, const ClusterState &state)
+std::optional<Severity> severityOfFault(const ReleaseFault &fault, const ClusterState &state)
 {
     using enum ReleaseFault::Needs;
     const bool isAlone = state.isListed && state.members.size() == 1;
@@ -89,7 +88,7 @@ std::optional<FindingSeverity> severityOfFault(const ReleaseFault &fault, const 
         isCertain = state.isListed && state.authentication == AuthenticationState::On;
         break;
     }
-    return isCertain && !fault.isRare ? FindingSeverity::Warning : FindingSeverity::Note;
+    return isCertain && !fault.isRare ? Severity::Warning : Severity::Note;
 }
 
 /// A fault and the end of support are each told once, of the oldest release that they concern.
@@ -105,15 +104,15 @@ void addReleaseFindings(std::vector<ClusterFinding> &findings, const ClusterStat
         finding.words = *found;
         findings.push_back(finding);
     };
-    addFirst({FindingKind::UnknownRelease, FindingSeverity::Note},
+    addFirst({FindingKind::UnknownRelease, Severity::Note},
              [](const QVersionNumber &version) { return version.isNull(); });
-    addFirst({FindingKind::SupportEnded, FindingSeverity::Note}, [&](const QVersionNumber &version) {
+    addFirst({FindingKind::SupportEnded, Severity::Note}, [&](const QVersionNumber &version) {
         return !version.isNull() && !releases.isSupported(version, today);
     });
     for (size_t i = 0; i < releases.faults.size(); ++i) {
         const ReleaseFault &fault = releases.faults[i];
-        if (const std::optional<FindingSeverity> severity = severityOfFault(fault, state))
-            addFirst({*severity == FindingSeverity::Note ? FindingKind::RareFault : FindingKind::KnownFault,
+        if (const std::optional<Severity> severity = severityOfFault(fault, state))
+            addFirst({*severity == Severity::Note ? FindingKind::RareFault : FindingKind::KnownFault,
                       *severity, 0, double(i)},
                      [&fault](const QVersionNumber &version) { return !fault.fixFor(version).isNull(); });
     }
@@ -122,7 +121,7 @@ void addReleaseFindings(std::vector<ClusterFinding> &findings, const ClusterStat
 void addUpgradeStep(std::vector<ClusterFinding> &findings, const ClusterState &state)
 {
     const bool hasTrouble = std::ranges::any_of(findings, [](const ClusterFinding &one) {
-        return one.severity != FindingSeverity::Note && one.kind != FindingKind::KnownFault;
+        return one.severity != Severity::Note && one.kind != FindingKind::KnownFault;
     });
     const QStringList versions = reportedVersions(state);
     if (hasTrouble || !state.isListed || state.listError || state.leaderId == 0 || versions.size() != 1 ||
@@ -130,7 +129,7 @@ void addUpgradeStep(std::vector<ClusterFinding> &findings, const ClusterState &s
         return;
     const Releases &releases = Releases::known();
     if (!releases.nextStep(releases.identify(versions.front())).isNull())
-        findings.push_back({FindingKind::UpgradeStep, FindingSeverity::Note, 0, 0, versions.front()});
+        findings.push_back({FindingKind::UpgradeStep, Severity::Note, 0, 0, versions.front()});
 }
 
 /// An authority is told once, however many chains it is in.
@@ -145,7 +144,7 @@ void addCertificateFindings(std::vector<ClusterFinding> &findings, const std::ve
             (!isHolder && std::ranges::count(findings, one, &ClusterFinding::certificate) > 0))
             continue;
         findings.push_back({.kind = FindingKind::CertificateEnds,
-                            .severity = left < 7 * day ? FindingSeverity::Critical : FindingSeverity::Warning,
+                            .severity = left < 7 * day ? Severity::Critical : Severity::Warning,
                             .memberId = isHolder ? memberId : 0,
                             .figure = double(left),
                             .certificate = one});
@@ -187,7 +186,7 @@ void addCheckUp(std::vector<ClusterFinding> &findings, const ClusterState &state
 
     const auto note = [&findings](FindingKind kind, const QString &address) {
         if (!address.isEmpty())
-            findings.push_back({kind, FindingSeverity::Note, 0, 0, address});
+            findings.push_back({kind, Severity::Note, 0, 0, address});
     };
     if (state.authentication == AuthenticationState::Off)
         note(FindingKind::NoAuthentication, unguardedAddress(state));

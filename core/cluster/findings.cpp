@@ -44,7 +44,7 @@ bool haveCallsRecovered(const MemberState &one)
 class Examination final
 {
     using enum ClusterFinding::Kind;
-    using enum ClusterFinding::Severity;
+    using enum Severity;
     using Reach = MemberState::Reach;
 
 public:

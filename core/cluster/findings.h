@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/severity.h"
 #include "core/cluster/clusterstate.h"
 
 #include <QDateTime>
@@ -84,7 +85,6 @@ struct ClusterFinding
         UnknownRelease,
         UpgradeStep,
     };
-    enum class Severity { Critical, Warning, Note };
 
     Kind kind = Kind::NothingAnswers;
     Severity severity = Severity::Warning;

@@ -65,8 +65,7 @@ bool makesUnhealthy(const ClusterFinding &finding)
     using enum ClusterFinding::Kind;
     constexpr std::array kinds{Split,   NothingAnswers, NoSignIn,     NoQuorum, NoLeader,
                                Corrupt, NoSpace,        HashesDiffer, Diverged, ReadsFail};
-    return finding.severity == ClusterFinding::Severity::Critical &&
-           std::ranges::count(kinds, finding.kind) > 0;
+    return finding.severity == Severity::Critical && std::ranges::count(kinds, finding.kind) > 0;
 }
 
 bool isApplicable(Health::Kind kind, const ClusterState &state, const MemberState &one)
@@ -174,9 +173,8 @@ Health::Verdict verdictOf(const Health &health, const ClusterState &state)
     using enum Health::Verdict;
     if (std::ranges::any_of(health.findings, makesUnhealthy))
         return Unhealthy;
-    if (std::ranges::any_of(health.findings, [](const ClusterFinding &one) {
-            return one.severity != ClusterFinding::Severity::Note;
-        }))
+    if (std::ranges::any_of(health.findings,
+                            [](const ClusterFinding &one) { return one.severity != Severity::Note; }))
         return Degraded;
     if (state.isProxy)
         return Incomplete;

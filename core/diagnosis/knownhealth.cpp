@@ -31,8 +31,8 @@ KnownHealth::Verdict verdictOn(const ClusterState &state, const QDateTime &now)
     const std::vector<ClusterFinding> findings = findingsOf(state, now);
     if (!findings.empty() && findings.front().kind == ClusterFinding::Kind::NothingAnswers)
         return NoAnswer;
-    if (!findings.empty() && findings.front().severity != ClusterFinding::Severity::Note)
-        return findings.front().severity == ClusterFinding::Severity::Critical ? Critical : Warning;
+    if (!findings.empty() && findings.front().severity != Severity::Note)
+        return findings.front().severity == Severity::Critical ? Critical : Warning;
     const Health::Verdict verdict = Health::of(state, findings).verdict;
     return verdict == Health::Verdict::Healthy    ? Well
            : verdict == Health::Verdict::Checking ? Unknown

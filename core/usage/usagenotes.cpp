@@ -33,9 +33,8 @@ std::optional<ClusterFinding> notCompactedNote(const UsageEvidence &evidence)
                         (fillsFile && history >= 256 * mebibyte && evidence.uncompactedFor >= 15 * minute);
     if (!matters || !isLong)
         return std::nullopt;
-    return ClusterFinding{.kind = ClusterFinding::Kind::NotCompacted,
-                          .severity = ClusterFinding::Severity::Note,
-                          .figure = double(kept)};
+    return ClusterFinding{
+        .kind = ClusterFinding::Kind::NotCompacted, .severity = Severity::Note, .figure = double(kept)};
 }
 
 using RateMeasure = double WriteRate::Rates::*;
@@ -71,7 +70,7 @@ std::optional<ClusterFinding> busyWriterBy(RateMeasure measure, double least,
     if (deepest->isFolder && ((path && path->kind() == "Lease") || isCommonRoot(*deepest, leaders, total)))
         return std::nullopt;
     return ClusterFinding{.kind = ClusterFinding::Kind::BusyWriter,
-                          .severity = ClusterFinding::Severity::Note,
+                          .severity = Severity::Note,
                           .figure = deepest->now.*measure / total.now.*measure,
                           .key = deepest->name,
                           .isFolder = deepest->isFolder,
@@ -107,7 +106,7 @@ std::optional<ClusterFinding> largeValueNote(const UsageEvidence &evidence)
     if (largest.figures.currentBytes < limit * 3 / 4 || largest.figures.currentBytes > limit)
         return std::nullopt;
     return ClusterFinding{.kind = ClusterFinding::Kind::LargeValue,
-                          .severity = ClusterFinding::Severity::Note,
+                          .severity = Severity::Note,
                           .figure = double(largest.figures.currentBytes),
                           .key = largest.name};
 }

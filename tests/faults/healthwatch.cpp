@@ -28,7 +28,7 @@ void printHealth(const ClusterState &state)
     const Health health = Health::of(state);
     QJsonArray findings;
     for (const Cause &cause : groupByCause(health.findings)) {
-        if (cause.finding.severity != ClusterFinding::Severity::Note)
+        if (cause.finding.severity != Severity::Note)
             findings += FindingText::of(cause, state, false).headline;
     }
     QJsonObject line{{QStringLiteral("findings"), findings}};

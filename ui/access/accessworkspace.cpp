@@ -362,7 +362,7 @@ void AccessWorkspace::sayDone(const AccountChange &last)
 void AccessWorkspace::sayFailed(const AccountBook::Outcome &outcome, size_t total)
 {
     if (outcome.isOvertaken)
-        return sheets().message().showMessage(MessageBar::Severity::Warning,
+        return sheets().message().showMessage(Severity::Warning,
                                               tr("Nothing was sent, because somebody else has changed this "
                                                  "user or role. Check what your change would do now."));
     const Error &error = *outcome.error;
@@ -375,7 +375,7 @@ void AccessWorkspace::sayFailed(const AccountBook::Outcome &outcome, size_t tota
                      ? tr("This user was added without a password, and etcd accepts none for it. Delete it "
                           "and add it again.")
                      : changeFailureText(error);
-    sheets().message().showMessage(MessageBar::Severity::Error, sentences.join(u' '), error.toString());
+    sheets().message().showMessage(Severity::Critical, sentences.join(u' '), error.toString());
 }
 
 WorkspaceSpec accessWorkspace()

@@ -85,8 +85,8 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, QAct
             [this] { StagePanel::unstageAndReport(m_keys, m_sheets.message(), &StagedChange::isOvertaken); });
     connect(&keys.apply(), &StageApply::finished, this, [this] {
         const StageApply::Report &report = m_keys.apply().report();
-        using enum MessageBar::Severity;
-        m_sheets.message().showMessage(report.kind == StageApply::Report::Kind::Applied ? Information
+        using enum Severity;
+        m_sheets.message().showMessage(report.kind == StageApply::Report::Kind::Applied ? Note
                                        : report.kind == StageApply::Report::Kind::Failed
                                            ? severityOf(report.error)
                                            : Warning,
@@ -104,9 +104,8 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, QAct
     });
     connect(&keys.apply().check(), &StageCheck::provedWritten, this, [this](qint64 changes) {
         m_sheets.message().showMessage(
-            MessageBar::Severity::Information,
-            tr("The cluster answers again: %Ln change(s) had been written after all.", nullptr,
-               int(changes)));
+            Severity::Note, tr("The cluster answers again: %Ln change(s) had been written after all.",
+                               nullptr, int(changes)));
     });
     follow();
 }

@@ -197,7 +197,7 @@ void ChangesView::connectParts()
     connect(m_sheets, &SheetStack::sheetLeft, this, &ChangesView::focusFirst);
     connect(m_undoer, &Undoer::reviewRequested, this, [this](const QString &text) {
         Workspace::lead(this, {"changes", {}, m_keys.store().api()});
-        m_sheets->message().showMessage(MessageBar::Severity::Information, text);
+        m_sheets->message().showMessage(Severity::Note, text);
     });
 
     // One of the two lists has the selection, and the review shows that one.
@@ -296,8 +296,7 @@ void ChangesView::discardAll()
     const qint64 changes = m_keys.stage().counts().changes;
     m_keys.stage().dropIf([](const StagedChange &) { return true; });
     MessageBar &message = m_sheets->message();
-    message.showMessage(MessageBar::Severity::Information,
-                        tr("Discarded %Ln staged change(s).", nullptr, int(changes)));
+    message.showMessage(Severity::Note, tr("Discarded %Ln staged change(s).", nullptr, int(changes)));
     connect(message.addButton(tr("Undo"), QStringLiteral("stageUndoDiscard")), &QPushButton::clicked,
             m_actions.undoLast, &QAction::trigger);
 }
@@ -306,7 +305,7 @@ void ChangesView::askToForget()
 {
     m_stack->setCurrentWidget(m_sides);
     MessageBar &message = m_sheets->message();
-    message.showMessage(MessageBar::Severity::Warning,
+    message.showMessage(Severity::Warning,
                         tr("Remove this list and all its former values from this computer? Nothing in it can "
                            "be undone then."));
     connect(message.addButton(tr("Forget"), QStringLiteral("journalForget")), &QPushButton::clicked, this,

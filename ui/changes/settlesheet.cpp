@@ -91,7 +91,7 @@ void SettleSheet::confirm()
 void SettleSheet::choose(const QByteArray &value)
 {
     if (const QString refusal = settle(m_keys, SharedChange(m_change), value); !refusal.isEmpty())
-        m_refusal->showMessage(MessageBar::Severity::Error, refusal);
+        m_refusal->showMessage(Severity::Critical, refusal);
 }
 
 QString SettleSheet::settle(KeySpace &keys, const SharedChange &change, const QByteArray &value)

@@ -135,7 +135,7 @@ void StagePanel::unstageAndReport(KeySpace &keys, MessageBar &bar,
         sentences += tr("A row and its indexes only change together.");
     if (unstaged.edits > 0)
         sentences += tr("%Ln value(s) kept as unsaved edits.", nullptr, int(unstaged.edits));
-    bar.showMessage(MessageBar::Severity::Information, sentences.join(u' '));
+    bar.showMessage(Severity::Note, sentences.join(u' '));
     connect(bar.addButton(tr("Undo"), QStringLiteral("undoUnstage")), &QPushButton::clicked, &keys, [&keys] {
         if (!keys.apply().isActive())
             undoStaging(keys.stage(), keys.drafts());
@@ -205,7 +205,7 @@ void StagePanel::addConflict(ReviewItem &item, const SharedChange &change)
     if (item.before && item.after && !bothSetLease)
         item.takeBoth = [this, change](const QByteArray &value) {
             if (const QString refusal = SettleSheet::settle(m_keys, change, value); !refusal.isEmpty())
-                m_sheets.message().showMessage(MessageBar::Severity::Error, refusal);
+                m_sheets.message().showMessage(Severity::Critical, refusal);
         };
 }
 

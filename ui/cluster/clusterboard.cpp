@@ -234,8 +234,7 @@ void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
             text.step = FindingText::Step::None;
         }
         const bool explainsTable = (finding.kind == Proxy || finding.kind == NotListed) && bars.empty();
-        (finding.severity != ClusterFinding::Severity::Note || explainsTable ? bars : noteTexts)
-            .push_back(text);
+        (finding.severity != Severity::Note || explainsTable ? bars : noteTexts).push_back(text);
     }
     m_checks->showHealth(m_health, int(noteTexts.size()));
     m_findings->setFindings(std::move(bars));

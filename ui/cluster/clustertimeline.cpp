@@ -79,7 +79,7 @@ void ClusterTimeline::refresh(const Health &health, const std::vector<FindingTex
     if (!m_page->isVisible())
         return showRecent();
     m_verdict->showHealth(health);
-    if (findings.empty() || findings.front().finding.severity == ClusterFinding::Severity::Note)
+    if (findings.empty() || findings.front().finding.severity == Severity::Note)
         return m_finding->setFindings({});
     // Members has the whole advice. Here it would take the room of the charts.
     FindingText worst = findings.front();

@@ -102,8 +102,7 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
         return action;
     };
     const auto compareHashes = [this] {
-        m_sheets->message().showMessage(MessageBar::Severity::Information,
-                                        tr("The members are reading their databases…"));
+        m_sheets->message().showMessage(Severity::Note, tr("The members are reading their databases…"));
         m_monitor.compareHashes();
         updateActions();
     };
@@ -352,7 +351,7 @@ void ClusterWorkspace::copy(const QString &command)
 void ClusterWorkspace::trigger(QAction *action)
 {
     if (!action->isEnabled())
-        m_sheets->message().showMessage(MessageBar::Severity::Information, ActionRegistry::reasonOf(action));
+        m_sheets->message().showMessage(Severity::Note, ActionRegistry::reasonOf(action));
     action->trigger();
 }
 
@@ -414,7 +413,7 @@ void ClusterWorkspace::setMetricsAddresses(const QString &text)
         if ((url.scheme() != u"http" && url.scheme() != u"https") || url.host().isEmpty() ||
             !url.userInfo().isEmpty() || url.hasQuery()) {
             m_sheets->message().showMessage(
-                MessageBar::Severity::Error,
+                Severity::Critical,
                 tr("An address of metrics looks like http://10.0.0.3:2381. It has no user and no query."));
             return board().editMetricsAddresses(text);
         }
@@ -433,11 +432,10 @@ void ClusterWorkspace::sayHashes()
     if (check.differs())
         return message.dismiss(); // that is a finding
     if (!check.error)
-        return message.showMessage(check.isComparable() && int(check.hashes.size()) == state().quorum().voters
-                                       ? MessageBar::Severity::Information
-                                       : MessageBar::Severity::Warning,
-                                   HashText::of(state()),
-                                   tr("The hashes of whole databases can differ in a healthy cluster."));
+        return message.showMessage(
+            check.isComparable() && int(check.hashes.size()) == state().quorum().voters ? Severity::Note
+                                                                                        : Severity::Warning,
+            HashText::of(state()), tr("The hashes of whole databases can differ in a healthy cluster."));
     QList<QUrl> strangers;
     for (const MemberState &one : state().members) {
         if (one.isKnownToRun() && !one.member.isLearner && !m_monitor.isTrusted(one.endpoint))
@@ -445,9 +443,9 @@ void ClusterWorkspace::sayHashes()
     }
     if (check.error->kind != ErrorKind::Unauthenticated || strangers.isEmpty())
         return message.showMessage(
-            MessageBar::Severity::Error,
+            Severity::Critical,
             tr("Not every member told its hash. %1").arg(changeFailureText(*check.error)));
-    message.showMessage(MessageBar::Severity::Warning,
+    message.showMessage(Severity::Warning,
                         tr("The hashes need a login. Yours was not sent to %1, because those addresses are "
                            "not part of this connection.")
                             .arg(QUrl::toStringList(strangers).join(tr(", "))));
@@ -479,9 +477,8 @@ void ClusterWorkspace::exportTo(const QString &suggestedName, const std::functio
                     emit messageRequested(tr("Exported to %1").arg(QDir::toNativeSeparators(path)));
                 else
                     m_sheets->message().showMessage(
-                        MessageBar::Severity::Error,
-                        tr("%1 could not be written: %2")
-                            .arg(QDir::toNativeSeparators(path), written.error().detail));
+                        Severity::Critical, tr("%1 could not be written: %2")
+                                                .arg(QDir::toNativeSeparators(path), written.error().detail));
             });
     });
 }

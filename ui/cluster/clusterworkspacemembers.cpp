@@ -63,7 +63,7 @@ void ClusterWorkspace::send(MemberSheet &sheet)
                                      ? tr("No answer came, and the change cannot be seen in the member list. "
                                           "It may have happened, or may still happen. %1")
                                      : tr("Nothing was changed. %1");
-            m_sheets->message().showMessage(MessageBar::Severity::Error, text.arg(why), error.toString());
+            m_sheets->message().showMessage(Severity::Critical, text.arg(why), error.toString());
         });
 }
 

@@ -110,7 +110,7 @@ private:
     Disclosure m_fix;
     QPushButton *m_usage;
     QPushButton *m_button;
-    ClusterFinding::Severity m_severity = ClusterFinding::Severity::Note;
+    Severity m_severity = Severity::Note;
 };
 
 FindingList::FindingList(QWidget *parent)

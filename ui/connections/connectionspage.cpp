@@ -98,7 +98,7 @@ ConnectionsPage::ConnectionsPage(Connections &connections, ActionRegistry &actio
     connect(&connections, &Connections::problemFound, this, &ConnectionsPage::showProblem);
     connect(&connections, &Connections::noted, this, [this](const QString &text) {
         if (!m_message->isVisibleTo(this)) // else there is something that matters more, or can be undone
-            m_message->showMessage(MessageBar::Severity::Information, text);
+            m_message->showMessage(Severity::Note, text);
     });
     connect(m_tree, &ProfileTree::closedFoldersChanged, this, &ConnectionsPage::closedFoldersChanged);
     reload();
@@ -209,7 +209,7 @@ void ConnectionsPage::setStatuses(const QHash<QString, RowStatus> &statuses)
 
 void ConnectionsPage::showProblem(const QString &text, const QString &details)
 {
-    m_message->showMessage(MessageBar::Severity::Error, text, details);
+    m_message->showMessage(Severity::Critical, text, details);
 }
 
 QStringList ConnectionsPage::closedFolders() const
@@ -379,7 +379,7 @@ void ConnectionsPage::remove()
 
 void ConnectionsPage::offerUndo(const QString &what)
 {
-    m_message->showMessage(MessageBar::Severity::Information, what);
+    m_message->showMessage(Severity::Note, what);
     connect(m_message->addButton(tr("&Undo"), QStringLiteral("connections.undo")), &QPushButton::clicked,
             this, [this] {
                 m_message->dismiss();
@@ -404,10 +404,10 @@ void ConnectionsPage::exportSelected()
             WholeFile(path, WholeFile::Rights::Owner).write(m_connections.store().exported(ids));
         if (!written)
             m_message->showMessage(
-                MessageBar::Severity::Error,
+                Severity::Critical,
                 tr("%1 could not be saved: %2").arg(QDir::toNativeSeparators(path), written.error().detail));
         else
-            m_message->showMessage(MessageBar::Severity::Information,
+            m_message->showMessage(Severity::Note,
                                    tr("Saved to %1 without passwords.").arg(QDir::toNativeSeparators(path)));
     });
     dialog->open();

@@ -208,7 +208,7 @@ ImportDialog::ImportDialog(Purpose purpose, QWidget *parent)
 
 void ImportDialog::showProblem(const QString &text)
 {
-    m_message->showMessage(MessageBar::Severity::Error, text);
+    m_message->showMessage(Severity::Critical, text);
 }
 
 void ImportDialog::showImported(const ProfileStore::Imported &imported)
@@ -224,8 +224,7 @@ void ImportDialog::showImported(const ProfileStore::Imported &imported)
                                                &ProfileStore::Imported::Note::remark));
     if (others > 0)
         lines.first() += u' ' + tr("Connections to other kinds of databases were skipped: %1.").arg(others);
-    const auto severity =
-        lines.size() == 1 ? MessageBar::Severity::Information : MessageBar::Severity::Warning;
+    const auto severity = lines.size() == 1 ? Severity::Note : Severity::Warning;
     m_message->showMessage(severity, firstLines(lines));
 }
 
@@ -322,7 +321,7 @@ void ImportDialog::takeText(const WholeText &text)
         return showProblem(textFaultSentence(*text.fault));
     }
     if (const QString hint = std::exchange(m_charsetHint, {}); !hint.isEmpty())
-        m_message->showMessage(MessageBar::Severity::Warning, hint);
+        m_message->showMessage(Severity::Warning, hint);
     const QString commands = QString::fromUtf8(text.utf8);
     const bool isExport = looksLikeExport(commands);
     if (isExport && m_charsetRow->isHidden())
@@ -349,7 +348,7 @@ void ImportDialog::takeExport(const QByteArray &bytes)
         return;
     }
     m_encrypted = bytes;
-    m_message->showMessage(MessageBar::Severity::Information,
+    m_message->showMessage(Severity::Note,
                            tr("This file is encrypted. Enter the passphrase that you chose in dbx."));
     m_passphrase->setFocus();
 }

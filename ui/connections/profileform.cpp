@@ -211,7 +211,7 @@ void ProfileForm::setKeychainProblem(const QString &problem)
 
 void ProfileForm::showProblem(const QString &text)
 {
-    m_message->showMessage(MessageBar::Severity::Error, text);
+    m_message->showMessage(Severity::Critical, text);
 }
 
 void ProfileForm::closeWithoutAsking()

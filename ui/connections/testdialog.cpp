@@ -166,7 +166,7 @@ void TestDialog::begin()
         m_rows.push_back(row);
     }
     m_tree->expandAll();
-    m_message->showMessage(MessageBar::Severity::Information, tr("Testing %1…").arg(m_title));
+    m_message->showMessage(Severity::Note, tr("Testing %1…").arg(m_title));
     m_accept->hide();
     m_again->hide();
     m_close->setText(tr("&Cancel"));
@@ -250,15 +250,14 @@ void TestDialog::finished()
 
 void TestDialog::showVerdict()
 {
-    using Severity = MessageBar::Severity;
     const auto deciding = m_test->deciding();
     const auto working =
         int(std::ranges::count_if(deciding, [](const auto *result) { return result->works(); }));
     const bool stopped = std::ranges::any_of(
         deciding, [](const auto *result) { return !result->works() && !result->failedStage(); });
     if (const auto &error = m_test->settingsError()) {
-        m_message->showMessage(Severity::Error, errorSentence(*error) + QLatin1Char(' ') +
-                                                    remedyText(ConnectionTest::Cause::BadTlsFile));
+        m_message->showMessage(Severity::Critical, errorSentence(*error) + QLatin1Char(' ') +
+                                                       remedyText(ConnectionTest::Cause::BadTlsFile));
         return;
     }
     if (const ConnectionTest::StageResult *warned = firstWarning();
@@ -274,7 +273,7 @@ void TestDialog::showVerdict()
         if (!deciding.empty() && deciding.front()->isOlder)
             text += QLatin1Char(' ') + tr("The v2 API uses the old port of etcd 0.4: %1.")
                                            .arg(endpointText(deciding.front()->endpoint));
-        m_message->showMessage(Severity::Information, text);
+        m_message->showMessage(Severity::Note, text);
         return;
     }
     if (stopped) {
@@ -296,7 +295,7 @@ void TestDialog::showVerdict()
             tr("%1 of %n endpoint(s) working.", nullptr, int(deciding.size())).arg(working) +
                 QLatin1Char(' ') + why);
     else
-        m_message->showMessage(Severity::Error, why.trimmed());
+        m_message->showMessage(Severity::Critical, why.trimmed());
 }
 
 const ConnectionTest::StageResult *TestDialog::firstWarning() const

@@ -134,7 +134,7 @@ void QuorumGuide::turnTo(int page)
         if (const QString warning = SurvivorText::warning(comparison, *chosen); warning.isEmpty())
             m_warning->dismiss();
         else
-            m_warning->showMessage(MessageBar::Severity::Warning, warning);
+            m_warning->showMessage(Severity::Warning, warning);
         const bool hasOwnList = survivor.flaw == Survivor::Flaw::OtherCluster || comparison.isSplit;
         m_commands->setTask({.goal = RestoreTask::Goal::KeepSurvivor,
                              .members = hasOwnList ? survivor.members : comparison.members,
@@ -161,9 +161,8 @@ void QuorumGuide::refresh()
         m_hasLeader->dismiss();
     } else if (m_hasLeader->isHidden()) {
         m_hasLeader->showMessage(
-            MessageBar::Severity::Warning,
-            tr("The cluster has a leader, so it has a quorum. Do not force a new cluster "
-               "now. A lost member can be removed and added again."));
+            Severity::Warning, tr("The cluster has a leader, so it has a quorum. Do not force a new cluster "
+                                  "now. A lost member can be removed and added again."));
     }
 }
 

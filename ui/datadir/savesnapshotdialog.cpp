@@ -214,7 +214,7 @@ void SaveSnapshotDialog::showWarning()
     if (sentences.isEmpty() || m_commands->isVisible())
         m_warning->dismiss();
     else
-        m_warning->showMessage(MessageBar::Severity::Warning, joinSentences(sentences));
+        m_warning->showMessage(Severity::Warning, joinSentences(sentences));
     // A new checksum must not hide a wrong one, so the old one is known first.
     m_save->setEnabled(m_source.checksum() != Checking && m_choices->isEnabled() && !hasNoKeys);
     if (!m_saving)
@@ -249,7 +249,7 @@ void SaveSnapshotDialog::save(const QString &path)
     if (refusal.isEmpty() && QFileInfo(path) == QFileInfo(facts.path))
         refusal = tr("That is the file which is open. Choose a new name.");
     if (!refusal.isEmpty())
-        return m_message->showMessage(MessageBar::Severity::Error, refusal);
+        return m_message->showMessage(Severity::Critical, refusal);
 
     m_message->dismiss();
     m_path = QFileInfo(path).absoluteFilePath();
@@ -287,21 +287,21 @@ void SaveSnapshotDialog::showOutcome()
     if (m_saving->state() == Job::State::Finished)
         return showSaved();
 
-    using enum MessageBar::Severity;
+    using enum Severity;
     const SnapshotSaving::Outcome &outcome = m_saving->outcome();
     const QString name = QDir::toNativeSeparators(m_path);
     const bool isWritten = outcome.step == SnapshotSaving::Step::Checking;
     const QString detail = outcome.error ? outcome.error->detail : QString();
     if (m_saving->state() == Job::State::Stopped)
-        m_message->showMessage(Information, isWritten ? tr("%1 was written, but not checked.").arg(name)
-                                                      : tr("Stopped. Nothing was saved."));
+        m_message->showMessage(Note, isWritten ? tr("%1 was written, but not checked.").arg(name)
+                                               : tr("Stopped. Nothing was saved."));
     else if (isWritten)
-        m_message->showMessage(Error, tr("%1 was written, but fails its check. Do not restore it.").arg(name),
-                               detail);
+        m_message->showMessage(
+            Critical, tr("%1 was written, but fails its check. Do not restore it.").arg(name), detail);
     else if (outcome.error && outcome.error->kind == ErrorKind::Local)
-        m_message->showMessage(Error, tr("%1 cannot be written: %2").arg(name, detail));
+        m_message->showMessage(Critical, tr("%1 cannot be written: %2").arg(name, detail));
     else
-        m_message->showMessage(Error,
+        m_message->showMessage(Critical,
                                tr("Nothing was saved, because %1 has changed or cannot be read any more.")
                                    .arg(QDir::toNativeSeparators(m_source.facts().path)),
                                outcome.fault ? outcome.fault->detail : detail);
@@ -341,7 +341,7 @@ void SaveSnapshotDialog::showSaved()
     if (written.droppedAlarms > 0)
         sentences += tr("The alarms are left out, so that the restored cluster takes requests.");
     if (!sentences.isEmpty())
-        m_message->showMessage(MessageBar::Severity::Warning, joinSentences(sentences));
+        m_message->showMessage(Severity::Warning, joinSentences(sentences));
 
     m_commands->setTask({.members = written.members,
                          .version = written.clusterVersion,

@@ -71,9 +71,7 @@ SurvivorsPage::SurvivorsPage(Session &session, QWidget *parent)
                              GroupedList::Lines::One, std::bind_front(&SurvivorsPage::keyCell, this), this))
 {
     layOut();
-    const auto complain = [this](const QString &text) {
-        m_message->showMessage(MessageBar::Severity::Error, text);
-    };
+    const auto complain = [this](const QString &text) { m_message->showMessage(Severity::Critical, text); };
     if (session.snapshot()) {
         m_list->read(session.snapshot()->facts().path);
     } else if (session.monitor()) {

@@ -93,9 +93,9 @@ QWidget *newWhatToDo(const MemberFiles &files, const QList<QAction *> &actions, 
 
 std::pair<Glyph, Tone> markOf(const MemberFaultText &fault)
 {
-    if (fault.severity == ClusterFinding::Severity::Critical)
+    if (fault.severity == Severity::Critical)
         return {Glyph::Error, Tone::Error};
-    if (fault.severity == ClusterFinding::Severity::Warning)
+    if (fault.severity == Severity::Warning)
         return {Glyph::Warning, Tone::Warning};
     return fault.id.isEmpty() ? std::pair(Glyph::Check, Tone::Good)
                               : std::pair(Glyph::Information, Tone::Information);

@@ -252,7 +252,7 @@ void KeyBrowser::setRights(const QString &missing, const QString &refusal)
         if (missing.isEmpty())
             m_missing->dismiss();
         else
-            m_missing->showMessage(MessageBar::Severity::Warning, missing,
+            m_missing->showMessage(Severity::Warning, missing,
                                    tr("Ask for a role that can read these keys, then reload (F5)."));
     }
     updatePage();

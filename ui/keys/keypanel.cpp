@@ -140,7 +140,7 @@ void KeyPanel::leaveNewKey()
 
 void KeyPanel::showKept(const QString &kept, const std::function<void()> &resume)
 {
-    m_kept->showMessage(MessageBar::Severity::Information, kept);
+    m_kept->showMessage(Severity::Note, kept);
     connect(m_kept->addButton(tr("Continue"), QStringLiteral("keptContinue")), &QPushButton::clicked, this,
             resume);
 }
@@ -364,7 +364,7 @@ void KeyPanel::stage(const std::function<StagedChanges()> &changes)
     inBackground(this, changes, [this](const StagedChanges &made) {
         if (const qint64 leftOut = m_keys.stage().add(made); leftOut > 0)
             m_kept->showMessage(
-                MessageBar::Severity::Warning,
+                Severity::Warning,
                 tr("Not staged, because another change is staged already: %1.").arg(keysText(leftOut)));
         emit noted(tr("%Ln change(s) staged. Keys created from now on are not included.", nullptr,
                       int(m_keys.stage().counts().changes)));
@@ -436,9 +436,9 @@ void KeyPanel::updateNote()
         return;
     }
     const QString text = tr("%1: %2", "a bulk operation, how far it is").arg(runTitle(*run), runText(*run));
-    const auto severity = run->state() == BulkRun::State::Failed ? MessageBar::Severity::Error
-                          : !run->isActive()                     ? MessageBar::Severity::Warning
-                                                                 : MessageBar::Severity::Information;
+    const auto severity = run->state() == BulkRun::State::Failed ? Severity::Critical
+                          : !run->isActive()                     ? Severity::Warning
+                                                                 : Severity::Note;
     m_note->setClosable(!run->isActive());
     if (m_note->isVisibleTo(this) && m_note->text() == text && m_note->severity() == severity)
         return;

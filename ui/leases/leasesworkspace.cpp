@@ -267,7 +267,7 @@ void LeasesWorkspace::updateActions()
 
 void LeasesWorkspace::sayFailed(const QString &text, const Error &error)
 {
-    sheets().message().showMessage(MessageBar::Severity::Error,
+    sheets().message().showMessage(Severity::Critical,
                                    tr("%1 %2", "two sentences").arg(text, LeaseText::error(error)),
                                    error.toString());
 }
@@ -333,7 +333,7 @@ void LeasesWorkspace::setLease(const QByteArray &key, LeaseChoice choice)
             return sayFailed(tr("Nothing was written."), read.error());
         if (!read->entry || (detaches && read->entry->lease != shown))
             return sheets().message().showMessage(
-                MessageBar::Severity::Warning,
+                Severity::Warning,
                 (read->entry ? tr("%1 is no longer on this lease.") : tr("The key %1 does not exist."))
                     .arg(shortName(key)));
         if (sheet)
@@ -364,9 +364,8 @@ void LeasesWorkspace::write(std::vector<Write> writes, const QString &done)
                   if (outcome->kind == WriteOutcome::Kind::Done)
                       emit messageRequested(done);
                   else
-                      sheets().message().showMessage(
-                          severityOf(outcome->error, MessageBar::Severity::Warning),
-                          LeaseText::shortfall(*outcome, total));
+                      sheets().message().showMessage(severityOf(outcome->error, Severity::Warning),
+                                                     LeaseText::shortfall(*outcome, total));
               });
 }
 

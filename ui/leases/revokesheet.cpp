@@ -114,12 +114,11 @@ void askToRevoke(Workspace &workspace, SheetStack &sheets, WriteTarget &target, 
             emit workspace.messageRequested(RevokeSheet::tr("Revoked the lease %1 and deleted %2.")
                                                 .arg(leaseText(lease), keysText(*keys)));
         } else if (isDeclined(keys.error())) {
-            sheets.message().showMessage(MessageBar::Severity::Information,
-                                         RevokeSheet::tr("Not revoked, as you chose."));
+            sheets.message().showMessage(Severity::Note, RevokeSheet::tr("Not revoked, as you chose."));
         } else if (keys.error().kind == ErrorKind::Conflict) {
             askToRevoke(workspace, sheets, target, link, lease);
             sheets.message().showMessage(
-                MessageBar::Severity::Warning,
+                Severity::Warning,
                 RevokeSheet::tr("Nothing was deleted: the lease has more keys now. Look at them first."));
         } else {
             const QString text =
@@ -127,7 +126,7 @@ void askToRevoke(Workspace &workspace, SheetStack &sheets, WriteTarget &target, 
                     ? RevokeSheet::tr(
                           "The cluster did not answer, so the lease %1 may or may not be revoked. %2")
                     : RevokeSheet::tr("The lease %1 was not revoked. %2");
-            sheets.message().showMessage(MessageBar::Severity::Error,
+            sheets.message().showMessage(Severity::Critical,
                                          text.arg(leaseText(lease), LeaseText::error(keys.error())),
                                          keys.error().toString());
         }

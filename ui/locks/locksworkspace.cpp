@@ -393,7 +393,7 @@ void LocksWorkspace::askToProclaim()
                       const QString text = error.mayHaveHappened()
                                                ? tr("The value may or may not have been proclaimed. %1")
                                                : tr("Nothing was proclaimed. %1");
-                      sheets().message().showMessage(MessageBar::Severity::Error,
+                      sheets().message().showMessage(Severity::Critical,
                                                      text.arg(error.kind == ErrorKind::Conflict
                                                                   ? tr("This window no longer leads.")
                                                                   : errorText(error)));
@@ -427,7 +427,7 @@ void LocksWorkspace::sayBroken(const Result<Position> &result, const QByteArray 
     const Error &error = result.error();
     MessageBar &message = sheets().message();
     if (error.kind == ErrorKind::Conflict) {
-        message.showMessage(MessageBar::Severity::Information,
+        message.showMessage(Severity::Note,
                             tr("Nothing was deleted: %1 was written in the meantime, so it is still in use.")
                                 .arg(shortName(key)),
                             error.toString());
@@ -437,21 +437,20 @@ void LocksWorkspace::sayBroken(const Result<Position> &result, const QByteArray 
         const QString text = error.mayHaveHappened()
                                  ? tr("The cluster did not answer, so %1 may have been deleted. %2")
                                  : tr("%1 could not be deleted. %2");
-        message.showMessage(MessageBar::Severity::Error, text.arg(shortName(key), errorText(error)),
-                            error.toString());
+        message.showMessage(Severity::Critical, text.arg(shortName(key), errorText(error)), error.toString());
     }
 }
 
 void LocksWorkspace::sayEnded(const ObservedLock &lock, const LockClaim &claim)
 {
-    using enum MessageBar::Severity;
+    using enum Severity;
     const QString text = LockText(lock, m_leases).end(claim);
     const LockClaim::State state = claim.state();
     emit messageRequested(text); // seen from other workspaces too
     if (state != LockClaim::State::Released || claim.error())
-        sheets().message().showMessage(state == LockClaim::State::Released ? Information
+        sheets().message().showMessage(state == LockClaim::State::Released ? Note
                                        : state == LockClaim::State::Lost   ? Warning
-                                                                           : Error,
+                                                                           : Critical,
                                        text, claim.error() ? claim.error()->toString() : QString());
     emit claimsChanged();
 }

@@ -111,20 +111,20 @@ bool SaveReportDialog::isHtml() const
 
 void SaveReportDialog::followUsage()
 {
-    using enum MessageBar::Severity;
+    using enum Severity;
     m_facts.takeUsage(*m_usage);
     const UsageSurvey *const survey = m_usage->survey();
     const bool isSurveying = survey && survey->isActive();
     m_progress->setJob(survey);
     m_hasStartedSurvey = m_hasStartedSurvey && isSurveying;
     if (isSurveying) {
-        m_usageBar->showMessage(Information, tr("The keys are being read for the usage…"));
+        m_usageBar->showMessage(Note, tr("The keys are being read for the usage…"));
     } else if (m_facts.usage && !m_facts.isUsageOld) {
         m_usageBar->dismiss();
     } else {
         const bool hasFailed = !m_facts.usageFailure.isEmpty();
         m_usageBar->showMessage(
-            hasFailed ? Warning : Information,
+            hasFailed ? Warning : Note,
             hasFailed       ? m_facts.usageFailure
             : m_facts.usage ? tr("The usage in this report is old. Finding it out again reads all keys.")
                             : tr("The report has no usage yet. Finding it out reads all keys."));
@@ -181,7 +181,7 @@ void SaveReportDialog::chooseFile()
 void SaveReportDialog::save(const QString &path)
 {
     if (const QString refusal = savePathRefusal(*this, path); !refusal.isEmpty())
-        return m_errorBar->showMessage(MessageBar::Severity::Error, refusal);
+        return m_errorBar->showMessage(Severity::Critical, refusal);
     m_errorBar->dismiss();
     m_writing = onWorker(
         this, [path, bytes = m_bytes] { return WholeFile(path, WholeFile::Rights::Owner).write(bytes); },
@@ -189,7 +189,7 @@ void SaveReportDialog::save(const QString &path)
             if (written)
                 return accept();
             m_errorBar->showMessage(
-                MessageBar::Severity::Error,
+                Severity::Critical,
                 tr("%1 cannot be written: %2").arg(QDir::toNativeSeparators(path), written.error().detail));
         });
 }

@@ -155,7 +155,7 @@ void ComparePage::updateTaking()
 void ComparePage::takeTo(size_t target)
 {
     if (const QString objection = objectionTo(target); !objection.isEmpty())
-        return m_message->showMessage(MessageBar::Severity::Information, objection);
+        return m_message->showMessage(Severity::Note, objection);
     if (!m_sides[1 - target].value())
         return stageIn(m_sides[target], std::nullopt);
     m_taking = onWorker(
@@ -174,7 +174,7 @@ void ComparePage::takeTo(size_t target)
             else if (refusal.isEmpty())
                 refusal = valueProblem(keysOf(to)->store().features(), taken->bytes);
             refusal.isEmpty() ? stageIn(to, taken->bytes)
-                              : m_message->showMessage(MessageBar::Severity::Error, refusal);
+                              : m_message->showMessage(Severity::Critical, refusal);
         });
 }
 
@@ -188,8 +188,7 @@ void ComparePage::stageIn(const Side &side, const std::optional<QByteArray> &val
         stage.put({Write::remove(*side.entry)});
     else
         stage.dropIf([&side](const StagedChange &change) { return &change == side.staged.get(); });
-    m_message->showMessage(MessageBar::Severity::Information,
-                           tr("Staged in %1: %2").arg(source.name, shortName(keyOf(side))));
+    m_message->showMessage(Severity::Note, tr("Staged in %1: %2").arg(source.name, shortName(keyOf(side))));
     connect(m_message->addButton(tr("Review and Apply"), QStringLiteral("compareReview")),
             &QPushButton::clicked, source.keys, source.showStage);
     side.rows->setFocus(Qt::OtherFocusReason); // the button is disabled while the values are compared

@@ -104,11 +104,10 @@ ResolvePage::ResolvePage(const StoreFeatures &features, QWidget *parent)
             showSides(conflict);
     });
     connect(m_result, &CodeEditor::characterRefused, this, [this](const DecodingError &error) {
-        m_message->showMessage(MessageBar::Severity::Warning, DecodingText::notInserted(error));
+        m_message->showMessage(Severity::Warning, DecodingText::notInserted(error));
     });
-    connect(m_result, &CodeEditor::pasteRefused, this, [this] {
-        m_message->showMessage(MessageBar::Severity::Warning, tr("The text is too large to paste."));
-    });
+    connect(m_result, &CodeEditor::pasteRefused, this,
+            [this] { m_message->showMessage(Severity::Warning, tr("The text is too large to paste.")); });
     m_pause.setSingleShot(true);
     m_pause.setInterval(300);
     connect(&m_pause, &QTimer::timeout, this, [this] {
@@ -206,7 +205,7 @@ void ResolvePage::present(const Draft &mine, const Entry &theirs, const Encoding
         return;
     if (isSameDraft && m_isBegun)
         return m_message->showMessage(
-            MessageBar::Severity::Information,
+            Severity::Note,
             tr("Somebody changed this key again. Finish here, and that change is merged next."));
     m_pause.stop();
     m_encoding.cancel();
@@ -369,12 +368,12 @@ void ResolvePage::finish(bool stages)
 {
     const Resolution &result = m_result->resolution();
     if (m_isMerging || result.openCount() > 0)
-        return m_message->showMessage(MessageBar::Severity::Information, tr("Resolve all conflicts first."));
+        return m_message->showMessage(Severity::Note, tr("Resolve all conflicts first."));
     const EncodedValue encoded = m_conflicts.encode(result.text());
     if (const auto &error = encoded.error) {
         m_result->markError(error->line, error->column);
         m_result->goTo(error->line, error->column);
-        return m_message->showMessage(MessageBar::Severity::Error, DecodingText::notEncoded(*error));
+        return m_message->showMessage(Severity::Critical, DecodingText::notEncoded(*error));
     }
     m_pause.stop();
     m_encoding.cancel();

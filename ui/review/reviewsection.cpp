@@ -160,7 +160,7 @@ void ReviewSection::showAlert()
     if (!m_alert->isHidden() && m_alert->text() == text && m_alert->property("key") == m_item.key)
         return;
     m_alert->setProperty("key", m_item.key);
-    m_alert->showMessage(MessageBar::Severity::Warning, text);
+    m_alert->showMessage(Severity::Warning, text);
     if (canMerge)
         connect(m_alert->addButton(tr("Take Both"), QStringLiteral("reviewTakeBoth")), &QPushButton::clicked,
                 this, [this] { std::function(m_item.takeBoth)(*m_merged); });

@@ -123,7 +123,7 @@ void TableActions::connectEdits()
     connect(&m_stager, &RowStager::staged, this, [this](qint64 rows, qint64 indexRows, bool isNewRow) {
         if (isNewRow)
             m_parts.sheets.closeSheet();
-        else if (m_parts.sheets.message().severity() == MessageBar::Severity::Warning)
+        else if (m_parts.sheets.message().severity() == Severity::Warning)
             m_parts.sheets.message().dismiss();
         const QString staged =
             rows == 0 ? tr("Nothing was changed") : tr("%Ln row(s) staged", nullptr, int(rows));
@@ -275,7 +275,7 @@ void TableActions::copy(TableFormat format)
 
 void TableActions::warn(const QString &text)
 {
-    m_parts.sheets.message().showMessage(MessageBar::Severity::Warning, text);
+    m_parts.sheets.message().showMessage(Severity::Warning, text);
 }
 
 void TableActions::sayRefusal(const RowStager::Refusal &refusal)

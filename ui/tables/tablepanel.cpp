@@ -189,7 +189,7 @@ void TablePanel::open(const TableScope &scope)
         sheet->putAside();
         if (focus && focus->isVisible())
             focus->setFocus();
-    } else if (m_sheets->message().severity() == MessageBar::Severity::Warning) {
+    } else if (m_sheets->message().severity() == Severity::Warning) {
         m_sheets->message().dismiss();
     }
     m_awaited.clear();
@@ -221,8 +221,7 @@ bool TablePanel::exportMatches()
     if (!isVisible() || m_table.query().filter.isEmpty())
         return false;
     const auto refuse = [this](const QString &why) {
-        m_sheets->message().showMessage(MessageBar::Severity::Warning,
-                                        tr("Nothing was exported. %1").arg(why));
+        m_sheets->message().showMessage(Severity::Warning, tr("Nothing was exported. %1").arg(why));
         return true;
     };
     if (const QString why = m_actions->whyMatchesAreUnknown(); !why.isEmpty())
@@ -258,7 +257,7 @@ void TablePanel::showEvent(QShowEvent *)
 void TablePanel::hideEvent(QHideEvent *)
 {
     m_table.setPaused(true);
-    if (!m_sheets->sheet() && m_sheets->message().severity() == MessageBar::Severity::Warning)
+    if (!m_sheets->sheet() && m_sheets->message().severity() == Severity::Warning)
         m_sheets->message().dismiss();
     QTimer::singleShot(0, m_actions, &TableActions::refresh); // the view is hidden after its parent
 }

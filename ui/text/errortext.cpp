@@ -292,9 +292,9 @@ QString notWrittenText(const Error &error)
                              : ErrorText::tr("Nothing was written. %1").arg(errorText(error));
 }
 
-MessageBar::Severity severityOf(const std::optional<Error> &error, MessageBar::Severity ofFailure)
+Severity severityOf(const std::optional<Error> &error, Severity ofFailure)
 {
-    return error && isDeclined(*error) ? MessageBar::Severity::Information : ofFailure;
+    return error && isDeclined(*error) ? Severity::Note : ofFailure;
 }
 
 QString changeFailureText(const Error &error)

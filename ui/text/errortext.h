@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/error.h"
-#include "ui/widgets/messagebar.h"
+#include "core/base/severity.h"
 
 #include <QString>
 
@@ -25,8 +25,7 @@ namespace etcdscope {
 /// Returns the message for a write that has not happened: "Nothing was written." and why.
 [[nodiscard]] QString notWrittenText(const Error &error);
 /// Returns Information if the write isDeclined(), else `ofFailure`.
-[[nodiscard]] MessageBar::Severity severityOf(const std::optional<Error> &error,
-                                              MessageBar::Severity ofFailure = MessageBar::Severity::Error);
+[[nodiscard]] Severity severityOf(const std::optional<Error> &error, Severity ofFailure = Severity::Critical);
 
 /// As errorText(), for a call that administers the cluster.
 [[nodiscard]] QString changeFailureText(const Error &error);

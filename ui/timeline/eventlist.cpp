@@ -302,7 +302,7 @@ ListCell EventList::cellOf(const QByteArray &id, int column) const
     const EventText text = EventText::of(*event);
     if (column == Source)
         return {.text = text.source, .tone = Tone::Muted};
-    const bool isCritical = text.severity == EventText::Severity::Critical;
+    const bool isCritical = text.severity == Severity::Critical;
     QStringList details;
     if (event->earliest != 0 && !event->hasCloseTime())
         details += eventBeginText(*event);

@@ -19,7 +19,7 @@ struct EventLook
 
 } // namespace
 
-Glyph eventGlyph(const TimelineEvent &event, EventText::Severity severity)
+Glyph eventGlyph(const TimelineEvent &event, Severity severity)
 {
     using enum TimelineEvent::Kind;
     switch (event.kind) {
@@ -69,16 +69,16 @@ Glyph eventGlyph(const TimelineEvent &event, EventText::Severity severity)
     case CheckFailed:
         break;
     }
-    return severity == EventText::Severity::Critical  ? Glyph::Error
-           : severity == EventText::Severity::Warning ? Glyph::Warning
-                                                      : Glyph::Information;
+    return severity == Severity::Critical  ? Glyph::Error
+           : severity == Severity::Warning ? Glyph::Warning
+                                           : Glyph::Information;
 }
 
-std::optional<Tone> eventTone(EventText::Severity severity)
+std::optional<Tone> eventTone(Severity severity)
 {
-    if (severity == EventText::Severity::Usual)
+    if (severity == Severity::Note)
         return std::nullopt;
-    return severity == EventText::Severity::Critical ? Tone::Error : Tone::Warning;
+    return severity == Severity::Critical ? Tone::Error : Tone::Warning;
 }
 
 TimeSpan extentOf(const TimelineEvent &event)

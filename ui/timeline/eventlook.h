@@ -15,9 +15,9 @@ namespace etcdscope {
 
 constexpr qint64 exactEventSpan = 2'000; ///< a begin that is known this well is shown as exact
 
-[[nodiscard]] Glyph eventGlyph(const TimelineEvent &event, EventText::Severity severity);
+[[nodiscard]] Glyph eventGlyph(const TimelineEvent &event, Severity severity);
 /// Empty for a usual event.
-[[nodiscard]] std::optional<Tone> eventTone(EventText::Severity severity);
+[[nodiscard]] std::optional<Tone> eventTone(Severity severity);
 
 /// From its earliest begin to its end.
 [[nodiscard]] TimeSpan extentOf(const TimelineEvent &event);

@@ -100,7 +100,7 @@ LogBar::LogBar(LogSet &logs, ActionRegistry &registry, QWidget *parent)
     connect(m_addFile, &QAction::triggered, this, &LogBar::chooseFiles);
     connect(m_paste, &QAction::triggered, this, [this] {
         if (const QString refusal = pasteInto(m_logs); !refusal.isEmpty())
-            m_message->showMessage(MessageBar::Severity::Error, refusal);
+            m_message->showMessage(Severity::Critical, refusal);
     });
     connect(m_stop, &QToolButton::clicked, &logs, &LogSet::stop);
     connect(m_message, &MessageBar::closed, this, [this] {
@@ -254,7 +254,7 @@ void LogBar::addChip(size_t index)
 
 void LogBar::showNextMessage()
 {
-    const auto tell = [this](MessageBar::Severity severity, const QString &text) {
+    const auto tell = [this](Severity severity, const QString &text) {
         if (text.isEmpty() || m_closedMessages.contains(text))
             return false;
         m_message->showMessage(severity, text);
@@ -272,7 +272,7 @@ void LogBar::showNextMessage()
     const auto tellProblem = [&](bool isOld) {
         for (const LogFileFacts &file : digest->files) {
             const QString problem = LogDialog::problemOf(file);
-            if (m_oldProblems.contains(problem) == isOld && tell(MessageBar::Severity::Error, problem)) {
+            if (m_oldProblems.contains(problem) == isOld && tell(Severity::Critical, problem)) {
                 offerRemoval(file.path);
                 return true;
             }
@@ -282,7 +282,7 @@ void LogBar::showNextMessage()
     const auto ask = [&](bool hasOverlap) {
         for (const LogFileFacts &file : digest->files) {
             if (file.overlaps.isEmpty() != hasOverlap &&
-                tell(MessageBar::Severity::Warning, LogDialog::questionOf(file))) {
+                tell(Severity::Warning, LogDialog::questionOf(file))) {
                 connect(m_message->addButton(tr("Specify…"), u"logMessageSpecify"_s), &QPushButton::clicked,
                         this, [this, path = file.path] { showDetails(path); });
                 return true;
@@ -294,7 +294,7 @@ void LogBar::showNextMessage()
         return;
     for (const LogFileFacts &file : digest->files) {
         if (m_foreignLogs.contains(file.path) &&
-            tell(MessageBar::Severity::Warning,
+            tell(Severity::Warning,
                  tr("%1 names no member id that this cluster has. It may be of another cluster, or from "
                     "before a restore or of a removed member.")
                      .arg(LogDialog::nameOf(file.path)))) {
@@ -304,12 +304,12 @@ void LogBar::showNextMessage()
     }
     for (const QString &copy : m_logs.copies()) {
         if (tell(
-                MessageBar::Severity::Information,
+                Severity::Note,
                 tr("%1 was left out, because another log has all of its text.").arg(LogDialog::nameOf(copy))))
             return;
     }
     for (const QString &path : m_logs.repeats()) {
-        if (tell(MessageBar::Severity::Information, repeatSentence(path)))
+        if (tell(Severity::Note, repeatSentence(path)))
             return;
     }
     if (!tellProblem(true) && !ask(true))

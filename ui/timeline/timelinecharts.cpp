@@ -178,7 +178,7 @@ void TimelineCharts::rebuild()
 void TimelineCharts::placeMarks()
 {
     // Making the words of thousands of events would take too long.
-    std::map<std::tuple<TimelineEvent::Kind, TimelineEvent::Source, bool>, EventText::Severity> severities;
+    std::map<std::tuple<TimelineEvent::Kind, TimelineEvent::Source, bool>, Severity> severities;
     const std::vector<TimelineEvent> &events = m_excerpt->events;
     const TimeAxis line = axis();
     const int distance = markWidth();

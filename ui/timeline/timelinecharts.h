@@ -86,7 +86,7 @@ private:
         double x = 0;
         size_t first = 0;
         size_t last = 0;
-        EventText::Severity severity = EventText::Severity::Usual;
+        Severity severity = Severity::Note;
     };
 
     void rebuild();

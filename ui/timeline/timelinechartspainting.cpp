@@ -245,8 +245,7 @@ void TimelineCharts::paintMarks(QPainter &painter) const
     const TimelineEvent *const selected = selectedEvent();
     for (const Mark &mark : m_marks) {
         const TimelineEvent &first = m_excerpt->events[mark.first];
-        const EventText::Severity severity =
-            mark.first == mark.last ? EventText::of(first).severity : mark.severity;
+        const Severity severity = mark.first == mark.last ? EventText::of(first).severity : mark.severity;
         const bool isSelected = selected && selected >= &first && selected <= &m_excerpt->events[mark.last];
         const QColor colour = isSelected ? palette().color(QPalette::Link)
                                          : toneText(palette(), eventTone(severity).value_or(Tone::Muted));

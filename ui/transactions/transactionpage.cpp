@@ -109,9 +109,8 @@ QWidget *TransactionPage::newHead()
     connect(addButton(tr("Back to Changes"), "txnBack", nullptr), &QPushButton::clicked, this,
             &TransactionPage::left);
     connect(templates, &TemplateMenu::chosen, this, &TransactionPage::replaceText);
-    connect(templates, &TemplateMenu::noted, this, [this](const QString &text) {
-        m_sheets->message().showMessage(MessageBar::Severity::Information, text);
-    });
+    connect(templates, &TemplateMenu::noted, this,
+            [this](const QString &text) { m_sheets->message().showMessage(Severity::Note, text); });
     m_settled = templates->firstText();
     m_editor->setText(m_settled);
     return head;
@@ -175,8 +174,7 @@ QMenu *TransactionPage::newCopyMenu()
             const QString text = source(m_editor->transaction(problem));
             if (!problem.isEmpty() || text.isEmpty())
                 return m_sheets->message().showMessage(
-                    MessageBar::Severity::Warning,
-                    tr("Nothing was copied. %1").arg(problem.isEmpty() ? lack : problem));
+                    Severity::Warning, tr("Nothing was copied. %1").arg(problem.isEmpty() ? lack : problem));
             m_sheets->message().dismiss();
             copyValueText(text);
         };
@@ -211,8 +209,7 @@ void TransactionPage::replaceText(const QString &text)
     MessageBar &message = m_sheets->message();
     message.dismiss();
     if (hasUnsaved() || !m_outcome->isHidden()) {
-        message.showMessage(MessageBar::Severity::Information,
-                            tr("The template has replaced what you typed."));
+        message.showMessage(Severity::Note, tr("The template has replaced what you typed."));
         connect(message.addButton(tr("Undo"), QStringLiteral("txnUndoTemplate")), &QPushButton::clicked, this,
                 [this, typed = m_editor->text()] {
                     m_editor->setText(typed);
@@ -285,13 +282,13 @@ void TransactionPage::run(Transaction transaction, bool keepsFormer)
 
 void TransactionPage::showAnswer(const Transaction &transaction, const Result<TransactionResult> &result)
 {
-    using enum MessageBar::Severity;
+    using enum Severity;
     if (!result && isDeclined(result.error()))
-        return m_outcome->showMessage(Information, errorSentence(result.error()));
+        return m_outcome->showMessage(Note, errorSentence(result.error()));
     if (!result) {
         const bool isUnknown = result.error().mayHaveHappened() && transaction.mutates();
         return m_outcome->showMessage(
-            Error,
+            Critical,
             (isUnknown ? tr("It is not known whether it ran. Look at the keys before you run it again. %1")
                        : tr("Nothing was written. %1"))
                 .arg(result.error().serverMessage.endsWith(u"key not found")
@@ -305,7 +302,7 @@ void TransactionPage::showAnswer(const Transaction &transaction, const Result<Tr
                          : result->succeeded            ? tr("All comparisons held. “Then” ran at %1.")
                          : features.transactions        ? tr("A comparison failed. “Else” ran at %1.")
                                                  : tr("A comparison failed at %1. Nothing was written.");
-    m_outcome->showMessage(result->succeeded ? Information : Warning,
+    m_outcome->showMessage(result->succeeded ? Note : Warning,
                            text.arg(positionText(features, result->position.value)));
     m_responses->setRows(TxnWords(features).responses(transaction, result->succeeded, result->steps));
 }

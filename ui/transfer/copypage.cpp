@@ -78,7 +78,7 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
     connect(m_source, &PlaceForm::changed, this, [this] {
         m_isPaste = m_isMove = false;
         const bool isImport = m_source->isFile() || m_source->isFolder();
-        if (!m_run && isImport && message().severity() == MessageBar::Severity::Error)
+        if (!m_run && isImport && message().severity() == Severity::Critical)
             message().dismiss(); // it was about another file, or other options
     });
     connect(m_stage, &QPushButton::clicked, this, [this] {
@@ -155,7 +155,7 @@ void CopyPage::surveyEnded(const Survey &ended)
     m_showsEndOfCard = !failure;
     showEndOfCard();
     if (failure && failure->cause == TransferFailure::Cause::Import &&
-        message().severity() == MessageBar::Severity::Error)
+        message().severity() == Severity::Critical)
         offerAnswers(failure->import);
 }
 

@@ -49,8 +49,7 @@ void CopyPage::presentRestore(const TransferRequest &request)
     refresh();
     if (snapshot)
         return;
-    message().showMessage(MessageBar::Severity::Information,
-                          tr("Open the snapshot from which these keys shall be restored."));
+    message().showMessage(Severity::Note, tr("Open the snapshot from which these keys shall be restored."));
     connect(message().addButton(tr("Open a Snapshot…"), QStringLiteral("copyOpenSnapshot")),
             &QPushButton::clicked, this, &CopyPage::askForSnapshot);
 }

@@ -39,7 +39,7 @@ CopyJob CopyPage::plannedJob() const
 void CopyPage::start()
 {
     if (!survey()) // the source was closed while the question stood
-        return message().showMessage(MessageBar::Severity::Error,
+        return message().showMessage(Severity::Critical,
                                      TransferText::failure({TransferFailure::Cause::Closed}));
     adopt(*m_destination->keys(), std::make_unique<CopyRun>(plannedJob(), *m_destination->keys()));
     if (m_isMove)
@@ -116,7 +116,7 @@ void CopyPage::discard()
     QString text = tr("The copy was given up. The keys that it has written stay.");
     if (m_run->unknown() > 0)
         text += u' ' + tr("It is unknown whether %1 more were written.").arg(formatNumber(m_run->unknown()));
-    message().showMessage(MessageBar::Severity::Information, text);
+    message().showMessage(Severity::Note, text);
     addUndoButton(*std::exchange(m_run, nullptr));
     endWork();
     refresh();
@@ -153,7 +153,7 @@ void CopyPage::offerToDeleteOriginals(const CopyRun &run)
             OpenPlaces::lead(*place, {.workspace = "keys", .item = {}, .transfer = request});
         else
             message().showMessage(
-                MessageBar::Severity::Warning,
+                Severity::Warning,
                 tr("The keys were copied. The originals remain, because their tab was closed."));
     };
     connect(message().addButton(tr("Delete Originals…"), QStringLiteral("copyDeleteOriginals")),
@@ -165,7 +165,7 @@ void CopyPage::offerToDeleteOriginals(const CopyRun &run)
 void CopyPage::sayUnfinished(const QString &obstacle)
 {
     message().showMessage(m_run->state() == CopyRun::State::Failed ? severityOf(m_run->failure().error)
-                                                                   : MessageBar::Severity::Warning,
+                                                                   : Severity::Warning,
                           QString(TransferText::outcome(*m_run) + u' ' + obstacle).trimmed());
     if (m_run->canResume())
         connect(message().addButton(tr("Resume"), QStringLiteral("copyResume")), &QPushButton::clicked, this,
@@ -192,8 +192,7 @@ void CopyPage::followRun()
         CopyRun *const run = std::exchange(m_run, nullptr);
         run->deleteLater();
         const bool isWhole = run->job().leftAlone + run->job().refused == 0;
-        message().showMessage(isWhole ? MessageBar::Severity::Information : MessageBar::Severity::Warning,
-                              TransferText::outcome(*run));
+        message().showMessage(isWhole ? Severity::Note : Severity::Warning, TransferText::outcome(*run));
         addUndoButton(*run);
         endWork();
         // The comparison afterwards. A copy into its own source would find what it has just written.

@@ -55,7 +55,7 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, QWidget *
         const QByteArray prefix = m_source->prefix() + m_destination->prefix(); // a folder has none
         startSurvey(Survey::Extent::BothWays);
         if (hasFolder() && !prefix.isEmpty() && !prefix.endsWith('/'))
-            message().showMessage(MessageBar::Severity::Warning,
+            message().showMessage(Severity::Warning,
                                   tr("The prefix “%1” does not end with “/”. The names of the files follow "
                                      "it directly, and all keys that begin with it are compared.")
                                       .arg(shortName(prefix)));

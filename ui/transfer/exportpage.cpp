@@ -381,14 +381,13 @@ void ExportPage::finish(const ExportRun &run, const ExportFormat &format)
     if (run.state() == Job::State::Finished)
         missing = QString(missing + u' ' + driveRightsWarning(m_path)).trimmed();
     if (run.state() == Job::State::Stopped)
-        message().showMessage(MessageBar::Severity::Information,
-                              tr("The export was stopped. No file was written."));
+        message().showMessage(Severity::Note, tr("The export was stopped. No file was written."));
     else if (run.state() == Job::State::Failed)
-        message().showMessage(MessageBar::Severity::Error,
+        message().showMessage(Severity::Critical,
                               tr("%1 was not written. %2").arg(path, TransferText::failure(run.failure())));
     else
         message().showMessage(
-            missing.isEmpty() ? MessageBar::Severity::Information : MessageBar::Severity::Warning,
+            missing.isEmpty() ? Severity::Note : Severity::Warning,
             tr("Exported %1 at %2 to %3 (%4). %5")
                 .arg(exported, TransferText::position(m_source->keys()->store().features(), run.facts()),
                      path, formatSize(QFileInfo(m_path).size()), QString(missing + u' ' + use).trimmed())

@@ -59,7 +59,6 @@ void ExportPage::runFolder(FolderExport::Step step)
 
 void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
 {
-    using Severity = MessageBar::Severity;
     const FolderPlan &plan = run.plan();
     const QString path = QDir::toNativeSeparators(m_path);
     if (run.state() == Job::State::Finished && step == FolderExport::Step::Compare) {
@@ -76,7 +75,7 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
     }
     if (run.state() == Job::State::Stopped) {
         message().showMessage(
-            plan.written + plan.deleted > 0 ? Severity::Warning : Severity::Information,
+            plan.written + plan.deleted > 0 ? Severity::Warning : Severity::Note,
             tr("The export to %1 was stopped. %2").arg(path, FolderPlanView::unfinished(plan)));
     } else if (run.state() == Job::State::Failed) {
         const TransferFailure &failure = run.failure();
@@ -85,7 +84,7 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
                                         .arg(formatNumber(failure.import.limit))
                                   : TransferText::failure(failure);
         message().showMessage(
-            Severity::Error,
+            Severity::Critical,
             tr("The export to %1 has failed. %2 %3").arg(path, cause, FolderPlanView::unfinished(plan)));
     } else {
         QString missing = TransferText::leftOut(m_compared);
@@ -95,7 +94,7 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
         if (const QString exposed = driveRightsWarning(path); !exposed.isEmpty())
             missing += u' ' + exposed;
         message().showMessage(
-            missing.isEmpty() ? Severity::Information : Severity::Warning,
+            missing.isEmpty() ? Severity::Note : Severity::Warning,
             tr("Exported %1 at %2 to %3. %4 %5")
                 .arg(keysText(plan.keys - plan.writes() + plan.written),
                      TransferText::position(m_source->keys()->store().features(), m_compared), path,

@@ -57,7 +57,7 @@ void SurveyPage::startSurvey(Survey::Extent extent, Position unchangedSince)
 {
     if (!problem().isEmpty() || isWorking())
         return;
-    if (message().severity() == MessageBar::Severity::Error)
+    if (message().severity() == Severity::Critical)
         message().dismiss();
     const bool isSwapped = m_destination->isFolder();
     const PlaceForm &source = isSwapped ? *m_destination : *m_source;
@@ -113,10 +113,10 @@ void SurveyPage::takeSurvey()
     m_source->queryRows()->showTally(failure ? std::nullopt : std::optional(m_survey->tally()));
     m_list->setLeasesUnknown(m_survey->sourceFacts().mayLackTtls());
     if (failure && message().isHidden()) // the outcome of a copy matters more
-        message().showMessage(MessageBar::Severity::Error, TransferText::failure(*failure));
+        message().showMessage(Severity::Critical, TransferText::failure(*failure));
     endWork();
     refresh();
-    if (failure && message().severity() != MessageBar::Severity::Error)
+    if (failure && message().severity() != Severity::Critical)
         status().setText(TransferText::failure(*failure));
     if (hadFocus && !failure && !m_survey->rows().isEmpty())
         m_list->setFocus(Qt::OtherFocusReason);
@@ -151,14 +151,14 @@ void SurveyPage::stage(const Place &place, const std::function<StagedChanges()> 
         const qint64 leftOut = addUnstaged(keys->stage(), fresh);
         if (made.isEmpty())
             message().showMessage(
-                MessageBar::Severity::Information,
+                Severity::Note,
                 !ifNone.isEmpty()
                     ? ifNone
                     : tr("Nothing was staged. These keys cannot be copied in this direction, and "
                          "a copy never deletes keys."));
         else if (leftOut > 0)
             message().showMessage(
-                MessageBar::Severity::Warning,
+                Severity::Warning,
                 tr("Staged %Ln key(s).", nullptr, int(fresh.size())) + u' ' +
                     tr("Left out %Ln key(s) with a staged change. Apply or discard what is staged first.",
                        nullptr, int(leftOut)));

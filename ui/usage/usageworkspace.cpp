@@ -57,7 +57,7 @@ UsageWorkspace::UsageWorkspace(Session &session, SessionObservers &observers, Ac
 UsageWorkspace::~UsageWorkspace()
 {
     m_usage->disconnect(this);
-    delete m_sheets; // its page borrows m_usage
+    delete m_sheets;
 }
 
 QIcon UsageWorkspace::icon() const
@@ -198,7 +198,7 @@ void UsageWorkspace::followSurvey()
     }
     const bool wasMeasuring = !m_usage->isFile() && survey->step() != UsageSurvey::Step::Estimating;
     const QString cause = surveyFailureSentence(*survey);
-    message.showMessage(MessageBar::Severity::Error,
+    message.showMessage(Severity::Critical,
                         wasMeasuring ? tr("The database was not measured. %1").arg(cause) : cause);
     connect(message.addButton(tr("Try Again"), QStringLiteral("usageRetry")), &QPushButton::clicked,
             wasMeasuring ? m_actions.measure : m_actions.refresh, &QAction::trigger, Qt::QueuedConnection);

@@ -60,7 +60,7 @@ void ValueEditor::run(EditorCommand command)
 /// The message stays until the next edit.
 void ValueEditor::showRefusal(const QString &reason)
 {
-    m_noteBar->showMessage(MessageBar::Severity::Information, reason);
+    m_noteBar->showMessage(Severity::Note, reason);
     connect(this, &ValueEditor::edited, this, &ValueEditor::updateNote, Qt::SingleShotConnection);
 }
 

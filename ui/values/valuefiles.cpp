@@ -148,14 +148,13 @@ void ValueFiles::loaded(const QString &path, const FileWork &work)
         return;
     }
     if (work.bytes == m_editor->value()) {
-        m_bar.showMessage(MessageBar::Severity::Information,
-                          tr("%1 is identical to the current value.").arg(shown(path)));
+        m_bar.showMessage(Severity::Note, tr("%1 is identical to the current value.").arg(shown(path)));
         return;
     }
     m_editor->replaceValue(work.bytes);
     emit fileLoaded(path);
     m_bar.showMessage(
-        MessageBar::Severity::Information,
+        Severity::Note,
         tr("Loaded %1 (%2). Not saved to the cluster yet.").arg(shown(path), formatSize(work.bytes.size())));
     connect(m_bar.addButton(tr("Undo"), QStringLiteral("undoLoadButton")), &QPushButton::clicked, this,
             [this] {
@@ -179,7 +178,7 @@ void ValueFiles::save(const QString &path)
         this, [path, bytes] { return WholeFile(path, WholeFile::Rights::Usual).write(bytes); },
         [this, path, size = bytes.size()](const Result<void> &written) {
             if (written)
-                m_bar.showMessage(MessageBar::Severity::Information,
+                m_bar.showMessage(Severity::Note,
                                   tr("Saved to %1: %2.").arg(shown(path), formatExactSize(size)));
             else
                 fail(tr("The value could not be saved to %1. %2").arg(shown(path), written.error().detail));
@@ -206,14 +205,14 @@ void ValueFiles::showProgress()
                                    .arg(shown(m_readingPath), formatSize(m_reading->read), formatSize(size));
     if (m_bar.isVisibleTo(m_editor) && m_bar.text() == text)
         return;
-    m_bar.showMessage(MessageBar::Severity::Information, text);
+    m_bar.showMessage(Severity::Note, text);
     connect(m_bar.addButton(tr("Cancel"), QStringLiteral("cancelLoadButton")), &QPushButton::clicked, this,
             &ValueFiles::leave);
 }
 
 void ValueFiles::fail(const QString &text)
 {
-    m_bar.showMessage(MessageBar::Severity::Error, text);
+    m_bar.showMessage(Severity::Critical, text);
 }
 
 } // namespace etcdscope

@@ -69,17 +69,15 @@ void ValueNote::sayOfCredential(const CredentialText &credential)
     if (credential.note.isEmpty())
         m_bar.dismiss();
     else if (m_bar.isHidden() || m_bar.text() != credential.note)
-        m_bar.showMessage(credential.isWarning ? MessageBar::Severity::Warning
-                                               : MessageBar::Severity::Information,
-                          credential.note);
+        m_bar.showMessage(credential.isWarning ? Severity::Warning : Severity::Note, credential.note);
 }
 
 /// False when the bar says just that already, with its buttons.
 bool ValueNote::say(const QString &text)
 {
-    if (!m_bar.isHidden() && m_bar.text() == text && m_bar.severity() == MessageBar::Severity::Information)
+    if (!m_bar.isHidden() && m_bar.text() == text && m_bar.severity() == Severity::Note)
         return false;
-    m_bar.showMessage(MessageBar::Severity::Information, text);
+    m_bar.showMessage(Severity::Note, text);
     return true;
 }
 
@@ -183,13 +181,13 @@ void ValueNote::sayObstacle(const CodeEditor &editor)
 /// Until update(), which comes when everything is loaded.
 void ValueNote::sayLoading()
 {
-    m_bar.showMessage(MessageBar::Severity::Information,
+    m_bar.showMessage(Severity::Note,
                       tr("The value is still loading. You can edit it once everything is here."));
 }
 
 void ValueNote::sayPasteLevelled()
 {
-    m_bar.showMessage(MessageBar::Severity::Information,
+    m_bar.showMessage(Severity::Note,
                       tr("The line endings of the pasted text were changed to match the value."));
 }
 
@@ -198,12 +196,12 @@ void ValueNote::sayPasteRefused(qint64 bytes, qint64 limit)
     const QString text = limit == CodeEditor::largestPaste
                              ? tr("The text is too large to paste. %1 Load the value from a file instead.")
                              : tr("Not pasted: with this text, the value is too large to edit. %1");
-    m_bar.showMessage(MessageBar::Severity::Warning, text.arg(beyondLimitSentence(bytes, limit)));
+    m_bar.showMessage(Severity::Warning, text.arg(beyondLimitSentence(bytes, limit)));
 }
 
 void ValueNote::sayCharacterRefused(const DecodingError &error)
 {
-    m_bar.showMessage(MessageBar::Severity::Warning, DecodingText::notInserted(error));
+    m_bar.showMessage(Severity::Warning, DecodingText::notInserted(error));
 }
 
 } // namespace etcdscope

@@ -71,13 +71,13 @@ void ReplayBar::stage()
     KeySpace &keys = m_api->link().keys();
     m_staging = m_replay->outcomeIn(keys.store());
     m_staging.then(this, [this, &keys, hasGaps = m_replay->mayLackChanges()](Result<StagedChanges> changes) {
-        using enum MessageBar::Severity;
+        using enum Severity;
         if (!changes)
             return m_message.showMessage(
-                Error, changes.error().kind == ErrorKind::TooLarge
-                           ? tr("Nothing was staged. At most %1 and 64 MiB can be staged at once.")
-                                 .arg(keysText(mostRestored))
-                           : tr("Nothing was staged. %1").arg(errorText(changes.error())));
+                Critical, changes.error().kind == ErrorKind::TooLarge
+                              ? tr("Nothing was staged. At most %1 and 64 MiB can be staged at once.")
+                                    .arg(keysText(mostRestored))
+                              : tr("Nothing was staged. %1").arg(errorText(changes.error())));
         const qint64 leftOut = changes->removeIf(
             [&keys](const SharedChange &change) { return bool(keys.stage().find(change->write.key)); });
         keys.stage().add(*changes);
@@ -87,7 +87,7 @@ void ReplayBar::stage()
             sentences += tr("Skipped %1 with a change already staged.").arg(keysText(leftOut));
         if (hasGaps)
             sentences += tr("The recording has gaps, so changes may be missing.");
-        m_message.showMessage(sentences.size() > 1 ? Warning : Information, sentences.join(u' '));
+        m_message.showMessage(sentences.size() > 1 ? Warning : Note, sentences.join(u' '));
         connect(m_message.addButton(tr("Review"), QStringLiteral("replayReview")), &QPushButton::clicked,
                 this, [this, &keys] {
                     Workspace::lead(this, {"changes", {}, keys.store().api()});

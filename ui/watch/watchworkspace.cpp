@@ -244,7 +244,7 @@ void WatchWorkspace::showItem(const Destination &destination)
 {
     const QueryText query = destination.query ? *destination.query : QueryText();
     if (const Query parsed(query); parsed.mistake())
-        return m_sheets->message().showMessage(MessageBar::Severity::Warning, queryMistakeSentence(parsed));
+        return m_sheets->message().showMessage(Severity::Warning, queryMistakeSentence(parsed));
     const QByteArray item =
         destination.item.isEmpty() && destination.api == Api::V2 ? QByteArray("/") : destination.item;
     const KeyRange range = destination.isFolder ? KeyRange::prefix(item) : KeyRange::single(item);
@@ -287,7 +287,7 @@ void WatchWorkspace::restoreState(const QJsonObject &state)
     }
     if (!m_waiting.isEmpty())
         m_sheets->message().showMessage(
-            MessageBar::Severity::Information,
+            Severity::Note,
             tr("This tab was reopened at %1. Changes made while it was closed were not watched.")
                 .arg(formatExactTime(QDateTime::currentDateTime())));
     startSaved();
@@ -320,7 +320,7 @@ void WatchWorkspace::record(const QString &path)
                                  .arg(QDir::toNativeSeparators(path));
         std::exchange(m_recorder, nullptr)->deleteLater();
         m_sheets->message().showMessage(
-            problem.isEmpty() ? MessageBar::Severity::Information : MessageBar::Severity::Error,
+            problem.isEmpty() ? Severity::Note : Severity::Critical,
             problem.isEmpty() ? text : tr("The recording has stopped: %1. %2").arg(problem, text));
         if (!isVisible())
             emit messageRequested(m_sheets->message().text());

@@ -20,27 +20,27 @@ namespace etcdscope {
 
 namespace {
 
-Tone toneOf(MessageBar::Severity severity)
+Tone toneOf(Severity severity)
 {
     switch (severity) {
-    case MessageBar::Severity::Information:
+    case Severity::Note:
         return Tone::Information;
-    case MessageBar::Severity::Warning:
+    case Severity::Warning:
         return Tone::Warning;
-    case MessageBar::Severity::Error:
+    case Severity::Critical:
         return Tone::Error;
     }
     return Tone::Information;
 }
 
-Glyph glyphOf(MessageBar::Severity severity)
+Glyph glyphOf(Severity severity)
 {
     switch (severity) {
-    case MessageBar::Severity::Information:
+    case Severity::Note:
         return Glyph::Information;
-    case MessageBar::Severity::Warning:
+    case Severity::Warning:
         return Glyph::Warning;
-    case MessageBar::Severity::Error:
+    case Severity::Critical:
         return Glyph::Error;
     }
     return Glyph::Information;
@@ -85,7 +85,7 @@ void MessageBar::showMessage(Severity severity, const QString &text, const QStri
     m_severity = severity;
     m_text->setText(text);
     setToolTip(plainToolTip(details));
-    setAccessibleName(severity == Severity::Error     ? tr("Error: %1").arg(text)
+    setAccessibleName(severity == Severity::Critical  ? tr("Error: %1").arg(text)
                       : severity == Severity::Warning ? tr("Warning: %1").arg(text)
                                                       : tr("Information: %1").arg(text));
     m_text->setAccessibleName(accessibleName());

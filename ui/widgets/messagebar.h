@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/severity.h"
+
 #include <QFrame>
 
 class QHBoxLayout;
@@ -19,8 +21,6 @@ class MessageBar final : public QFrame
     Q_DISABLE_COPY_MOVE(MessageBar)
 
 public:
-    enum class Severity { Information, Warning, Error };
-
     explicit MessageBar(QWidget *parent = nullptr);
 
     /// Shows a new message and removes the old one with its buttons. `text` is plain text. `details` are
@@ -58,7 +58,7 @@ private:
     QLabel *m_text;
     QHBoxLayout *m_buttons;
     QToolButton *m_close;
-    Severity m_severity = Severity::Information;
+    Severity m_severity = Severity::Note;
 };
 
 } // namespace etcdscope

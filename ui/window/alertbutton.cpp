@@ -12,9 +12,9 @@
 
 namespace etcdscope {
 
-void paintAlertMark(QPainter &painter, const QRectF &place, Alert::Severity severity, const QPalette &palette)
+void paintAlertMark(QPainter &painter, const QRectF &place, Severity severity, const QPalette &palette)
 {
-    const bool isCritical = severity == Alert::Severity::Critical;
+    const bool isCritical = severity == Severity::Critical;
     const QColor fill = !isCritical       ? QColor(0xd19a2a)
                         : isDark(palette) ? QColor(0xe5484d)
                                           : QColor(0xc62828);
@@ -76,7 +76,7 @@ void AlertButton::paintEvent(QPaintEvent *)
     if (m_form == Form::Summary)
         paintAlertMark(painter, QStyle::visualRect(layoutDirection(), rect(), {0, 1, side, side}), m_severity,
                        palette());
-    painter.setPen(toneText(palette(), m_severity == Alert::Severity::Critical ? Tone::Error : Tone::Warning,
+    painter.setPen(toneText(palette(), m_severity == Severity::Critical ? Tone::Error : Tone::Warning,
                             QPalette::Window));
     painter.drawText(QStyle::visualRect(layoutDirection(), rect(), rect().adjusted(indent(), 0, 0, 0)),
                      Qt::AlignCenter, text());

@@ -8,8 +8,7 @@
 namespace etcdscope {
 
 /// Paints the mark of an alert, filling `place`: a red disc or an amber triangle, with an exclamation mark.
-void paintAlertMark(QPainter &painter, const QRectF &place, Alert::Severity severity,
-                    const QPalette &palette);
+void paintAlertMark(QPainter &painter, const QRectF &place, Severity severity, const QPalette &palette);
 
 /// The words of an alert in its colour. A click leads to the finding. Hidden while there is no alert.
 class AlertButton final : public QAbstractButton
@@ -37,7 +36,7 @@ private:
     [[nodiscard]] int indent() const;
 
     const Form m_form;
-    Alert::Severity m_severity = Alert::Severity::None;
+    Severity m_severity = Severity::Note;
 };
 
 } // namespace etcdscope

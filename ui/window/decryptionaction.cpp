@@ -102,7 +102,7 @@ void DecryptionAction::tell(Preferences &preferences)
                                                    .clicked = [this] { m_action->trigger(); }}};
         if (file.attempt == file.path) // or the saved path would fail at each start
             buttons.push_back(stop);
-        m_view.messages().show(encryptionTopic, {.severity = MessageBar::Severity::Warning,
+        m_view.messages().show(encryptionTopic, {.severity = Severity::Warning,
                                                  .text = EncryptionText::fileError(file.attempt, *file.error),
                                                  .buttons = buttons});
     } else if (saysSuccess && !file.path.isEmpty()) {

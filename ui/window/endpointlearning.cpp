@@ -41,7 +41,7 @@ void EndpointLearning::take(const Result<QList<QUrl>> &added)
 {
     if (!added) {
         m_messages.show(endpointsTopic,
-                        {.severity = MessageBar::Severity::Error,
+                        {.severity = Severity::Critical,
                          .text = tr("The member list could not be loaded. %1").arg(errorText(added.error())),
                          .details = added.error().toString()});
         return;
@@ -50,7 +50,7 @@ void EndpointLearning::take(const Result<QList<QUrl>> &added)
     for (const QUrl &url : *added)
         names += endpointText(url);
     m_messages.show(endpointsTopic,
-                    {.severity = MessageBar::Severity::Information,
+                    {.severity = Severity::Note,
                      .text = names.isEmpty()
                                  ? tr("All reachable endpoints are already in use.")
                                  : tr("%n endpoint(s) added for this session: %1", nullptr, int(names.size()))

@@ -303,7 +303,7 @@ void MainWindow::followOpenTabs()
             });
     connect(m_openTabs, &OpenTabs::warningFound, this, [this](const QString &text) {
         if (SessionView *const view = currentSession())
-            view->messages().show("otherTab", {.severity = MessageBar::Severity::Warning, .text = text});
+            view->messages().show("otherTab", {.severity = Severity::Warning, .text = text});
     });
     connect(m_openTabs, &OpenTabs::problemFound, this, [this](const QString &text) {
         if (SessionView *const view = currentSession())
@@ -379,7 +379,7 @@ void MainWindow::updateTab(SessionView *view)
     const int index = m_tabs->indexOf(view);
     if (index < 0)
         return;
-    const Alert alert = isSignedOut(view->session()) ? Alert{.severity = Alert::Severity::Critical,
+    const Alert alert = isSignedOut(view->session()) ? Alert{.severity = Severity::Critical,
                                                              .word = tr("Signed out"),
                                                              .summary = view->summary().detail,
                                                              .detail = view->summary().detail}

@@ -23,7 +23,7 @@ void MessageStack::show(const QByteArray &topic, const Message &message)
     const bool wasFirst = !m_entries.empty() && m_entries.front().topic == topic;
     remove(topic);
     const auto place = std::ranges::find_if(
-        m_entries, [&message](const Entry &entry) { return entry.message.severity <= message.severity; });
+        m_entries, [&message](const Entry &entry) { return entry.message.severity >= message.severity; });
     const bool isFirst = place == m_entries.begin();
     m_entries.insert(place, {.topic = topic, .message = message});
     if (isFirst || wasFirst)

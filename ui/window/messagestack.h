@@ -29,7 +29,7 @@ public:
 
     struct Message
     {
-        MessageBar::Severity severity = MessageBar::Severity::Information;
+        Severity severity = Severity::Note;
         QString text;
         QString details = {};
         std::vector<Button> buttons = {};

@@ -65,7 +65,7 @@ ReadOnlySwitch::ReadOnlySwitch(Session &session, QWidget &view, MessageStack &me
     connect(&m_relock, &Relock::locked, this, [this] {
         m_messages.dismiss(relockTopic);
         m_messages.show(lockedTopic,
-                        {.severity = MessageBar::Severity::Information,
+                        {.severity = Severity::Note,
                          .text = tr("This production session is read-only again after %1 without activity. "
                                     "Unsaved edits are kept. %2")
                                      .arg(formatDuration(m_relock.idleTime()), afterwards())
@@ -188,7 +188,7 @@ void ReadOnlySwitch::announce(qint64 left)
 {
     m_messages.show(
         relockTopic,
-        {.severity = MessageBar::Severity::Warning,
+        {.severity = Severity::Warning,
          .text = tr("This production session becomes read-only at %1 because it is idle. %2",
                     "a time of day, and what becomes of renewals")
                      .arg(QTime::currentTime().addMSecs(int(left)).toString(Qt::TextDate), afterwards())

@@ -24,28 +24,28 @@ Alert alertOfFiles(const SnapshotInfo &files)
     const std::shared_ptr<const MemberFiles> member = memberFilesOf(&files);
     const MemberFaultText verdict = member ? MemberFilesText::verdict(*member) : MemberFaultText();
     const std::optional<DatabaseLoss> &loss = files.facts().loss;
-    const bool isCritical = verdict.severity == ClusterFinding::Severity::Critical;
+    const bool isCritical = verdict.severity == Severity::Critical;
     if (loss && !isCritical && member && member->databaseName.isEmpty() &&
         member->has(MemberFault::Kind::NoDatabase))
-        return {.severity = Alert::Severity::Critical,
+        return {.severity = Severity::Critical,
                 .word = RecoveryBars::tr("No database"),
                 .summary = RecoveryBars::tr("No database"),
                 .detail = LossText::headline(*loss, member.get())};
     if (loss && !isCritical)
-        return {.severity = Alert::Severity::Critical,
+        return {.severity = Severity::Critical,
                 .word = RecoveryBars::tr("Damaged"),
                 .summary = RecoveryBars::tr("Damaged database"),
                 .detail = LossText::headline(*loss)};
     if (hasCutChecksum(files))
-        return {.severity = Alert::Severity::Warning,
+        return {.severity = Severity::Warning,
                 .word = RecoveryBars::tr("Not verified"),
                 .summary = RecoveryBars::tr("Not verified"),
                 .detail = LossText::cutChecksum()};
-    if (!member || verdict.severity == ClusterFinding::Severity::Note)
+    if (!member || verdict.severity == Severity::Note)
         return {};
     const MemberFault::Kind worst = member->faults.front().kind;
     const bool isDamage = worst == MemberFault::Kind::Log || worst == MemberFault::Kind::DatabaseDamaged;
-    return {.severity = isCritical ? Alert::Severity::Critical : Alert::Severity::Warning,
+    return {.severity = isCritical ? Severity::Critical : Severity::Warning,
             .word = isDamage && isCritical ? RecoveryBars::tr("Damaged") : verdict.word,
             .summary = verdict.word,
             .detail = verdict.headline};
@@ -65,11 +65,11 @@ RecoveryBars::RecoveryBars(const SnapshotInfo &files, QWidget *parent)
     if (facts.loss)
         addLoss(facts, member.get());
     if (hasCutChecksum(files))
-        addBar("session.cutChecksum", MessageBar::Severity::Warning, LossText::cutChecksum());
+        addBar("session.cutChecksum", Severity::Warning, LossText::cutChecksum());
     if (member) {
         addRequests(facts, *member);
         if (member->isInUse)
-            offer(addBar("session.inUse", MessageBar::Severity::Warning, MemberFilesText::inUse(*member)),
+            offer(addBar("session.inUse", Severity::Warning, MemberFilesText::inUse(*member)),
                   tr("Read Again"), "session.readAgain", facts.choice);
     } else {
         lookForLog(facts.path);
@@ -84,8 +84,7 @@ void RecoveryBars::lookForLog(const QString &database)
         [this](const QString &folder) {
             if (folder.isEmpty())
                 return;
-            MessageBar &bar =
-                addBar("session.logBeside", MessageBar::Severity::Information, LossText::logBeside());
+            MessageBar &bar = addBar("session.logBeside", Severity::Note, LossText::logBeside());
             connect(bar.addButton(tr("Open the Data Directory"), QStringLiteral("session.openDataDirectory")),
                     &QPushButton::clicked, this, [this, folder] { openAsTab(*this, folder); });
         });
@@ -96,7 +95,7 @@ void RecoveryBars::addLoss(const SnapshotFacts &facts, const MemberFiles *member
     const DatabaseLoss &loss = *facts.loss;
     const bool hasPages = !member || !member->databaseName.isEmpty();
     MessageBar &bar =
-        addBar("session.salvaged", MessageBar::Severity::Warning,
+        addBar("session.salvaged", Severity::Warning,
                LossText::headline(loss, member) + u' ' + LossText::shownKeys(loss),
                hasPages ? LossText::meaning(loss) + u'\n' + LossText::details(loss).join(u'\n') : QString());
     bar.setClosable(false);
@@ -120,7 +119,7 @@ void RecoveryBars::addRequests(const SnapshotFacts &facts, const MemberFiles &me
     using Apply = RecoveryChoice::Apply;
     const LogReplay::Reach agreed = member.replay->reachOf(Apply::Agreed);
     if (member.canBeRebuilt && !facts.choice.ignoresDatabase)
-        offer(addBar("session.rebuildable", MessageBar::Severity::Information,
+        offer(addBar("session.rebuildable", Severity::Note,
                      tr("The write-ahead log begins with the first entry, so the keys can be rebuilt from "
                         "it, as far as it can be applied.")),
               tr("Rebuild from the Log"), "session.rebuild",
@@ -128,10 +127,8 @@ void RecoveryBars::addRequests(const SnapshotFacts &facts, const MemberFiles &me
     RecoveryChoice other = facts.choice;
     if (facts.appliedRequests > 0) {
         const bool hasUnagreed = facts.appliedRequests > agreed.requests;
-        MessageBar &bar =
-            addBar("session.applied",
-                   hasUnagreed ? MessageBar::Severity::Warning : MessageBar::Severity::Information,
-                   LossText::applied(facts));
+        MessageBar &bar = addBar("session.applied", hasUnagreed ? Severity::Warning : Severity::Note,
+                                 LossText::applied(facts));
         bar.setClosable(false);
         other.apply = Apply::None;
         other.ignoresDatabase = false;
@@ -139,7 +136,7 @@ void RecoveryBars::addRequests(const SnapshotFacts &facts, const MemberFiles &me
     } else if (agreed.revision > facts.position.value && member.faults.empty()) {
         // With a fault, the tab opens on Cluster, which says this.
         other.apply = Apply::Agreed;
-        offer(addBar("session.lacking", MessageBar::Severity::Information,
+        offer(addBar("session.lacking", Severity::Note,
                      tr("The write-ahead log has %Ln agreed request(s) that the database lacks.", nullptr,
                         int(agreed.requests))),
               tr("Apply in Memory"), "session.applyAgreed", other);
@@ -173,7 +170,7 @@ void RecoveryBars::setProgress(std::optional<double> progress)
     m_reading->setVisible(progress.has_value());
 }
 
-MessageBar &RecoveryBars::addBar(const char *name, MessageBar::Severity severity, const QString &text,
+MessageBar &RecoveryBars::addBar(const char *name, Severity severity, const QString &text,
                                  const QString &details)
 {
     auto *const bar = new MessageBar(this);

@@ -42,8 +42,7 @@ private:
     void lookForLog(const QString &database);
     void addRequests(const SnapshotFacts &facts, const MemberFiles &member);
     void addProgress();
-    MessageBar &addBar(const char *name, MessageBar::Severity severity, const QString &text,
-                       const QString &details = {});
+    MessageBar &addBar(const char *name, Severity severity, const QString &text, const QString &details = {});
     void offer(MessageBar &bar, const QString &text, const char *name, const RecoveryChoice &choice);
 
     QWidget *m_reading;

@@ -44,8 +44,7 @@ constexpr char blocked[] = "blocked";
 
 void SessionView::showProblem(const QString &text, const QString &details)
 {
-    m_messages->show(topic::problem,
-                     {.severity = MessageBar::Severity::Error, .text = text, .details = details});
+    m_messages->show(topic::problem, {.severity = Severity::Critical, .text = text, .details = details});
 }
 
 void SessionView::showRefusedLogin(const Error &error)
@@ -67,8 +66,7 @@ void SessionView::showRefusedLogin(const Error &error)
     else
         text = tr("The user name or password is wrong. The cluster rejects the user “%1”.").arg(user);
     m_messages->show(topic::login,
-                     {.severity = user.isEmpty() && token.isEmpty() ? MessageBar::Severity::Warning
-                                                                    : MessageBar::Severity::Error,
+                     {.severity = user.isEmpty() && token.isEmpty() ? Severity::Warning : Severity::Critical,
                       .text = text,
                       .details = error.toString(),
                       .buttons = {{.text = tr("Sign In…"),
@@ -111,7 +109,7 @@ void SessionView::sayTlsTrouble()
                                   "a file, what is wrong with it")
                                    .arg(QDir::toNativeSeparators(file), own.text)
                              : errorText(*trouble);
-    m_messages->show(topic::tls, {.severity = MessageBar::Severity::Error, .text = text, .details = words});
+    m_messages->show(topic::tls, {.severity = Severity::Critical, .text = text, .details = words});
 }
 
 /// Asks only when no endpoint of the session's own cluster is left.
@@ -129,7 +127,7 @@ void SessionView::askAboutOtherCluster()
     const quint64 other = identity.foreign().value(endpoint);
     m_messages->show(
         topic::identity,
-        {.severity = MessageBar::Severity::Error,
+        {.severity = Severity::Critical,
          .text = tr("A different cluster answers at %1. This tab neither reads nor writes there unless you "
                     "switch.")
                      .arg(endpointText(endpoint)),
@@ -157,22 +155,21 @@ void SessionView::sayTunnelTrouble()
         return;
     if (!isDown)
         return m_messages->dismiss(topic::tunnel);
-    m_messages->show(
-        topic::tunnel,
-        {.severity = failure->mayPass() ? MessageBar::Severity::Warning : MessageBar::Severity::Error,
-         .text = text,
-         .buttons = {{.text = tr("Try Again"),
-                      .objectName = QStringLiteral("session.restartTunnel"),
-                      .clicked = [this] {
-                          m_tunnelTrouble.reset(); // the same failure is news then
-                          m_session->refresh();
-                      }}}});
+    m_messages->show(topic::tunnel,
+                     {.severity = failure->mayPass() ? Severity::Warning : Severity::Critical,
+                      .text = text,
+                      .buttons = {{.text = tr("Try Again"),
+                                   .objectName = QStringLiteral("session.restartTunnel"),
+                                   .clicked = [this] {
+                                       m_tunnelTrouble.reset(); // the same failure is news then
+                                       m_session->refresh();
+                                   }}}});
 }
 
 void SessionView::showRefusingMember(const QUrl &endpoint, const Error &error)
 {
     m_messages->show(topic::member,
-                     {.severity = MessageBar::Severity::Warning,
+                     {.severity = Severity::Warning,
                       .text = tr("The member at %1 rejects every sign-in, so this session uses the other "
                                  "members. Compare its clock and --auth-token with theirs.")
                                   .arg(QString::fromUtf8(EndpointSet::hostAndPort(endpoint))),
@@ -193,7 +190,7 @@ void SessionView::followAlerts(AlertingWorkspace &workspace, int index)
             m_messages->dismiss(topic::blocked);
         else if (!before.blocksSession)
             m_messages->show(topic::blocked,
-                             {.severity = MessageBar::Severity::Error,
+                             {.severity = Severity::Critical,
                               .text = alert.detail,
                               .buttons = {{.text = tr("Recover from Lost Quorum…"),
                                            .objectName = QStringLiteral("session.recoverQuorum"),
@@ -246,7 +243,7 @@ void SessionView::showAlarmRefusal(const Operation &operation)
         return;
     m_messages->show(
         topic::alarm,
-        {.severity = MessageBar::Severity::Error,
+        {.severity = Severity::Critical,
          .text = tr("The cluster refuses writes because of the alarm %1.").arg(QLatin1String(alarm)),
          .details = operation.error->toString(),
          .buttons = {{.text = tr("Show the Way Out"),
@@ -261,7 +258,7 @@ void SessionView::showChecksum()
         return;
     m_messages->show(
         topic::checksum,
-        {.severity = MessageBar::Severity::Warning,
+        {.severity = Severity::Warning,
          .text =
              checksum == SnapshotInfo::Checksum::Differs
                  ? tr("This snapshot is damaged: its SHA-256 checksum does not fit. Keys and values may be "
@@ -337,7 +334,7 @@ void SessionView::showReplacedHistory()
 {
     m_messages->show(
         topic::history,
-        {.severity = MessageBar::Severity::Warning,
+        {.severity = Severity::Warning,
          .text = tr("This endpoint now has different data, for example because the cluster was restored from "
                     "a backup. The keys were reloaded. Compare your unsaved edits before you save them.")});
 }

@@ -45,7 +45,7 @@ TabMark::TabMark(const Environment &environment, QWidget *parent)
     setMinimumSize(markSide, markSide);
 }
 
-void TabMark::setState(SessionSummary::Level level, Alert::Severity severity)
+void TabMark::setState(SessionSummary::Level level, Severity severity)
 {
     if (m_level == level && m_severity == severity)
         return;
@@ -59,7 +59,7 @@ void TabMark::paintEvent(QPaintEvent *)
     QPainter painter(this);
     const QRectF place(isRightToLeft() ? width() - markSide : 0, (height() - markSide) / 2.0, markSide,
                        markSide);
-    if (m_severity != Alert::Severity::None && m_level != SessionSummary::Level::Failed)
+    if (m_severity != Severity::Note && m_level != SessionSummary::Level::Failed)
         return paintAlertMark(painter, place, m_severity, palette());
     constexpr double inset = (markSide - dotSide) / 2.0;
     StatusDot::paintShape(painter, place.adjusted(inset, inset, -inset, -inset), dotOf(m_level), palette());

@@ -27,14 +27,14 @@ public:
     explicit TabMark(const Environment &environment, QWidget *parent = nullptr);
 
     /// The mark of an alert takes the place of the state's shape, unless the session has failed.
-    void setState(SessionSummary::Level level, Alert::Severity severity);
+    void setState(SessionSummary::Level level, Severity severity);
 
 protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
     SessionSummary::Level m_level = SessionSummary::Level::Idle;
-    Alert::Severity m_severity = Alert::Severity::None;
+    Severity m_severity = Severity::Note;
 };
 
 /// Shown after the name on a tab: the word of the session's alert, and the button that closes the tab.

@@ -229,14 +229,14 @@ void StartPage::setFileWaiting(const QString &text)
     if (text.isEmpty())
         return m_waiting->dismiss();
     m_problem->dismiss();
-    m_waiting->showMessage(MessageBar::Severity::Information, text);
+    m_waiting->showMessage(Severity::Note, text);
     connect(m_waiting->addButton(tr("Cancel"), QStringLiteral("start.waitingCancel")), &QPushButton::clicked,
             this, &StartPage::fileCancelled);
 }
 
 void StartPage::showProblem(const QString &text, const QString &details)
 {
-    m_problem->showMessage(MessageBar::Severity::Error, text, details);
+    m_problem->showMessage(Severity::Critical, text, details);
 }
 
 } // namespace etcdscope

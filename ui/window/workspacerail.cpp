@@ -54,7 +54,7 @@ public:
 private:
     void paintBadge(QPainter &painter) const
     {
-        if (m_severity != Alert::Severity::None) {
+        if (m_severity != Severity::Note) {
             const QRect place = QStyle::alignedRect(layoutDirection(), Qt::AlignTop | Qt::AlignRight,
                                                     {14, 14}, rect().adjusted(1, 1, -1, -1));
             return paintAlertMark(painter, place, m_severity, palette());
@@ -107,7 +107,7 @@ private:
     }
 
     QString m_badge;
-    Alert::Severity m_severity = Alert::Severity::None;
+    Severity m_severity = Severity::Note;
 };
 
 } // namespace

@@ -282,8 +282,7 @@ void ActionRegistry::explain(const QAction &action, MessageBar &bar)
     const QObject *refuser = refuserOf(action);
     const auto fault =
         refuser ? QPointer<QAction>() : action.property(FaultProperty).value<QPointer<QAction>>();
-    bar.showMessage(fault ? MessageBar::Severity::Error : MessageBar::Severity::Information,
-                    reasonOf(&action));
+    bar.showMessage(fault ? Severity::Critical : Severity::Note, reasonOf(&action));
     if (fault) // once the bar has taken its room
         QMetaObject::invokeMethod(fault.data(), &QAction::trigger, Qt::QueuedConnection);
     const auto remedy =

@@ -23,7 +23,7 @@ public:
 
     [[nodiscard]] const Alert &alert() const
     {
-        return m_elsewhere.severity >= m_here.severity ? m_elsewhere : m_here;
+        return m_elsewhere.severity <= m_here.severity ? m_elsewhere : m_here;
     }
     /// The worst of those that another workspace shows. It may be alert().
     [[nodiscard]] const Alert &alertElsewhere() const { return m_elsewhere; }

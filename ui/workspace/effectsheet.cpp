@@ -111,8 +111,7 @@ void EffectSheet::follow()
     if (alert.isEmpty())
         m_danger->dismiss();
     else if (m_danger->isHidden() || m_danger->text() != alert)
-        m_danger->showMessage(
-            now.danger.isEmpty() ? MessageBar::Severity::Warning : MessageBar::Severity::Error, alert);
+        m_danger->showMessage(now.danger.isEmpty() ? Severity::Warning : Severity::Critical, alert);
     now.danger.isEmpty() ? m_typedName->ask(writes() ? 1 : 0, {}) : m_typedName->askForName();
     check();
 }

@@ -236,7 +236,6 @@ void RecoveredKeysBar::askForPath(const QList<RecoveredKey> &keys, bool isExport
 
 void RecoveredKeysBar::write(const QList<RecoveredKey> &keys, bool isExport, const QString &path)
 {
-    using Severity = MessageBar::Severity;
     inBackground(
         this,
         [keys, isExport, path, id = m_clusterId] {
@@ -246,10 +245,10 @@ void RecoveredKeysBar::write(const QList<RecoveredKey> &keys, bool isExport, con
         [this, keys, shown = QDir::toNativeSeparators(path)](const Result<void> &written) {
             if (!written)
                 return m_message->showMessage(
-                    Severity::Error, tr("%1 was not written. %2").arg(shown, written.error().detail));
+                    Severity::Critical, tr("%1 was not written. %2").arg(shown, written.error().detail));
             const QString cautions = cautionsOf(keys);
             m_message->showMessage(
-                cautions.isEmpty() ? Severity::Information : Severity::Warning,
+                cautions.isEmpty() ? Severity::Note : Severity::Warning,
                 QString(tr("Saved %Ln value(s) to %1.", nullptr, int(keys.size())).arg(shown) + u' ' +
                         cautions)
                     .trimmed());
@@ -270,7 +269,7 @@ void RecoveredKeysBar::askToStage()
 {
     const QList<Session *> open = clusters();
     if (open.isEmpty())
-        return m_message->showMessage(MessageBar::Severity::Information,
+        return m_message->showMessage(Severity::Note,
                                       tr("First open the destination cluster in another tab."));
     QMenu *const menu = newChoiceMenu(*m_stage);
     for (const RecoveredKeys &kind : byCertainty(m_keys)) {
@@ -291,23 +290,22 @@ void RecoveredKeysBar::askToStage()
 
 void RecoveredKeysBar::readPresent(const QList<RecoveredKey> &keys, Session &cluster)
 {
-    using Severity = MessageBar::Severity;
     KeySpace &space = cluster.firstLink()->keys();
     if (!showsAllOf(space.feed(), keys))
         return m_message->showMessage(
-            Severity::Error,
+            Severity::Critical,
             tr("Nothing was staged, because the tab of %1 is limited to other keys.").arg(cluster.name()));
     std::vector<QByteArray> names;
     names.reserve(size_t(keys.size()));
     for (const RecoveredKey &one : keys)
         names.push_back(one.key);
-    m_message->showMessage(Severity::Information, tr("Reading these keys in %1…").arg(cluster.name()));
+    m_message->showMessage(Severity::Note, tr("Reading these keys in %1…").arg(cluster.name()));
     connect(&space, &KeySpace::closing, m_message, &MessageBar::dismiss, Qt::UniqueConnection);
     m_reading = readKeys(space.store(), names, {}, DeniedKeys::Fail);
     m_reading.then(
         this, [this, keys, chosen = QPointer<Session>(&cluster)](const Result<std::vector<Entry>> &present) {
             if (!present)
-                m_message->showMessage(Severity::Error,
+                m_message->showMessage(Severity::Critical,
                                        tr("Nothing was staged. %1").arg(errorText(present.error())));
             else if (chosen)
                 stage(keys, *chosen, recoveringChanges(keys, *present));
@@ -316,11 +314,9 @@ void RecoveredKeysBar::readPresent(const QList<RecoveredKey> &keys, Session &clu
 
 void RecoveredKeysBar::stage(const QList<RecoveredKey> &keys, Session &cluster, StagedChanges changes)
 {
-    using Severity = MessageBar::Severity;
     if (changes.isEmpty())
         return m_message->showMessage(
-            Severity::Information,
-            tr("Nothing was staged, because %1 has the same already.").arg(cluster.name()));
+            Severity::Note, tr("Nothing was staged, because %1 has the same already.").arg(cluster.name()));
     const qsizetype leftOut = addUnstaged(cluster.firstLink()->keys().stage(), changes);
     const QString staged = tr("Staged %Ln key(s).", nullptr, int(changes.size()));
     RecoveredKeys taken = keys;
@@ -331,7 +327,7 @@ void RecoveredKeysBar::stage(const QList<RecoveredKey> &keys, Session &cluster, 
             u' ' + tr("Left out %Ln key(s) with a staged change. Apply or discard what is staged first.",
                       nullptr, int(leftOut));
     const QString said = QString(staged + u' ' + cautions).simplified();
-    m_message->showMessage(cautions.isEmpty() ? Severity::Information : Severity::Warning, said);
+    m_message->showMessage(cautions.isEmpty() ? Severity::Note : Severity::Warning, said);
     if (changes.isEmpty())
         return;
     OpenTabs &tabs = *OpenTabs::of(*this);

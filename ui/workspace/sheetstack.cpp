@@ -59,7 +59,7 @@ void SheetStack::present(Sheet *sheet)
     connect(sheet, &Sheet::cancelled, this, &SheetStack::closeSheet);
     connect(sheet, &Sheet::setAside, this, [this](const QString &kept) {
         m_stack->setCurrentWidget(m_page);
-        m_message->showMessage(MessageBar::Severity::Information, kept);
+        m_message->showMessage(Severity::Note, kept);
         connect(m_message->addButton(tr("Continue"), QStringLiteral("sheetContinue")), &QPushButton::clicked,
                 m_sheet, [this] { showSheet(); });
         emit sheetLeft();

@@ -46,7 +46,7 @@ void TargetHeader::update()
     if (refusal.isEmpty()) {
         m_locked->dismiss();
     } else {
-        m_locked->showMessage(MessageBar::Severity::Information, refusal);
+        m_locked->showMessage(Severity::Note, refusal);
         if (m_target.canUnlock())
             connect(m_locked->addButton(tr("Allow Writing…"), QStringLiteral("targetUnlock")),
                     &QPushButton::clicked, &m_target, &WriteTarget::requestUnlock);

@@ -432,11 +432,11 @@ void TestConnectionsPage::fullDiskStopsAnExport()
         exportTo();
     }
     QVERIFY(message->isVisible());
-    QCOMPARE(message->severity(), MessageBar::Severity::Error);
+    QCOMPARE(message->severity(), Severity::Critical);
     QVERIFY2(message->text().contains(path), qPrintable(message->text()));
     QVERIFY(!QFile::exists(path));
     exportTo();
-    QCOMPARE(message->severity(), MessageBar::Severity::Information);
+    QCOMPARE(message->severity(), Severity::Note);
     QVERIFY(QFile::exists(path));
 }
 

@@ -93,7 +93,7 @@ private Q_SLOTS:
         saveTo(*dialog, folder + u"/member/new.db"_s);
         QVERIFY(!barText(*dialog, u"saveSnapshotMessage"_s).isEmpty());
         dialog->findChild<MessageBar *>(u"saveSnapshotMessage"_s)
-            ->showMessage(MessageBar::Severity::Error, u"A long refusal. "_s.repeated(30));
+            ->showMessage(Severity::Critical, u"A long refusal. "_s.repeated(30));
         const auto *const note = dialog->findChild<QLabel *>(u"saveSnapshotNote"_s);
         audit(*dialog, u"refused"_s);
         QTRY_VERIFY(dialog->height() >= dialog->heightForWidth(dialog->width()));

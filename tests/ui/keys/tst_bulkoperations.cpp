@@ -426,7 +426,7 @@ void TestBulkOperations::aFailureIsKeptInSightAndGoesOn()
     f->store->failNextCommit(Error{.kind = ErrorKind::NoSpace, .fate = RequestFate::Answered}, false);
     f->click("bulkDeleteConfirm");
     QTRY_VERIFY(f->isShown("bulkRunMessage"));
-    QVERIFY(f->find<MessageBar>("bulkRunMessage")->severity() == MessageBar::Severity::Error);
+    QVERIFY(f->find<MessageBar>("bulkRunMessage")->severity() == Severity::Critical);
     QVERIFY(f->store->entry("/app/10"));
     f->select("/apple"); // looks elsewhere: it stays said
     QVERIFY(f->isShown("bulkNote"));

@@ -329,7 +329,7 @@ void TestKeysWorkspace::aFailedSaveSaysWhyAndKeepsTheEdit()
     f->store->failNextCommit({.kind = ErrorKind::NoSpace, .fate = RequestFate::Answered}, false);
     f->saveByKeyboard();
     QTRY_VERIFY(f->message()->isVisible());
-    QCOMPARE(f->message()->severity(), MessageBar::Severity::Error);
+    QCOMPARE(f->message()->severity(), Severity::Critical);
     QVERIFY(f->message()->text().startsWith(QLatin1String("Nothing was written.")));
     QVERIFY(f->message()->text().contains(QLatin1String("NOSPACE")));
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("mine"));

@@ -377,7 +377,7 @@ void TestLocksWorkspace::aLostLockSaysSo()
     claim->become(State::Lost);
     const auto *message = part<MessageBar>("locksMessage");
     QVERIFY(message->isVisible());
-    QCOMPARE(message->severity(), MessageBar::Severity::Warning);
+    QCOMPARE(message->severity(), Severity::Warning);
     QVERIFY2(message->text().contains(QStringLiteral("“job” was lost")), qPrintable(message->text()));
     QTRY_VERIFY(!rows(part<QTreeView>("locksList")).contains(u"Held"));
     QVERIFY(message->isVisible()); // it does not go by itself
@@ -393,7 +393,7 @@ void TestLocksWorkspace::anUnknownOutcomeIsCalledUnknown()
     m_locks->claim->become(State::Failed, {}, 0,
                            Error{.kind = ErrorKind::Network, .fate = RequestFate::MaybeSent});
     const auto *message = part<MessageBar>("locksMessage");
-    QCOMPARE(message->severity(), MessageBar::Severity::Error);
+    QCOMPARE(message->severity(), Severity::Critical);
     QVERIFY2(message->text().contains(QStringLiteral("may have been requested")),
              qPrintable(message->text()));
 }

@@ -119,7 +119,7 @@ class SaveReportTest final : public QObject, ClusterFixture
         usage.largestKeys = row->children = {{UsageRow::Kind::Key, key, usage.total}};
         facts.usage = std::make_shared<const UsageReport>(usage);
         facts.usageNotes = {{.kind = ClusterFinding::Kind::LargeValue,
-                             .severity = ClusterFinding::Severity::Note,
+                             .severity = Severity::Note,
                              .figure = 1e6,
                              .key = key}};
         return facts;

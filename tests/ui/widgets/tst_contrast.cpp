@@ -189,9 +189,9 @@ private:
                 dot->setState(state, {});
                 return dot;
             });
-        for (const auto &[name, severity] : {std::pair("information", MessageBar::Severity::Information),
-                                             std::pair("warning", MessageBar::Severity::Warning),
-                                             std::pair("error", MessageBar::Severity::Error)})
+        for (const auto &[name, severity] :
+             {std::pair("information", Severity::Note), std::pair("warning", Severity::Warning),
+              std::pair("error", Severity::Critical)})
             row(QByteArray("message: ") + name, [severity] {
                 auto bar = std::make_unique<MessageBar>();
                 bar->showMessage(severity, QStringLiteral("MH"));

@@ -37,7 +37,7 @@ private slots:
     void isHiddenUntilThereIsAMessage()
     {
         QVERIFY(!m_bar->isVisible());
-        m_bar->showMessage(MessageBar::Severity::Warning, QStringLiteral("<b>changed</b>"));
+        m_bar->showMessage(Severity::Warning, QStringLiteral("<b>changed</b>"));
         QVERIFY(m_bar->isVisible());
         QCOMPARE(m_bar->text(), QStringLiteral("<b>changed</b>"));
         QCOMPARE(m_bar->findChild<QLabel *>(QStringLiteral("messageText"))->textFormat(), Qt::PlainText);
@@ -46,7 +46,7 @@ private slots:
 
     void isAnAlertThatNamesItsSeverity()
     {
-        m_bar->showMessage(MessageBar::Severity::Error, QStringLiteral("no space"), QStringLiteral("code 8"));
+        m_bar->showMessage(Severity::Critical, QStringLiteral("no space"), QStringLiteral("code 8"));
         QAccessibleInterface *const accessible = QAccessible::queryAccessibleInterface(m_bar);
         QVERIFY(accessible);
         QCOMPARE(accessible->role(), QAccessible::AlertMessage);
@@ -56,7 +56,7 @@ private slots:
 
     void buttonsBelongToTheirMessage()
     {
-        m_bar->showMessage(MessageBar::Severity::Information, QStringLiteral("one"));
+        m_bar->showMessage(Severity::Note, QStringLiteral("one"));
         auto *const first = m_bar->addButton(QStringLiteral("Compare"), QStringLiteral("compare"));
         auto *const second = m_bar->addButton(QStringLiteral("Reload"), QStringLiteral("reload"));
         QSignalSpy clicked(first, &QPushButton::clicked);
@@ -70,7 +70,7 @@ private slots:
         QVERIFY(second->hasFocus());
         // The next message may come from inside the button's own click.
         connect(second, &QPushButton::clicked, m_bar,
-                [this] { m_bar->showMessage(MessageBar::Severity::Error, QStringLiteral("two")); });
+                [this] { m_bar->showMessage(Severity::Critical, QStringLiteral("two")); });
         QTest::keyClick(second, Qt::Key_Space);
         QCOMPARE(m_bar->text(), QStringLiteral("two"));
         QTRY_VERIFY(m_bar->findChildren<QPushButton *>().isEmpty());
@@ -79,18 +79,18 @@ private slots:
     void closes()
     {
         QSignalSpy closed(m_bar, &MessageBar::closed);
-        m_bar->showMessage(MessageBar::Severity::Warning, QStringLiteral("text"));
+        m_bar->showMessage(Severity::Warning, QStringLiteral("text"));
         QTest::mouseClick(m_bar->findChild<QToolButton *>(QStringLiteral("messageClose")), Qt::LeftButton);
         QCOMPARE(closed.count(), 1);
         QVERIFY(!m_bar->isVisible());
-        m_bar->showMessage(MessageBar::Severity::Warning, QStringLiteral("text"));
+        m_bar->showMessage(Severity::Warning, QStringLiteral("text"));
         auto *const button = m_bar->addButton(QStringLiteral("Retry"), QStringLiteral("retry"));
         button->setFocus();
         QTest::keyClick(button, Qt::Key_Escape);
         QCOMPARE(closed.count(), 2);
         QVERIFY(!m_bar->isVisible());
         m_bar->setClosable(false);
-        m_bar->showMessage(MessageBar::Severity::Warning, QStringLiteral("text"));
+        m_bar->showMessage(Severity::Warning, QStringLiteral("text"));
         auto *const stays = m_bar->addButton(QStringLiteral("Retry"), QStringLiteral("retry"));
         QTest::keyClick(stays, Qt::Key_Escape);
         QVERIFY(m_bar->isVisible());
@@ -102,7 +102,7 @@ private slots:
     void longTextWraps()
     {
         m_window->resize(400, 300);
-        m_bar->showMessage(MessageBar::Severity::Error, QStringLiteral("word ").repeated(60));
+        m_bar->showMessage(Severity::Critical, QStringLiteral("word ").repeated(60));
         QTRY_VERIFY(m_bar->height() > 3 * m_bar->fontMetrics().height());
         QVERIFY(m_bar->width() <= 400);
     }

@@ -172,7 +172,7 @@ private slots:
         QVERIFY(w->window.addSession(sessionOn(deafAddress())) && !w->view->isVisible());
         server.kill();
         ETCDSCOPE_SOON(tabWord() == u"No answer");
-        QCOMPARE(w->view->summary().alert.severity, Alert::Severity::Critical);
+        QCOMPARE(w->view->summary().alert.severity, Severity::Critical);
         QVERIFY(w->click("window.tabAlert") && w->says("status.alert", "No answer"));
         QVERIFY(w->part("session.rail.cluster")->toolTip().contains(u"No answer"));
         ETCDSCOPE_SOON(w->says("findings", "No member answers"));
@@ -231,7 +231,7 @@ private slots:
         const QByteArray dead = QByteArray::number(state().members[2].member.id, 16);
         cluster.at(0).etcdctl({"member", "remove", dead});
         ETCDSCOPE_SOON(tabWord() == u"Two voters");
-        QCOMPARE(w->view->summary().alert.severity, Alert::Severity::Critical);
+        QCOMPARE(w->view->summary().alert.severity, Severity::Critical);
 
         QVERIFY(w->click("status.alert"));
         ETCDSCOPE_SOON(w->row("clusterMembers", "m1").contains("connected here"));

@@ -119,7 +119,7 @@ void TestEndpointsWindow::whyTheyCannotBeLearnedIsSaid()
     action("session.learnEndpoints")->trigger();
     QTRY_VERIFY2_WITH_TIMEOUT(said().contains(QStringLiteral("could not be loaded")), qPrintable(said()),
                               30'000);
-    QCOMPARE(int(part<MessageBar>("session.messages")->severity()), int(MessageBar::Severity::Error));
+    QCOMPARE(int(part<MessageBar>("session.messages")->severity()), int(Severity::Critical));
     view->session().close();
     QVERIFY(!action("session.learnEndpoints")->isEnabled());
     QVERIFY(!ActionRegistry::reasonOf(action("session.learnEndpoints")).isEmpty());

@@ -33,7 +33,7 @@ class TestKubernetesGuard : public QObject, TransferFixture
     [[nodiscard]] bool saysDeclined(const char *bar) const
     {
         return tells(bar, "as you chose") && !w->says(bar, "Nothing was written") &&
-               w->part<MessageBar>(bar)->severity() == MessageBar::Severity::Information;
+               w->part<MessageBar>(bar)->severity() == Severity::Note;
     }
     [[nodiscard]] qint64 revision() const { return field("/", "Revision"); }
     [[nodiscard]] bool rename(const char *action, const QByteArray &key, const QByteArray &name) const

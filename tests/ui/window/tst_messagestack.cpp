@@ -8,7 +8,6 @@
 #include <QToolButton>
 
 using namespace etcdscope;
-using Severity = MessageBar::Severity;
 
 class TestMessageStack final : public QObject
 {
@@ -42,7 +41,7 @@ private slots:
         MessageBar bar;
         MessageStack messages(bar);
         messages.show("login", {.severity = Severity::Warning, .text = QStringLiteral("sign in")});
-        messages.show("network", {.severity = Severity::Error, .text = QStringLiteral("lost")});
+        messages.show("network", {.severity = Severity::Critical, .text = QStringLiteral("lost")});
         QCOMPARE(bar.text(), QStringLiteral("lost"));
         messages.show("network", {.text = QStringLiteral("found again")});
         QCOMPARE(bar.text(), QStringLiteral("sign in"));

@@ -23,7 +23,6 @@ class TestCheckUp : public QObject
     Q_OBJECT
 
     using enum ClusterFinding::Kind;
-    using Severity = ClusterFinding::Severity;
     using Fault = ReleaseFault::Kind;
     using Faults = std::vector<Fault>;
 

@@ -86,7 +86,7 @@ private slots:
         m_state.members.pop_back();
         const ClusterFinding worst = findingsOf(m_state, QDateTime::currentDateTime()).at(0);
         QCOMPARE(worst.kind, TwoVoters);
-        QCOMPARE(worst.severity, ClusterFinding::Severity::Critical);
+        QCOMPARE(worst.severity, Severity::Critical);
     }
 
     void aDowngradeIsNoUnfinishedUpgrade()
@@ -199,7 +199,7 @@ private slots:
         QVERIFY(findingsOf(m_state, {}).front().kind == FailedCalls);
         last().takeMetrics(page(5), 20'000); // none has failed for two readings
         QCOMPARE(kinds(), (Kinds{SlowCommit, FailedCalls}));
-        QVERIFY(findingsOf(m_state, {}).at(1).severity == ClusterFinding::Severity::Note);
+        QVERIFY(findingsOf(m_state, {}).at(1).severity == Severity::Note);
         last().takeMetrics(page(1), 25'000); // it has restarted
         QVERIFY(qIsNaN(now[Figure::Calls]));
         QVERIFY(!parseMetrics("<html> {\n} {\n{} \n \n"));

@@ -50,7 +50,7 @@ private slots:
         QCOMPARE(forecast().secondsLeft, 1'000.0);
         const ClusterFinding found = findingsOf(m_state, QDateTime::currentDateTime()).at(0);
         QCOMPARE(found.kind, ClusterFinding::Kind::FillsUp);
-        QCOMPARE(found.severity, ClusterFinding::Severity::Warning);
+        QCOMPARE(found.severity, Severity::Warning);
         QCOMPARE(found.figure, 1'000.0);
 
         QVERIFY(!quotaForecast(m_state, now() + 60'000)); // the readings are old

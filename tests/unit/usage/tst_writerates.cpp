@@ -221,8 +221,7 @@ private slots:
         QVERIFY(notes().empty());
         run(10, 400, write);
         const ClusterFinding note = notes().at(0);
-        QVERIFY(note.kind == ClusterFinding::Kind::BusyWriter &&
-                note.severity == ClusterFinding::Severity::Note);
+        QVERIFY(note.kind == ClusterFinding::Kind::BusyWriter && note.severity == Severity::Note);
         QVERIFY(note.key == state && !note.isFolder && isNear(note.rate, 2.5) && note.figure > 0.98);
         m_now += 61'000;
         QVERIFY(notes().empty());

@@ -126,7 +126,7 @@ void DiffPage::ask()
 void DiffPage::start(bool usesOwnRevisions)
 {
     if (m_session.state() != Session::State::Open)
-        return m_message->showMessage(MessageBar::Severity::Error, tr("The connection was closed."));
+        return m_message->showMessage(Severity::Critical, tr("The connection was closed."));
     m_run->setText(tr("Stop"));
     m_run->show();
     m_run->setFocus(Qt::OtherFocusReason); // the widget that has it may be about to go
@@ -264,10 +264,9 @@ void DiffPage::exportList()
                     if (written)
                         emit messageRequested(tr("Exported to %1").arg(QDir::toNativeSeparators(path)));
                     else
-                        m_message->showMessage(
-                            MessageBar::Severity::Error,
-                            tr("%1 could not be written: %2")
-                                .arg(QDir::toNativeSeparators(path), written.error().detail));
+                        m_message->showMessage(Severity::Critical, tr("%1 could not be written: %2")
+                                                                       .arg(QDir::toNativeSeparators(path),
+                                                                            written.error().detail));
                 });
         });
 }

@@ -249,8 +249,7 @@ void MaintenanceTools::present(EffectSheet *sheet, const QString &done,
         const QString text = result.error().mayHaveHappened()
                                  ? tr("No answer came, so it may have happened or not. %1")
                                  : tr("Nothing was changed. %1");
-        m_sheets.message().showMessage(MessageBar::Severity::Error,
-                                       text.arg(changeFailureText(result.error())),
+        m_sheets.message().showMessage(Severity::Critical, text.arg(changeFailureText(result.error())),
                                        result.error().toString());
     };
     connect(sheet, &EffectSheet::confirmed, this, [this, sheet, send, conclude] {

@@ -118,9 +118,9 @@ void BulkRunView::update()
     m_text->setVisible(!bar);
     if (allDone)
         announce(*m_text, text);
-    const auto severity = m_run->count(Outcome::Refused) > 0 ? MessageBar::Severity::Error
+    const auto severity = m_run->count(Outcome::Refused) > 0 ? Severity::Critical
                           : m_run->state() == State::Failed  ? severityOf(m_run->error())
-                                                             : MessageBar::Severity::Warning;
+                                                             : Severity::Warning;
     if (!bar)
         m_message->dismiss();
     else if (!m_message->isVisibleTo(this) || m_message->text() != text || m_message->severity() != severity)

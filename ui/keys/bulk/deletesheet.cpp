@@ -193,14 +193,14 @@ void DeleteSheet::showPlan()
     m_progress->hide();
     showTitle();
     if (isUnread()) {
-        m_message->showMessage(MessageBar::Severity::Warning, unreadText());
+        m_message->showMessage(Severity::Warning, unreadText());
         m_confirmation->ask(1, {});
         nameButton();
         return;
     }
     if (m_preview->state() == BulkPreview::State::Failed) {
         m_message->showMessage(
-            MessageBar::Severity::Error,
+            Severity::Critical,
             tr("The keys could not be loaded. %1").arg(errorText(m_preview->error().value_or(Error()))));
         connect(m_message->addButton(tr("Try Again"), QStringLiteral("bulkDeleteRetry")),
                 &QPushButton::clicked, this, &DeleteSheet::read);
@@ -223,7 +223,7 @@ void DeleteSheet::showPlan()
     m_confirmation->ask(plan->size(),
                         m_selection.only.isDirectory() ? printable(m_selection.only.bytes) : QString());
     if (const QString other = otherRunText(m_runner); !other.isEmpty())
-        m_message->showMessage(MessageBar::Severity::Warning, other);
+        m_message->showMessage(Severity::Warning, other);
     else
         m_message->dismiss();
     nameButton();
@@ -311,7 +311,7 @@ void DeleteSheet::confirm()
     if (m_selection.copied && m_selection.copied->isEmpty()) {
         confirmButton().setEnabled(false);
         m_stage->setEnabled(false);
-        return m_message->showMessage(MessageBar::Severity::Warning,
+        return m_message->showMessage(Severity::Warning,
                                       tr("The copy was undone, so the originals are kept."));
     }
     if (isUnread()) {

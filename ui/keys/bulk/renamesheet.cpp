@@ -194,12 +194,12 @@ void RenameSheet::previewEnded()
 {
     if (m_preview->state() == BulkPreview::State::Failed) {
         m_message->showMessage(
-            MessageBar::Severity::Error,
+            Severity::Critical,
             tr("The keys could not be loaded. %1").arg(errorText(m_preview->error().value_or(Error()))));
         connect(m_message->addButton(tr("Try Again"), QStringLiteral("renameRetry")), &QPushButton::clicked,
                 this, &RenameSheet::read);
     } else if (const QString other = otherRunText(m_runner); !other.isEmpty()) {
-        m_message->showMessage(MessageBar::Severity::Warning, other);
+        m_message->showMessage(Severity::Warning, other);
     } else {
         m_message->dismiss();
     }
@@ -270,7 +270,7 @@ void RenameSheet::lookedUp()
     m_lookedUp = !m_targets->error();
     if (m_targets->error()) {
         m_message->showMessage(
-            MessageBar::Severity::Error,
+            Severity::Critical,
             tr("The new names could not be checked. %1").arg(errorText(*m_targets->error())));
         connect(m_message->addButton(tr("Try Again"), QStringLiteral("renameRetry")), &QPushButton::clicked,
                 this, [this] {

@@ -67,7 +67,7 @@ TimeTravelPage::TimeTravelPage(KeySpace &present, const QByteArray &folder, qint
     connect(m_slider, &QAbstractSlider::valueChanged, this, [this] { choose(m_slider->revision(), 150); });
     connect(m_outdated, &NoteLine::linkClicked, this, [this] { choose(m_revision, 0); });
     connect(m_panel, &RestorePanel::noted, this,
-            [this](const QString &text) { m_message->showMessage(MessageBar::Severity::Warning, text); });
+            [this](const QString &text) { m_message->showMessage(Severity::Warning, text); });
     connect(&present.feed(), &LiveFeed::historyReplaced, this, &TimeTravelPage::left);
     connect(&present.apply(), &StageApply::finished, this, [this] { choose(m_revision, 0); });
     connect(m_number, &QLineEdit::returnPressed, this, &TimeTravelPage::takeTyped);
@@ -151,11 +151,9 @@ void TimeTravelPage::takeTyped()
     if (typed.revision > 0)
         choose(typed.revision, 0);
     if (typed.isTime)
-        m_message->showMessage(typed.isRefusedTime() ? MessageBar::Severity::Warning
-                                                     : MessageBar::Severity::Information,
-                               typed.note);
+        m_message->showMessage(typed.isRefusedTime() ? Severity::Warning : Severity::Note, typed.note);
     else if (typed.revision == 0)
-        m_message->showMessage(MessageBar::Severity::Warning,
+        m_message->showMessage(Severity::Warning,
                                (m_present.store().features().changes
                                     ? tr("Enter a revision from %1 to %2, or a time such as “14:00”.")
                                     : tr("Enter a revision from %1 to %2."))
@@ -200,7 +198,7 @@ void TimeTravelPage::takeSpan(HistorySpan span)
         dropTree();
         m_revision = wanted < span.oldest ? span.oldest : span.newest;
         m_message->showMessage(
-            MessageBar::Severity::Warning,
+            Severity::Warning,
             (wanted < span.oldest ? tr("Revision %1 has been compacted. This is %2, the oldest that is left.")
                                   : tr("Revision %1 does not exist yet. This is %2, the newest."))
                 .arg(formatNumber(wanted), formatNumber(m_revision)));
@@ -236,7 +234,7 @@ void TimeTravelPage::connectResults(KeyBrowser &browser)
         m_back->setFocus(Qt::OtherFocusReason);
     });
     connect(&browser, &KeyBrowser::noted, this,
-            [this](const QString &text) { m_message->showMessage(MessageBar::Severity::Information, text); });
+            [this](const QString &text) { m_message->showMessage(Severity::Note, text); });
     connect(&browser, &KeyBrowser::resultsRequested, this, [this, &browser](ResultAction action) {
         ResultScope scope = browser.resultBar().scope();
         if (scope.prefix.isEmpty())

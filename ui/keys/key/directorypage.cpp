@@ -137,7 +137,7 @@ void DirectoryPage::received(const Result<ReadResult> &result)
 {
     m_isRead = true;
     if (!result) {
-        m_message->showMessage(MessageBar::Severity::Error,
+        m_message->showMessage(Severity::Critical,
                                tr("The directory could not be loaded. %1").arg(errorText(result.error())));
         connect(m_message->addButton(tr("Try Again"), QStringLiteral("directoryRetry")),
                 &QPushButton::clicked, this, &DirectoryPage::read);
@@ -147,8 +147,7 @@ void DirectoryPage::received(const Result<ReadResult> &result)
     m_entry = result->entry;
     m_timeToLive->setEntry(m_directory, m_entry, steadyNow());
     if (!m_entry)
-        m_message->showMessage(MessageBar::Severity::Information,
-                               tr("This directory expired or was deleted."));
+        m_message->showMessage(Severity::Note, tr("This directory expired or was deleted."));
     showFacts();
 }
 

@@ -128,7 +128,7 @@ void KeyMessages::say(const Message &message)
         sayUnknown(*m_key.trouble());
         break;
     case Topic::Overtaken:
-        m_bar.showMessage(MessageBar::Severity::Warning,
+        m_bar.showMessage(Severity::Warning,
                           tr("This key was changed at %1. Your edit, based on %2, is kept.")
                               .arg(at(message.revision), at(m_key.base().modRevision)));
         offer(tr("Compare"), "compareButton", &KeyMessages::compareRequested);
@@ -136,7 +136,7 @@ void KeyMessages::say(const Message &message)
         break;
     case Topic::Deleted:
         m_bar.showMessage(
-            MessageBar::Severity::Warning,
+            Severity::Warning,
             m_key.hasExpired()
                 ? tr("This key expired. Your edit is kept, and you can create the key again.")
                 : tr("Somebody else deleted this key. Your edit is kept, and you can create the key again."));
@@ -144,7 +144,7 @@ void KeyMessages::say(const Message &message)
         offer(tr("Discard My Edit"), "putAsideButton", &KeyMessages::putAsideRequested);
         break;
     case Topic::Discarded:
-        m_bar.showMessage(MessageBar::Severity::Information, tr("Your edit was discarded."));
+        m_bar.showMessage(Severity::Note, tr("Your edit was discarded."));
         offer(tr("Undo"), "bringBackButton", &KeyMessages::bringBackRequested);
         break;
     case Topic::None:
@@ -174,7 +174,7 @@ void KeyMessages::sayUnknown(const WriteOutcome &outcome)
         state = tr("The key has not changed so far.");
     else
         state = tr("The key is now at %1.").arg(at(outcome.theirs->modRevision));
-    m_bar.showMessage(MessageBar::Severity::Warning,
+    m_bar.showMessage(Severity::Warning,
                       tr("The cluster did not answer, so your edit may or may not be saved. %1 Saving again "
                          "is safe: it only works if the key is still at %2.")
                           .arg(state, at(compared)),
@@ -186,7 +186,7 @@ void KeyMessages::sayUnknown(const WriteOutcome &outcome)
 void KeyMessages::sayNotDeleted()
 {
     m_shown = {Topic::Passing, 0};
-    m_bar.showMessage(MessageBar::Severity::Warning,
+    m_bar.showMessage(Severity::Warning,
                       m_key.current()
                           ? tr("Nothing was deleted because somebody else saved %1. It is shown now.")
                                 .arg(at(m_key.current()->modRevision))

@@ -402,7 +402,7 @@ bool KeyPage::refusesEdit()
         replaced += m_key.current()->value;
     for (const QByteArray &former : std::as_const(replaced)) {
         if (const auto damage = objectDamageOf(former, draft->value, m_format->encoding())) {
-            m_refusal->showMessage(MessageBar::Severity::Error, ObjectText::refusal(*damage));
+            m_refusal->showMessage(Severity::Critical, ObjectText::refusal(*damage));
             backToEditor();
             return true;
         }

@@ -168,12 +168,12 @@ void LeasePanel::write(Act act)
     if (act == Act::Refresh)
         return refresh();
     if (recipeOf(m_entry->key, lease(), m_entry->value))
-        return message().showMessage(MessageBar::Severity::Warning,
+        return message().showMessage(Severity::Warning,
                                      tr("Nothing was written. This key is a lock, and must keep its holder's "
                                         "lease to expire with it."));
     if (act == Act::Set && m_board.leases().isKeptAlive(lease()))
         return message().showMessage(
-            MessageBar::Severity::Warning,
+            Severity::Warning,
             tr("Nothing was written. This window keeps its lease alive, but a new TTL is a new lease, which "
                "would expire. Stop keeping it alive first."));
     const TimeToLive timeToLive = act == Act::Set ? TimeToLive::of(*seconds) : TimeToLive::none();
@@ -186,7 +186,7 @@ void LeasePanel::write(Act act)
         if (!error && !all->keys.empty() && restorable(*all).keys == all->keys)
             return setTimeToLive(all->entries, timeToLive);
         message().showMessage(
-            MessageBar::Severity::Error,
+            Severity::Critical,
             tr("Nothing was written. %1")
                 .arg(error ? LeaseText::error(*error)
                            : tr("One of the keys belongs to a lock, has just changed, or cannot be read.")));
@@ -213,7 +213,7 @@ void LeasePanel::setTimeToLive(const std::vector<Entry> &entries, TimeToLive tim
             say((timeToLive.kind == TimeToLive::Kind::None ? tr("TTL removed from %1") : tr("TTL set for %1"))
                     .arg(keysText(total)));
         else
-            message().showMessage(severityOf(outcome->error, MessageBar::Severity::Warning),
+            message().showMessage(severityOf(outcome->error, Severity::Warning),
                                   LeaseText::shortfall(*outcome, total));
         check();
         emit written();
@@ -229,7 +229,7 @@ void LeasePanel::refresh()
             say(tr("Refreshed to %1").arg(timeLeftText(state->granted * 1'000)));
         else
             message().showMessage(
-                MessageBar::Severity::Error,
+                Severity::Critical,
                 tr("The refresh was not confirmed. %1").arg(LeaseText::error(state.error())));
     });
 }
@@ -249,8 +249,7 @@ void LeasePanel::toggleRenewal(bool on)
     connect(m_keepAlive.get(), &LeaseKeepAlive::ended, this, [this](const Error &error) {
         m_keepAlive.release()->deleteLater();
         say({});
-        message().showMessage(MessageBar::Severity::Warning,
-                              tr("Refreshing stopped. %1").arg(LeaseText::error(error)));
+        message().showMessage(Severity::Warning, tr("Refreshing stopped. %1").arg(LeaseText::error(error)));
         check();
     });
 }

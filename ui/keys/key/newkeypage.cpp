@@ -152,7 +152,7 @@ NewKeyPage::NewKeyPage(KeySpace &keys, WriteTarget &target, const StoreFeatures 
         if (limit.isEmpty())
             m_limit->dismiss();
         else
-            m_limit->showMessage(MessageBar::Severity::Warning, limit);
+            m_limit->showMessage(Severity::Warning, limit);
         check();
     });
     connect(m_key, &QLineEdit::returnPressed, m_value, &ValueEditor::focusViewer);
@@ -253,7 +253,7 @@ void NewKeyPage::suggest(const QByteArray &key, Make make)
         if (m_key->text().startsWith(wanted))
             return;
         m_message->showMessage(
-            MessageBar::Severity::Information,
+            Severity::Note,
             tr("You began this key earlier and have not created it. Name it “%1” instead?").arg(wanted));
         connect(m_message->addButton(tr("Use That Name"), QStringLiteral("useNameButton")),
                 &QPushButton::clicked, this, [this, wanted] {
@@ -368,7 +368,7 @@ void NewKeyPage::stage()
     Write write = typedWrite();
     write.isTyped = true;
     if (m_stage.add({sharedChange({write})}) > 0)
-        return m_message->showMessage(MessageBar::Severity::Warning,
+        return m_message->showMessage(Severity::Warning,
                                       tr("A change of this key is staged already. Your text is kept."));
     clear();
     write.isDirectory() ? emit cancelled() : emit openRequested(write.key);
@@ -407,7 +407,7 @@ void NewKeyPage::finished(const WriteOutcome &outcome)
         return;
     case WriteOutcome::Kind::Conflict:
         m_message->showMessage(
-            MessageBar::Severity::Warning,
+            Severity::Warning,
             outcome.theirs ? tr("This key already exists, at %1. Nothing was written. Your text is kept.")
                                  .arg(positionText(m_features, outcome.theirs->modRevision))
             : make() == Make::Directory
@@ -429,7 +429,7 @@ void NewKeyPage::finished(const WriteOutcome &outcome)
 void NewKeyPage::failed(const Error &error)
 {
     if (error.kind == ErrorKind::NotFound && !m_lease->text().trimmed().isEmpty())
-        return m_message->showMessage(MessageBar::Severity::Error,
+        return m_message->showMessage(Severity::Critical,
                                       tr("Nothing was written. The lease %1 does not exist. For a key that "
                                          "expires, enter a TTL instead.")
                                           .arg(m_lease->text().trimmed()));
@@ -438,7 +438,7 @@ void NewKeyPage::failed(const Error &error)
         m_message->showMessage(severityOf(error), notWrittenText(error));
         return;
     }
-    m_message->showMessage(MessageBar::Severity::Warning,
+    m_message->showMessage(Severity::Warning,
                            tr("Nothing was written. This user may not read the key, so its value cannot be "
                               "checked first. Writing without checking overwrites any existing value."),
                            error.toString());
@@ -450,27 +450,27 @@ void NewKeyPage::unknown(const WriteOutcome &outcome)
 {
     const QString details = outcome.error.value_or(Error()).toString();
     if (m_isUnread) {
-        m_message->showMessage(MessageBar::Severity::Warning,
+        m_message->showMessage(Severity::Warning,
                                tr("The cluster did not answer, so the value may or may not be saved. This "
                                   "user may not read the key to check."),
                                details);
         return;
     }
     if (make() != Make::KeyInOrder) {
-        m_message->showMessage(MessageBar::Severity::Warning,
+        m_message->showMessage(Severity::Warning,
                                tr("The cluster did not answer, so the key may exist now. Trying again is "
                                   "safe: an existing key is never overwritten."),
                                details);
         return;
     }
     if (!outcome.theirs) {
-        m_message->showMessage(MessageBar::Severity::Warning,
+        m_message->showMessage(Severity::Warning,
                                tr("The cluster did not answer. No key with this value exists yet, but trying "
                                   "again may create two."),
                                details);
         return;
     }
-    m_message->showMessage(MessageBar::Severity::Warning,
+    m_message->showMessage(Severity::Warning,
                            tr("The cluster did not answer, but “%1” now has this value and is probably "
                               "yours. Trying again creates another key.")
                                .arg(printable(outcome.theirs->key)),

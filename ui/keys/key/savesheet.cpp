@@ -133,7 +133,7 @@ void SaveSheet::present(const Entry &base, const QByteArray &value, const StoreF
     m_spaces.clear();
     m_damage->dismiss();
     if (storedObject(value))
-        m_apiServer->showMessage(MessageBar::Severity::Warning, ObjectText::bypassWarning());
+        m_apiServer->showMessage(Severity::Warning, ObjectText::bypassWarning());
     else
         m_apiServer->dismiss();
     nameButton();
@@ -142,11 +142,11 @@ void SaveSheet::present(const Entry &base, const QByteArray &value, const StoreF
     m_problem = valueProblem(features, value);
     const QString limit = requestLimitText(base.key, value, features.requestLimit);
     if (!m_problem.isEmpty())
-        m_limit->showMessage(MessageBar::Severity::Error, m_problem);
+        m_limit->showMessage(Severity::Critical, m_problem);
     else if (limit.isEmpty())
         m_limit->dismiss();
     else
-        m_limit->showMessage(MessageBar::Severity::Warning, limit);
+        m_limit->showMessage(Severity::Warning, limit);
     m_undoNote->expect(Journal::bytesFor(base.key.size(), base.value.size(), value.size()));
     m_stack->setCurrentIndex(0);
     setAccessibleName(title().text());
@@ -172,7 +172,7 @@ void SaveSheet::compare()
         [this](const auto &compared) {
             const auto &[difference, rows, damage, hasSecret, mends] = compared;
             if (mends)
-                m_apiServer->showMessage(MessageBar::Severity::Warning, ObjectText::mendingWarning());
+                m_apiServer->showMessage(Severity::Warning, ObjectText::mendingWarning());
             m_secret->setVisible(hasSecret);
             if (damage) {
                 QString warning = tr("%1, counted in the stored value. Click twice to save it anyway.")
@@ -181,7 +181,7 @@ void SaveSheet::compare()
                     warning +=
                         u' ' +
                         tr("One mask stands for the whole edit, because it cannot be read as a Secret.");
-                m_damage->showMessage(MessageBar::Severity::Warning, warning);
+                m_damage->showMessage(Severity::Warning, warning);
             }
             m_difference->setDifference(difference, rows);
             if (m_stack->currentIndex() == 1)

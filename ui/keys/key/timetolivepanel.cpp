@@ -23,8 +23,7 @@ TimeToLivePanel::TimeToLivePanel(KeySpace &keys, WriteTarget &target, QWidget *p
     connect(&target, &WriteTarget::changed, this, [this] {
         if (m_renewal.isActive() && !m_target.refusal().isEmpty()) {
             m_renewal.stop();
-            message().showMessage(MessageBar::Severity::Warning,
-                                  tr("Refreshing stopped. %1").arg(m_target.refusal()));
+            message().showMessage(Severity::Warning, tr("Refreshing stopped. %1").arg(m_target.refusal()));
         }
         check();
     });
@@ -99,7 +98,7 @@ void TimeToLivePanel::ended(Act act, const WriteOutcome &outcome)
         const QString at = positionText(m_keys.store().features(), outcome.position.value);
         if (act == Act::Set && m_entry && m_entry->kind == Entry::Kind::Directory)
             message().showMessage(
-                MessageBar::Severity::Warning,
+                Severity::Warning,
                 tr("When this directory expires, everything in it is deleted. That cannot be undone."));
         say(act == Act::Remove ? tr("Removed at %1").arg(at)
             : act == Act::Set  ? tr("Set at %1").arg(at)
@@ -107,7 +106,7 @@ void TimeToLivePanel::ended(Act act, const WriteOutcome &outcome)
         break;
     }
     case WriteOutcome::Kind::Conflict:
-        message().showMessage(MessageBar::Severity::Warning,
+        message().showMessage(Severity::Warning,
                               outcome.theirs
                                   ? tr("Nothing was written because somebody else changed it first.")
                                   : tr("Nothing was written because it expired or was deleted."));
@@ -117,7 +116,7 @@ void TimeToLivePanel::ended(Act act, const WriteOutcome &outcome)
         break;
     case WriteOutcome::Kind::Unknown:
         message().showMessage(
-            MessageBar::Severity::Warning,
+            Severity::Warning,
             tr("The cluster did not answer, so the TTL may or may not have changed. Reloading…"),
             outcome.error.value_or(Error()).toString());
         break;
@@ -166,7 +165,7 @@ void TimeToLivePanel::renewalEnded(Renewal::End end, const WriteOutcome &outcome
                         .arg(errorText(outcome.error.value_or(Error{.kind = ErrorKind::Conflict})));
         break;
     }
-    message().showMessage(MessageBar::Severity::Warning, why);
+    message().showMessage(Severity::Warning, why);
     setVisible(true);
     check();
     emit written();

@@ -11,7 +11,7 @@ namespace etcdscope {
 
 Alert AlertText::of(const ClusterState &state, const QDateTime &now, bool servesKeys)
 {
-    using enum ClusterFinding::Severity;
+    using enum Severity;
     std::vector<ClusterFinding> findings = findingsOf(state, now);
     std::erase_if(findings,
                   [](const ClusterFinding &one) { return one.kind == ClusterFinding::Kind::FillsUp; });
@@ -23,7 +23,7 @@ Alert AlertText::of(const ClusterState &state, const QDateTime &now, bool serves
     const FindingText text = FindingText::of(worst, state, false);
     const bool isOfSpace =
         worst.kind == ClusterFinding::Kind::NoSpace || worst.kind == ClusterFinding::Kind::NearQuota;
-    return {.severity = worst.severity == Critical ? Alert::Severity::Critical : Alert::Severity::Warning,
+    return {.severity = worst.severity,
             .word = word,
             .summary = meaning.isEmpty()
                            ? word
@@ -49,7 +49,7 @@ Alert AlertText::ofForecast(const ClusterState &state, const QDateTime &now)
         isNear || (one && one->now[Figure::DatabaseInUse] >= almostFull * one->now[Figure::Quota]);
     const QString left = FindingText::timeLeft(found->figure);
     const FindingText text = FindingText::of(*found, state, false);
-    return {.severity = isNear ? Alert::Severity::Critical : Alert::Severity::Warning,
+    return {.severity = isNear ? Severity::Critical : Severity::Warning,
             .word = isAlmostFull ? tr("Almost full") : tr("Full in %1").arg(left),
             .summary = tr("Full in about %1").arg(left),
             .detail = text.headline + u' ' + text.advice,
@@ -72,8 +72,7 @@ std::pair<QString, QString> AlertText::words(const ClusterFinding &finding, cons
     case CutOff:
         return {tr("Cut off"), member};
     case ReadsFail:
-        return {tr("Reads fail"),
-                finding.severity == ClusterFinding::Severity::Critical ? QString() : member};
+        return {tr("Reads fail"), finding.severity == Severity::Critical ? QString() : member};
     case Stalled:
         return {tr("Stalled"), member};
     case ListDiffers:

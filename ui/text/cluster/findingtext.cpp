@@ -366,7 +366,7 @@ FindingText FindingText::ofMember(const ClusterFinding &finding, const ClusterSt
                       "the members.")
                        .arg(time(finding.figure), time(alertLimits::peerRoundTrip)));
     case FailedCalls:
-        if (finding.severity == ClusterFinding::Severity::Note)
+        if (finding.severity == Severity::Note)
             return say(tr("Calls to %1 no longer fail."),
                        tr("%1 of them failed earlier in the last minute.")
                            .arg(MemberText::figure(Figure::FailedShare, finding.figure)));

@@ -177,7 +177,7 @@ ListCell MemberText::status(const ClusterState &state, const Health &health, con
     using enum MemberState::Reach;
     using Kind = ClusterFinding::Kind;
     const auto worst = std::ranges::find_if(health.findings, [&one](const ClusterFinding &finding) {
-        return finding.memberId == one.member.id && finding.severity != ClusterFinding::Severity::Note &&
+        return finding.memberId == one.member.id && finding.severity != Severity::Note &&
                finding.kind != Kind::EndpointLost;
     });
     const bool hasFinding = worst != health.findings.end();
@@ -193,7 +193,7 @@ ListCell MemberText::status(const ClusterState &state, const Health &health, con
         cell.text = tr("No leader");
     } else if (hasFinding) {
         cell.text = AlertText::words(*worst, state).first;
-        if (worst->severity == ClusterFinding::Severity::Warning) {
+        if (worst->severity == Severity::Warning) {
             cell.tone = Tone::Warning;
             cell.glyph = Glyph::Warning;
         }

@@ -19,7 +19,6 @@ class FaultWording final
 
 public:
     using Effect = MemberFault::Effect;
-    using Severity = ClusterFinding::Severity;
 
     FaultWording(const MemberFault &fault, const MemberFiles &files)
         : m_fault(fault)

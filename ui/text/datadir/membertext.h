@@ -18,7 +18,7 @@ struct MemberFaultText
     [[nodiscard]] static MemberFaultText of(const MemberFault &fault, const MemberFiles &files);
 
     QString id = {}; ///< such as "wal-checksum"; scripts rely on it
-    ClusterFinding::Severity severity = ClusterFinding::Severity::Note;
+    Severity severity = Severity::Note;
     QString word = {};      ///< for a tab or the status line: "Damaged log"
     QString headline = {};  ///< "etcd-3 does not start because its write-ahead log is damaged."
     QString etcdWords = {}; ///< "etcd stops with “crc mismatch”."; empty = it starts, or that is not known

@@ -286,10 +286,8 @@ private:
 ReportDocument::Ink inkOf(const TimelineEvent &event)
 {
     using enum ReportDocument::Ink;
-    const EventText::Severity severity = EventText::of(event).severity;
-    return severity == EventText::Severity::Critical  ? Critical
-           : severity == EventText::Severity::Warning ? Warning
-                                                      : Text;
+    const Severity severity = EventText::of(event).severity;
+    return severity == Severity::Critical ? Critical : severity == Severity::Warning ? Warning : Text;
 }
 
 ReportDocument::Drawing chartsOf(const ReportFacts &facts)

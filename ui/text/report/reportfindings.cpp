@@ -149,7 +149,7 @@ struct ReportFindingText
 /// A panic is a warning. Slow syncs and slow requests are notes, because most logs have some.
 std::vector<ReportFinding> logFindings(const LogDigest &logs)
 {
-    using enum ClusterFinding::Severity;
+    using enum Severity;
     qint64 panics = 0;
     qint64 syncs = 0;
     qint64 requests = logs.otherRequests.count;
@@ -225,7 +225,7 @@ std::vector<ReportFinding> reportFindings(const ReportFacts &facts)
 int seriousCount(const std::vector<ReportFinding> &findings)
 {
     return int(std::ranges::count_if(
-        findings, [](const ReportFinding &one) { return one.severity != ClusterFinding::Severity::Note; }));
+        findings, [](const ReportFinding &one) { return one.severity != Severity::Note; }));
 }
 
 } // namespace etcdscope

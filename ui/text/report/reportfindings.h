@@ -15,7 +15,7 @@ struct ReportFacts;
 struct ReportFinding
 {
     QString id = {}; ///< scripts rely on it
-    ClusterFinding::Severity severity = ClusterFinding::Severity::Note;
+    Severity severity = Severity::Note;
     QString text = {};
 };
 

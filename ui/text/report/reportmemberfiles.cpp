@@ -30,7 +30,7 @@ QString joinedSentences(QStringList sentences, const QString &between = u" "_s)
 
 std::vector<ReportFinding> storedFileFindings(const ReportFacts &facts)
 {
-    using enum ClusterFinding::Severity;
+    using enum Severity;
     if (!facts.snapshot)
         return {};
     const auto &[file, checksum, member, isChecksumCut] = *facts.snapshot;

@@ -78,15 +78,15 @@ public:
         return unknowns(facts).isEmpty() ? tr("All is well") : tr("Not all members can be checked");
     }
 
-    static QString severity(ClusterFinding::Severity level)
+    static QString severity(Severity level)
     {
-        using enum ClusterFinding::Severity;
+        using enum Severity;
         return level == Critical ? tr("Critical") : level == Warning ? tr("Warning") : tr("Note");
     }
 
-    static ReportDocument::Ink ink(ClusterFinding::Severity level)
+    static ReportDocument::Ink ink(Severity level)
     {
-        using enum ClusterFinding::Severity;
+        using enum Severity;
         using Ink = ReportDocument::Ink;
         return level == Critical ? Ink::Critical : level == Warning ? Ink::Warning : Ink::Text;
     }
@@ -163,7 +163,7 @@ ReportDocument reportAsDocument(const ReportFacts &facts, const std::vector<Repo
 
 QByteArray reportAsJson(const ReportFacts &facts, const std::vector<ReportFinding> &findings)
 {
-    using enum ClusterFinding::Severity;
+    using enum Severity;
     QJsonArray list;
     for (const ReportFinding &one : findings) {
         const QString severity = one.severity == Critical  ? u"critical"_s

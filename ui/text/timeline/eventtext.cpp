@@ -28,7 +28,7 @@ class EventWords final
     Q_DECLARE_TR_FUNCTIONS(EventWords)
 
 public:
-    using enum EventText::Severity;
+    using enum Severity;
 
     explicit EventWords(const TimelineEvent &event)
         : m_event(event)
@@ -144,7 +144,7 @@ public:
         case SlowSyncs:
             return slow(tr("%1 slow sync(s) to disk on %2", nullptr, plural()), Warning);
         case SlowRequests:
-            return slow(tr("%1 slow request(s) on %2", nullptr, plural()), Usual);
+            return slow(tr("%1 slow request(s) on %2", nullptr, plural()), Note);
         case Panic:
             return {.title = tr("Panic or fatal error on %1").arg(m_member),
                     .detail = printable(m_event.words.toUtf8()),
@@ -288,7 +288,7 @@ private:
                              .arg(quint64(m_event.term) + quint64(m_event.count - 1))};
     }
 
-    [[nodiscard]] EventText slow(const QString &title, EventText::Severity severity) const
+    [[nodiscard]] EventText slow(const QString &title, Severity severity) const
     {
         return {.title = title.arg(formatNumber(m_event.count), m_member),
                 .detail = tr("the slowest took %1").arg(duration(m_event.seconds)),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/severity.h"
 #include "core/timeline/timeline.h"
 #include "core/timeline/timelineevent.h"
 
@@ -16,8 +17,6 @@ struct EventText
     Q_DECLARE_TR_FUNCTIONS(etcdscope::EventText)
 
 public:
-    enum class Severity { Critical, Warning, Usual };
-
     /// Names the event's key as it is. A report cuts the key first; an empty one is left out.
     [[nodiscard]] static EventText of(const TimelineEvent &event);
 
@@ -29,7 +28,7 @@ public:
     QString detail = {};   ///< "from etcd-2 to etcd-1, term 15"
     QString sentence = {}; ///< more, for the page of the event; may be empty
     QString source = {};   ///< "Cluster", "You", or the name of the log
-    Severity severity = Severity::Usual;
+    Severity severity = Severity::Note;
 };
 
 } // namespace etcdscope

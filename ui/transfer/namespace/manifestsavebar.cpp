@@ -178,7 +178,7 @@ void ManifestSaveBar::save(const QString &path, const SharedPlan &plan, const QB
 {
     const QString shown = QDir::toNativeSeparators(path);
     m_folder = QFileInfo(path).path();
-    m_message.showMessage(MessageBar::Severity::Information, tr("Saving %1…").arg(shown));
+    m_message.showMessage(Severity::Note, tr("Saving %1…").arg(shown));
     const auto write = [path, plan, ticked] {
         const ManifestFile file = manifestFile(*plan, ticked, SecretValues::Shown);
         return std::pair(WholeFile(path, WholeFile::Rights::Owner).writeDurably(file.text), file.objects);
@@ -186,8 +186,7 @@ void ManifestSaveBar::save(const QString &path, const SharedPlan &plan, const QB
     m_saving = onWorker(this, write, [=, this](const std::pair<Result<void>, qsizetype> &outcome) {
         if (!outcome.first)
             return m_message.showMessage(
-                MessageBar::Severity::Error,
-                tr("%1 was not written. %2").arg(shown, outcome.first.error().detail));
+                Severity::Critical, tr("%1 was not written. %2").arg(shown, outcome.first.error().detail));
         const QString exposed = driveRightsWarning(path);
         const QString saved =
             exposed.isEmpty()
@@ -200,8 +199,7 @@ void ManifestSaveBar::save(const QString &path, const SharedPlan &plan, const QB
             QString(salvagedText(plan->completeness) + u' ' +
                     missingText({missing.withoutKey, missing.others + ticked.count(true) - outcome.second}))
                 .trimmed();
-        m_message.showMessage(!lacking.isEmpty() || !exposed.isEmpty() ? MessageBar::Severity::Warning
-                                                                       : MessageBar::Severity::Information,
+        m_message.showMessage(!lacking.isEmpty() || !exposed.isEmpty() ? Severity::Warning : Severity::Note,
                               QString(saved + u' ' + lacking).trimmed());
         m_savedPath = plan == m_plan && ticked == m_ticked ? shown : QString();
         refresh();

@@ -137,10 +137,10 @@ void NamespaceChoice::takeRevision()
         return;
     const TypedRevision typed = readRevision(m_revision->text(), m_reader.keys());
     if (typed.isRefusedTime())
-        return m_message.showMessage(MessageBar::Severity::Warning, typed.note);
+        return m_message.showMessage(Severity::Warning, typed.note);
     if (typed.revision == 0 && !m_revision->text().trimmed().isEmpty())
         return m_message.showMessage(
-            MessageBar::Severity::Warning,
+            Severity::Warning,
             tr("Enter the revision as a number or a time, or leave it empty for the latest."));
     m_revision->setModified(false);
     m_typed = typed;

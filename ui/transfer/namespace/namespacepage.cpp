@@ -68,7 +68,7 @@ NamespacePage::NamespacePage(KeySpace &keys, OpenPlaces &places, FrameRow &head,
     connect(m_preview, &ManifestPreview::encryptionFileRequested, m_encryption,
             &EncryptionChooser::chooseFile);
     connect(m_preview, &ManifestPreview::masksCopied, this, [this] {
-        m_message->showMessage(MessageBar::Severity::Warning,
+        m_message->showMessage(Severity::Warning,
                                tr("The copy has masks in place of the values of Secrets. Save the file to "
                                   "get the values."));
     });
@@ -231,15 +231,14 @@ void NamespacePage::warnOfPlan()
                                          "older revision or snapshot may have more.")
                                     : tr("%1 was already being deleted then, so some of its objects may be "
                                          "missing. An older revision or snapshot may have more.");
-        m_message->showMessage(MessageBar::Severity::Warning, warning.arg(shortName(plan->name)));
+        m_message->showMessage(Severity::Warning, warning.arg(shortName(plan->name)));
         if (m_keys.store().features().history && plan->at.value > m_reader->history().oldest)
             connect(m_message->addButton(tr("Go Back Further"), QStringLiteral("namespaceGoBack")),
                     &QPushButton::clicked, m_reader, &NamespaceReader::goBeforeDeletion,
                     Qt::QueuedConnection);
     } else if (const std::optional<Error> &error = m_reader->comparisonError()) {
-        m_message->showMessage(MessageBar::Severity::Warning,
-                               tr("It is not known which objects %1 still has. %2")
-                                   .arg(m_reader->clusterName(), errorSentence(*error)));
+        m_message->showMessage(Severity::Warning, tr("It is not known which objects %1 still has. %2")
+                                                      .arg(m_reader->clusterName(), errorSentence(*error)));
     }
 }
 
