@@ -28,7 +28,7 @@ struct Board
 {
     Board(EtcdCluster &cluster, int answering)
         : bench({cluster.at(cluster.leader()).url().toString()})
-        , workspace(bench.session, bench.actions)
+        , workspace(bench.session, observers, bench.actions)
     {
         workspace.resize(1'220, 720);
         for (int i = 0, frozen = 0, leader = cluster.leader(); frozen < cluster.size() - answering; ++i) {
@@ -49,6 +49,7 @@ struct Board
     }
 
     WorkspaceBench bench;
+    SessionObservers observers{bench.session};
     ClusterWorkspace workspace;
     double firstFigures = 0;
 };

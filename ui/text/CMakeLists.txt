@@ -117,6 +117,5 @@ etcdscope_room(
   tunnel
   usage
   values
-  widgets
   LIBRARIES
   Qt6::Network)

@@ -12,6 +12,7 @@
 
 #include <QBoxLayout>
 #include <QDoubleSpinBox>
+#include <QLabel>
 #include <QPushButton>
 #include <QStringList>
 
