@@ -50,6 +50,7 @@ etcdscope_room(
   threadclock.h
   utf8.cpp
   utf8.h
+  varint.h
   wholefile.cpp
   wholefilewindows.cpp
   windowsfile.h

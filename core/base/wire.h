@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/varint.h"
+
 #include <QtGlobal>
 
 #include <cstddef>
@@ -14,43 +16,6 @@ enum class Type : quint8 {
     Length = 2,
     Fixed32 = 5,
 };
-
-enum class Outcome : quint8 {
-    Ok,
-    Short,     ///< more bytes are needed
-    BadVarint, ///< longer than ten bytes, or more than 64 bits
-    BadTag,    ///< field number 0 or out of range
-    BadType,   ///< a group, or an undefined type
-};
-
-/// Reads the varint at `at` and moves `at` behind it. On failure `at` does not move.
-inline Outcome readVarint(const char *&at, const char *end, quint64 &value)
-{
-    if (at == end)
-        return Outcome::Short;
-    quint64 byte = uchar(*at);
-    if (byte < 0x80) {
-        value = byte;
-        ++at;
-        return Outcome::Ok;
-    }
-    quint64 result = byte & 0x7f;
-    const char *p = at + 1;
-    for (int shift = 7; shift < 64; shift += 7, ++p) {
-        if (p == end)
-            return Outcome::Short;
-        byte = uchar(*p);
-        result |= (byte & 0x7f) << shift;
-        if (byte < 0x80) {
-            if (shift == 63 && byte > 1)
-                return Outcome::BadVarint;
-            value = result;
-            at = p + 1;
-            return Outcome::Ok;
-        }
-    }
-    return Outcome::BadVarint;
-}
 
 /// The tag of a field with what follows it: the value of a number, or the length of the contents.
 struct Head

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/datadir/snapshotwriter.h"
 
+#include "core/base/varint.h"
 #include "core/base/wholefile.h"
 #include "core/datadir/boltwriter.h"
 #include "core/snapshot/snapshotcontents.h"
@@ -69,10 +70,7 @@ void appendFieldHead(QByteArray &message, char tag, qint64 number)
     if (number == 0)
         return;
     message += tag;
-    auto rest = quint64(number);
-    for (; rest >= 0x80; rest >>= 7)
-        message += char(rest | 0x80);
-    message += char(rest);
+    wire::appendVarint(message, quint64(number));
 }
 
 /// An mvccpb.KeyValue. A deletion has only its key.

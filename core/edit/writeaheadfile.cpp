@@ -3,6 +3,7 @@
 
 #include "core/base/fileaccess.h"
 #include "core/base/owneronly.h"
+#include "core/base/varint.h"
 
 #include <QFile>
 #include <QTemporaryFile>
@@ -32,13 +33,7 @@ constexpr size_t recordBytes = 1024 * 1024; // the disk takes one record while t
 
 struct RecordEncoder
 {
-    template<class T> void number(const T &field)
-    {
-        auto rest = quint64(field);
-        for (; rest >= 0x80; rest >>= 7)
-            out.push_back(char(rest | 0x80));
-        out.push_back(char(rest));
-    }
+    template<class T> void number(const T &field) { wire::appendVarint(out, quint64(field)); }
     void bytes(const QByteArray &field)
     {
         number(field.size());
@@ -58,16 +53,9 @@ struct RecordDecoder
     template<class T> void number(T &field)
     {
         quint64 value = 0;
-        for (int shift = 0;; shift += 7) {
-            isDamaged = isDamaged || rest.isEmpty() || shift > 63;
-            if (isDamaged)
-                break;
-            const auto byte = quint8(rest.front());
-            rest = rest.sliced(1);
-            value |= quint64(byte & 0x7f) << shift;
-            if (byte < 0x80)
-                break;
-        }
+        const char *at = rest.begin();
+        isDamaged = isDamaged || wire::readVarint(at, rest.end(), value) != wire::Outcome::Ok;
+        rest = rest.sliced(at - rest.begin());
         field = T(value);
     }
     void bytes(QByteArray &field)

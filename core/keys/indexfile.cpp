@@ -2,6 +2,7 @@
 #include "core/keys/indexfile.h"
 
 #include "core/base/fileaccess.h"
+#include "core/base/varint.h"
 #include "core/base/wholefile.h"
 #include "core/keys/indexwalk.h"
 #include "core/keys/keycursor.h"
@@ -47,12 +48,7 @@ public:
         ZSTD_CCtx_setParameter(m_zstd.get(), ZSTD_c_checksumFlag, 1);
     }
 
-    void addNumber(quint64 number)
-    {
-        for (; number >= 0x80; number >>= 7)
-            content += char(number | 0x80);
-        content += char(number);
-    }
+    void addNumber(quint64 number) { wire::appendVarint(content, number); }
 
     void endFrame()
     {
@@ -114,17 +110,11 @@ public:
 
     [[nodiscard]] quint64 takeNumber()
     {
-        if (m_at < m_content.size() && uchar(m_content[m_at]) < 0x80)
-            return uchar(m_content[m_at++]);
+        const char *at = m_content.data() + m_at;
         quint64 number = 0;
-        for (int shift = 0; ok && shift < 64 && m_at < m_content.size(); shift += 7) {
-            const uchar byte = m_content[m_at++];
-            number |= quint64(byte & 0x7f) << shift;
-            if (byte < 0x80)
-                return number;
-        }
-        ok = false;
-        return 0;
+        ok = ok && wire::readVarint(at, m_content.data() + m_content.size(), number) == wire::Outcome::Ok;
+        m_at = size_t(at - m_content.data());
+        return number;
     }
 
     [[nodiscard]] std::string_view take(quint64 size)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/snapshot/versionlog.h"
 
+#include "core/base/varint.h"
+
 #include <algorithm>
 
 namespace etcdscope {
@@ -13,22 +15,13 @@ constexpr qsizetype mostNumberBytes = 7 * 10;
 
 void putNumber(char *&at, qint64 number)
 {
-    auto rest = quint64(number);
-    for (; rest >= 0x80; rest >>= 7)
-        *at++ = char(rest | 0x80);
-    *at++ = char(rest);
+    at = wire::writeVarint(at, quint64(number));
 }
 
 /// Reads what putNumber() wrote, so nothing has to be checked.
 qint64 takeNumber(const char *&at)
 {
-    quint64 number = 0;
-    for (int shift = 0;; shift += 7) {
-        const auto byte = uchar(*at++);
-        number |= quint64(byte & 0x7f) << shift;
-        if (byte < 0x80)
-            return qint64(number);
-    }
+    return qint64(wire::readTrustedVarint(at));
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/varint.h"
 #include "core/base/wire.h"
 
 #include <QByteArray>
@@ -88,11 +89,7 @@ public:
     [[nodiscard]] QByteArray written() const
     {
         QByteArray bytes;
-        const auto add = [&bytes](quint64 number) {
-            for (; number >= 0x80; number >>= 7)
-                bytes += char(number | 0x80);
-            bytes += char(number);
-        };
+        const auto add = [&bytes](quint64 number) { wire::appendVarint(bytes, number); };
         for (const auto &[field, value] : m_fields) {
             if (value.number != 0) {
                 add(quint64(field) << 3 | quint64(wire::Type::Varint));

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/formats/protobufsalvage.h"
 
+#include "core/base/varint.h"
+
 #include <google/protobuf/io/coded_stream.h>
 
 #include <cstdint>
@@ -10,13 +12,6 @@
 namespace etcdscope {
 
 namespace {
-
-void appendVarint(QByteArray &bytes, quint64 number)
-{
-    for (; number >= 0x80; number >>= 7)
-        bytes += char(number | 0x80);
-    bytes += char(number);
-}
 
 /// The record at `begin`, if its head is whole and its content runs past `end`.
 std::optional<WireRecord> cutRecordAt(const QByteArray &source, qsizetype begin, qsizetype end)
@@ -58,8 +53,8 @@ QByteArray readableFields(Coding &coding, qsizetype begin, qsizetype end, const 
             record.begin != reached;
         if (!isWhole && (inner.isEmpty() || field.isMap || isOneValue(*field.message)))
             continue;
-        appendVarint(kept, quint64(record.number) << 3 | quint64(WireType::Counted));
-        appendVarint(kept, quint64(inner.size()));
+        wire::appendVarint(kept, quint64(record.number) << 3 | quint64(WireType::Counted));
+        wire::appendVarint(kept, quint64(inner.size()));
         kept += inner;
     }
     return kept;

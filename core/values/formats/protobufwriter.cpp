@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/varint.h"
 #include "core/values/formats/protobuf.h"
 
 #include <QByteArrayList>
@@ -10,18 +11,15 @@
 #include <set>
 #include <vector>
 
-#include <google/protobuf/io/coded_stream.h>
-
 namespace etcdscope {
 
 namespace {
 
 QByteArray varint(quint64 number)
 {
-    uchar bytes[10];
-    return QByteArrayView(
-               bytes, google::protobuf::io::CodedOutputStream::WriteVarint64ToArray(number, bytes) - bytes)
-        .toByteArray();
+    QByteArray bytes;
+    wire::appendVarint(bytes, number);
+    return bytes;
 }
 
 QByteArray wireRecord(quint32 number, WireType type, const QByteArray &content)
