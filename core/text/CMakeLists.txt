@@ -12,6 +12,8 @@ etcdscope_room(
   typednumbers.h
   unpacker.cpp
   unpacker.h
+  yamlparser.cpp
+  yamlparser.h
   USES
   base
   LIBRARIES

@@ -2,14 +2,13 @@
 //
 // How EncryptionKeys reads the file that an API server gets with --encryption-provider-config.
 #include "core/text/textinput.h"
+#include "core/text/yamlparser.h"
 #include "core/values/coding.h"
 #include "core/values/encryption.h"
 #include "core/values/encryptionentry.h"
 
 #include <QHash>
 #include <QRegularExpression>
-
-#include <yaml.h>
 
 #include <deque>
 #include <memory>
@@ -21,10 +20,11 @@ namespace etcdscope {
 namespace {
 
 using EncryptionCause = EncryptionFileError::Cause;
+using YamlType = YamlParser::Event::Type;
 
 struct ConfigurationNode
 {
-    yaml_event_type_t type = YAML_SCALAR_EVENT; ///< of the event with which it begins
+    YamlType type = YamlType::Scalar;
     qsizetype line = 0;
     QByteArray text = {};
     std::vector<const ConfigurationNode *> items = {}; ///< of a mapping: a name, its value, and so on
@@ -39,21 +39,14 @@ class ConfigurationTree
 public:
     explicit ConfigurationTree(const QByteArray &utf8)
     {
-        yaml_parser_initialize(&m_parser);
-        yaml_parser_set_input_string(&m_parser, reinterpret_cast<const uchar *>(utf8.constData()),
-                                     size_t(utf8.size()));
-        while (advance() && m_event.type != YAML_STREAM_END_EVENT) {
-            if (m_event.type == YAML_DOCUMENT_START_EVENT && advance())
-                documents.push_back(readNode(0));
-        }
-        if (error && m_parser.error == YAML_READER_ERROR)
-            error->line = utf8.left(qsizetype(m_parser.problem_offset)).count('\n') + 1;
+        YamlParser parser(utf8);
+        readItems(parser, documents, 0);
+        if (const auto &problem = parser.problem())
+            fail(problem->line, problem->words);
     }
 
     ~ConfigurationTree()
     {
-        yaml_event_delete(&m_event);
-        yaml_parser_delete(&m_parser);
         for (ConfigurationNode &node : m_nodes)
             wipe(node.text);
     }
@@ -62,52 +55,41 @@ public:
     std::optional<EncryptionFileError> error;
 
 private:
-    void fail(const yaml_mark_t &mark, const char *words)
+    void fail(qint64 line, const QByteArray &words)
     {
-        error = {EncryptionCause::Malformed, qsizetype(mark.line) + 1, QString::fromUtf8(words)};
+        error = {EncryptionCause::Malformed, qsizetype(line), QString::fromUtf8(words)};
     }
 
-    bool advance()
+    void readItems(YamlParser &parser, std::vector<const ConfigurationNode *> &items, int depth)
     {
-        yaml_event_delete(&m_event);
-        if (!error && yaml_parser_parse(&m_parser, &m_event) == 0)
-            fail(m_parser.problem_mark, m_parser.problem); // a constant, which quotes nothing
-        return !error;
+        while (!error) {
+            std::optional<YamlParser::Event> event = parser.next();
+            if (!event || event->type == YamlType::End)
+                return;
+            items.push_back(readNode(parser, std::move(*event), depth));
+        }
     }
 
-    const ConfigurationNode *readNode(int depth)
+    const ConfigurationNode *readNode(YamlParser &parser, YamlParser::Event event, int depth)
     {
-        const auto bytesOf = [](const yaml_char_t *text, qsizetype size = -1) {
-            return QByteArray(reinterpret_cast<const char *>(text), size);
-        };
-        if (m_event.type == YAML_ALIAS_EVENT) {
-            const ConfigurationNode *const anchored = m_anchors.value(bytesOf(m_event.data.alias.anchor));
+        if (event.type == YamlType::Alias) {
+            const ConfigurationNode *const anchored = m_anchors.value(event.text);
             if (anchored == nullptr)
-                fail(m_event.start_mark, "found undefined alias");
+                fail(event.line, "found undefined alias");
             return anchored;
         }
-        ConfigurationNode &node =
-            m_nodes.emplace_back(ConfigurationNode{m_event.type, qsizetype(m_event.start_mark.line) + 1});
-        const QByteArray anchor =
-            bytesOf(node.type == YAML_SCALAR_EVENT          ? m_event.data.scalar.anchor
-                    : node.type == YAML_MAPPING_START_EVENT ? m_event.data.mapping_start.anchor
-                                                            : m_event.data.sequence_start.anchor);
-        if (node.type == YAML_SCALAR_EVENT) {
-            node.text = bytesOf(m_event.data.scalar.value, qsizetype(m_event.data.scalar.length));
-        } else if (depth >= DecodingLimits::depth) {
-            fail(m_event.start_mark, "nested too deeply");
-        } else {
-            while (advance() && m_event.type != YAML_MAPPING_END_EVENT &&
-                   m_event.type != YAML_SEQUENCE_END_EVENT)
-                node.items.push_back(readNode(depth + 1));
-        }
-        if (!anchor.isEmpty()) // only now, so that no node can contain itself
-            m_anchors[anchor] = &node;
+        ConfigurationNode &node = m_nodes.emplace_back(ConfigurationNode{event.type, qsizetype(event.line)});
+        if (node.type == YamlType::Scalar)
+            node.text = std::move(event.text);
+        else if (depth >= DecodingLimits::depth)
+            fail(event.line, "nested too deeply");
+        else
+            readItems(parser, node.items, depth + 1);
+        if (!event.anchor.isEmpty()) // only now, so that no node can contain itself
+            m_anchors[event.anchor] = &node;
         return &node;
     }
 
-    yaml_parser_t m_parser{};
-    yaml_event_t m_event{};
     std::deque<ConfigurationNode> m_nodes;
     QHash<QByteArray, const ConfigurationNode *> m_anchors;
 };
@@ -152,8 +134,7 @@ private:
     /// Null if there is none. It also looks into what `<<` merges.
     const Node *member(const Node &map, const char *name, int depth = 0)
     {
-        if (map.type != YAML_MAPPING_START_EVENT || depth >= DecodingLimits::depth ||
-            !spend(map.items.size() + 1))
+        if (map.type != YamlType::Mapping || depth >= DecodingLimits::depth || !spend(map.items.size() + 1))
             return nullptr;
         const Node *found = nullptr;
         const Node *merged = nullptr;
@@ -165,7 +146,7 @@ private:
         }
         if (found != nullptr || merged == nullptr)
             return found;
-        if (merged->type != YAML_SEQUENCE_START_EVENT)
+        if (merged->type != YamlType::List)
             return member(*merged, name, depth + 1);
         for (size_t i = 0; found == nullptr && i < merged->items.size() && spend(1); ++i)
             found = member(*merged->items[i], name, depth + 1);
@@ -175,7 +156,7 @@ private:
     std::vector<const Node *> list(const Node &map, const char *name)
     {
         const Node *const found = member(map, name);
-        if (found == nullptr || found->type != YAML_SEQUENCE_START_EVENT) {
+        if (found == nullptr || found->type != YamlType::List) {
             fail(EncryptionCause::Misshapen, (found != nullptr ? *found : map).line, name);
             return {};
         }
@@ -228,7 +209,7 @@ private:
         // A program that writes the file may list the providers that it does not use, as null.
         const auto settings = [&](const char *name) {
             const Node *const found = member(item, name);
-            return found != nullptr && found->type == YAML_MAPPING_START_EVENT ? found : nullptr;
+            return found != nullptr && found->type == YamlType::Mapping ? found : nullptr;
         };
         const size_t before = keys.size();
         for (const char *const name : {"aescbc", "aesgcm", "secretbox"}) {

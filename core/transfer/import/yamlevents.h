@@ -1,32 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/text/yamlparser.h"
 #include "core/transfer/import/importchoice.h"
 
 #include <QByteArray>
 #include <QHash>
 
-#include <memory>
 #include <optional>
 #include <vector>
 
 namespace etcdscope {
 
-struct YamlEvent
+/// Here a collection begins at its bracket or its first entry, and its End repeats `isPlain`.
+struct YamlEvent : YamlParser::Event
 {
-    enum class Type : quint8 { Scalar, Mapping, List, End, Alias };
-
-    Type type = Type::Scalar;
-    bool isPlain = false; ///< a scalar without quotes and tag; the start or End of a collection in brackets
-    QByteArray text = {}; ///< of a scalar; the name of an alias
-    QByteArray tag = {};
-    qsizetype begin = 0; ///< offset in the text; for a collection, of its bracket or its first entry
-    qsizetype end = 0;
-    qint64 line = 0;
     size_t anchored = 0; ///< Alias: see YamlEvents::replay()
 };
 
-/// The nodes of all documents of a text, from libyaml. A collection is its start, its entries and an End.
+/// The events of a YamlParser within the limits of an import, with aliases that can be replayed.
 class YamlEvents final
 {
     Q_DISABLE_COPY_MOVE(YamlEvents)
@@ -38,7 +30,6 @@ public:
     static constexpr qint64 maxAliasBytes = 16 * 1024 * 1024;
 
     explicit YamlEvents(QByteArray utf8);
-    ~YamlEvents();
 
     /// Nothing at the end and after a fault.
     [[nodiscard]] std::optional<YamlEvent> next();
@@ -48,10 +39,9 @@ public:
     [[nodiscard]] qsizetype beginOf(const YamlEvent &alias) const { return m_kept[alias.anchored].begin; }
 
     [[nodiscard]] const std::optional<ImportFault> &fault() const { return m_fault; }
-    [[nodiscard]] qsizetype offset() const { return m_offset; } ///< for progress
+    [[nodiscard]] qsizetype offset() const { return m_parser.offset(); } ///< for progress
 
 private:
-    struct Parser;
     struct Open
     {
         QByteArray anchor = {};
@@ -66,15 +56,11 @@ private:
 
     [[nodiscard]] std::optional<YamlEvent> parse();
     [[nodiscard]] bool admit(const YamlEvent &event);
-    [[nodiscard]] qsizetype offsetOf(size_t characters);
-    void failOfSyntax();
+    void failOfSyntax(const YamlParser::Problem &problem);
 
     const QByteArray m_text;
-    const std::unique_ptr<Parser> m_parser;
+    YamlParser m_parser;
     std::optional<ImportFault> m_fault;
-    qsizetype m_offset = 0;
-    size_t m_characters = 0; // before m_offset
-    qint64 m_line = 1;       // at m_offset
     std::vector<Open> m_open;
     qsizetype m_openAnchors = 0;
     QHash<QByteArray, size_t> m_anchors; // index in m_kept

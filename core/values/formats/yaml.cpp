@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/formats/yaml.h"
 
+#include "core/text/yamlparser.h"
 #include "core/values/formats/formats.h"
 #include "core/values/jsonscanner.h"
 #include "core/values/notation.h"
@@ -33,84 +34,52 @@ class YamlReader
 public:
     explicit YamlReader(Coding &coding)
         : m_coding(coding)
-        , m_offset(coding.source.startsWith("\xef\xbb\xbf") ? 3 : 0)
+        , m_parser(coding.source)
     {
-        yaml_parser_initialize(&m_parser);
-        yaml_parser_set_encoding(&m_parser, YAML_UTF8_ENCODING);
-        yaml_parser_set_input_string(&m_parser,
-                                     reinterpret_cast<const uchar *>(coding.source.constData()) + m_offset,
-                                     coding.source.size() - m_offset);
-    }
-
-    ~YamlReader()
-    {
-        yaml_event_delete(&m_event);
-        yaml_parser_delete(&m_parser);
     }
 
     Datum read()
     {
         Datum documents{Datum::Kind::Tagged, "documents"};
-        while (advance() && m_event.type != YAML_STREAM_END_EVENT) {
-            if (m_event.type == YAML_DOCUMENT_START_EVENT && advance())
-                documents.items.push_back(node(0));
+        readItems(documents, 0);
+        if (const auto &problem = m_parser.problem()) {
+            m_coding.error = errorInText(DecodingProblem::Malformed, problem->offset, m_coding.source);
+            m_coding.error->detail = QString::fromUtf8(problem->words);
         }
         return std::move(documents.items.size() == 1 ? documents.items[0] : documents);
     }
 
 private:
-    /// libyaml counts characters.
-    qsizetype offsetOf(const yaml_mark_t &mark)
+    using Type = YamlParser::Event::Type;
+
+    void readItems(Datum &parent, int depth)
     {
-        const QByteArray &text = m_coding.source;
-        for (; m_characters < mark.index && m_offset < text.size(); ++m_characters) {
-            do
-                ++m_offset;
-            while (m_offset < text.size() && (text[m_offset] & 0xc0) == 0x80);
+        while (m_coding.ok()) {
+            const std::optional<YamlParser::Event> event = m_parser.next();
+            if (!event || event->type == Type::End)
+                return;
+            parent.items.push_back(node(*event, depth));
         }
-        return m_offset;
     }
 
-    bool advance()
+    Datum node(const YamlParser::Event &event, int depth)
     {
-        yaml_event_delete(&m_event);
-        if (m_coding.ok() && !yaml_parser_parse(&m_parser, &m_event)) {
-            const qsizetype offset = m_parser.error == YAML_READER_ERROR ? qsizetype(m_parser.problem_offset)
-                                                                         : offsetOf(m_parser.problem_mark);
-            m_coding.error = errorInText(DecodingProblem::Malformed, std::min(offset, m_coding.source.size()),
-                                         m_coding.source);
-            m_coding.error->detail = QString::fromUtf8(m_parser.problem);
-        }
-        return m_coding.ok();
-    }
-
-    Datum node(int depth)
-    {
-        const qsizetype begin = offsetOf(m_event.start_mark);
-        if (!m_coding.admit(depth, begin))
+        if (!m_coding.admit(depth, event.begin))
             return {};
         Datum datum;
-        if (m_event.type == YAML_SCALAR_EVENT) {
-            const QByteArray text(reinterpret_cast<const char *>(m_event.data.scalar.value),
-                                  qsizetype(m_event.data.scalar.length));
-            datum = m_event.data.scalar.plain_implicit ? plainScalar(text) : Datum::ofText(text);
-        } else if (m_event.type == YAML_ALIAS_EVENT) {
-            datum = Datum::tagged("alias",
-                                  Datum::ofText(reinterpret_cast<const char *>(m_event.data.alias.anchor)));
+        if (event.type == Type::Scalar) {
+            datum = event.isImplicit ? plainScalar(event.text) : Datum::ofText(event.text);
+        } else if (event.type == Type::Alias) {
+            datum = Datum::tagged("alias", Datum::ofText(event.text));
         } else {
-            datum.kind = m_event.type == YAML_MAPPING_START_EVENT ? Datum::Kind::Map : Datum::Kind::List;
-            while (advance() && m_event.type != YAML_MAPPING_END_EVENT &&
-                   m_event.type != YAML_SEQUENCE_END_EVENT)
-                datum.items.push_back(node(depth + 1));
+            datum.kind = event.type == Type::Mapping ? Datum::Kind::Map : Datum::Kind::List;
+            readItems(datum, depth + 1);
         }
-        return placed(std::move(datum), begin, offsetOf(m_event.end_mark));
+        return placed(std::move(datum), event.begin, m_parser.offset());
     }
 
     Coding &m_coding;
-    yaml_parser_t m_parser{};
-    yaml_event_t m_event{};
-    qsizetype m_offset;
-    size_t m_characters = 0; // before m_offset
+    YamlParser m_parser;
 };
 
 void emitEvent(yaml_emitter_t &emitter, yaml_event_t &event)
