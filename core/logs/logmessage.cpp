@@ -4,6 +4,7 @@
 #include "core/logs/logjson.h"
 #include "core/logs/logscan.h"
 #include "core/logs/logtime.h"
+#include "core/text/duration.h"
 
 #include <algorithm>
 
@@ -130,7 +131,8 @@ std::string_view addressWithoutPort(std::string_view remote)
 
 bool readDurationAs(LogLine::Kind kind, std::string_view duration, LogLine &line)
 {
-    const std::optional<double> seconds = secondsOf(duration);
+    const std::optional<double> seconds = readGoDuration(
+        QString::fromUtf8(duration.data(), qsizetype(duration.size())), std::chrono::seconds(1));
     line.kind = seconds ? kind : LogLine::Kind::NotUnderstood;
     line.seconds = seconds.value_or(0);
     return seconds.has_value();

@@ -68,41 +68,6 @@ std::optional<int> takeZoneOffset(std::string_view &text)
     return sign * (hours * 60 + minutes);
 }
 
-std::optional<double> takeDecimal(std::string_view &text)
-{
-    std::string_view rest = text;
-    const std::optional<quint32> whole = takeNumber<quint32>(rest);
-    if (!whole)
-        return std::nullopt;
-    double digits = *whole;
-    double scale = 1;
-    if (take(rest, ".")) {
-        for (const char digit : takeWhile(rest, isDigit).substr(0, 9)) {
-            digits = digits * 10 + (digit - '0');
-            scale *= 10;
-        }
-    }
-    text = rest;
-    return digits / scale;
-}
-
-std::optional<double> takeUnitInSeconds(std::string_view &text)
-{
-    if (take(text, "ms"))
-        return 1e-3;
-    if (take(text, "s"))
-        return 1;
-    if (take(text, "\xc2\xb5s") || take(text, "us"))
-        return 1e-6;
-    if (take(text, "ns"))
-        return 1e-9;
-    if (take(text, "m"))
-        return 60;
-    if (take(text, "h"))
-        return 3600;
-    return std::nullopt;
-}
-
 } // namespace
 
 std::optional<Time> YearlessTime::following(qint64 earlier) const
@@ -174,21 +139,6 @@ std::optional<Time> timeOfNumber(std::string_view text)
         return std::nullopt;
     // The nearest double to ….123 may lie just below it.
     return Time{.milliseconds = qint64(seconds * 1000 + 0.0005), .hasZone = true, .hasFraction = true};
-}
-
-std::optional<double> secondsOf(std::string_view text)
-{
-    double seconds = 0;
-    for (bool isFirst = true; isFirst || !text.empty(); isFirst = false) {
-        const std::optional<double> number = takeDecimal(text);
-        if (isFirst && text.empty())
-            return number;
-        const std::optional<double> unit = takeUnitInSeconds(text);
-        if (!number || !unit)
-            return std::nullopt;
-        seconds += *number * *unit;
-    }
-    return seconds;
 }
 
 } // namespace etcdscope::logscan

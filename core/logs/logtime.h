@@ -35,7 +35,5 @@ struct YearlessTime
 [[nodiscard]] std::optional<YearlessTime> takeYearlessTime(std::string_view &text);
 /// Reads a JSON number of seconds since 1970.
 [[nodiscard]] std::optional<Time> timeOfNumber(std::string_view text);
-/// Reads a duration of Go, such as "1m2.5s" or "310µs", or a plain number of seconds.
-[[nodiscard]] std::optional<double> secondsOf(std::string_view text);
 
 } // namespace etcdscope::logscan

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/profiles/etcdctloptions.h"
 
+#include "core/text/duration.h"
+
 #include <QRegularExpression>
 
 #include <cmath>
@@ -162,31 +164,10 @@ bool isEtcdctlCommand(QStringView word)
 
 std::optional<int> goDuration(QStringView text)
 {
-    static const QRegularExpression part(
-        QStringLiteral("\\G([0-9]+\\.?[0-9]*|\\.[0-9]+)(ns|us|µs|μs|ms|s|m|h)"));
-    const QString whole = text.toString();
-    double milliseconds = 0;
-    qsizetype end = text.startsWith(u'+') ? 1 : 0;
-    while (end < text.size()) {
-        const auto match = part.match(whole, end);
-        if (!match.hasMatch())
-            return std::nullopt;
-        const QStringView unit = match.capturedView(2);
-        double factor = 1e-3;
-        if (unit == QLatin1String("ns"))
-            factor = 1e-6;
-        else if (unit == QLatin1String("ms"))
-            factor = 1;
-        else if (unit == QLatin1String("s"))
-            factor = 1e3;
-        else if (unit == QLatin1String("m"))
-            factor = 60e3;
-        else if (unit == QLatin1String("h"))
-            factor = 3600e3;
-        milliseconds += match.capturedView(1).toDouble() * factor;
-        end = match.capturedEnd();
-    }
-    milliseconds = std::ceil(milliseconds);
+    if (text.isEmpty() || !text.back().isLetter()) // etcdctl needs a unit
+        return std::nullopt;
+    text = text.sliced(text.startsWith(u'+') ? 1 : 0);
+    const double milliseconds = std::ceil(readGoDuration(text, std::chrono::milliseconds(1)).value_or(0));
     if (milliseconds < 1 || milliseconds > std::numeric_limits<int>::max())
         return std::nullopt;
     return int(milliseconds);

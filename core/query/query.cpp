@@ -176,10 +176,10 @@ QueryText Query::inLanguage(const QLocale &language) const
     result.numbers = language;
     const auto &numbers = m_parsed->condition.numbers;
     for (auto number = numbers.rbegin(); number != numbers.rend(); ++number) {
-        const auto [span, isListed] = *number;
+        const auto [span, isListed, expectsTime] = *number;
         const QString typed = result.pattern.text.sliced(span.begin, span.end - span.begin);
-        auto meant = querysyntax::readTypedNumber(typed, text().numbers);
-        const auto read = querysyntax::readTypedNumber(typed, language);
+        auto meant = querysyntax::readTypedNumber(typed, text().numbers, expectsTime);
+        const auto read = querysyntax::readTypedNumber(typed, language, expectsTime);
         if (!meant && read) {
             result.pattern.text.replace(span.begin, typed.size(), querysyntax::inQuotes(typed));
         } else if (meant && (!read || read->exact != meant->exact)) {

@@ -2,11 +2,11 @@
 #include "core/query/querynumber.h"
 
 #include "core/query/querysyntax.h"
+#include "core/text/duration.h"
 
 #include <algorithm>
 #include <array>
 #include <cstdlib>
-#include <limits>
 #include <utility>
 
 namespace etcdscope::querysyntax {
@@ -76,30 +76,23 @@ struct Amount
 struct NamedUnit
 {
     QStringView name;
-    TypedNumber::Unit unit;
-    quint64 factor; ///< bytes or milliseconds
+    quint64 factor; ///< bytes
 };
 
 const NamedUnit *unitNamed(QStringView name)
 {
-    using enum TypedNumber::Unit;
-    static constexpr std::array<NamedUnit, 17> units{{{u"B", Size, 1},
-                                                      {u"byte", Size, 1},
-                                                      {u"bytes", Size, 1},
-                                                      {u"字节", Size, 1},
-                                                      {u"KiB", Size, 1ULL << 10},
-                                                      {u"MiB", Size, 1ULL << 20},
-                                                      {u"GiB", Size, 1ULL << 30},
-                                                      {u"TiB", Size, 1ULL << 40},
-                                                      {u"kB", Size, 1'000},
-                                                      {u"MB", Size, 1'000'000},
-                                                      {u"GB", Size, 1'000'000'000},
-                                                      {u"TB", Size, 1'000'000'000'000},
-                                                      {u"ms", Time, 1},
-                                                      {u"s", Time, 1'000},
-                                                      {u"min", Time, 60'000},
-                                                      {u"h", Time, 3'600'000},
-                                                      {u"d", Time, 86'400'000}}};
+    static constexpr std::array<NamedUnit, 12> units{{{u"B", 1},
+                                                      {u"byte", 1},
+                                                      {u"bytes", 1},
+                                                      {u"字节", 1},
+                                                      {u"KiB", 1ULL << 10},
+                                                      {u"MiB", 1ULL << 20},
+                                                      {u"GiB", 1ULL << 30},
+                                                      {u"TiB", 1ULL << 40},
+                                                      {u"kB", 1'000},
+                                                      {u"MB", 1'000'000},
+                                                      {u"GB", 1'000'000'000},
+                                                      {u"TB", 1'000'000'000'000}}};
     for (const NamedUnit &unit : units) {
         if (unit.name.compare(name, Qt::CaseInsensitive) == 0)
             return &unit;
@@ -131,35 +124,50 @@ public:
             m_text += plainCharacter(c);
     }
 
+    /// A plain number or a size.
     std::optional<TypedNumber> read()
     {
-        const bool isNegative = take(u'-');
-        if (!isNegative)
-            take(u'+');
+        const bool isNegative = takeSign();
+        std::optional<Amount> number = amount();
+        if (!number)
+            return std::nullopt;
+        if (m_at == m_text.size())
+            return TypedNumber{number->text(isNegative), TypedNumber::Unit::None, m_english};
+        const NamedUnit *const named = unitNamed(takeUnit());
+        if (!named || m_at < m_text.size())
+            return std::nullopt;
+        number->multiply(named->factor);
+        return TypedNumber{number->text(isNegative), TypedNumber::Unit::Size, m_english};
+    }
+
+    std::optional<TypedNumber> readTime(bool expectsTime)
+    {
+        static const QStringList symbols = QStringLiteral("ms s min h d").split(u' ');
+        const bool isNegative = takeSign();
         std::optional<Amount> sum;
-        TypedNumber::Unit kind = TypedNumber::Unit::None;
-        quint64 lastFactor = std::numeric_limits<quint64>::max();
-        do {
-            std::optional<Amount> part = amount();
-            if (!part)
+        auto lastUnit = std::chrono::nanoseconds::max();
+        for (const DurationPart &part : splitDuration(QStringView(m_text).sliced(m_at))) {
+            std::optional<Amount> seconds = amount();
+            const bool isKnown =
+                expectsTime ? !part.unit.isEmpty() : symbols.contains(part.unit, Qt::CaseInsensitive);
+            if (!seconds || !isKnown || takeUnit() != part.unit || part.unitLength >= lastUnit)
                 return std::nullopt;
-            if (!sum && m_at == m_text.size())
-                return TypedNumber{part->text(isNegative), kind, m_english};
-            const NamedUnit *const named = unit();
-            if (!named || named->factor >= lastFactor)
+            seconds->multiply(quint64(part.unitLength.count()));
+            seconds->exponent -= 9;
+            if (sum && !seconds->add(*sum))
                 return std::nullopt;
-            part->multiply(named->factor);
-            part->exponent -= named->unit == TypedNumber::Unit::Time ? 3 : 0;
-            if (sum && (kind != TypedNumber::Unit::Time || named->unit != kind || !part->add(*sum)))
-                return std::nullopt;
-            sum = std::move(part);
-            kind = named->unit;
-            lastFactor = named->factor;
-        } while (m_at < m_text.size());
-        return TypedNumber{sum->text(isNegative), kind, m_english};
+            sum = std::move(seconds);
+            lastUnit = part.unitLength;
+        }
+        if (!sum)
+            return std::nullopt;
+        return TypedNumber{sum->text(isNegative), TypedNumber::Unit::Time, m_english};
     }
 
 private:
+    /// True for a minus.
+    bool takeSign() { return !take(u'+') && take(u'-'); }
+
     bool take(char16_t c)
     {
         if (!isAt(m_text, m_at, c))
@@ -207,9 +215,7 @@ private:
         if (result.digits.empty())
             return std::nullopt;
         if (take(u'e') || take(u'E')) {
-            const bool isNegative = take(u'-');
-            if (!isNegative)
-                take(u'+');
+            const bool isNegative = takeSign();
             const std::string power = takeDigits();
             if (power.empty() || power.size() > 9)
                 return std::nullopt;
@@ -218,7 +224,7 @@ private:
         return result;
     }
 
-    const NamedUnit *unit()
+    QStringView takeUnit()
     {
         const qsizetype before = m_at;
         const qsizetype begin = skipBlanks(m_text, m_at);
@@ -227,7 +233,7 @@ private:
             ++end;
         m_at = skipBlanks(m_text, end);
         m_english += m_text.sliced(before, m_at - before);
-        return unitNamed(QStringView(m_text).sliced(begin, end - begin));
+        return QStringView(m_text).sliced(begin, end - begin);
     }
 
     char16_t m_point;
@@ -282,11 +288,13 @@ std::optional<std::string> numberOfQuantity(std::string_view text)
     return amount.text(isNegative);
 }
 
-std::optional<TypedNumber> readTypedNumber(QStringView text, const QLocale &language)
+std::optional<TypedNumber> readTypedNumber(QStringView text, const QLocale &language, bool expectsTime)
 {
     for (const QLocale &locale : {language, QLocale::c()}) {
         if (std::optional<TypedNumber> number = NumberReader(text.trimmed(), locale).read())
             return number;
+        if (std::optional<TypedNumber> time = NumberReader(text.trimmed(), locale).readTime(expectsTime))
+            return time;
         if (std::optional<TypedNumber> quantity = readTypedQuantity(text.trimmed(), locale))
             return quantity;
     }

@@ -30,7 +30,11 @@ struct TypedNumber
 
 /// Reads all of `text`, such as "-1.5e3", "9,000", "1.5 MiB", "2Gi" or "3 min 20 s": as `language` writes
 /// numbers, or else as English does.
-[[nodiscard]] std::optional<TypedNumber> readTypedNumber(QStringView text, const QLocale &language);
+///
+/// With `expectsTime`, a time may have any unit of splitDuration(). Otherwise "10m" is a quantity, and "2
+/// hours" is text.
+[[nodiscard]] std::optional<TypedNumber> readTypedNumber(QStringView text, const QLocale &language,
+                                                         bool expectsTime = false);
 
 /// The number that a quantity of Kubernetes stands for, in the form of JSON: "0.5" for "500m". std::nullopt
 /// unless `text` has the form `[+-]digits[.digits]suffix`.

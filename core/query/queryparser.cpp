@@ -356,7 +356,8 @@ private:
         // The window writes "r 57" for a revision, and "i 57" for an index of v2.
         if (isRevision && QStringView(u"rRiI").contains(m_text[span.begin]))
             span.begin = skipBlanks(m_text.first(span.end), span.begin + 1);
-        const std::optional<TypedNumber> typed = readTypedNumber(textOf(span), m_language);
+        const std::optional<TypedNumber> typed =
+            readTypedNumber(textOf(span), m_language, kind == Subject::TimeToLive);
         const TypedNumber::Unit unit = kind == Subject::Size         ? TypedNumber::Unit::Size
                                        : kind == Subject::TimeToLive ? TypedNumber::Unit::Time
                                                                      : TypedNumber::Unit::None;
@@ -373,7 +374,7 @@ private:
                 typed->unit == TypedNumber::Unit::None ? typed->english.toStdString() : std::string();
             node.isTime = typed->unit == TypedNumber::Unit::Time;
         }
-        m_result.numbers.push_back({span, isListed});
+        m_result.numbers.push_back({span, isListed, kind == Subject::TimeToLive});
         return true;
     }
 

@@ -19,7 +19,8 @@ struct ParsedCondition
     struct Number
     {
         QuerySpan span = {};
-        bool isListed = false; ///< after `in`
+        bool isListed = false;    ///< after `in`
+        bool expectsTime = false; ///< see readTypedNumber()
     };
 
     std::optional<QueryNode> root = {}; ///< with a mistake too, if that is in an unfinished last part

@@ -6,6 +6,8 @@ etcdscope_room(
   charsetproposal.cpp
   codepagewindows.cpp
   codepagewindows.h
+  duration.cpp
+  duration.h
   textinput.cpp
   textinput.h
   typednumbers.cpp

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/networkgroup.h"
 
+#include "ui/workspace/durationbox.h"
+
 #include <QBoxLayout>
 #include <QComboBox>
 #include <QLineEdit>
@@ -12,11 +14,10 @@ namespace {
 
 QSpinBox *timeField(QWidget *parent)
 {
-    auto *field = new QSpinBox(parent);
+    auto *field = new DurationBox(std::chrono::milliseconds(1), NetworkGroup::tr(" ms"), parent);
     field->setRange(100, 600'000);
     field->setSingleStep(1'000);
     field->setGroupSeparatorShown(true);
-    field->setSuffix(NetworkGroup::tr(" ms"));
     return field;
 }
 

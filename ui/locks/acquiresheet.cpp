@@ -6,6 +6,7 @@
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/durationbox.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>
@@ -42,11 +43,11 @@ AcquireSheet::AcquireSheet(WriteTarget &target, bool isElection, const std::vect
     , m_name(makeField(QStringLiteral("acquireName"), this))
     , m_candidate(makeField(QStringLiteral("acquireCandidate"), this))
     , m_ends(new QComboBox(this))
-    , m_seconds(new QSpinBox(this))
+    , m_seconds(new DurationBox(std::chrono::seconds(1), tr(" s"), this))
     , m_renewing(new QCheckBox(tr("&Renew while this tab is open"), this))
     , m_forever(makeSentences(QStringLiteral("acquireForever"), this))
     , m_patience(new QComboBox(this))
-    , m_patienceSeconds(new QSpinBox(this))
+    , m_patienceSeconds(new DurationBox(std::chrono::seconds(1), tr(" s"), this))
     , m_problem(makeSentences(QStringLiteral("acquireProblem"), this))
 {
     setObjectName(QStringLiteral("acquireSheet"));
@@ -84,7 +85,6 @@ void AcquireSheet::buildFields()
     m_seconds->setAccessibleName(tr("TTL in seconds"));
     m_seconds->setRange(1, longestTimeToLive);
     m_seconds->setValue(60);
-    m_seconds->setSuffix(tr(" s"));
     m_renewing->setObjectName(QStringLiteral("acquireRenewing"));
     m_renewing->setChecked(true);
     m_forever->setText(tr("It stays even if Etcdscope quits or crashes. Somebody then has to break it."));
@@ -95,7 +95,6 @@ void AcquireSheet::buildFields()
     m_patienceSeconds->setAccessibleName(tr("Seconds to wait"));
     m_patienceSeconds->setRange(1, 1'000'000);
     m_patienceSeconds->setValue(30);
-    m_patienceSeconds->setSuffix(tr(" s"));
     for (QSpinBox *box : {m_seconds, m_patienceSeconds}) // where the keyboard really is
         box->findChild<QLineEdit *>()->setAccessibleName(box->accessibleName());
     confirmButton().setText(m_isElection ? tr("Campaign") : tr("Take Lock"));

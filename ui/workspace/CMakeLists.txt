@@ -14,6 +14,8 @@ etcdscope_room(
   confirmationfield.h
   driverights.cpp
   driverights.h
+  durationbox.cpp
+  durationbox.h
   effectsheet.cpp
   effectsheet.h
   environmentbadge.cpp

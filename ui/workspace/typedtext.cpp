@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/typedtext.h"
 
+#include "core/text/duration.h"
 #include "core/text/typednumbers.h"
 
 #include <QCoreApplication>
@@ -23,26 +24,13 @@ struct TypedWords
 
 constexpr qint64 longestTime = 9'000'000'000; // seconds
 
-/// Of one unit, as it may be typed in English or in the user's language; 0 for none.
-qint64 secondsIn(const QString &unit)
+/// For splitDuration().
+QStringList translatedTimeUnits()
 {
     //: Words that may be typed after a number, separated by blanks. The English words are always understood.
-    const char *const seconds = QT_TRANSLATE_NOOP("TypedWords", "s sec second seconds");
-    const std::pair<const char *, qint64> units[] = {
-        {seconds, 1},
-        {QT_TRANSLATE_NOOP("TypedWords", "m min minute minutes"), 60},
-        {QT_TRANSLATE_NOOP("TypedWords", "h hour hours"), 3'600},
-        {QT_TRANSLATE_NOOP("TypedWords", "d day days"), 86'400},
-        {QT_TRANSLATE_NOOP("TypedWords", "w week weeks"), 604'800}};
-    const QLatin1String shortForms[] = {QLatin1String("secs"), QLatin1String("mins"), QLatin1String("hr hrs"),
-                                        QLatin1String("d"), QLatin1String("wk wks")};
-    for (const QLatin1String *more = shortForms; const auto &[words, length] : units) {
-        if (QString(QLatin1String(words) + u' ' + *more++ + u' ' + TypedWords::tr(words))
-                .split(u' ')
-                .contains(unit, Qt::CaseInsensitive))
-            return length;
-    }
-    return unit.isEmpty() ? 1 : 0;
+    const QString seconds = TypedWords::tr("s sec second seconds");
+    return {seconds, TypedWords::tr("m min minute minutes"), TypedWords::tr("h hour hours"),
+            TypedWords::tr("d day days"), TypedWords::tr("w week weeks")};
 }
 
 /// Input methods for Chinese type digits and punctuation in full width.
@@ -63,14 +51,14 @@ bool isLabel(const QString &label, const QStringList &words, const QStringList &
 }
 
 /// "86,400" and "3 600 s". Seconds have no fraction, but "1.000" may still be meant as one.
-std::optional<qint64> groupedSeconds(const QString &text)
+std::optional<qint64> groupedSeconds(const std::vector<DurationPart> &parts)
 {
-    static const QRegularExpression form(QStringLiteral(R"(^(\d+(\D)\d{3}(\D\d{3})*) ?(\p{L}*)$)"));
-    const QRegularExpressionMatch match = form.match(text);
-    const bool isGrouped = match.captured(2) != QLocale().decimalPoint() || match.capturedLength(3) > 0;
-    return match.hasMatch() && isGrouped && secondsIn(match.captured(4)) == 1
-               ? readWholeNumber(match.captured(1))
-               : std::nullopt;
+    static const QRegularExpression form(QStringLiteral(R"(^\d+(\D)\d{3}(\D\d{3})*$)"));
+    if (parts.size() != 1 || parts[0].unitLength != std::chrono::seconds(1))
+        return std::nullopt;
+    const QRegularExpressionMatch match = form.match(parts[0].number.toString());
+    const bool isGrouped = match.captured(1) != QLocale().decimalPoint() || match.capturedLength(2) > 0;
+    return match.hasMatch() && isGrouped ? readWholeNumber(match.captured()) : std::nullopt;
 }
 
 std::optional<qint64> clockedSeconds(const QString &text)
@@ -127,34 +115,36 @@ QDateTime timeInZone(QDate date, QTime time, const QString &zone)
 
 } // namespace
 
-std::optional<qint64> readDuration(const QString &text)
+std::optional<qint64> readMilliseconds(const QString &text)
 {
     // Three digits after a point or comma may be thousands, so they are refused.
-    static const QRegularExpression part(
-        QStringLiteral(R"(\G ?(\d{1,10})(?:[.,](\d\d?))?(?!\d) ?(?:(\p{L}+)\.?)?)"));
-    qint64 seconds = 0;
-    qsizetype at = 0;
+    static const QRegularExpression number(QStringLiteral(R"(^(\d{1,10})(?:[.,](\d\d?))?$)"));
+    static const QRegularExpression pointAfterUnit(QStringLiteral(R"((?<=\p{L})\.)"));
     static const QRegularExpression labelled(QStringLiteral(R"(^\W*ttl[\s"=:(]*(.*?)[),]*$)"),
                                              QRegularExpression::CaseInsensitiveOption);
-    const QString trimmed = narrowed(text).replace(labelled, QStringLiteral("\\1"));
-    for (const std::optional<qint64> whole : {groupedSeconds(trimmed), clockedSeconds(trimmed)}) {
+    const QString trimmed =
+        narrowed(text).replace(labelled, QStringLiteral("\\1")).replace(pointAfterUnit, QStringLiteral(" "));
+    const std::vector<DurationPart> parts = splitDuration(trimmed, translatedTimeUnits());
+    for (const std::optional<qint64> whole : {groupedSeconds(parts), clockedSeconds(trimmed)}) {
         if (whole)
-            return *whole > 0 && *whole <= longestTime ? whole : std::nullopt;
+            return *whole > 0 && *whole <= longestTime ? std::optional(*whole * 1'000) : std::nullopt;
     }
-    while (at < trimmed.size()) {
-        const QRegularExpressionMatch match = part.match(trimmed, at);
-        const qint64 unit = match.hasMatch() ? secondsIn(match.captured(3)) : 0;
+    qint64 sum = 0;
+    for (const DurationPart &part : parts) {
+        const QRegularExpressionMatch match = number.match(part.number.toString());
+        const qint64 unit = part.unitLength / std::chrono::milliseconds(1);
         const qint64 hundredths = match.captured(2).leftJustified(2, u'0').toInt() * unit;
-        // A bare number must stand alone. "1 000" is not 1 s + 0 s, and "1 h 30" is hardly 1 h + 30 s.
-        const bool lacksUnit = match.capturedLength(3) == 0 && match.capturedLength() != trimmed.size();
-        if (unit == 0 || lacksUnit || hundredths % 100 != 0)
+        sum += match.captured(1).toLongLong() * unit + hundredths / 100;
+        if (!match.hasMatch() || unit == 0 || hundredths % 100 != 0 || sum > longestTime * 1'000)
             return std::nullopt;
-        seconds += match.captured(1).toLongLong() * unit + hundredths / 100;
-        if (seconds > longestTime)
-            return std::nullopt;
-        at = match.capturedEnd();
     }
-    return seconds > 0 ? std::optional(seconds) : std::nullopt;
+    return sum > 0 ? std::optional(sum) : std::nullopt;
+}
+
+std::optional<qint64> readDuration(const QString &text)
+{
+    const std::optional<qint64> milliseconds = readMilliseconds(text);
+    return milliseconds && *milliseconds % 1'000 == 0 ? std::optional(*milliseconds / 1'000) : std::nullopt;
 }
 
 std::optional<qint64> readDeadline(const QString &text, const QDateTime &now)

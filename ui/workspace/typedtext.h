@@ -24,6 +24,8 @@ namespace etcdscope {
 /// With colons it is a duration only where a time of day is unlikely: "00:10:00", "36:00:00". Returns whole
 /// seconds, from 1 to 9,000,000,000, which is etcd's longest lease; std::nullopt for anything else.
 [[nodiscard]] std::optional<qint64> readDuration(const QString &text);
+/// The same in whole milliseconds, so that "1.5 s" and "250 ms" are durations too.
+[[nodiscard]] std::optional<qint64> readMilliseconds(const QString &text);
 
 /// Parses a local time that the user typed: "14:30", "at 14:30:15", "2027-01-31 18:00", "31.1.2027 18:00". A
 /// time without a date is the next such time. Returns the seconds from `now` until then, in the range of

@@ -151,6 +151,11 @@ void TestKeyWords::durationsAreReadWithTheirUnits_data()
     row("1 min 30 s", 90);
     row("1m30s", 90);
     row("2h", 7'200);
+    row("2 hours", 7'200);
+    row("10m", 600);
+    row("2000 ms", 2);
+    row("500 ms", 0);
+    row("1e3", 0);
     row("1 day", 86'400);
     row("7 d", 604'800);
     row("9000000000", 9'000'000'000);

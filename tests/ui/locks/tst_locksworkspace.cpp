@@ -42,6 +42,7 @@ private slots:
     void theQueueIsShownInOrder();
     void timeLeftTicks();
     void acquiringAsksForWhatWasTyped();
+    void timesAreTypedWithAnyUnit();
     void namesThatCannotBeAreRefused();
     void escapeKeepsTheTypedName();
     void ownClaimsAreMarked();
@@ -253,6 +254,21 @@ void TestLocksWorkspace::timeLeftTicks()
     queue->viewport()->installEventFilter(&paints);
     QTRY_VERIFY_WITH_TIMEOUT(paints.count > 0, 20'000);
     QCOMPARE(m_locks->readings, readings); // without asking the store
+}
+
+void TestLocksWorkspace::timesAreTypedWithAnyUnit()
+{
+    open();
+    action("locks.acquire")->trigger();
+    auto *const box = part<QSpinBox>("acquireSeconds");
+    for (const auto &[text, seconds] :
+         {std::pair("10m", 600), {"2 hours", 7'200}, {"1 min 30 s", 90}, {"45", 45}, {"soon", 45}}) {
+        box->selectAll();
+        QTest::keyClicks(box, QString::fromLatin1(text));
+        box->interpretText();
+        QCOMPARE(box->value(), seconds);
+        QCOMPARE(box->text(), QStringLiteral("%1 s").arg(seconds));
+    }
 }
 
 void TestLocksWorkspace::acquiringAsksForWhatWasTyped()

@@ -247,6 +247,12 @@ void TestQueryParser::numbers()
                            {"@size > 16777216 TiB", "18446744073709551616"},
                            {"@ttl < 3 min 20 s", "200"},
                            {"@ttl < 1d1h", "90000"},
+                           {"@ttl < 10m", "600"},
+                           {"@ttl < 2 hours", "7200"},
+                           {"@ttl < 1h30m0s", "5400"},
+                           {"@ttl < 1 week 0.5 Days", "648000"},
+                           {"n > -1e3 ms", "-1"},
+                           {"n = 2 hours", ""},
                            {"@ttl < 1 s 250 ms", "1.25"},
                            {"@modified > r 814,206", "814206"},
                            {"@created = i57", "57"},
@@ -312,7 +318,7 @@ void TestQueryParser::mistakesAreMarkedAtTheirPlace()
              {"a in (x,«)»", ExpectedValue, ","},
              {"a in «(»x, y", UnclosedBracket},
              {"@size > «5m»", NotANumber, "@size"},
-             {"@ttl < «5m»", NotANumber, "@ttl"},
+             {"@ttl < «5k»", NotANumber, "@ttl"},
              {"«@sise» > 1", UnknownFact, "@size"},
              {"a = 1 and «@mod_revision» > 1", UnknownFact, "@modified"},
              {"«@ns» = shop", UnknownFact, "@namespace"},
@@ -453,6 +459,8 @@ void TestQueryParser::otherLanguages()
     QCOMPARE(parsedQuery("a in (1.125,2)").inLanguage(german).pattern.text,
              QStringLiteral("a in (1.1250,2)"));
     // Text must not turn into a number either.
+    QCOMPARE(parsedQuery("@ttl < 1.125 hours").inLanguage(german).pattern.text,
+             QStringLiteral("@ttl < 1,125 hours"));
     QCOMPARE(parsedQuery("a = 1,5").inLanguage(german).pattern.text, QStringLiteral("a = \"1,5\""));
 
     for (const auto &[text, literal] : ParserRows{{"80", "80"},
