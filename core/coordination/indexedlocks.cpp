@@ -3,6 +3,7 @@
 
 #include "core/base/chained.h"
 #include "core/coordination/kuberneteslease.h"
+#include "core/kubernetes/knownkeys.h"
 #include "core/store/readsteps.h"
 
 #include <algorithm>
@@ -54,9 +55,9 @@ void IndexedLocks::keysForgotten()
         touch(key);
 }
 
-QByteArrayView IndexedLocks::awaitedPrefix() const
+bool IndexedLocks::awaitsKeysIn(QByteArrayView directory) const
 {
-    return m_recipe == LockRecipe::Kubernetes ? usualPrefix(m_recipe) : QByteArrayView();
+    return m_recipe == LockRecipe::Kubernetes && mayHoldLeaseObjects(directory);
 }
 
 void IndexedLocks::keepWithin(const KeyRanges &ranges)
@@ -158,11 +159,13 @@ LockQueue IndexedLocks::etcdQueue(const QByteArray &name) const
 
 std::vector<LockQueue> IndexedLocks::queues() const
 {
+    const QByteArrayView prefix = usualPrefix(m_recipe);
     std::vector<LockQueue> queues;
     std::set<QByteArray> names;
     for (const auto &[key, contender] : m_contenders) {
         if (m_recipe != LockRecipe::Etcd)
-            queues.push_back({.name = key.sliced(usualPrefix(m_recipe).size()), .contenders = {contender}});
+            queues.push_back({.name = key.startsWith(prefix) ? key.sliced(prefix.size()) : key,
+                              .contenders = {contender}});
         else if (!contender.isForeign)
             names.insert(names.end(), lockNameOf(key));
     }
@@ -229,6 +232,9 @@ QString IndexedLocks::nameProblem(const QByteArray &name) const
 
 QByteArray IndexedLocks::place(const QByteArray &name) const
 {
+    // Below another prefix, the name of a Lease is its whole key, since clusters may share an etcd.
+    if (m_recipe == LockRecipe::Kubernetes && name.startsWith('/'))
+        return name;
     return usualPrefix(m_recipe).toByteArray() + name;
 }
 

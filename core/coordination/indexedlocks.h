@@ -41,7 +41,7 @@ public:
 
     void keyChanged(const Change &change) override;
     void keysForgotten() override;
-    [[nodiscard]] QByteArrayView awaitedPrefix() const override;
+    [[nodiscard]] bool awaitsKeysIn(QByteArrayView directory) const override;
     /// Forgets the keys whose changes no index reports any more.
     void keepWithin(const KeyRanges &ranges);
 

@@ -2,6 +2,7 @@
 #include "core/coordination/kuberneteslease.h"
 
 #include "core/kubernetes/protobuffields.h"
+#include "core/kubernetes/valuemarks.h"
 
 #include <QByteArrayView>
 #include <QDateTime>

@@ -47,7 +47,10 @@ public:
 
     void keyChanged(const Change &change) override;
     void keysForgotten() override;
-    [[nodiscard]] QByteArrayView awaitedPrefix() const override { return "/"; }
+    [[nodiscard]] bool awaitsKeysIn(QByteArrayView directory) const override
+    {
+        return directory.isEmpty() || directory.startsWith('/');
+    }
 
 signals:
     void touched();

@@ -73,6 +73,7 @@ etcdscope_room(
   touchfate.h
   USES
   base
+  kubernetes
   preferences
   query
   snapshot

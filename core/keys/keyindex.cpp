@@ -538,8 +538,7 @@ bool KeyIndex::tellSome(int limit)
         return false;
     const auto mayBeAwaited = [this](QByteArrayView directory) {
         return std::ranges::any_of(d->listeners, [directory](const KeyListener *listener) {
-            const QByteArrayView prefix = listener->awaitedPrefix();
-            return !prefix.isEmpty() && (prefix.startsWith(directory) || directory.startsWith(prefix));
+            return listener->awaitsKeysIn(directory);
         });
     };
     KeyCursor cursor(d->tree, d->separator);

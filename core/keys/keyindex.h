@@ -94,8 +94,8 @@ public:
     /// The index was emptied. That says nothing about the keys in the store.
     virtual void keysForgotten() = 0;
     /// After KeyIndex::setContents(), a listener hears only of the keys with a lease, and of the keys that
-    /// begin with this prefix. Empty = no prefix.
-    [[nodiscard]] virtual QByteArrayView awaitedPrefix() const { return {}; }
+    /// lie directly in a directory for which this is true.
+    [[nodiscard]] virtual bool awaitsKeysIn(QByteArrayView /*directory*/) const { return false; }
 };
 
 /// Maximum size of a directory's full name, in bytes from the start of the key. Without this limit, a key of
@@ -303,7 +303,7 @@ public:
     /// Replaces all keys, in O(1). The listeners hear of the new keys only through tellSome(). Until then,
     /// they do not hear that such a key has a lease.
     void setContents(Contents contents);
-    /// Tells the listeners of further keys from setContents(), see KeyListener::awaitedPrefix(). It looks at
+    /// Tells the listeners of further keys from setContents(), see KeyListener::awaitsKeysIn(). It looks at
     /// some `limit` rows. False when none is left.
     [[nodiscard]] bool tellSome(int limit);
     /// Frees the memory, on a worker if that takes long.

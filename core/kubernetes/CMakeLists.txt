@@ -1,6 +1,8 @@
 etcdscope_room(
   kubernetes
   SOURCES
+  knownkeys.cpp
+  knownkeys.h
   objectkey.cpp
   objectkey.h
   protobuffields.h
@@ -10,6 +12,7 @@ etcdscope_room(
   secretmarks.h
   storedobject.cpp
   storedobject.h
+  valuemarks.h
   writeeffects.cpp
   writeeffects.h
   USES

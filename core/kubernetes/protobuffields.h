@@ -7,9 +7,6 @@
 
 namespace etcdscope {
 
-/// What an object in protobuf begins with. A runtime.Unknown follows: 1 is the type, 2 the object.
-inline constexpr QByteArrayView kubernetesProtobufMagic("k8s\0", 4);
-
 /// Reads the fields of a protobuf message by their numbers, without copying. A missing field is empty or 0. A
 /// malformed message sets `isBroken`.
 struct ProtobufFields

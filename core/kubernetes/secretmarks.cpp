@@ -3,6 +3,7 @@
 
 #include "core/kubernetes/objectkey.h"
 #include "core/kubernetes/storedobject.h"
+#include "core/kubernetes/valuemarks.h"
 
 #include <QRegularExpression>
 
@@ -31,11 +32,6 @@ bool namesKindSecret(std::string_view bytes)
     return false;
 }
 
-bool isCipherText(const QByteArray &value)
-{
-    return value.startsWith("k8s:enc:");
-}
-
 } // namespace
 
 bool endsBeforeKind(std::string_view bytes)
@@ -44,7 +40,8 @@ bool endsBeforeKind(std::string_view bytes)
     const auto has = [](std::string_view text, std::string_view part) {
         return text.find(part) != std::string_view::npos;
     };
-    const bool isObject = start.starts_with("\xd9\xd9\xf7") || (has(start, "apiVersion") && has(start, "v1"));
+    const bool isObject = QByteArrayView(start).startsWith(kubernetesCborMagic) ||
+                          (has(start, "apiVersion") && has(start, "v1"));
     if (!isObject || !(has(bytes, "data") || has(bytes, "stringData")))
         return false;
     const size_t name = bytes.rfind("kind");
@@ -73,7 +70,7 @@ bool looksLikeSecret(QByteArrayView bytes)
 
 bool isClearSecret(const QByteArray &key, const QByteArray &value)
 {
-    if (value.isEmpty() || isCipherText(value))
+    if (value.isEmpty() || isEncrypted(value))
         return false;
     if (key.contains("/secrets/") && usualResourceFolder(key).endsWith("/secrets/"))
         return true;
@@ -87,7 +84,7 @@ bool isClearSecret(const QByteArray &key, const QByteArray &value)
 
 bool isAnySecret(const QByteArray &key, const QByteArray &value)
 {
-    if (!isCipherText(value))
+    if (!isEncrypted(value))
         return isClearSecret(key, value);
     const std::optional<StoredObject> named = objectNamedBy(key);
     return !named || named->kind == "Secret";

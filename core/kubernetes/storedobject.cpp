@@ -3,6 +3,7 @@
 
 #include "core/kubernetes/protobuffields.h"
 #include "core/kubernetes/resourcepath.h"
+#include "core/kubernetes/valuemarks.h"
 
 #include <QCborMap>
 #include <QCborValue>
@@ -62,14 +63,6 @@ std::optional<StoredObject> documentObject(const QCborValue &document)
     return object;
 }
 
-/// The API server writes one line with its line feed. Calico, for one, keeps objects of the same shape in
-/// etcd by itself, without the line feed. The members of a custom resource are sorted, so any may come first.
-bool hasStoredJsonShape(const QByteArray &value)
-{
-    return value.endsWith("}\n") && value.startsWith("{\"") && value.indexOf('\n') == value.size() - 1 &&
-           value.contains("\"apiVersion\":\"");
-}
-
 } // namespace
 
 QByteArray StoredObject::subject() const
@@ -89,9 +82,9 @@ std::optional<StoredObject> storedObject(const QByteArray &value)
 {
     if (value.startsWith(kubernetesProtobufMagic))
         return protobufObject(QByteArrayView(value).sliced(kubernetesProtobufMagic.size()));
-    if (value.startsWith("k8s:enc:"))
+    if (isEncrypted(value))
         return encryptedObject(value);
-    if (value.startsWith("\xd9\xd9\xf7")) // the tag of self-described CBOR
+    if (value.startsWith(kubernetesCborMagic))
         return documentObject(QCborValue::fromCbor(value).taggedValue());
     if (hasStoredJsonShape(value))
         return documentObject(QCborMap::fromJsonObject(QJsonDocument::fromJson(value).object()));

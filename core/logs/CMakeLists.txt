@@ -34,4 +34,5 @@ etcdscope_room(
   textlogline.h
   USES
   base
-  text)
+  text
+  kubernetes)

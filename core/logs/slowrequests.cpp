@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/logs/slowrequests.h"
 
+#include "core/kubernetes/knownkeys.h"
 #include "core/logs/logevents.h"
 #include "core/logs/logwriters.h"
 
@@ -24,8 +25,7 @@ constexpr size_t maxLinesAtEdges = 4'096;
 QByteArray requestFolderOf(const LogLine &line)
 {
     // Kubernetes counts the objects of a resource with a range that lacks the last slash.
-    const bool isResource = line.hasRangeEnd && line.key.startsWith("/registry/") &&
-                            line.key.count('/') == 2 && !line.key.endsWith('/');
+    const bool isResource = line.hasRangeEnd && namesResourceFolder(line.key);
     const QByteArray key = isResource ? QByteArray(line.key + '/') : line.key;
     qsizetype length = key.startsWith('/') ? 1 : 0;
     for (int level = 0; level < maxFolderLevels; ++level) {

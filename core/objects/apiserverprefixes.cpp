@@ -7,7 +7,9 @@
 #include "core/keys/keyindex.h"
 #include "core/keys/livefeed.h"
 #include "core/keys/watchedchanges.h"
+#include "core/kubernetes/knownkeys.h"
 #include "core/kubernetes/resourcepath.h"
+#include "core/kubernetes/valuemarks.h"
 #include "core/objects/prefixscan.h"
 
 #include <QByteArray>
@@ -39,21 +41,13 @@ KeyRanges foldersNamedLikeApiServers(const KeyIndex &index)
             const KeyIndex::Row row = index.row(folder, i);
             if (!row.isDirectory())
                 continue;
-            // Each cluster has the first, and an etcd for events alone has the second.
-            if (row.label == "namespaces/" || row.label == "events/")
+            if (isFolderOfEveryApiServer(row.label))
                 ranges.push_back(KeyRange::prefix(index.prefix(row.directory)));
             else
                 folders.push_back(row.directory);
         }
     }
     return KeyRanges(std::move(ranges));
-}
-
-/// A watch has only the first bytes of a value.
-bool beginsLikeObject(QByteArrayView value)
-{
-    return value.startsWith("k8s") || value.startsWith("\xd9\xd9\xf7") ||
-           value.startsWith("{\"apiVersion\":") || value.startsWith("{\"kind\":");
 }
 
 } // namespace
@@ -107,8 +101,9 @@ void ApiServerPrefixes::noteChanges(const WatchedChanges &changes)
 {
     for (qsizetype i = changes.begin; i < changes.end && !m_isWanted; ++i) {
         const QByteArrayView key = changes.batch->key(i);
-        if (beginsLikeObject(changes.batch->value(i)) && !ResourcePath::belowAny(m_prefixes, key) &&
-            ResourcePath::guessed(key))
+        const QByteArrayView start = changes.batch->value(i); // a watch has only the first bytes
+        if ((hasObjectMagic(start) || beginsWithObjectType(start)) &&
+            !ResourcePath::belowAny(m_prefixes, key) && ResourcePath::guessed(key))
             lookSoon();
     }
 }

@@ -4,6 +4,7 @@
 #include "core/base/chained.h"
 #include "core/base/foreachcall.h"
 #include "core/base/onworker.h"
+#include "core/kubernetes/knownkeys.h"
 #include "core/kubernetes/resourcepath.h"
 #include "core/store/readsteps.h"
 #include "core/values/encryption.h"
@@ -22,7 +23,7 @@ namespace {
 /// OpenShift keeps them below "/kubernetes.io/", which is the first of its prefixes.
 QByteArray folderOfNamespaceObjects(const QByteArrayList &prefixes)
 {
-    return prefixes.value(0) + "namespaces/";
+    return prefixes.value(0) + namespaceObjectFolder;
 }
 
 ObjectHead headOfNamespaceEntry(const Entry &entry, const ObjectSource &source)

@@ -4,6 +4,7 @@
 #include "core/base/chained.h"
 #include "core/base/foreachcall.h"
 #include "core/base/onworker.h"
+#include "core/kubernetes/knownkeys.h"
 #include "core/objects/objectmembers.h"
 #include "core/objects/planentry.h"
 #include "core/objects/resourcefolders.h"
@@ -49,7 +50,7 @@ struct NamespaceReading
     void add(PlanEntry entry)
     {
         if (!entry.definition.isEmpty())
-            relatedPaths.insert("apiextensions.k8s.io/customresourcedefinitions/" + entry.definition);
+            relatedPaths.insert(definitionsOf({}) + entry.definition);
         if (const Datum &volume = memberAt(entry.datum, {"spec", "volumeName"});
             !volume.text.empty() && entry.kind() == "PersistentVolumeClaim")
             relatedPaths.insert("persistentvolumes/" + volume.bytes());
@@ -59,7 +60,7 @@ struct NamespaceReading
     /// Without it, none of the objects could be applied.
     [[nodiscard]] PlanEntry bareNamespace() const
     {
-        PlanEntry bare{.object = {.key = source.prefixes.first() + "namespaces/" + name,
+        PlanEntry bare{.object = {.key = source.prefixes.first() + namespaceObjectFolder + name,
                                   .kind = "Namespace",
                                   .name = name,
                                   .isNamespaced = false}};
@@ -158,7 +159,7 @@ Call<SharedPlan> planNamespace(KeyStore &store, const ObjectSource &source, cons
     const auto reading = freedOnWorker(NamespaceReading{.source = source,
                                                         .name = name,
                                                         .objectsRead = std::move(objectsRead),
-                                                        .relatedPaths = {"namespaces/" + name},
+                                                        .relatedPaths = {namespaceObjectFolder + name},
                                                         .completeness = store.features().completeness});
     const auto ranges = std::make_shared<std::vector<KeyRange>>();
     const auto takeFolders = [reading, ranges](const ListedFolders &folders) {

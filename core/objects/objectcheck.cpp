@@ -3,6 +3,7 @@
 
 #include "core/base/onworker.h"
 #include "core/edit/keyspace.h"
+#include "core/kubernetes/knownkeys.h"
 #include "core/objects/objectjudge.h"
 #include "core/objects/objecttally.h"
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/objects/objectjudge.h"
 
-#include "core/kubernetes/protobuffields.h"
+#include "core/kubernetes/knownkeys.h"
 #include "core/kubernetes/storedobject.h"
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/decodingerror.h"
 
 #include <algorithm>
@@ -10,13 +11,6 @@
 namespace etcdscope {
 
 namespace {
-
-/// A damaged object does too.
-bool beginsLikeObject(const QByteArray &value)
-{
-    return value.startsWith(kubernetesProtobufMagic) || value.startsWith("k8s:enc:") ||
-           value.startsWith("\xd9\xd9\xf7") || (value.startsWith('{') && value.contains("\"apiVersion\""));
-}
 
 bool isBeyondOurLimits(const ObjectDefect &defect)
 {
@@ -51,18 +45,6 @@ Judgement::Outcome outcomeOfUndecrypted(DecryptionProblem problem, const ObjectF
 }
 
 } // namespace
-
-QByteArray namespacesOf(QByteArrayView prefix)
-{
-    // OpenShift's own API servers keep objects in the namespaces of Kubernetes.
-    const QByteArrayView home = prefix == QByteArrayView("/openshift.io/") ? "/kubernetes.io/" : prefix;
-    return home.toByteArray().append("namespaces/");
-}
-
-QByteArray definitionsOf(QByteArrayView prefix)
-{
-    return prefix.toByteArray().append("apiextensions.k8s.io/customresourcedefinitions/");
-}
 
 ObjectFolder::ObjectFolder(const ResourcePath &path, const CheckContext &context)
     : key(path.folderKey())

@@ -30,11 +30,6 @@ struct CheckContext
     QByteArrayList knownNamespaces = {};
 };
 
-/// The folder of the Namespaces that objects below `prefix` belong to: "/registry/namespaces/".
-[[nodiscard]] QByteArray namespacesOf(QByteArrayView prefix);
-/// The folder of the CustomResourceDefinitions below `prefix`.
-[[nodiscard]] QByteArray definitionsOf(QByteArrayView prefix);
-
 /// What is the same for all keys of one folder.
 struct ObjectFolder
 {

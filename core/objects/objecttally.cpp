@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/objects/objecttally.h"
 
+#include "core/kubernetes/knownkeys.h"
+
 #include <algorithm>
 #include <optional>
 

@@ -4,6 +4,7 @@
 #include "core/base/chained.h"
 #include "core/base/onworker.h"
 #include "core/edit/keyspace.h"
+#include "core/kubernetes/knownkeys.h"
 #include "core/kubernetes/objectkey.h"
 #include "core/preferences/preferences.h"
 #include "core/query/querysyntax.h"
@@ -39,7 +40,7 @@ QByteArrayList indexedFoldersIn(const KeyIndex &index, const QByteArray &parent)
 /// Without a definition, the group may be that of an API server with an etcd of its own.
 bool isGroupDefined(const KeyIndex &index, const QByteArray &prefix, const QByteArray &group)
 {
-    const QByteArray folder = prefix + "apiextensions.k8s.io/customresourcedefinitions/";
+    const QByteArray folder = definitionsOf(prefix);
     bool isDefined = false;
     index.visit(folder, [&](QByteArrayView key, const KeyIndex::Row &) {
         if (!key.startsWith(folder))

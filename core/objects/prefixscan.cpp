@@ -4,9 +4,11 @@
 #include "core/base/error.h"
 #include "core/base/result.h"
 #include "core/keys/keyindex.h"
+#include "core/kubernetes/knownkeys.h"
 #include "core/kubernetes/objectkey.h"
 #include "core/kubernetes/resourcepath.h"
 #include "core/kubernetes/storedobject.h"
+#include "core/kubernetes/valuemarks.h"
 #include "core/store/keystore.h"
 #include "core/store/listedpage.h"
 #include "core/values/kubernetesobject.h"
@@ -54,7 +56,7 @@ QByteArray skippedPart(const QByteArray &key, int level)
 bool isCborAtHome(QByteArrayView key, const QByteArray &value, const QByteArray &prefix)
 {
     const std::optional<ResourcePath> path = ResourcePath::below(prefix, key);
-    if (!path || !path->builtIn || !value.startsWith("\xd9\xd9\xf7"))
+    if (!path || !path->builtIn || !value.startsWith(kubernetesCborMagic))
         return false;
     const ObjectHead head = examineObject(value);
     return QByteArrayView(head.kind) == path->kind() && QByteArrayView(head.name) == path->name &&
@@ -84,7 +86,7 @@ public:
         , m_pagesLeft(index ? maxIndexPages : maxStorePages)
     {
         // The first comes before any prefix inside /registry/, and all come before the pages can run out.
-        add(KeyRange::prefix("/registry/namespaces/"), maxScannedLevels);
+        add(KeyRange::prefix(namespacesOf(defaultApiServerPrefix)), maxScannedLevels);
         for (const QByteArray &usual : usualApiServerPrefixes())
             add(KeyRange::prefix(usual), 2);
         for (const KeyRange &range : m_ranges.within(KeyRange::prefix("/")))
@@ -217,7 +219,7 @@ private:
     /// megabyte.
     void check(const QByteArray &candidate, const QByteArray &key)
     {
-        const KeyRanges namespaces = m_ranges.within(KeyRange::prefix(candidate + "namespaces/"));
+        const KeyRanges namespaces = m_ranges.within(KeyRange::prefix(candidate + namespaceObjectFolder));
         if (m_checks[candidate]++ > 0 || namespaces.isEmpty() || namespaces.contains(key))
             return checkFirstIn(KeyRange::single(key), candidate, {});
         checkFirstIn(namespaces.front(), candidate, key);

@@ -3,6 +3,7 @@
 
 #include "core/base/foreachcall.h"
 #include "core/base/printable.h"
+#include "core/kubernetes/knownkeys.h"
 #include "core/kubernetes/resourcepath.h"
 #include "core/objects/namespaceplan.h"
 #include "core/store/keyrange.h"
@@ -100,15 +101,6 @@ struct FolderWalk
     Position at = {};
     std::set<QByteArray> names = {};
 };
-
-/// What the prefixes of one cluster have in common.
-QByteArray clusterOfPrefix(QByteArray prefix)
-{
-    constexpr QByteArrayView openShift = "/openshift.io/";
-    if (prefix.endsWith(openShift))
-        prefix.replace(prefix.size() - openShift.size(), openShift.size(), "/kubernetes.io/");
-    return prefix;
-}
 
 } // namespace
 

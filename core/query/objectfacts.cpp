@@ -4,6 +4,7 @@
 #include "core/kubernetes/objectkey.h"
 #include "core/kubernetes/resourcepath.h"
 #include "core/kubernetes/storedobject.h"
+#include "core/kubernetes/valuemarks.h"
 #include "core/query/fieldcatalog.h"
 #include "core/query/fieldfinder.h"
 #include "core/query/fieldtree.h"
@@ -54,7 +55,7 @@ QueryCell newestManagerCell(QueriedValue &value)
 /// they may also have been edited by hand, or be damaged.
 std::optional<StoredObject> alteredObject(QByteArrayView key, const QByteArray &value)
 {
-    if (!value.startsWith('{') && !value.startsWith("\xd9\xd9\xf7"))
+    if (!value.startsWith('{') && !value.startsWith(kubernetesCborMagic))
         return std::nullopt;
     std::optional<StoredObject> named = objectNamedBy(key);
     if (!named || !value.contains("apiVersion"))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/query/queriedvalue.h"
 
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/formats/formats.h"
 #include "core/values/secret.h"
 
@@ -24,8 +25,7 @@ bool isPlainLine(std::string_view bytes)
                c == '=';
     };
     const bool mayBeZlib = bytes.size() > 1 && bytes[0] == 'x' && (0x7800 + uchar(bytes[1])) % 31 == 0;
-    return bytes[0] != '{' && bytes[0] != '[' && bytes[0] != ' ' && !mayBeZlib &&
-           !bytes.starts_with("k8s:") &&
+    return bytes[0] != '{' && bytes[0] != '[' && bytes[0] != ' ' && !mayBeZlib && !isEncrypted(bytes) &&
            std::ranges::all_of(bytes, [](char c) { return c >= ' ' && c < 0x7f; }) &&
            (bytes.size() < 12 || !std::ranges::all_of(bytes, isBase64));
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/query/querycondition.h"
 
+#include "core/kubernetes/valuemarks.h"
 #include "core/query/objectfacts.h"
 #include "core/query/queriedvalue.h"
 #include "core/query/verdictlogic.h"

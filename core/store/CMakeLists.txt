@@ -35,5 +35,6 @@ etcdscope_room(
   snapshotstream.h
   USES
   base
+  kubernetes
   LIBRARIES
   OpenSSL::Crypto)

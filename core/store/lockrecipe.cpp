@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/store/lockrecipe.h"
 
+#include "core/kubernetes/knownkeys.h"
+
 #include <QUuid>
 
 #include <algorithm>
@@ -39,7 +41,7 @@ QByteArrayView usualPrefix(LockRecipe recipe)
     case LockRecipe::SingleKey:
         return "/locks/";
     case LockRecipe::Kubernetes:
-        return "/registry/leases/";
+        return defaultLeaseObjectFolder;
     case LockRecipe::InOrderLock:
         return "/_locks/";
     case LockRecipe::InOrderElection:
@@ -61,7 +63,7 @@ bool hasShapeOf(LockRecipe recipe, QByteArrayView key, qint64 lease)
     case LockRecipe::SingleKey:
         return lease != 0 && key.startsWith(usualPrefix(recipe)) && !endsWithLease(key, lease);
     case LockRecipe::Kubernetes:
-        return key.startsWith(usualPrefix(recipe));
+        return mayBeLeaseObject(key);
     case LockRecipe::LeaderKey:
         return lease != 0 && hasLeaderKeyName(key);
     case LockRecipe::TtlLeaderKey:
@@ -99,7 +101,7 @@ std::optional<LockRecipe> recipeOf(QByteArrayView key, qint64 lease, QByteArrayV
         return LockRecipe::Etcd;
     if (hasShapeOf(LockRecipe::SingleKey, key, lease) && isUuid(value))
         return LockRecipe::SingleKey;
-    if (hasShapeOf(LockRecipe::Kubernetes, key, lease) && value.contains("Lease"))
+    if (isLeaseObject(key, value))
         return LockRecipe::Kubernetes;
     return std::nullopt;
 }

@@ -17,7 +17,7 @@ enum class LockRecipe {
     /// v3: one key `/locks/<name>` with a lease and a UUID. Used by python-etcd3, aetcd3 and etcd3gw. Waiting
     /// clients have no key.
     SingleKey,
-    Kubernetes, ///< v3: a Lease object `/registry/leases/<namespace>/<name>`; it has no etcd lease
+    Kubernetes, ///< v3: a Lease object `<prefix>/leases/<namespace>/<name>`; it has no etcd lease
     /// v3: one key `<name>/leader` with a lease, whose value is the leader's name. Patroni keeps
     /// `/service/<scope>/leader` this way, but the key does not tell which program wrote it.
     LeaderKey,

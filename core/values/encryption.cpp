@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/encryption.h"
 
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/encryptionentry.h"
 
 #include <QByteArrayList>
@@ -77,7 +78,7 @@ qsizetype restOfTime(QByteArrayView name, QByteArrayView rest)
 
 bool isEncryptedByKms(QByteArrayView value)
 {
-    return value.startsWith("k8s:enc:kms:");
+    return isEncrypted(value) && value.sliced(kubernetesEncryptionMagic.size()).startsWith("kms:");
 }
 
 } // namespace

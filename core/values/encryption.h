@@ -23,11 +23,6 @@ struct EncryptedBy
     bool operator==(const EncryptedBy &) const = default;
 };
 
-[[nodiscard]] inline bool isEncrypted(QByteArrayView value)
-{
-    return value.startsWith("k8s:enc:");
-}
-
 /// std::nullopt for a value that is not encrypted. Looks only at its first bytes. The name of a key ends
 /// at its first colon, unless that is in a time.
 [[nodiscard]] std::optional<EncryptedBy> encryptedBy(QByteArrayView value);

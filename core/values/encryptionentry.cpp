@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/encryptionentry.h"
 
+#include "core/kubernetes/valuemarks.h"
+
 #include <openssl/err.h>
 #include <openssl/evp.h>
 #include <sodium.h>
@@ -94,7 +96,7 @@ std::optional<QByteArray> runAes(CipherDirection direction, const QByteArray &se
 /// Protobuf, CBOR or JSON. Of random bytes, about one in 400,000 passes.
 bool beginsLikeStoredObject(QByteArrayView clear)
 {
-    if (clear.startsWith(QByteArrayView("k8s\0", 4)) || clear.startsWith("\xd9\xd9\xf7"))
+    if (clear.startsWith(kubernetesProtobufMagic) || clear.startsWith(kubernetesCborMagic))
         return true;
     clear = clear.trimmed();
     if (!clear.startsWith('{'))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // How EncryptionKeys reads the file that an API server gets with --encryption-provider-config.
+#include "core/kubernetes/valuemarks.h"
 #include "core/text/textinput.h"
 #include "core/text/yamlparser.h"
 #include "core/values/coding.h"
@@ -219,7 +220,7 @@ private:
             }
         }
         if (const Node *const kms = settings("kms"))
-            keys.push_back({encryptedBy("k8s:enc:kms:v2:" + text(*kms, "name") + ':')});
+            keys.push_back({encryptedBy(encryptionHeader("kms", "v2", text(*kms, "name")))});
         if (keys.size() > before)
             return;
         if (member(item, "identity") == nullptr)
@@ -229,7 +230,7 @@ private:
 
     EncryptionKey readKey(const Node &item, const QByteArray &provider)
     {
-        EncryptionKey key{.prefix = "k8s:enc:" + provider + ":v1:" + text(item, "name") + ':'};
+        EncryptionKey key{.prefix = encryptionHeader(provider, "v1", text(item, "name"))};
         key.by = encryptedBy(key.prefix);
         QByteArray base64 = text(item, "secret");
         base64.replace("\n", ""); // of a block scalar

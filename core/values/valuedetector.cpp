@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/valuedetector.h"
 
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/jsonscanner.h"
 #include "core/values/textconversion.h"
 
@@ -24,8 +25,8 @@ template<qsizetype Size> constexpr QByteArrayView exactly(const char (&literal)[
 }
 
 constexpr std::array binaryMagics{
-    Magic{KnownContent::KubernetesProtobuf, exactly("k8s\0")},
-    Magic{KnownContent::KubernetesEncrypted, exactly("k8s:enc:")},
+    Magic{KnownContent::KubernetesProtobuf, kubernetesProtobufMagic},
+    Magic{KnownContent::KubernetesEncrypted, kubernetesEncryptionMagic},
     Magic{KnownContent::Gzip, exactly("\x1f\x8b\x08")},
     Magic{KnownContent::Zstandard, exactly("\x28\xb5\x2f\xfd")},
     Magic{KnownContent::Bzip2, exactly("BZh")},
@@ -58,7 +59,7 @@ KnownContent binaryContent(QByteArrayView bytes)
 
 KnownContent textContent(QByteArrayView bytes)
 {
-    if (bytes.startsWith("k8s:enc:"))
+    if (isEncrypted(bytes))
         return KnownContent::KubernetesEncrypted;
     if (bytes.startsWith("-----BEGIN "))
         return KnownContent::Pem;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/valuemerge.h"
 
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/datummerge.h"
 #include "core/values/encryption.h"
 #include "core/values/valuetext.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/valuepair.h"
 
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/encryption.h"
 #include "core/values/merge.h"
 

@@ -2,6 +2,7 @@
 #include "core/values/valuetext.h"
 
 #include "core/kubernetes/storedobject.h"
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/charsetedit.h"
 #include "core/values/encryption.h"
 #include "core/values/formats/formats.h"

@@ -19,6 +19,7 @@ etcdscope_room(
   revokesheet.h
   USES
   base
+  kubernetes
   values
   preferences
   store

@@ -2,6 +2,7 @@
 #include "ui/leases/leasetext.h"
 
 #include "core/base/steadytime.h"
+#include "core/kubernetes/knownkeys.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
@@ -27,9 +28,9 @@ QString LeaseText::purpose(const KnownLease &lease)
 {
     if (!lease.lockKey.isEmpty())
         return tr("a lock or an election");
-    if (lease.firstKey.startsWith("/registry/events/"))
+    if (isKubernetesEventKey(lease.firstKey))
         return tr("Kubernetes events");
-    if (lease.firstKey.startsWith("/registry/masterleases/"))
+    if (isApiServerAddressKey(lease.firstKey))
         return tr("a Kubernetes API server");
     return {};
 }

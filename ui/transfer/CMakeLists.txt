@@ -55,6 +55,7 @@ etcdscope_room(
   USES
   base
   text
+  kubernetes
   values
   preferences
   store

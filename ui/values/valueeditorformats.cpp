@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/kubernetes/storedobject.h"
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/encryption.h"
 #include "core/values/richcontent.h"
 #include "core/values/syntaxdetection.h"

@@ -5,6 +5,7 @@
 #include "core/kubernetes/objectkey.h"
 #include "core/kubernetes/resourcepath.h"
 #include "core/kubernetes/storedobject.h"
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/valueline.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
@@ -245,7 +246,8 @@ QString EventModel::objectText(const WatchEvent &event)
     if (event.isMarker() || event.isOfV2)
         return {};
     const std::optional<QByteArray> value = event.isDeletion() ? event.previous : event.value;
-    const bool isRead = value && (value->size() <= maxParsedBytes || value->startsWith("k8s"));
+    const bool isRead = value && (value->size() <= maxParsedBytes ||
+                                  value->startsWith(kubernetesProtobufMagic) || isEncrypted(*value));
     const auto path = isRead ? pathOfObject(event.key, *value) : ResourcePath::guessed(event.key);
     if (!path || path->isRecord())
         return {};

@@ -6,6 +6,7 @@
 #include "core/base/slicer.h"
 #include "core/edit/guard/writeguard.h"
 #include "core/edit/journal.h"
+#include "core/kubernetes/knownkeys.h"
 #include "core/kubernetes/resourcepath.h"
 #include "core/store/readsteps.h"
 
@@ -251,8 +252,8 @@ Call<void> WriteExaminer::finish(KeyStore &store, quint64 run) const
     }
     for (const QByteArray &prefix : prefixes) {
         steps.push_back({.range = KeyRange::prefix(prefix), .limit = neighboursRead});
-        steps.push_back(
-            {.range = KeyRange::prefix(prefix + "namespaces/"), .limit = 1}); // every cluster has some
+        steps.push_back({.range = KeyRange::prefix(prefix + namespaceObjectFolder),
+                         .limit = 1}); // every cluster has some
     }
     return chained<void>(readSteps(store, std::move(steps)), guard,
                          [guard, run, known = *this](const Result<std::vector<Entry>> &neighbours) {

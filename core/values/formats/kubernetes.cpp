@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/kubernetes/protobuffields.h"
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/formats/formats.h"
 #include "core/values/formats/kubernetesreader.h"
 #include "core/values/formats/kuberneteswriter.h"
@@ -17,18 +17,14 @@ namespace {
 /// members of a custom resource are sorted, so any may come first.
 ValueDecoder::Guess recogniseKubernetes(const QByteArray &bytes, bool)
 {
-    if (bytes.startsWith("{\"")) {
-        const bool beginsWithType =
-            bytes.startsWith("{\"apiVersion\":\"") || bytes.startsWith("{\"kind\":\"");
-        return maybeIf((beginsWithType || (bytes.endsWith("}\n") && bytes.indexOf('\n') == bytes.size() - 1 &&
-                                           bytes.contains("\"apiVersion\":\""))) &&
+    if (bytes.startsWith("{\""))
+        return maybeIf((beginsWithObjectType(bytes) || hasStoredJsonShape(bytes)) &&
                        bytes.contains("\"uid\":\""));
-    }
     // D, H and J begin byte strings of 4, 8 and 10 bytes. Other writers of CBOR have texts as names.
     if (bytes.startsWith(kubernetesCborMagic))
         return surelyIf(bytes.contains("Dkind") &&
                         (bytes.contains("Hmetadata") || bytes.contains("JapiVersion")));
-    return surelyIf(bytes.startsWith(kubernetesProtobufMagic) || bytes.startsWith("k8s:enc:"));
+    return surelyIf(hasObjectMagic(bytes));
 }
 
 /// Finds the stored fields of a quantity with this text.

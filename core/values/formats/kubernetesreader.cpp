@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/formats/kubernetesreader.h"
 
-#include "core/kubernetes/protobuffields.h"
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/formats/formats.h"
 #include "core/values/formats/kubernetesscalars.h"
 #include "core/values/formats/kubernetestypes.h"
@@ -211,7 +211,7 @@ Datum readablePartOfKubernetes(const QByteArray &value, const DecodingLimits &li
 
 Datum readKubernetesEnvelope(Coding &coding)
 {
-    if (coding.source.startsWith("k8s:enc:")) { // then provider:version:key:
+    if (isEncrypted(coding.source)) { // then provider:version:key:
         const QStringList parts = QString::fromLatin1(coding.source.left(256)).split(u':');
         return coding.fail(DecodingProblem::Encrypted, 0, parts.value(2) + u':' + parts.value(4));
     }

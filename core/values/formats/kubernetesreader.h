@@ -12,9 +12,6 @@ namespace etcdscope {
 
 // Reads a stored Kubernetes object into its API form: the tree that kubectl shows.
 
-/// The self-describing tag of CBOR (RFC 8949, section 3.4.6), with which an API server begins an object.
-inline constexpr QByteArrayView kubernetesCborMagic("\xd9\xd9\xf7", 3);
-
 /// Reads protobuf, JSON or CBOR. After an error in JSON or CBOR, the result is the part in front of it.
 [[nodiscard]] Datum readKubernetesObject(Coding &coding);
 /// What can still be read of a damaged object. Null if that is nothing.

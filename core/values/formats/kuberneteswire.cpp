@@ -3,6 +3,7 @@
 
 #include "core/base/wire.h"
 #include "core/kubernetes/protobuffields.h"
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/formats/kubernetesscalars.h"
 #include "core/values/formats/kubernetestypes.h"
 #include "core/values/formats/protobuf.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/kubernetesobject.h"
 
 #include <QByteArrayView>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/formats/kuberneteswriter.h"
 
-#include "core/kubernetes/protobuffields.h"
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/formats/formats.h"
 #include "core/values/formats/kubernetescheck.h"
 #include "core/values/formats/kubernetesreader.h"

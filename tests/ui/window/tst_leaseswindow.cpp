@@ -5,6 +5,7 @@
 #include "tests/ui/window/drivenwindow.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/leases/leasesworkspace.h"
+#include "ui/leases/leasetext.h"
 #include "ui/locks/locksworkspace.h"
 #include "ui/workspace/typedtext.h"
 
@@ -258,6 +259,31 @@ private slots:
         QVERIFY(w->trigger("view.locks") && w->select("locksList", "master-2, not renewed for"));
         for (const QString &id : {u"locks.break"_s, u"locks.join"_s})
             QVERIFY(!w->view->findChild<QAction *>(id)->isEnabled());
+    }
+
+    void kubernetesLeasesAreListedBelowAnyPrefix()
+    {
+        const QByteArray object =
+            "{'kind':'Lease','apiVersion':'coordination.k8s.io/v1','spec':{'holderIdentity':'of-%'}}";
+        for (const QByteArray &prefix : QByteArrayList{"kubernetes.io", "tenant"})
+            m_server.etcdctl({"put", '/' + prefix + "/leases/kube-system/scheduler",
+                              QByteArray(object).replace('\'', '"').replace('%', prefix)});
+        QVERIFY(w->trigger("view.locks") && w->select("locksList", "of-kubernetes.io") &&
+                w->select("locksList", "of-tenant"));
+    }
+
+    void leasesOfKubernetesAreLabelledBelowAnyPrefix()
+    {
+        const auto purposeOf = [](const QByteArray &key) {
+            KnownLease lease;
+            lease.firstKey = key;
+            return LeaseText::purpose(lease);
+        };
+        for (const QByteArray &prefix : QByteArrayList{"/registry/", "/kubernetes.io/", "/tenants/a/"}) {
+            QCOMPARE(purposeOf(prefix + "events/shop/web.17a8b3c2d4e5f607"), u"Kubernetes events"_s);
+            QCOMPARE(purposeOf(prefix + "masterleases/10.0.0.1"), u"a Kubernetes API server"_s);
+        }
+        QCOMPARE(purposeOf("/app/events/orders/7"), QString());
     }
 
     void locksOutOfSightAreNotCalledNobody()

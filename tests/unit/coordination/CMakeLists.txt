@@ -1,2 +1,2 @@
-etcdscope_tests(coordination USES base store coordination)
+etcdscope_tests(coordination USES base kubernetes store coordination)
 etcdscope_test_classes(coordination CLASSES leaseclock lockshapes LABELS unit)

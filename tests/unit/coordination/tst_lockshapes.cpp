@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/coordination/kuberneteslease.h"
+#include "core/kubernetes/knownkeys.h"
 #include "core/store/lockrecipe.h"
 #include "tests/support/testclass.h"
 
@@ -39,6 +40,20 @@ private slots:
         QVERIFY(!likelyRecipeOf("/service/shop/leader", 255, ""));
         for (const char *key : {"/leader", "leader", "/team/cheerleader", "/service/leader/name"})
             QVERIFY2(!likelyRecipeOf(key, 255, "pg-1"), key);
+    }
+
+    void leaseObjectsAreFoundBelowAnyPrefix()
+    {
+        const QByteArray start = "{\"kind\":\"Lease\",\"apiVersion\":\"coordination.k8s.io/v1\"";
+        for (const QByteArray &prefix : QByteArrayList{"/registry/", "/kubernetes.io/", "/tenants/a/", "/"}) {
+            const QByteArray folder = prefix + "leases/kube-system/";
+            QCOMPARE(recipeOf(QByteArray(folder + "scheduler"), 0, start), LockRecipe::Kubernetes);
+            QVERIFY(mayHoldLeaseObjects(folder));
+        }
+        QVERIFY(!recipeOf("/cars/leases/berlin/7", 0, "Lease of a van"));
+        QVERIFY(!recipeOf("/app/releases/shop/7", 0, start));
+        QVERIFY(!recipeOf("/registry/example.com/leases/shop/a", 0, start));
+        QVERIFY(!mayHoldLeaseObjects("/registry/pods/shop/"));
     }
 
     void kubernetesLeases_data()

@@ -32,7 +32,10 @@ class TestIndexFile : public QObject
                 leases.erase(key);
         }
         void keysForgotten() override { leases.clear(); }
-        QByteArrayView awaitedPrefix() const override { return "/3/1"; }
+        bool awaitsKeysIn(QByteArrayView directory) const override
+        {
+            return QByteArrayView("/3/1").startsWith(directory) || directory.startsWith("/3/1");
+        }
 
         std::map<QByteArray, qint64> leases;
         bool wasMisled = false;

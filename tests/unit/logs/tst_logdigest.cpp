@@ -310,6 +310,12 @@ private Q_SLOTS:
             << requestAt(1, "c", "/registry/roles\\' range_end:\\'/registry/rolet", "2s") +
                    requestAt(1, "c", "/registry/health")
             << QByteArrayList{"c|Range|/registry/roles/|1", "c|Range|/registry/|1"};
+        QTest::newRow("resources below other prefixes")
+            << requestAt(1, "c", "/kubernetes.io/roles\\' range_end:\\'/kubernetes.io/rolet", "4s") +
+                   requestAt(1, "c", "/tenant/pods\\' range_end:\\'/tenant/podt", "3s") +
+                   requestAt(1, "c", "/app/jobs\\' range_end:\\'/app/jobt", "2s")
+            << QByteArrayList{"c|Range|/kubernetes.io/roles/|1", "c|Range|/tenant/pods/|1",
+                              "c|Range|/app/|1"};
         QTest::newRow("folders") << requestAt(1, "c", "/a/b/c/d/e", "5s") + requestAt(1, "c", "/a/b/", "4s") +
                                         requestAt(1, "c", "a/b/c/d/", "3s") + requestAt(1, "c", "/a", "2s") +
                                         requestAt(1, "c", "a", "1s")

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/kubernetes/valuemarks.h"
 #include "core/preferences/preferences.h"
 #include "core/query/query.h"
 #include "core/query/querymatcher.h"
 #include "core/transfer/exportformat.h"
 #include "core/transfer/keysource.h"
-#include "core/values/conflicts.h"
 #include "core/values/changeline.h"
+#include "core/values/conflicts.h"
 #include "core/values/fields.h"
 #include "core/values/valuemerge.h"
 #include "core/values/valuetext.h"

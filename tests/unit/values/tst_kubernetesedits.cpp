@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/fields.h"
 #include "core/values/formats/kubernetesscalars.h"
 #include "core/values/formats/yaml.h"

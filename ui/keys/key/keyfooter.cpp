@@ -4,6 +4,7 @@
 #include "core/base/onworker.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/changedlines.h"
 #include "core/values/encryption.h"
 #include "core/values/valuetext.h"

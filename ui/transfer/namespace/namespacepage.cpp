@@ -2,6 +2,7 @@
 #include "ui/transfer/namespace/namespacepage.h"
 
 #include "core/edit/keyspace.h"
+#include "core/kubernetes/knownkeys.h"
 #include "core/objects/apiserverprefixes.h"
 #include "core/objects/lostnamespaces.h"
 #include "core/preferences/preferences.h"
@@ -337,7 +338,8 @@ void NamespacePage::leadToSnapshot()
         theirs.chooseEncryptionFile(file);
     const TransferRequest request{.kind = TransferRequest::Kind::RestoreNamespace,
                                   .keys = place.keys,
-                                  .prefix = m_reader->prefixes().value(0) + "namespaces/" + m_reader->name()};
+                                  .prefix = m_reader->prefixes().value(0) + namespaceObjectFolder +
+                                            m_reader->name()};
     OpenPlaces::lead(
         place, {.workspace = "transfer", .item = {}, .transfer = std::make_shared<TransferRequest>(request)});
 }
