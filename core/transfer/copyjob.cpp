@@ -98,7 +98,7 @@ QByteArray CopyJob::toBytes() const
     out.setVersion(QDataStream::Qt_6_4);
     forEachField(*this, [&out](const auto &...fields) { (out << ... << fields); });
     writeImportChoice(out, source.import);
-    const bool hasQuery = !source.query.isEmpty(); // without one, an earlier release can resume the copy
+    const bool hasQuery = !source.query.isEmpty(); // without one, the file stays at version 2
     if (hasQuery)
         writeJobQuery(out, *this);
     for (const KeyRange &range : source.ranges)
