@@ -89,6 +89,16 @@ bool KeyMatcher::isEmpty() const
     return m_pattern.kind == KeyPattern::Kind::Fuzzy ? m_fuzzy.isEmpty() : m_pattern.text.isEmpty();
 }
 
+bool KeyMatcher::narrows(const KeyMatcher &other) const
+{
+    const auto comparesBytes = [](const KeyMatcher &matcher) {
+        return matcher.m_pattern.kind == KeyPattern::Kind::Substring && !matcher.m_asText &&
+               !matcher.isEmpty();
+    };
+    return comparesBytes(*this) && comparesBytes(other) && m_pattern.matchCase == other.m_pattern.matchCase &&
+           m_bytes.contains(other.m_bytes);
+}
+
 KeyMatcher::Answer KeyMatcher::match(QByteArrayView key, int *score) const
 {
     if (isEmpty())

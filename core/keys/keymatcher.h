@@ -51,6 +51,8 @@ public:
     [[nodiscard]] const KeyPattern &pattern() const { return m_pattern; }
     /// Whether there is nothing to search for.
     [[nodiscard]] bool isEmpty() const;
+    /// Whether every key that matches is sure to match `other` too.
+    [[nodiscard]] bool narrows(const KeyMatcher &other) const;
     /// Why the pattern is invalid. isEmpty() is true then.
     [[nodiscard]] const std::optional<Fault> &fault() const { return m_fault; }
     /// Whether match() returns a `score` that tells better matches from worse ones.

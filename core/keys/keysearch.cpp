@@ -56,6 +56,9 @@ void KeySearch::start(KeyMatcher matcher)
 {
     m_again.stop();
     m_slicer.cancel();
+    // One more typed letter cannot match a key that the shorter text did not match.
+    if (!matcher.narrows(m_matcher))
+        m_misses = {};
     m_matcher = std::move(matcher);
     m_hits.clear();
     m_found.clear();
@@ -67,9 +70,11 @@ void KeySearch::start(KeyMatcher matcher)
 
 void KeySearch::startPass()
 {
-    m_next.clear();
+    if (m_keySet != m_index.keySet())
+        m_misses = {};
+    m_next = m_misses.end;
     m_found.clear();
-    m_counting = {};
+    m_counting = {.searched = m_misses.count};
     m_keySet = m_index.keySet();
     m_cost = 0;
     m_sincePublished.start();
@@ -109,6 +114,8 @@ bool KeySearch::step()
         }
         return true;
     });
+    if (!atEnd && m_found.count() == 0)
+        m_misses = {m_next, m_counting.searched};
     m_cost += clock.nsecsElapsed();
     if (!atEnd && m_counting.undecided >= mostUndecided) {
         m_counting.gaveUp = true;

@@ -62,6 +62,13 @@ private:
         bool gaveUp = false;
     };
 
+    /// The keys at the start of the index that are known not to match.
+    struct Misses
+    {
+        QByteArray end = {};
+        qint64 count = 0;
+    };
+
     void startPass();
     [[nodiscard]] bool step();
     void finishPass();
@@ -80,6 +87,7 @@ private:
     KeyHits m_found;
     Counts m_counting;
     QByteArray m_next;
+    Misses m_misses;
     quint64 m_keySet = 0; // KeyIndex::keySet() at the start of the pass
     qint64 m_cost = 0;    // in nanoseconds
 };

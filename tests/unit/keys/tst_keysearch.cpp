@@ -21,6 +21,7 @@ class TestKeySearch : public QObject
 
 private slots:
     void hitsComeInByteOrder();
+    void typingOnFindsWhatANewSearchFinds();
     void fuzzyHitsComeBestFirst();
     void moreThanTheBoundAreCounted();
     void theBestAreKeptWhenThereAreMore();
@@ -99,6 +100,26 @@ void TestKeySearch::hitsComeInByteOrder()
     search.start({});
     QVERIFY(!search.isActive());
     QVERIFY(search.hits().empty());
+}
+
+void TestKeySearch::typingOnFindsWhatANewSearchFinds()
+{
+    KeyIndex index;
+    fill(index, 30'000);
+    KeySearch typed(index);
+    for (const QByteArray text :
+         {"svc002", "svc002/inst09", "svc00", "svc002/i", "SVC002/in", "svc002/inx", "", "svc001"}) {
+        if (text == "SVC002/in")
+            Batch().put("/a/svc002/inx", 1).list(index); // among the keys that were ruled out
+        KeySearch fresh(index);
+        typed.start(matcher(text.constData()));
+        fresh.start(matcher(text.constData()));
+        QTRY_VERIFY(!typed.isActive() && !fresh.isActive());
+        QCOMPARE(fresh.hits().empty(), text.isEmpty());
+        QCOMPARE(keysOf(typed), keysOf(fresh));
+        QCOMPARE(typed.matches(), fresh.matches());
+        QCOMPARE(typed.searched(), fresh.searched());
+    }
 }
 
 void TestKeySearch::fuzzyHitsComeBestFirst()
