@@ -101,7 +101,11 @@ endfunction()
 # Compiles the sources of a target some at a time, together with what moc writes for them. Most templates are then
 # instantiated once for the batch. Names in unnamed namespaces have to be unique in the target.
 function(etcdscope_compile_together target)
-  set_target_properties(${target} PROPERTIES UNITY_BUILD ${ETCDSCOPE_UNITY} UNITY_BUILD_BATCH_SIZE 18)
+  set(batchSize 36)
+  if(target MATCHES "^test_") # their files are longer
+    set(batchSize 18)
+  endif()
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ${ETCDSCOPE_UNITY} UNITY_BUILD_BATCH_SIZE ${batchSize})
   if(WIN32)
     cmake_language(EVAL CODE "cmake_language(DEFER CALL etcdscope_keep_windows_apart ${target})")
   endif()

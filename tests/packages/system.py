@@ -51,8 +51,9 @@ class System:
         found = [path.name for name in NOT_IN_A_BARE_SYSTEM for path in bare.glob(f"usr/lib/*/{name}")]
         assert not found, f"{bare} is not bare: it has {found}"
         self.root = work / "root"
-        work.mkdir(parents=True)
-        run("cp", "-a", "--reflink=auto", bare, self.root)
+        work.mkdir(parents=True, exist_ok=True)
+        if not self.root.exists():
+            run("cp", "-a", "--reflink=auto", bare, self.root)
         self._shared = {"/dev": "dev", "/proc": "proc", "/tmp": "tmp", cache / f"{suite}.downloads": "var/cache/apt/archives"}
         for name in ("etc/resolv.conf", "etc/hosts"):
             (self.root / name).unlink(missing_ok=True)
