@@ -238,8 +238,7 @@ private slots:
     {
         QFETCH(const QString, version);
         const testing::ServerFiles files(version);
-        if (!files.isAvailable())
-            QSKIP(noSharedData);
+        QVERIFY(files.isAvailable());
         for (const QString &name : {u"snapshot.db"_s, u"data/member/snap/db"_s}) {
             const Report report = reportOfFile(files.path(name));
             QVERIFY(report);

@@ -22,7 +22,7 @@ inline void newerServers()
         QTest::newRow(version) << QString::fromLatin1(version);
 }
 
-/// What one member of this etcd version wrote, from the shared data sets. It is unpacked into a temporary
+/// What one member of this etcd version wrote, from tests/data. It is unpacked into a temporary
 /// folder. The write-ahead log takes 64 MB, so it is left out unless it is asked for.
 class ServerFiles final
 {
@@ -43,8 +43,8 @@ public:
                 m_isAvailable = QDir().mkpath(QFileInfo(to).path()) && QFile::copy(from, to);
         }
 #else
-        const QString archive = sharedPath(QStringLiteral("servers/%1.tar.xz").arg(m_name));
-        m_isAvailable = !archive.isEmpty() && !QStandardPaths::findExecutable(QStringLiteral("xz")).isEmpty();
+        const QString archive = dataPath(QStringLiteral("servers/%1.tar.xz").arg(m_name));
+        m_isAvailable = !QStandardPaths::findExecutable(QStringLiteral("xz")).isEmpty();
         QStringList arguments{QStringLiteral("-xJf"), archive, QStringLiteral("-C"), m_folder.path()};
         if (log == Log::LeftOut)
             arguments += QStringLiteral("--exclude=*.wal");
@@ -53,7 +53,7 @@ public:
 #endif
     }
 
-    /// False without the data sets, or without xz.
+    /// False without xz.
     [[nodiscard]] bool isAvailable() const
     {
         return m_isAvailable;

@@ -11,9 +11,20 @@ namespace etcdscope {
 /// too.
 inline constexpr char noSharedData[] = "needs the data sets in ETCDSCOPE_SHARED";
 
-/// Returns the path of a file or folder of the data sets that are not in this repository, such as
-/// "kubernetes/objects". They lie in the folder that $ETCDSCOPE_SHARED names. The result is empty if the
-/// variable is not set or the file is missing; a test then skips what needs it.
+/// Returns the path of a file or folder in tests/data, such as "kubernetes/objects". A missing one ends the
+/// test, because a loop over no files would pass.
+inline QString dataPath(const QString &name)
+{
+    QString path =
+        QDir::cleanPath(QFileInfo(QStringLiteral(__FILE__)).path() + QStringLiteral("/../data/") + name);
+    if (!QFileInfo::exists(path))
+        qFatal("Test data is missing: %s", qPrintable(path));
+    return path;
+}
+
+/// Returns the path of a data set that others wrote, such as "conformance", in the folder that
+/// $ETCDSCOPE_SHARED names. The result is empty if the variable is not set or the file is missing; a test
+/// then skips what needs it.
 inline QString sharedPath(const QString &name)
 {
     const QString folder = qEnvironmentVariable("ETCDSCOPE_SHARED");

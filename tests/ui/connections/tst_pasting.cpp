@@ -98,9 +98,7 @@ ProfileForm *TestPasting::proceed()
 
 void TestPasting::sharedTextsGiveTheirResults()
 {
-    const QDir folder(sharedPath(u"inputs/connections"_s));
-    if (sharedPath(u"inputs/connections"_s).isEmpty())
-        QSKIP(noSharedData);
+    const QDir folder(dataPath(u"inputs/connections"_s));
     const QString one = u"https://127.0.0.1:26310"_s;
     const QString authority = one + u" /pki/ca.crt"_s;
     const QString client = authority + u" /pki/c.crt /pki/c.key"_s;

@@ -81,8 +81,7 @@ private slots:
     void aDeletedKeyIsFoundByItsName()
     {
         const ServerFiles server(u"3.7.1"_s, ServerFiles::Log::Unpacked);
-        if (!server.isAvailable())
-            QSKIP(noSharedData);
+        QVERIFY(server.isAvailable());
         open(server.path(u"data"_s));
         QVERIFY(!QTest::currentTestFailed() && view()->showWorkspace("keys"));
         QTest::keyClicks(part("keyFilter"), u"/app/db/url"_s);

@@ -27,7 +27,7 @@ protected:
     /// What a real API server has stored; empty without the data sets.
     [[nodiscard]] static QByteArray realObject(const char *kind)
     {
-        const QString path = sharedPath(QStringLiteral("kubernetes/objects/%1.bin").arg(QLatin1String(kind)));
+        const QString path = dataPath(QStringLiteral("kubernetes/objects/%1.bin").arg(QLatin1String(kind)));
         QFile file(path);
         return !path.isEmpty() && file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }

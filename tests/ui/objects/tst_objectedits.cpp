@@ -48,8 +48,6 @@ private slots:
     void aQuantityIsEditedInTheYamlThatWasShown()
     {
         QByteArray pod = realObject("Pod");
-        if (pod.isEmpty())
-            QSKIP(noSharedData);
         store(podKey, pod);
         open();
         QVERIFY(goTo(podKey) && shows("sizeLimit: 1Gi"));
@@ -79,8 +77,6 @@ private slots:
     void aQuantityIsRefusedInHexAndAskedAboutElsewhere()
     {
         const QByteArray pod = realObject("Pod");
-        if (pod.isEmpty())
-            QSKIP(noSharedData);
         store(podKey, pod);
         open();
         QVERIFY(goTo(podKey) && w->click("noteUnlock") && w->click("valueAsHex"));

@@ -178,8 +178,6 @@ private slots:
 
     void aPodLeadsToItsOwnersAndBack()
     {
-        if (realObject("Pod").isEmpty())
-            QSKIP(noSharedData);
         const QByteArray replicaSet = "/registry/replicasets/shop/web-c4d6898d8";
         store(podKey, realObject("Pod"));
         store("/registry/pods/shop/edge", realObject("Pod-running"));

@@ -45,11 +45,9 @@ private slots:
 
     void valuesAsPeopleBringThem()
     {
-        if (sharedPath(QStringLiteral("inputs/values")).isEmpty())
-            QSKIP(noSharedData);
         const auto changes = [this](const QByteArray &name, const QByteArray &charset,
                                     const QByteArray &text) {
-            QFile file(sharedPath(QString::fromLatin1("inputs/values/" + name)));
+            QFile file(dataPath(QString::fromLatin1("inputs/values/" + name)));
             QVERIFY(file.open(QIODevice::ReadOnly));
             changesOneByte("/v/" + name, file.readAll(), charset, text);
         };

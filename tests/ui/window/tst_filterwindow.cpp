@@ -49,9 +49,7 @@ private slots:
 
     void conditionsAsPeopleTypeThem()
     {
-        QFile file(sharedPath(u"inputs/table/rows.jsonl"_s));
-        if (file.fileName().isEmpty())
-            QSKIP(noSharedData);
+        QFile file(dataPath(u"inputs/table/rows.jsonl"_s));
         QVERIFY(file.open(QIODevice::ReadOnly) && file.readLine().contains("etcdscope-export"));
         while (!file.atEnd()) {
             const QJsonObject line = QJsonDocument::fromJson(file.readLine()).object();

@@ -265,14 +265,11 @@ private slots:
     void theSharedFilesLeadWhereTheyBelongWhenDropped()
     {
         using Kind = RecognisedFile::Kind;
-        if (sharedPath(u"inputs"_s).isEmpty())
-            QSKIP(noSharedData);
         QStringList astray;
         for (const auto &[folder, kind] : std::map<QString, Kind>{{u"keys"_s, Kind::Keys},
                                                                   {u"connections"_s, Kind::Connections},
                                                                   {u"snapshots"_s, Kind::Snapshot}}) {
-            const QFileInfoList all =
-                QDir(sharedPath(u"inputs"_s) + u'/' + folder).entryInfoList(QDir::Files);
+            const QFileInfoList all = QDir(dataPath(u"inputs"_s) + u'/' + folder).entryInfoList(QDir::Files);
             QVERIFY(!all.isEmpty());
             for (const QFileInfo &file : all) {
                 if (recogniseFile(file.filePath()).kind !=
@@ -286,9 +283,7 @@ private slots:
     /// A result that begins with "!" is a part of the refusal.
     void theSharedFilesGiveTheirResults()
     {
-        const QDir folder(sharedPath(u"inputs/keys"_s));
-        if (sharedPath(u"inputs/keys"_s).isEmpty())
-            QSKIP(noSharedData);
+        const QDir folder(dataPath(u"inputs/keys"_s));
         const QByteArray three = "/shop/colour=green /shop/limits={\"max\":7} /shop/motd=line one\nZürich";
         const QByteArray green = "/shop/colour=green";
         const std::map<QByteArray, QByteArray> results{

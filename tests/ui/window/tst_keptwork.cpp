@@ -101,9 +101,7 @@ private slots:
 
     void theJournalOfTheFirstReleaseCanBeUndone()
     {
-        const QString stored = sharedPath(u"stored/d69abc0/data/work"_s);
-        if (stored.isEmpty())
-            QSKIP(noSharedData);
+        const QString stored = dataPath(u"stored/d69abc0/data/work"_s);
         const qint64 lease = leaseWithKeys(*server, 600, {"/keep/saved"});
         for (const char *words : {"put --ignore-lease /keep/saved saved-after", "user add root:r",
                                   "user grant-role root root", "auth enable"})

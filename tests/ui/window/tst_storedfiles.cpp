@@ -100,9 +100,7 @@ private slots:
         QVERIFY(stored && unread.isEmpty() && stored->entries.size() == 1);
         QVERIFY(stored->entries.first().profile == storedProfile(release == u"d69abc0"));
 
-        const QString path = sharedPath(u"stored/%1/config/profiles.json"_s.arg(release));
-        if (path.isEmpty())
-            QSKIP(noSharedData);
+        const QString path = dataPath(u"stored/%1/config/profiles.json"_s.arg(release));
         const auto built = ProfileDocument::fromBytes(bytesOf(path), &unread);
         QVERIFY(built && unread.isEmpty() && built->entries.size() == 1);
         const Profile &kept = built->entries.first().profile;
@@ -119,7 +117,7 @@ private slots:
             QTest::addRow("%s", qPrintable(release))
                 << release << storedPath(release + u"/window.ini"_s) << 123;
             QTest::addRow("%s as built", qPrintable(release))
-                << release << sharedPath(u"stored/%1/config/window.ini"_s.arg(release)) << 77;
+                << release << dataPath(u"stored/%1/config/window.ini"_s.arg(release)) << 77;
         }
         QTest::newRow("af243ec") << u"af243ec"_s << storedPath(u"af243ec/window.ini"_s) << 77;
     }
@@ -129,8 +127,6 @@ private slots:
         ETCDSCOPE_NEEDS_ETCD();
         QFETCH(const QString, release);
         QFETCH(const QString, layout);
-        if (layout.isEmpty())
-            QSKIP(noSharedData);
         EtcdServer server;
         QVERIFY(server.start());
         server.etcdctl({"put", "/shop/eu/a", "1"});

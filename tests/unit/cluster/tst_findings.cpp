@@ -113,8 +113,7 @@ private slots:
     {
         QFETCH(const QString, version);
         const testing::ServerFiles files(version);
-        if (!files.isAvailable())
-            QSKIP(noSharedData);
+        QVERIFY(files.isAvailable());
         QByteArray text = files.read(u"metrics.txt"_s);
         const std::optional<Metrics> metrics = parseMetrics(text);
         QVERIFY(metrics);

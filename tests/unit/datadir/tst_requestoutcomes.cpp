@@ -393,8 +393,7 @@ private slots:
     {
         QFETCH(QString, version);
         const ServerFiles server(version, ServerFiles::Log::Unpacked);
-        if (!server.isAvailable())
-            QSKIP(noSharedData);
+        QVERIFY(server.isAvailable());
         const MatchedMember member(server.path(u"data"_s));
         QVERIFY(member.files);
         QCOMPARE(member.rows.size(), 30U);

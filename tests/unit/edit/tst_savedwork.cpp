@@ -34,9 +34,7 @@ private slots:
     {
         QFETCH(const QString, release);
         QFETCH(const bool, isFirstVersion);
-        const QString folder = sharedPath(u"stored/%1/data/work"_s.arg(release));
-        if (folder.isEmpty())
-            QSKIP(noSharedData);
+        const QString folder = dataPath(u"stored/%1/data/work"_s.arg(release));
         const auto stored =
             SavedWork::fromBytes(contentsOf(WorkKeeper::filesIn(folder, u"*.work"_s).value(0)));
         QVERIFY(stored && stored->isOfOlderFormat);

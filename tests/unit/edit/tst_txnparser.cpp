@@ -174,9 +174,7 @@ private slots:
 
     void filesOfPeople()
     {
-        const QString folder = sharedPath(u"inputs/txn"_s);
-        if (folder.isEmpty())
-            QSKIP(noSharedData);
+        const QString folder = dataPath(u"inputs/txn"_s);
         for (const auto &[name, outcome] :
              {std::pair{"prompts-empty-success", u"value(a) = x||del a"_s},
               {"prompts-two-blank", u"value(a) = x|put a 1|"_s},

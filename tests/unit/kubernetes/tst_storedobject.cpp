@@ -82,9 +82,7 @@ private slots:
 
     void realObjectsAreOwnedButNotWhatKubectlPrints()
     {
-        const QDir folder(sharedPath(u"kubernetes/objects"_s));
-        if (sharedPath(u"kubernetes/objects"_s).isEmpty())
-            QSKIP(noSharedData);
+        const QDir folder(dataPath(u"kubernetes/objects"_s));
         const QStringList names = folder.entryList({u"*.bin"_s});
         QVERIFY(names.size() > 50);
         for (const QString &name : names) {

@@ -244,8 +244,7 @@ private slots:
     {
         QFETCH(QString, version);
         const ServerFiles files(version);
-        if (!files.isAvailable())
-            QSKIP(noSharedData);
+        QVERIFY(files.isAvailable());
         const QByteArray log = files.read(QStringLiteral("etcd.log")).trimmed();
         LogLineReader reader;
         QMap<LogLine::Kind, qsizetype> counts;

@@ -85,9 +85,7 @@ private slots:
 
     void storedObjectsHaveTheirColumns()
     {
-        const QString folder = sharedPath(u"kubernetes/objects"_s);
-        if (folder.isEmpty())
-            QSKIP(noSharedData);
+        const QString folder = dataPath(u"kubernetes/objects"_s);
         const auto stored = [&folder](const QString &kind) {
             QFile file(folder + u'/' + kind + u".bin"_s);
             return cellsOf(decodeValue(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray()).datum);

@@ -217,9 +217,7 @@ private slots:
 
     void storedObjectsKeepWhatKubectlShows()
     {
-        const QString folder = sharedPath(QStringLiteral("kubernetes/objects"));
-        if (folder.isEmpty())
-            QSKIP(noSharedData);
+        const QString folder = dataPath(QStringLiteral("kubernetes/objects"));
         QStringList names = QDir(folder).entryList({QStringLiteral("*.bin")});
         names.removeOne(QStringLiteral("Lease.bin")); // it was renewed between the two reads
         QVERIFY(names.size() > 50);

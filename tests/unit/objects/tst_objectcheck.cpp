@@ -159,9 +159,7 @@ private slots:
 
     void whatARealApiServerStoredIsWell()
     {
-        const QString path = sharedPath(QStringLiteral("kubernetes/objects"));
-        if (path.isEmpty())
-            QSKIP(noSharedData);
+        const QString path = dataPath(QStringLiteral("kubernetes/objects"));
         const auto contents = [&path](const QString &name) {
             QFile file(path + u'/' + name);
             return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();

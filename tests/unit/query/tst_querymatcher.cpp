@@ -410,9 +410,7 @@ private slots:
 
     void filtersTheSharedTable()
     {
-        const QString path = sharedPath(QStringLiteral("inputs/table/rows.jsonl"));
-        if (path.isEmpty())
-            QSKIP(noSharedData);
+        const QString path = dataPath(QStringLiteral("inputs/table/rows.jsonl"));
         const QByteArrayList rows = contentOf(path).trimmed().split('\n').mid(1);
         const auto matching = [&rows](const char *text) {
             QByteArray numbers;
@@ -432,9 +430,7 @@ private slots:
 
     void findsTheLabelsAndImagesThatKubectlShows()
     {
-        const QString folder = sharedPath(QStringLiteral("kubernetes/objects"));
-        if (folder.isEmpty())
-            QSKIP(noSharedData);
+        const QString folder = dataPath(QStringLiteral("kubernetes/objects"));
         int labels = 0;
         int images = 0;
         for (const QFileInfo &file : QDir(folder).entryInfoList({QStringLiteral("*.bin")})) {

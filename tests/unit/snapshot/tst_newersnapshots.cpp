@@ -45,8 +45,7 @@ private slots:
     {
         QFETCH(const QString, version);
         const testing::ServerFiles files(version);
-        if (!files.isAvailable())
-            QSKIP(noSharedData);
+        QVERIFY(files.isAvailable());
         const QJsonObject listed = QJsonDocument::fromJson(files.read(u"keys.json"_s)).object();
         const QJsonArray keys = listed[u"kvs"].toArray();
         std::vector<Entry> expected;

@@ -249,9 +249,7 @@ private slots:
 
     void filesOfOtherProgramsOpen()
     {
-        const QString folder = sharedPath(u"inputs/snapshots"_s);
-        if (folder.isEmpty())
-            QSKIP(noSharedData);
+        const QString folder = dataPath(u"inputs/snapshots"_s);
         for (const QString &name : {u"on-demand-node1-1700000000.zip"_s, u"snap.db.gz"_s, u"snap.tgz"_s}) {
             SnapshotContents contents;
             SnapshotProgress progress;

@@ -260,9 +260,7 @@ private slots:
 
     void sharedExamples()
     {
-        const QString folder = sharedPath(u"inputs/keys"_s);
-        if (folder.isEmpty())
-            QSKIP(noSharedData);
+        const QString folder = dataPath(u"inputs/keys"_s);
         const std::vector<std::pair<const char *, QByteArray>> examples{
             {"etcdctl.txt", TextImport::refusal(Cause::PlainOutput)},
             {"flat.yaml", "/shop/colour=green|/shop/port=8080"},

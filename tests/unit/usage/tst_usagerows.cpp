@@ -434,9 +434,7 @@ private slots:
 
     void realObjectsHaveTheirManagersAndMasks()
     {
-        const QString folder = sharedPath(QStringLiteral("kubernetes/objects"));
-        if (folder.isEmpty())
-            QSKIP(noSharedData);
+        const QString folder = dataPath(QStringLiteral("kubernetes/objects"));
         const auto read = [](const QString &path) {
             QFile file(path);
             return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();

@@ -31,9 +31,11 @@ class TestFormatConformance : public QObject
     }
 
 private slots:
-    void initTestCase()
+    void init()
     {
-        if (sharedPath(u"conformance"_s).isEmpty())
+        const QByteArrayList withOwnData{"storedObjectsAreWhatKubectlShows",
+                                         "aCutObjectShowsOnlyWhatTheWholeOneHas"};
+        if (sharedPath(u"conformance"_s).isEmpty() && !withOwnData.contains(QTest::currentTestFunction()))
             QSKIP(noSharedData);
     }
 
@@ -136,7 +138,7 @@ private slots:
 
     void storedObjectsAreWhatKubectlShows()
     {
-        const QDir objects(sharedPath(u"kubernetes/objects"_s));
+        const QDir objects(dataPath(u"kubernetes/objects"_s));
         QStringList names = objects.entryList({u"*.bin"_s});
         names.removeOne(u"CustomResourceDefinition.bin"_s); // stored as v1beta1, which has another shape
         QVERIFY(names.size() > 50);
@@ -164,7 +166,7 @@ private slots:
 
     void aCutObjectShowsOnlyWhatTheWholeOneHas()
     {
-        const QByteArray pod = read(sharedPath(u"kubernetes/objects/Pod.bin"_s));
+        const QByteArray pod = read(dataPath(u"kubernetes/objects/Pod.bin"_s));
         const QByteArrayList whole = leavesOf(decodeValue(pod).datum);
         for (qsizetype size = 100; size < pod.size() - 4; size += 7) {
             const ValueText cut = textOfValue(pod.first(size));

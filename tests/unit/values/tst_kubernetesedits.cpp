@@ -282,10 +282,8 @@ private slots:
 
     void realObjectsDecodeToWhatWasTyped()
     {
-        if (sharedPath(u"kubernetes/objects"_s).isEmpty())
-            QSKIP(noSharedData);
         QRandomGenerator random(1);
-        for (const QFileInfo &entry : QDir(sharedPath(u"kubernetes/objects"_s)).entryInfoList({u"*.bin"_s})) {
+        for (const QFileInfo &entry : QDir(dataPath(u"kubernetes/objects"_s)).entryInfoList({u"*.bin"_s})) {
             QFile file(entry.filePath());
             QVERIFY(file.open(QIODevice::ReadOnly));
             const QByteArray stored = file.readAll();

@@ -213,9 +213,7 @@ private slots:
 
     void realObjectsAreSound()
     {
-        if (sharedPath(u"kubernetes/objects"_s).isEmpty())
-            QSKIP(noSharedData);
-        const QDir objects(sharedPath(u"kubernetes/objects"_s));
+        const QDir objects(dataPath(u"kubernetes/objects"_s));
         for (const QString &name : objects.entryList({u"*.bin"_s})) {
             const QByteArray stored = contentsOf(objects.filePath(name));
             // What kubectl prints is also how an API server without protobuf stores it.

@@ -136,9 +136,7 @@ private slots:
 
     void ofRealObjectsOnlyTheSecretIsCovered()
     {
-        const QString folder = sharedPath(u"kubernetes/objects"_s);
-        if (folder.isEmpty())
-            QSKIP(noSharedData);
+        const QString folder = dataPath(u"kubernetes/objects"_s);
         for (const QString &name : QDir(folder).entryList(QDir::Files)) {
             QFile file(QDir(folder).filePath(name));
             QVERIFY(file.open(QIODevice::ReadOnly));
