@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/usage/usagecollector.h"
 
+#include "core/base/bytes.h"
 #include "core/kubernetes/objectkey.h"
 #include "core/kubernetes/resourcepath.h"
 #include "core/kubernetes/storedobject.h"
@@ -71,7 +72,7 @@ public:
                 sort();
             }
         }
-        m_folder.assign(key.key.data(), size_t(key.key.lastIndexOf('/') + 1));
+        m_folder.assign(key.key.data(), size_t(lastIndexOf(key.key, '/') + 1));
     }
 
 private:

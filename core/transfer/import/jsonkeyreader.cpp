@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/import/jsonkeyreader.h"
 
+#include "core/base/bytes.h"
+
 #include <utility>
 #include <variant>
 
@@ -34,7 +36,7 @@ std::optional<ImportedKey> JsonKeyReader::next()
     m_hasPrefix = true;
     QByteArray &prefix = m_facts.head.prefix;
     while (key && !key->key.startsWith(prefix))
-        prefix.truncate(QByteArrayView(prefix).chopped(1).lastIndexOf('/') + 1);
+        prefix.truncate(lastIndexOf(QByteArrayView(prefix).chopped(1), '/') + 1);
     return key;
 }
 
