@@ -29,6 +29,7 @@
 #include "ui/text/snapshotfaultsentence.h"
 #include "ui/text/storetext.h"
 
+#include <QDir>
 #include <QStandardPaths>
 
 #include <algorithm>

@@ -2,6 +2,7 @@
 #include "ui/timeline/timeaxis.h"
 
 #include <QDateTime>
+#include <QTimeZone>
 
 #include <algorithm>
 #include <cmath>
@@ -42,7 +43,7 @@ std::vector<TimeAxis::Tick> TimeAxis::ticks(double distance) const
         roundSecondsFrom(double(span.end - span.begin) / 1'000 * distance / std::max(right - left, 1.0));
     const QDateTime begin = QDateTime::fromMSecsSinceEpoch(span.begin);
     // Counted on the wall clock, so that ticks stay round over a change of summer time.
-    QDateTime wall(begin.date(), QTime(0, 0), Qt::UTC);
+    QDateTime wall(begin.date(), QTime(0, 0), QTimeZone::utc());
     wall = wall.addSecs(begin.time().msecsSinceStartOfDay() / 1'000 / step * step);
     std::vector<Tick> ticks;
     for (; wall.isValid(); wall = wall.addSecs(step)) {

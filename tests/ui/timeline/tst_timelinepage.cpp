@@ -17,6 +17,7 @@
 #include <QScrollBar>
 #include <QTableView>
 #include <QTest>
+#include <QTimeZone>
 
 #include <memory>
 
@@ -322,7 +323,7 @@ private slots:
         logs.addText(u"etcd-2.log"_s, text);
         const auto *const title = alone.findChild<QLabel *>(u"timelineTitle"_s);
         QTRY_COMPARE(title->text(), u"Slow requests of the whole span"_s);
-        const qint64 first = QDateTime({2024, 2, 12}, {14, 8, 41}, Qt::UTC).toMSecsSinceEpoch();
+        const qint64 first = QDateTime({2024, 2, 12}, {14, 8, 41}, QTimeZone::utc()).toMSecsSinceEpoch();
         QVERIFY(alone.span().begin <= first && alone.span().end - alone.span().begin < 25 * minute);
         const auto *const ranking = alone.findChild<GroupedList *>();
         const auto requests = [ranking] { return ranking->model()->index(0, 1).data().toString(); };

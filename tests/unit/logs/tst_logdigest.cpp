@@ -22,6 +22,7 @@
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QTimeZone>
 
 #include <algorithm>
 #include <array>
@@ -38,7 +39,8 @@ constexpr qint64 digestEpoch = 1'767'225'600'000;
 /// The quotes in `fields` are single ones.
 QByteArray lineAt(double second, const QByteArray &message, const QByteArray &fields = {})
 {
-    const QDateTime time = QDateTime::fromMSecsSinceEpoch(digestEpoch + qRound64(second * 1000), Qt::UTC);
+    const QDateTime time =
+        QDateTime::fromMSecsSinceEpoch(digestEpoch + qRound64(second * 1000), QTimeZone::utc());
     QByteArray line = "{'level':'warn','ts':'" + time.toString(Qt::ISODateWithMs).toLatin1() +
                       "','caller':'etcdserver/server.go:1','msg':'" + message + "'" + fields + "}\n";
     return line.replace('\'', '"');

@@ -10,6 +10,7 @@
 #include <QMap>
 #include <QRandomGenerator>
 #include <QTest>
+#include <QTimeZone>
 
 #include <algorithm>
 
@@ -32,10 +33,10 @@ class TestLogLine : public QObject
 
     static QByteArray timeAndOrigin(const LogLine &line)
     {
-        const QByteArray time =
-            line.time
-                ? QDateTime::fromMSecsSinceEpoch(*line.time, Qt::UTC).toString(Qt::ISODateWithMs).toLatin1()
-                : "no time";
+        const QByteArray time = line.time ? QDateTime::fromMSecsSinceEpoch(*line.time, QTimeZone::utc())
+                                                .toString(Qt::ISODateWithMs)
+                                                .toLatin1()
+                                          : "no time";
         return time + (line.isZoneAssumed ? " assumed" : "") + (line.origin.isEmpty() ? "" : " @") +
                line.origin;
     }
