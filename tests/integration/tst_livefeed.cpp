@@ -60,9 +60,9 @@ void TestLiveFeed::cleanup()
 {
     m_feed.reset();
     m_index.reset();
-    if (!m_server.isRunning())
-        QVERIFY(m_server.restart());
-    m_server.etcdctl({"del", "", "--prefix"});
+    // Deleting many keys takes seconds, and slows every later transaction of etcd 3.4.
+    QVERIFY(m_server.restartEmpty());
+    QTRY_VERIFY(m_writer.wait(m_writer.store().get("/reconnected"))->ok());
 }
 
 void TestLiveFeed::startFeed(StoreFixture &fixture, const KeyRange &range)

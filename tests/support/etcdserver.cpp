@@ -129,6 +129,12 @@ bool EtcdServer::start()
     return false;
 }
 
+bool EtcdServer::restartEmpty()
+{
+    kill();
+    return QDir(m_directory.filePath(QStringLiteral("data"))).removeRecursively() && start();
+}
+
 bool EtcdServer::launch()
 {
     if (!m_directory.isValid() || isRunning())
@@ -159,6 +165,7 @@ QStringList EtcdServer::commandLine() const
             (m_membership ? m_membership->initialCluster : name + QLatin1Char('=') + peer),
         QStringLiteral("--heartbeat-interval=50"),
         QStringLiteral("--election-timeout=500"),
+        QStringLiteral("--bcrypt-cost=4"),
         QStringLiteral("--logger=zap"),
         QStringLiteral("--log-outputs=stderr"),
     };

@@ -51,6 +51,8 @@ public:
     void kill(); ///< SIGKILL; waits for the end
     /// start() again after stop() or kill().
     [[nodiscard]] bool restart() { return start(); }
+    /// Kills the server, and starts it on the same ports without its data.
+    [[nodiscard]] bool restartEmpty();
     /// Starts the process again, and does not wait for it.
     [[nodiscard]] bool launch();
     /// For the next start.

@@ -89,8 +89,15 @@ private slots:
         QVERIFY(awaited(keys().writer().outcomeOf(keys().writer().start(directory))));
         ETCDSCOPE_SOON(keys().index().findDirectory("/d/"));
         const RowRef row = index.rowOf(*index.findDirectory("/d/"));
-        QVERIFY(awaited(keys().writer().outcomeOf(
-            keys().writer().start(Write::setTimeToLive(entry("/d/"), TimeToLive::of(3'600), true)))));
+        const auto refreshed = awaited(keys().writer().outcomeOf(
+            keys().writer().start(Write::setTimeToLive(entry("/d/"), TimeToLive::of(3'600), true))));
+        QVERIFY(refreshed);
+        if (refreshed->error) { // etcd 3.5 cannot change the TTL of a directory
+            QVERIFY(server->etcdctl({"endpoint", "status"}).contains(", 3.5."));
+            QCOMPARE(refreshed->error->kind, ErrorKind::Unsupported);
+            QVERIFY(secondsLeft(row) <= 101);
+            return;
+        }
         ETCDSCOPE_SOON(secondsLeft(row) > 3'000);
     }
 

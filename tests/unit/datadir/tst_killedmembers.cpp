@@ -242,6 +242,7 @@ private slots:
         MixedLoad load({.members = {server.url()}, .seed = 7, .signsIn = signsIn, .raisesAlarms = !signsIn});
         QVERIFY(load.signIn());
         QVERIFY(load.run(std::max(1'000, 50 * qEnvironmentVariableIntValue("ETCDSCOPE_KILL_ROUNDS"))));
+        const QJsonArray listed = load.ask("cluster/member/list", {}).value(u"members").toArray();
         server.stop();
 
         const CopiedMember copy(server);
@@ -261,7 +262,17 @@ private slots:
         QCOMPARE(replayed.facts.clusterVersion, stored.facts.clusterVersion);
         QVERIFY(replayed.accounts == stored.accounts);
         QCOMPARE(replayed.members.size(), 2);
-        QVERIFY(replayed.members == stored.members);
+        // etcd 3.5.1 to 3.5.19 do not store a member's name and client URLs in the database when it starts.
+        // The log has them, so the server's own list is the judge.
+        auto members = stored.members;
+        for (const QJsonValue one : listed) {
+            const auto member = std::ranges::find(members, one[u"ID"].toString().toULongLong(), &Member::id);
+            QVERIFY(member != members.end());
+            member->name = one[u"name"].toString();
+            member->clientUrls = one[u"clientURLs"].toVariant().toStringList();
+        }
+        QCOMPARE(listed.size(), 2);
+        QVERIFY(replayed.members == members);
 
         auto records = replayed.records;
         auto wanted = stored.records;

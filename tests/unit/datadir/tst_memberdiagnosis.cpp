@@ -327,7 +327,11 @@ private slots:
                     .endsWith("SERVES"));
 
         EtcdServer other(testing::quickMember({u"--snapshot-count=20"_s}));
-        QVERIFY(other.start() && put(other, 0, 50) && other.saveBackup());
+        QVERIFY(other.start());
+        // etcd misses its database only if the snapshot has the cluster version, which may be set seconds
+        // late.
+        QTRY_VERIFY_WITH_TIMEOUT(other.log().contains("set initial cluster version"), 20'000);
+        QVERIFY(put(other, 0, 50) && other.saveBackup());
         other.stop();
         QVERIFY(keep("snapshots", other) && other.restoreBackup() && put(other, 50, 2));
         other.stop();
