@@ -144,8 +144,8 @@ Rooms allBelow(const Rooms &known)
 {
     Rooms all = known;
     for (const QString &room : known)
-        all += allBelow(coreOrder().value(room));
-    return all;
+        all += coreOrder().value(room);
+    return all == known ? all : allBelow(all);
 }
 
 /// Nothing when a source of `from` may come to a header of `to` through the headers that it includes. The way
@@ -155,6 +155,8 @@ std::optional<QString> objectionToReach(const QString &from, const QString &to)
     static const Rooms wayToCluster = {QStringLiteral("core/rpc"), QStringLiteral("core/v3"),
                                        QStringLiteral("core/v2")};
     const std::optional<QString> why = objection(from, to);
+    if (!why)
+        return std::nullopt;
     const Rooms &known = from.startsWith(QLatin1String("core/")) ? coreOrder()[from] : knownToUi();
     const bool isBelow =
         from != QLatin1String("ui/widgets") && !wayToCluster.contains(to) && allBelow(known).contains(to);

@@ -51,7 +51,8 @@ class Cluster:
         self.endpoint = f"127.0.0.1:{port}"
         self.v2 = etcd.Client(host="127.0.0.1", port=port)
         client, peer = "http://" + self.endpoint, f"http://127.0.0.1:{self._peer_port}"
-        self._process = start(["etcd", "--enable-v2", "--data-dir=" + os.path.join(self.folder, "data"),
+        self._process = start(["etcd", "--enable-v2", "--heartbeat-interval=50", "--election-timeout=250", "--bcrypt-cost=4",
+                               "--data-dir=" + os.path.join(self.folder, "data"),
                                "--listen-client-urls=" + client, "--advertise-client-urls=" + client,
                                "--listen-peer-urls=" + peer, "--initial-advertise-peer-urls=" + peer,
                                "--initial-cluster=default=" + peer], self.log)

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What assistive technology sees of a program's windows."""
 import contextlib
+import functools
 import re
 from dataclasses import dataclass
 
@@ -78,6 +79,21 @@ def fits(name, wanted):
             (wanted.endswith("*") or name.endswith(words)))
 
 
+def call(bus, name, path, method):
+    return bus.call_sync(name, path, name, method, None, None, Gio.DBusCallFlags.NONE, 20_000, None).unpack()[0]
+
+
+def accessibility_bus():
+    address = call(Gio.bus_get_sync(Gio.BusType.SESSION), "org.a11y.Bus", "/org/a11y/bus", "GetAddress")
+    return Gio.DBusConnection.new_for_address_sync(
+        address, Gio.DBusConnectionFlags.AUTHENTICATION_CLIENT | Gio.DBusConnectionFlags.MESSAGE_BUS_CONNECTION)
+
+
+@functools.cache
+def role_of(object):
+    return object.get_role_name().replace("push button", "button")  # as it is called before at-spi 2.54
+
+
 class Menus:
     """The menus that open. An open menu belongs to no window, so that only an event tells of it.
 
@@ -87,10 +103,7 @@ class Menus:
     EVENT = "object:state-changed:showing"
 
     def __init__(self):
-        session = Gio.bus_get_sync(Gio.BusType.SESSION)
-        address = self._call(session, "org.a11y.Bus", "/org/a11y/bus", "GetAddress")
-        self._bus = Gio.DBusConnection.new_for_address_sync(
-            address, Gio.DBusConnectionFlags.AUTHENTICATION_CLIENT | Gio.DBusConnectionFlags.MESSAGE_BUS_CONNECTION)
+        self._bus = accessibility_bus()
         self._opened = []
         self._listener = Atspi.EventListener.new(self._happened)
 
@@ -115,13 +128,9 @@ class Menus:
     def _is_known_to(self, window, listens):
         """Waits until the program knows whether somebody listens."""
         registry = "org.a11y.atspi.Registry"
-        wait_until(lambda: bool(self._call(self._bus, registry, "/org/a11y/atspi/registry", "GetRegisteredEvents"))
+        wait_until(lambda: bool(call(self._bus, registry, "/org/a11y/atspi/registry", "GetRegisteredEvents"))
                    == listens, "the registry does not take note")
         next(window.things())  # the program answers after it has heard the registry, which spoke first
-
-    @staticmethod
-    def _call(bus, name, path, method):
-        return bus.call_sync(name, path, name, method, None, None, Gio.DBusCallFlags.NONE, 20_000, None).unpack()[0]
 
     def _happened(self, event):
         with contextlib.suppress(GLib.Error):  # of what went away meanwhile
@@ -141,6 +150,7 @@ class Window:
         self.process = process
         self._known = {}
         self._stops = []
+        self._bus, self._children = accessibility_bus(), {}
         self._program = wait_until(self._find_program, "the program shows no window")
         self._program.set_cache_mask(Atspi.Cache.NONE)
         wait_until(self._has_keyboard, "the window does not get the keyboard")
@@ -176,14 +186,26 @@ class Window:
             states = object.get_state_set() if object else None
             if not states or not states.contains(Atspi.StateType.SHOWING):
                 return
-            role = object.get_role_name().replace("push button", "button")  # as it is called before at-spi 2.54
-            thing = Thing(object, role, object.get_name() or "", states)
+            thing = Thing(object, role_of(object), object.get_name() or "", states)
             yield thing
             if thing.role not in LEAVES or thing.name == "Search, or type a full key":  # its modes are inside
-                for number in range(object.get_child_count()):
-                    yield from self._walk(object.get_child_at_index(number))
+                for child in self._children_of(object):
+                    yield from self._walk(child)
         except GLib.Error:
             return  # it went away while it was looked at
+
+    def _children_of(self, object):
+        """One call shows whether the children are still the same; asking for them takes one call each."""
+        if not object.app:
+            return []
+        paths = self._bus.call_sync(object.app.bus_name, object.path, "org.a11y.atspi.Accessible", "GetChildren", None, None,
+                                    Gio.DBusCallFlags.NONE, 20_000, None).print_(False)
+        known, children = self._children.get(object, (None, []))
+        if paths != known:
+            children = [child for child in map(object.get_child_at_index, range(object.get_child_count())) if child]
+            if [child.path for child in children] == re.findall(r"'(/[^']*)'", paths):
+                self._children[object] = paths, children
+        return children
 
     def find(self, name, role=None, also=lambda thing: True):
         """The first thing of this name and role, or None."""

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from files import BUILD, ROOT, LintError
 
-BATCH_SIZE = 18  # sources; the same as in cmake/QuickBuild.cmake
+BATCH_SIZE = 18  # sources
 
 
 @dataclass(frozen=True)
