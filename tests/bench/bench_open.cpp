@@ -60,7 +60,10 @@ int main(int argc, char **argv)
     parser.process(application);
 
     const TlsCertificates certificates;
-    EtcdServer server({.tls = &certificates, .requireClientCertificate = true});
+    // The default cost of a password check; the tests use a lower one.
+    EtcdServer server({.arguments = {QStringLiteral("--bcrypt-cost=10")},
+                       .tls = &certificates,
+                       .requireClientCertificate = true});
     if (!certificates.isValid() || !prepare(server)) {
         std::fprintf(stderr, "etcd could not be prepared\n");
         return 2;
