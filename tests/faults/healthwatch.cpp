@@ -51,7 +51,7 @@ int main(int argc, char **argv)
     Console console;
     const VerbSource source(*request, console);
     QTimer printing;
-    printing.callOnTimeout([&source] { printHealth(source.session().monitor()->state()); });
+    printing.callOnTimeout(&printing, [&source] { printHealth(source.session().monitor()->state()); });
     QObject::connect(&source, &VerbSource::opened, &printing, [&] {
         source.session().monitor()->setActive(true);
         printing.start(1'000);

@@ -9,7 +9,6 @@ etcdscope_room(
   filterfacts.h
   queryfield.cpp
   queryfield.h
-  queryhints.cpp
   queryline.cpp
   queryline.h
   querystar.cpp

@@ -51,6 +51,7 @@ etcdscope_room(
   objects/remarktext.h
   query/keptqueries.cpp
   query/keptqueries.h
+  query/queryhints.cpp
   query/querysentences.cpp
   query/querysentences.h
   query/rightstext.cpp

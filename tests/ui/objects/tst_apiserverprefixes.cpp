@@ -146,15 +146,15 @@ private slots:
         using namespace Qt::StringLiterals;
         const auto cbor = [](const QCborMap &metadata) {
             const QCborMap object{
-                {"apiVersion"_qba, "v1"_qba}, {"kind"_qba, "Namespace"_qba}, {"metadata"_qba, metadata}};
+                {"apiVersion"_ba, "v1"_ba}, {"kind"_ba, "Namespace"_ba}, {"metadata"_ba, metadata}};
             return QCborValue(QCborKnownTags::Signature, object).toCbor();
         };
         const QByteArray json = R"({"kind":"Namespace","apiVersion":"v1","metadata":{"name":"t","uid":"1"}})";
         put({{"/registry/namespaces/shop", m_namespace},
-             {"/ten/a/namespaces/t", cbor({{"name"_qba, "t"_qba}, {"uid"_qba, "1"_qba}})},
-             {"/ten/b/namespaces/t", cbor({{"name"_qba, "t"_qba}})},
+             {"/ten/a/namespaces/t", cbor({{"name"_ba, "t"_ba}, {"uid"_ba, "1"_ba}})},
+             {"/ten/b/namespaces/t", cbor({{"name"_ba, "t"_ba}})},
              {"/ten/c/namespaces/t", json + '\n'},
-             {"/ten/d/namespaces/other", cbor({{"name"_qba, "t"_qba}})}});
+             {"/ten/d/namespaces/other", cbor({{"name"_ba, "t"_ba}})}});
         QCOMPARE(joined(awaited(findApiServerPrefixes(keys().store()))),
                  "/registry/ /ten/a/ /ten/b/ /ten/c/");
     }

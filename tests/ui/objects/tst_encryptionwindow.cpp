@@ -64,9 +64,9 @@ private slots:
         tree->setFocus();
         QTest::keyClick(tree, Qt::Key_Up);
         ETCDSCOPE_SOON(w->part("keyCoveredRows") && !w->part("valueReader"));
-        const QByteArray typed = "password: " + "hunter3"_qba.toBase64();
+        const QByteArray typed = "password: " + "hunter3"_ba.toBase64();
         QVERIFY(w->click("keyShowValues") && w->click("noteUnlock") &&
-                retype("password: " + "hunter2"_qba.toBase64(), typed));
+                retype("password: " + "hunter2"_ba.toBase64(), typed));
         QVERIFY(tells("keyNote", "Not saved") && !w->says("keyNote", "changed"));
         picture("decrypted");
         const std::weak_ptr<const EncryptionKeys> first = keys().preferences().rules().encryptionKeys();

@@ -54,7 +54,7 @@ class TestObjectPage : public QObject, ObjectPageFixture
         QGuiApplication::clipboard()->clear();
         return w->trigger("keys.copyManifest") && tells("status.note", note)
                    ? QGuiApplication::clipboard()->text().toUtf8()
-                   : "no such note"_qba;
+                   : "no such note"_ba;
     }
 
 private slots:
@@ -118,7 +118,7 @@ private slots:
         store("/registry/gizmos/shop/a", testing::protobufObject("Gizmo", "shop", "a"));
         open();
         QVERIFY(goTo("/registry/configmaps/shop/a") &&
-                tells("valueObjectNote", "newer than Kubernetes "_qba + newestKubernetes()) &&
+                tells("valueObjectNote", "newer than Kubernetes "_ba + newestKubernetes()) &&
                 tells("valueObjectNote", "by number: 15"));
         QVERIFY(goTo("/registry/gizmos/shop/a") && tells("valueObjectNote", "does not have this kind"));
         QCOMPARE(copiedManifest("is not known"), "");
@@ -140,7 +140,7 @@ private slots:
         QCOMPARE(copiedManifest("Nothing was copied. Secret shop/db: This object is encrypted"), "");
 
         keys().preferences().setEncryptionKeys(testing::encryptionKeys());
-        const QByteArray password = "password: " + "hunter22"_qba.toBase64();
+        const QByteArray password = "password: " + "hunter22"_ba.toBase64();
         QVERIFY(shows(password) && tells("valueObjectNote", "Decrypted with key2 (aesgcm)"));
         picture("decrypted");
         QVERIFY(copiedManifest("with the values of Secrets").contains(password));

@@ -247,7 +247,7 @@ private slots:
         QVERIFY(save("/registry/mine/a", "2") && goTo("/deploy/widget"));
         ETCDSCOPE_SOON(textOf("valueReader").contains("\"size\": 3"));
         QVERIFY(!w->part("noteUnlock") && !w->part<CodeEditor>("valueReader")->isReadOnly());
-        for (const QByteArray &key : {"/deploy/widget"_qba, QByteArray(web + "-broken")}) {
+        for (const QByteArray &key : {"/deploy/widget"_ba, QByteArray(web + "-broken")}) {
             QVERIFY(goTo(key) && w->trigger("keys.delete") && w->confirm("delete"));
             ETCDSCOPE_SOON(!exists(key));
         }

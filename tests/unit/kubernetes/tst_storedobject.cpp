@@ -24,9 +24,9 @@ class TestStoredObject : public QObject
     /// With byte strings for all names and strings, as Kubernetes writes it.
     static QByteArray cborWidget(const QByteArray &uid)
     {
-        const QCborMap metadata{{"name"_qba, "a"_qba}, {"namespace"_qba, "shop"_qba}, {"uid"_qba, uid}};
+        const QCborMap metadata{{"name"_ba, "a"_ba}, {"namespace"_ba, "shop"_ba}, {"uid"_ba, uid}};
         const QCborMap object{
-            {"kind"_qba, "Widget"_qba}, {"metadata"_qba, metadata}, {"apiVersion"_qba, "example.com/v1"_qba}};
+            {"kind"_ba, "Widget"_ba}, {"metadata"_ba, metadata}, {"apiVersion"_ba, "example.com/v1"_ba}};
         return QCborValue(QCborKnownTags::Signature, object).toCbor();
     }
 
@@ -74,8 +74,8 @@ private slots:
         QFETCH(QByteArray, value);
         QFETCH(QByteArray, expected);
         const std::optional<StoredObject> object = storedObject(value);
-        QCOMPARE(!object             ? "not owned"_qba
-                 : object->isDamaged ? "damaged"_qba
+        QCOMPARE(!object             ? "not owned"_ba
+                 : object->isDamaged ? "damaged"_ba
                                      : QByteArray(object->subject() + object->provider),
                  expected);
     }

@@ -44,7 +44,7 @@ private slots:
                     << QByteArray(provider) << QByteArray(format) << protobufSecret("hunter2");
         }
         for (const char *const format : {"", "json", "text", "yaml"})
-            QTest::addRow("JSON as %s", format) << "aesgcm"_qba << QByteArray(format) << widget("shop", 1);
+            QTest::addRow("JSON as %s", format) << "aesgcm"_ba << QByteArray(format) << widget("shop", 1);
     }
     void anEditIsEncryptedInEveryFormat()
     {
@@ -130,7 +130,7 @@ private slots:
     {
         QueryMatcher matcher(
             Query(QueryText{.pattern = {.text = u"spec.size = 1 and @format = encrypted"_s}}), rules());
-        for (const QByteArray &name : {"/a"_qba, "/b"_qba}) {
+        for (const QByteArray &name : {"/a"_ba, "/b"_ba}) {
             const QByteArray value = encrypted(widget("shop", 1), name);
             QCOMPARE(matcher.peek({.key = name, .value = QByteArrayView(value)}), QueryVerdict::Yes);
             QCOMPARE(matcher.peek({.key = "/c", .value = QByteArrayView(value)}), QueryVerdict::Encrypted);
