@@ -8,6 +8,8 @@
 
 #include <QFileInfo>
 
+#include <algorithm>
+
 namespace etcdscope {
 
 bool hasCutChecksum(const SnapshotInfo &snapshot)
@@ -18,6 +20,25 @@ bool hasCutChecksum(const SnapshotInfo &snapshot)
     const SnapshotContents &contents = *checked->contents();
     const qint64 behindPages = contents.file.size() - contents.pages.allBytes;
     return behindPages > 0 && behindPages < SnapshotStream::checksumSize;
+}
+
+qint64 bytesAfterChecksum(const SnapshotInfo &snapshot)
+{
+    const auto *const checked = dynamic_cast<const CheckedSnapshot *>(&snapshot);
+    if (!checked || !checked->contents()->hasChecksum())
+        return 0;
+    return checked->facts().fileSize - checked->contents()->checksumOffset - SnapshotStream::checksumSize;
+}
+
+qint64 storedKeyCount(const SnapshotInfo &snapshot)
+{
+    const auto *const checked = dynamic_cast<const CheckedSnapshot *>(&snapshot);
+    if (!checked)
+        return 0;
+    const SnapshotContents &contents = *checked->contents();
+    return std::ranges::count_if(contents.order.within(KeyRange::all()), [&](const KeyOrder::Life &life) {
+        return life.isCurrentAt(contents.log.size());
+    });
 }
 
 QString dataDirectoryOfDatabase(const QString &path)

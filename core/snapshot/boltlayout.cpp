@@ -28,6 +28,7 @@ Meta metaAt(FileWindow &window, qint64 pageOffset)
                         (pageOffset == 0 || pageOffset == pageSize),
             .pageSize = pageSize,
             .rootPage = numberAt<quint64>(*bytes, 16),
+            .freeListPage = numberAt<quint64>(*bytes, 32),
             .pages = numberAt<quint64>(*bytes, 40),
             .transaction = numberAt<quint64>(*bytes, 48)};
 }

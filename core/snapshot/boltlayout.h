@@ -18,7 +18,9 @@ inline constexpr qint64 elementSize = 16;
 inline constexpr qint64 bucketHeadSize = 16;
 inline constexpr quint16 branchFlag = 0x01;
 inline constexpr quint16 leafFlag = 0x02;
+inline constexpr quint16 freeListFlag = 0x10;
 inline constexpr quint32 bucketFlag = 0x01;
+inline constexpr quint64 noFreeList = ~quint64(0);
 
 inline constexpr qint64 smallestPage = 1024;
 inline constexpr qint64 usualPage = 4096;
@@ -39,6 +41,7 @@ struct Meta
     bool isIntact = false;
     qint64 pageSize = 0;
     quint64 rootPage = 0;
+    quint64 freeListPage = noFreeList;
     quint64 pages = 0;
     quint64 transaction = 0;
 };

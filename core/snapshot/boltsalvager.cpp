@@ -317,6 +317,40 @@ bool BoltSalvager::walk(const BoltReader::Bucket &bucket, const Visitor &visit)
     return true;
 }
 
+bool BoltSalvager::isFreeListValid(quint64 id)
+{
+    std::vector<bool> isTaken = m_isRead;
+    const auto take = [&isTaken](quint64 page) {
+        if (page < 2 || page >= isTaken.size() || isTaken[page])
+            return false;
+        isTaken[page] = true;
+        return true;
+    };
+    const auto head = take(id) ? bytes(qint64(id) * m_pageSize, bolt::pageHeadSize) : std::nullopt;
+    if (!head || bolt::numberAt<quint64>(*head, 0) != id ||
+        bolt::numberAt<quint16>(*head, 8) != bolt::freeListFlag)
+        return false;
+    const qint64 extent = extentOf(*head, m_pageSize);
+    const auto page = extent <= bolt::largestExtent ? bytes(qint64(id) * m_pageSize, extent) : std::nullopt;
+    if (!page)
+        return false;
+    for (qint64 overflow = 1; overflow < extent / m_pageSize; ++overflow) {
+        if (!take(id + quint64(overflow)))
+            return false;
+    }
+    qint64 at = bolt::pageHeadSize;
+    quint64 count = bolt::numberAt<quint16>(*page, 10);
+    if (count == 0xffff) { // a larger count is stored as the first element
+        count = bolt::numberAt<quint64>(*page, at);
+        at += 8;
+    }
+    for (; count > 0; --count, at += 8) {
+        if (at + 8 > extent || !take(bolt::numberAt<quint64>(*page, at)))
+            return false;
+    }
+    return true;
+}
+
 bool BoltSalvager::walkLoose(const Visitor &visit)
 {
     Leaf leaf;

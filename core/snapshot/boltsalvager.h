@@ -64,6 +64,9 @@ public:
     [[nodiscard]] bool walk(const BoltReader::Bucket &bucket, const Visitor &visit);
     /// Visits the leaves that no walk has reached, of whatever bucket and age. False if it was cancelled.
     [[nodiscard]] bool walkLoose(const Visitor &visit);
+    /// Whether this page is a valid free list that names no page twice and none in use. Walk all buckets
+    /// first.
+    [[nodiscard]] bool isFreeListValid(quint64 id);
 
 private:
     [[nodiscard]] std::optional<QByteArrayView> bytes(qint64 offset, qint64 size);

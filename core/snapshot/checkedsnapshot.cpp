@@ -17,12 +17,11 @@ class CheckedSnapshot::Hashing final
 {
 public:
     /// Hashes some megabytes, so that reads do not wait long for the worker. Returns Checking until the end.
-    [[nodiscard]] Checksum step(const RawFile &file)
+    [[nodiscard]] Checksum step(const RawFile &file, qint64 end)
     {
         constexpr int piecesInStep = 16;
         if (m_done == 0 && (!m_hash || EVP_DigestInit_ex(m_hash.get(), EVP_sha256(), nullptr) != 1))
             return Checksum::Unreadable;
-        const qint64 end = file.size() - SnapshotStream::checksumSize;
         for (int i = 0; i < piecesInStep && m_done < end; ++i) {
             const qint64 size = std::min(qint64(m_piece.size()), end - m_done);
             if (!file.read(m_done, m_piece.data(), size))
@@ -53,8 +52,9 @@ CheckedSnapshot::CheckedSnapshot(std::shared_ptr<const SnapshotContents> content
 {
     if (!m_contents->hasChecksum())
         return;
-    m_checksum = Checksum::Checking;
-    checkOn(std::make_shared<Hashing>());
+    m_checksum = m_contents->isChecksumVerified ? Checksum::Fits : Checksum::Checking;
+    if (m_checksum == Checksum::Checking)
+        checkOn(std::make_shared<Hashing>());
 }
 
 const SnapshotFacts &CheckedSnapshot::facts() const
@@ -65,7 +65,8 @@ const SnapshotFacts &CheckedSnapshot::facts() const
 void CheckedSnapshot::checkOn(const std::shared_ptr<Hashing> &hashing)
 {
     inBackground(
-        this, [hashing, contents = m_contents] { return hashing->step(contents->file); },
+        this,
+        [hashing, contents = m_contents] { return hashing->step(contents->file, contents->checksumOffset); },
         [this, hashing](Checksum checksum) {
             m_checksum = checksum;
             if (checksum == Checksum::Checking)

@@ -25,13 +25,12 @@ namespace {
 constexpr size_t maxGaps = 1'000;
 constexpr qint64 salvagePieceSize = 256 * 1024;
 
-bool checksumFits(const RawFile &file, SnapshotProgress &progress)
+bool checksumFits(const RawFile &file, qint64 end, SnapshotProgress &progress)
 {
     const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> hash(EVP_MD_CTX_new(), EVP_MD_CTX_free);
     if (!hash || EVP_DigestInit_ex(hash.get(), EVP_sha256(), nullptr) != 1)
         return false;
     FileWindow window(file);
-    const qint64 end = file.size() - SnapshotStream::checksumSize;
     for (qint64 offset = 0; offset < end; offset += salvagePieceSize) {
         const auto piece = window.bytes(offset, std::min(salvagePieceSize, end - offset));
         if (!piece || progress.isCancelled)
@@ -84,10 +83,12 @@ public:
         // opening, unless somebody asks for one kind of keys.
         const bool isAsked = m_contents.facts.choice.keys != RecoveryChoice::Keys::Best;
         if (hasChecksum && !findings.hasLost && (looksDamaged() || isAsked)) {
-            if (!checksumFits(m_file, m_progress)) {
+            m_contents.isChecksumVerified = checksumFits(m_file, m_contents.checksumOffset, m_progress);
+            if (!m_contents.isChecksumVerified) {
                 if (!findings.hasAlignedZeros)
-                    noteGarbled(QStringLiteral("the SHA-256 of the snapshot differs"));
-            } else if (!readIntactDatabase(m_contents, m_progress)) {
+                    noteGarbled(QStringLiteral("checksum mismatch"));
+            } else if (looksDamaged() && !findings.hasBadStructure &&
+                       !readIntactDatabase(m_contents, m_progress)) {
                 m_contents.facts.loss.reset();
                 return std::nullopt;
             }
@@ -115,7 +116,7 @@ private:
     {
         const TreeSurvey::Findings &findings = m_survey->findings;
         return m_isPackingDamaged || m_loss.isGarbled || m_loss.missingBytes > 0 || findings.hasDamage() ||
-               findings.hasAlignedZeros;
+               findings.hasBadStructure || findings.hasAlignedZeros;
     }
 
     void noteGarbled(const QString &detail)
@@ -295,6 +296,9 @@ private:
         loss.gaps = rangesOf(findings.holes, {});
         loss.gaps.resize(std::min(loss.gaps.size(), maxGaps));
         loss.doubted = rangesOf(findings.holes, findings.zeroed);
+        m_contents.lostRevisions = loss.doubted;
+        if (loss.isEndLost)
+            m_contents.lostRevisions.back().last = TreeSurvey::noEnd.first;
         std::erase_if(loss.doubted, [&loss](const DatabaseLoss::Gap &gap) {
             return loss.isEndLost || gap.last <= loss.uncertainUpTo;
         });
@@ -306,9 +310,8 @@ private:
             loss.detail =
                 QStringLiteral("%1 of %2 bytes").arg(m_file.size()).arg(m_file.size() + loss.missingBytes);
         if (loss.detail.isEmpty())
-            loss.detail = findings.hasDamage() || loss.isGarbled
-                              ? findings.detail
-                              : QStringLiteral("a value has a sector of zeros");
+            loss.detail = !findings.detail.isEmpty() ? findings.detail
+                                                     : QStringLiteral("a value has a sector of zeros");
         return loss;
     }
 

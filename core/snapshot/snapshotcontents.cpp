@@ -123,6 +123,38 @@ std::optional<SnapshotFault> readBuckets(BoltReader &reader, SnapshotContents &c
     return std::nullopt;
 }
 
+/// Where the SHA-256 of a snapshot begins, even if other bytes follow it. 0 if the file has none.
+qint64 findChecksum(const RawFile &file, bool isOfMember)
+{
+    constexpr qint64 size = SnapshotStream::checksumSize;
+    FileWindow window(file);
+    const auto [newer, older] = bolt::metasOf(window);
+    const qint64 tail = file.size() % 512; // etcd's restore looks only at this
+    if (isOfMember || !newer.isIntact || newer.pages > bolt::mostPages)
+        return tail == size ? file.size() - size : 0;
+
+    // A snapshot's two meta pages name the same tree, and its checksum follows the last page. A member's
+    // database has zeros or uncommitted pages there, and ends with a whole page.
+    const qint64 end = qint64(newer.pages) * newer.pageSize;
+    const auto wordAt = [&window](qint64 offset) {
+        const std::optional<QByteArrayView> bytes = window.bytes(offset, 8);
+        return bytes ? bolt::numberAt<quint64>(*bytes, 0) : 0;
+    };
+    if (end + size > file.size())
+        return 0;
+    if (newer.rootPage == older.rootPage && wordAt(end) > bolt::mostPages && wordAt(end + size - 8) != 0 &&
+        (file.size() % newer.pageSize != 0 || wordAt(end + size) == 0))
+        return end;
+    return tail >= size ? file.size() - tail : 0;
+}
+
+SnapshotFault::Content contentOfOtherFile(const RawFile &file)
+{
+    using enum SnapshotFault::Content;
+    const QByteArrayView magic("SQLite format 3");
+    return file.size() == 0 ? Empty : FileWindow(file).bytes(0, magic.size()) == magic ? Sqlite : Unknown;
+}
+
 } // namespace
 
 std::shared_ptr<SnapshotContents> SnapshotContents::create()
@@ -138,13 +170,6 @@ std::shared_ptr<SnapshotContents> SnapshotContents::create()
     return {new SnapshotContents, release};
 }
 
-bool SnapshotContents::hasChecksum() const
-{
-    // A database has whole sectors. etcd's restore recognises the checksum in the same way.
-    const bool isCut = facts.loss && facts.loss->missingBytes > 0;
-    return !isCut && file.size() % 512 == SnapshotStream::checksumSize;
-}
-
 std::optional<SnapshotFault> SnapshotContents::read(const QString &path, SnapshotProgress &progress)
 {
     if (auto fault = file.open(path))
@@ -158,10 +183,13 @@ std::optional<SnapshotFault> SnapshotContents::read(const QString &path, Snapsho
 
 std::optional<SnapshotFault> SnapshotContents::readOpenFile(SnapshotProgress &progress)
 {
+    checksumOffset = findChecksum(file, facts.isDataDirectory);
     std::optional<SnapshotFault> fault =
         facts.choice.salvages ? salvageDatabase(*this, progress) : readIntactDatabase(*this, progress);
     if (file.hasChanged()) // which also explains any damage
         return SnapshotFault{SnapshotFault::Kind::Changed};
+    if (fault && fault->kind == SnapshotFault::Kind::NoDatabase)
+        fault->content = contentOfOtherFile(file);
     return fault;
 }
 

@@ -65,10 +65,14 @@ struct SnapshotContents final
     /// end of the last gap. Uncertain keys keep all of theirs.
     [[nodiscard]] bool keepChosenKeys(SnapshotProgress &progress);
     /// Whether a SHA-256 follows the database.
-    [[nodiscard]] bool hasChecksum() const;
+    [[nodiscard]] bool hasChecksum() const { return checksumOffset > 0; }
 
     RawFile file;
     SnapshotFacts facts;
+    qint64 checksumOffset = 0;       ///< of the SHA-256 in `file`; 0 = there is none
+    bool isChecksumVerified = false; ///< reading has already found that it matches
+    /// All revisions that salvage found missing or doubtful, sorted. A lost end has no upper limit.
+    std::vector<DatabaseLoss::Gap> lostRevisions;
     PageUse pages;
     VersionLog log;
     KeyOrder order{log};

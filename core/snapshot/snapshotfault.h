@@ -30,13 +30,16 @@ struct SnapshotFault
         NotUnpacked,    ///< `detail` has a folder and the words of the operating system
     };
 
+    enum class Content { Unknown, Empty, Sqlite };
+
     Kind kind = Kind::Damaged;
     QString detail = {};    ///< technical and untranslated; never has contents of the file
     QStringList files = {}; ///< the first few of `fileCount`, as the archive names them
     qint64 fileCount = 0;
     qint64 neededBytes = -1; ///< for NoSpace; -1 = only known to be more than there is room for
     qint64 freeBytes = 0;
-    bool isBeyondSalvage = false; ///< a packed file that is Truncated or Damaged before anything of use
+    bool isBeyondSalvage = false;       ///< a packed file that is Truncated or Damaged before anything of use
+    Content content = Content::Unknown; ///< for NoDatabase: what the file is instead
 };
 
 } // namespace etcdscope

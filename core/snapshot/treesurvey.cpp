@@ -106,6 +106,12 @@ std::optional<SnapshotFault> TreeSurvey::read()
         if (!readRecords(name, bucket))
             return SnapshotFault{SnapshotFault::Kind::Cancelled};
     }
+    if (!findings.hasDamage() && m_meta.freeListPage != bolt::noFreeList &&
+        !m_salvager.isFreeListValid(m_meta.freeListPage)) {
+        findings.hasBadStructure = true;
+        findings.detail = QStringLiteral("the free list is invalid");
+        ++findings.badPages;
+    }
     m_read.pages.usedBytes = 2 * m_meta.pageSize + m_salvager.bytesRead();
     if (!m_isMetaDamaged) {
         const std::map<QByteArray, QByteArray> &meta = m_read.records["meta"];
@@ -115,13 +121,33 @@ std::optional<SnapshotFault> TreeSurvey::read()
     return std::nullopt;
 }
 
+/// For the buckets other than "key". `lastKey` carries the order from one leaf of a bucket to the next.
+void TreeSurvey::checkStructure(const BoltSalvager::Leaf &leaf, QByteArray &lastKey)
+{
+    if (leaf.damage) {
+        findings.hasBadStructure = true;
+        return;
+    }
+    for (const BoltReader::Item &item : leaf.items) {
+        if (leaf.zeroedBytesOf(item.key) > 0)
+            continue;
+        if (item.key <= QByteArrayView(std::exchange(lastKey, item.key.toByteArray()))) {
+            findings.hasBadStructure = true;
+            findings.note({DamageKind::Changed, "the items of a bucket are out of order", leaf.offset});
+            return;
+        }
+    }
+}
+
 bool TreeSurvey::readRoot(Buckets &buckets)
 {
     if (m_meta.rootPage == 0) { // which would stand for a root inside a value
         findings.note({DamageKind::Changed, "a pointer leads to no page"});
         return true;
     }
+    QByteArray lastKey;
     return m_salvager.walk({.rootPage = m_meta.rootPage}, [&](const BoltSalvager::Leaf &leaf) {
+        checkStructure(leaf, lastKey);
         std::optional<BoltSalvager::Damage> damage = leaf.damage;
         for (const BoltReader::Item &item : leaf.items) {
             // The zeros that end the last pointer may begin a sector.
@@ -163,7 +189,12 @@ bool TreeSurvey::readRecords(const QByteArray &name, const BoltReader::Bucket &b
     for (std::vector<BoltReader::Bucket> waiting{bucket}; !waiting.empty(); isInner = true) {
         const BoltReader::Bucket next = waiting.back();
         waiting.pop_back();
-        if (!m_salvager.walk(next, [&](const BoltSalvager::Leaf &leaf) { take(leaf, waiting); }))
+        QByteArray lastKey;
+        const auto visit = [&](const BoltSalvager::Leaf &leaf) {
+            checkStructure(leaf, lastKey);
+            take(leaf, waiting);
+        };
+        if (!m_salvager.walk(next, visit))
             return false;
     }
     if (isDamaged)
@@ -210,6 +241,7 @@ void TreeSurvey::takeKeys(const BoltSalvager::Leaf &leaf)
         damage = {DamageKind::Changed, "there are too many versions", leaf.offset};
     if (damage) {
         findings.note(*damage);
+        findings.hasBadStructure = true;
         if (damage->hidesItems)
             openHole(damage->kind == DamageKind::Lost ? leaf.firstKey : QByteArrayView());
         keepSpares(leaf, false);

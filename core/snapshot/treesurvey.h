@@ -36,6 +36,9 @@ public:
         bool hasLost = false;
         bool hasMisplaced = false;
         bool hasChanged = false;
+        /// A rule of bbolt is broken. A matching checksum does not excuse that, because etcd copies a damaged
+        /// database into a snapshot as it is.
+        bool hasBadStructure = false;
         qint64 badPages = 0;
         QString detail = {};
         QByteArrayList damagedBuckets = {};
@@ -79,6 +82,7 @@ private:
 
     [[nodiscard]] bool readRoot(Buckets &buckets);
     [[nodiscard]] bool readRecords(const QByteArray &name, const BoltReader::Bucket &bucket);
+    void checkStructure(const BoltSalvager::Leaf &leaf, QByteArray &lastKey);
     void noteDamagedBucket(const QByteArray &name);
     void takeKeys(const BoltSalvager::Leaf &leaf);
     [[nodiscard]] std::optional<BoltSalvager::Damage> decodeKeys(const BoltSalvager::Leaf &leaf);

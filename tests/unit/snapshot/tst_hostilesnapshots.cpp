@@ -352,6 +352,29 @@ private slots:
         QCOMPARE(contents.read(m_file.fileName(), progress)->kind, Kind::Cancelled);
     }
 
+    void mutatedFreeListsCostNoKeys()
+    {
+        const qsizetype free = compacted().size() / B::pageSize;
+        const QByteArray list = B::little<quint64>(free + 1) + B::little<quint16>(0x10) +
+                                B::little<quint16>(1) + B::little<quint32>(0) + B::little<quint64>(free);
+        QByteArray start = compacted() + QByteArray(B::pageSize, '\0');
+        for (const qsizetype meta : {qsizetype(0), B::pageSize})
+            start.replace(meta + 48, 16, B::little<quint64>(free + 1) + B::little<quint64>(free + 2));
+        B::signMetaPages(start);
+        QRandomGenerator random(1);
+        for (int run = 0; run < 300; ++run) {
+            QByteArray changed = list;
+            if (run > 0)
+                changed.replace(random.bounded(list.size() - 1), 2,
+                                QByteArray(2, char(run % 2 ? 255 : random.bounded(1, 255))));
+            SnapshotContents contents;
+            contents.facts.choice.salvages = true;
+            QVERIFY(!read(start + changed.leftJustified(B::pageSize, '\0'), contents));
+            QCOMPARE(contents.facts.loss.has_value(), run > 0);
+            QVERIFY(run == 0 || (contents.facts.loss->uncertainUpTo == 0 && contents.lostRevisions.empty()));
+        }
+    }
+
     void salvagedMutationsDoNoHarm()
     {
         const std::array seeds{sound(), compacted()};
