@@ -5,6 +5,8 @@ etcdscope_room(
   boltwriter.h
   databasehistory.cpp
   databasehistory.h
+  gapfilling.cpp
+  gapfilling.h
   keytrail.cpp
   keytrail.h
   loggedrequest.cpp

@@ -69,6 +69,7 @@ struct MemberFiles
     /// Whether the database is damaged, and the log alone gives at least as much. Only then is
     /// RecoveryChoice::ignoresDatabase followed: the faults stay, and all else is as without a database.
     bool canBeRebuilt = false;
+    bool areGapsFilled = false; ///< the WAL has supplied every revision that the damaged database lost
 
     qint64 databaseIndex = 0; ///< up to which the database on disk has applied the log; 0 = it does not say
     qint64 databaseBytes = 0;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/datadir/storedfiles.h"
 
+#include "core/datadir/gapfilling.h"
 #include "core/datadir/logreplay.h"
 #include "core/datadir/memberdiagnosis.h"
 #include "core/datadir/memberfiles.h"
@@ -277,6 +278,10 @@ private:
         m_files->canBeRebuilt = facts.loss && canBeRebuilt();
         const bool rebuilds = facts.choice.ignoresDatabase && m_files->canBeRebuilt;
         facts.choice.ignoresDatabase = rebuilds;
+        m_files->contents = m_contents;
+        m_files->areGapsFilled = !rebuilds && fillGapsFromLog(*m_files, *m_contents, m_ofReplay.progress);
+        if (m_ofReplay.progress.isCancelled)
+            return cancelledReading();
         m_files->replay = LogReplay::run(*m_files->log, *m_contents, facts.choice.apply, m_ofReplay.progress);
         if (!m_files->replay)
             return cancelledReading();
@@ -284,7 +289,6 @@ private:
         if (m_files->databaseName.isEmpty() && facts.appliedRequests == 0)
             facts.loss =
                 DatabaseLoss{.gaps = {{2, 2}}, .isEndLost = true, .detail = u"no database was read"_s};
-        m_files->contents = m_contents;
         if (!m_contents->keepChosenKeys(m_ofReplay.progress) ||
             !diagnoseMember(*m_files, m_found.folder, m_database, m_ofReplay.progress.isCancelled) ||
             (rebuilds && !rebuild()))

@@ -4,6 +4,7 @@
 #include "core/snapshot/snapshotcontents.h"
 
 #include <algorithm>
+#include <limits>
 #include <span>
 #include <tuple>
 #include <utility>
@@ -21,6 +22,7 @@ bool isBeforeByKey(const StoredVersion &one, const StoredVersion &other)
 
 ReplayedKeys::ReplayedKeys(const SnapshotContents &database)
     : m_database(database)
+    , m_storedEnd(database.file.endAt(std::numeric_limits<qint64>::max()))
     , m_revision(std::max<qint64>(1, database.facts.position.value))
 {
     const std::optional<DatabaseLoss> &loss = database.facts.loss;
@@ -104,10 +106,10 @@ std::optional<std::vector<StoredVersion>> ReplayedKeys::ofLease(qint64 lease) co
 std::optional<QByteArray> ReplayedKeys::valueOf(const StoredVersion &version, qint64 maxBytes) const
 {
     const RawFile &stored = m_database.file;
-    const bool isStored = version.valueOffset <= stored.size();
+    const bool isStored = version.valueOffset <= m_storedEnd;
     const RawFile &file = isStored ? stored : m_values;
     QByteArray value(std::min(version.valueSize, maxBytes), Qt::Uninitialized);
-    if (!file.read(version.valueOffset - (isStored ? 0 : stored.size()), value.data(), value.size()) ||
+    if (!file.read(version.valueOffset - (isStored ? 0 : m_storedEnd), value.data(), value.size()) ||
         (isStored && stored.hasChanged()))
         return std::nullopt;
     return value;
@@ -119,7 +121,7 @@ qint64 ReplayedKeys::valueOffsetOf(const std::shared_ptr<const RawFile> &segment
         m_segments.push_back(segment);
         m_lastSegmentBegin = m_values.attach(segment);
     }
-    return m_database.file.size() + m_lastSegmentBegin + offset;
+    return m_storedEnd + m_lastSegmentBegin + offset;
 }
 
 void ReplayedKeys::append(const StoredVersion &version)

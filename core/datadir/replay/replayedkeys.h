@@ -80,6 +80,7 @@ private:
     void append(const StoredVersion &version);
 
     const SnapshotContents &m_database;
+    const qint64 m_storedEnd; // of its file, with the segments that are attached already
     bool m_hasGaps = false;   // so any key may be lost
     bool m_hasDoubts = false; // about some key
     qint64 m_revision = 1;

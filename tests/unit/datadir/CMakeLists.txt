@@ -3,6 +3,7 @@ etcdscope_tests(
   SOURCES madereplay.h mixedload.cpp mixedload.h pastedcommands.h replayedtext.h tracingclient.h
   USES base commands datadir playground snapshot store testsupport
   LIBRARIES PkgConfig::Archive PkgConfig::Formats Qt6::Network)
+etcdscope_test_classes(datadir CLASSES gapfilling LABELS integration TIMEOUT 300)
 etcdscope_test_classes(datadir CLASSES killedmembers LABELS integration TIMEOUT 300)
 etcdscope_test_classes(datadir CLASSES loggedrequest LABELS unit)
 etcdscope_test_classes(datadir CLASSES logreplay LABELS unit)
