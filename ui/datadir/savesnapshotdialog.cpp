@@ -17,12 +17,12 @@
 #include "ui/workspace/savepath.h"
 
 #include <QButtonGroup>
-#include <QCheckBox>
 #include <QDialogButtonBox>
 #include <QDir>
 #include <QEvent>
 #include <QFileDialog>
 #include <QFileInfo>
+#include <QGroupBox>
 #include <QLabel>
 #include <QPushButton>
 #include <QRadioButton>
@@ -41,6 +41,7 @@ SaveSnapshotDialog::SaveSnapshotDialog(const SnapshotInfo &source, JobList &jobs
     , m_jobs(jobs)
     , m_member(memberFilesOf(&source))
     , m_requests(new QButtonGroup(this))
+    , m_keys(new QButtonGroup(this))
     , m_warning(new MessageBar(this))
     , m_status(makeSentences(u"saveSnapshotStatus"_s, this))
     , m_progress(new JobBar(u"saveSnapshotProgress"_s, this))
@@ -116,14 +117,42 @@ QWidget *SaveSnapshotDialog::buildChoices()
         addRequestChoices(*choices);
 
     const std::optional<DatabaseLoss> &loss = m_source.facts().loss;
-    if (loss && loss->uncertainKeys > 0) {
-        m_uncertain = new QCheckBox(
-            tr("Also save the &uncertain keys (%1)").arg(formatNumber(loss->uncertainKeys)), choices);
-        m_uncertain->setObjectName(u"saveSnapshotUncertain"_s);
-        layout->addWidget(m_uncertain);
-        connect(m_uncertain, &QCheckBox::toggled, this, &SaveSnapshotDialog::showWarning);
-    }
+    if (loss && loss->uncertainKeys > 0)
+        addKeyChoices(*choices);
     return choices;
+}
+
+/// Either choice can lose data, so neither is preselected.
+void SaveSnapshotDialog::addKeyChoices(QWidget &choices)
+{
+    using enum RecoveryChoice::Keys;
+    auto *const box = new QGroupBox(tr("Keys to save"), &choices);
+    auto *const layout = new QVBoxLayout(box);
+    for (const RecoveryChoice::Keys keys : {Certain, Both}) {
+        auto *const button = new QRadioButton(box);
+        button->setObjectName(keys == Certain ? u"saveSnapshotCertain"_s : u"saveSnapshotUncertain"_s);
+        layout->addWidget(button);
+        m_keys->addButton(button, int(keys));
+    }
+    choices.layout()->addWidget(box);
+    const auto showCounts = [this] {
+        m_keys->button(int(Certain))
+            ->setText(tr("Only the &certain keys: %1").arg(formatNumber(salvagedKeyCount(Certain))));
+        m_keys->button(int(Both))->setText(
+            tr("The certain and the &uncertain keys: %1").arg(formatNumber(salvagedKeyCount(Both))));
+    };
+    showCounts();
+    connect(m_requests, &QButtonGroup::idClicked, this, showCounts);
+    connect(m_keys, &QButtonGroup::idClicked, this, &SaveSnapshotDialog::showWarning);
+}
+
+/// A replay never changes an uncertain key, so their number is the same for each choice of requests.
+qint64 SaveSnapshotDialog::salvagedKeyCount(RecoveryChoice::Keys keys) const
+{
+    const DatabaseLoss &loss = *m_source.facts().loss;
+    const qint64 all =
+        m_member ? m_member->replay->reachOf(choice().apply).keys : loss.certainKeys + loss.uncertainKeys;
+    return keys == RecoveryChoice::Keys::Certain ? all - loss.uncertainKeys : all;
 }
 
 void SaveSnapshotDialog::addRequestChoices(QWidget &choices)
@@ -163,8 +192,9 @@ RecoveryChoice SaveSnapshotDialog::choice() const
 {
     RecoveryChoice chosen = m_source.facts().choice;
     chosen.apply = RecoveryChoice::Apply(std::max(m_requests->checkedId(), 0));
+    // Reading the file again may find a checksum mismatch, after which no key is certain.
     chosen.keys =
-        m_uncertain && m_uncertain->isChecked() ? RecoveryChoice::Keys::Both : RecoveryChoice::Keys::Certain;
+        m_keys->checkedButton() ? RecoveryChoice::Keys(m_keys->checkedId()) : RecoveryChoice::Keys::Both;
     return chosen;
 }
 
@@ -174,10 +204,9 @@ void SaveSnapshotDialog::showWarning()
     using enum RecoveryChoice::Apply;
     const SnapshotFacts &facts = m_source.facts();
     const RecoveryChoice chosen = choice();
-    const bool hasUncertain = chosen.keys == RecoveryChoice::Keys::Both;
-    // Restoring it would replace a cluster's keys with nothing. Requests of the log may still bring some.
-    const bool hasNoKeys = facts.loss && chosen.apply == None &&
-                           facts.loss->certainKeys + (hasUncertain ? facts.loss->uncertainKeys : 0) == 0;
+    const bool isUndecided = !m_keys->buttons().isEmpty() && !m_keys->checkedButton();
+    // Restoring it would replace a cluster's keys with nothing.
+    const bool hasNoKeys = facts.loss && salvagedKeyCount(chosen.keys) == 0;
     QStringList sentences;
     if (hasNoKeys) {
         sentences += LossText::headline(*facts.loss, m_member.get());
@@ -186,12 +215,17 @@ void SaveSnapshotDialog::showWarning()
                          : tr("No key could be read, so there is nothing to save.");
     } else if (facts.loss) {
         sentences += LossText::headline(*facts.loss, m_member.get());
-        sentences += tr("Keys may be missing from the snapshot, and it has no history.");
-        if (hasUncertain)
+        sentences += m_member && m_member->areGapsFilled
+                         ? tr("The snapshot has no history.")
+                         : tr("Keys may be missing from the snapshot, and it has no history.");
+        if (chosen.keys == RecoveryChoice::Keys::Certain)
+            sentences +=
+                tr("It gets only the certain keys (%1).").arg(formatNumber(salvagedKeyCount(chosen.keys)));
+        else if (facts.loss->uncertainKeys > 0)
             sentences +=
                 tr("An uncertain key may be outdated or deleted. The snapshot cannot mark these keys.");
-        else if (m_uncertain)
-            sentences += tr("It gets only the certain keys (%1).").arg(formatNumber(facts.loss->certainKeys));
+        if (isUndecided)
+            sentences += tr("Choose which keys to save.");
     } else if (hasCutChecksum(m_source)) {
         sentences +=
             tr("The checksum of this file is cut short, so its values could not be verified. The new "
@@ -202,6 +236,8 @@ void SaveSnapshotDialog::showWarning()
                "gets a new checksum, which hides that.");
     }
     if (m_member) {
+        if (facts.loss && m_member->canBeRebuilt && !m_member->areGapsFilled)
+            sentences += tr("Rebuilding the keys from the WAL may recover more of them.");
         const LogReplay &replay = *m_member->replay;
         if (chosen.apply != All && replay.reachOf(All).requests > replay.reachOf(chosen.apply).requests)
             sentences += tr("The requests that are left out may have been acknowledged to clients.");
@@ -216,7 +252,8 @@ void SaveSnapshotDialog::showWarning()
     else
         m_warning->showMessage(Severity::Warning, joinSentences(sentences));
     // A new checksum must not hide a wrong one, so the old one is known first.
-    m_save->setEnabled(m_source.checksum() != Checking && m_choices->isEnabled() && !hasNoKeys);
+    m_save->setEnabled(m_source.checksum() != Checking && m_choices->isEnabled() && !hasNoKeys &&
+                       !isUndecided);
     if (!m_saving)
         m_status->setText(m_source.checksum() == Checking ? tr("Comparing the file with its checksum…")
                                                           : QString());
@@ -228,9 +265,10 @@ void SaveSnapshotDialog::chooseFile()
     const SnapshotFacts &facts = m_source.facts();
     const qint64 revision =
         m_member ? m_member->replay->reachOf(chosen.apply).revision : facts.position.value;
-    const QString kind = !facts.loss                                 ? u"snapshot"_s
-                         : chosen.keys == RecoveryChoice::Keys::Both ? u"salvaged-with-uncertain"_s
-                                                                     : u"salvaged"_s;
+    const QString kind = !facts.loss ? u"snapshot"_s
+                         : m_keys->checkedId() == int(RecoveryChoice::Keys::Both)
+                             ? u"salvaged-with-uncertain"_s
+                             : u"salvaged"_s;
     auto *const dialog = new QFileDialog(this, tr("Save as Snapshot"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
@@ -322,7 +360,7 @@ void SaveSnapshotDialog::showSaved()
     QStringList sentences;
     if (const QString exposed = driveRightsWarning(m_path); !exposed.isEmpty())
         sentences += exposed;
-    if (loss)
+    if (loss && !(m_member && m_member->areGapsFilled))
         sentences += tr("It is made from a damaged database, so keys may be missing.");
     if (written.isAuthenticationTurnedOff)
         sentences +=

@@ -9,7 +9,6 @@
 #include <memory>
 
 class QButtonGroup;
-class QCheckBox;
 class QLabel;
 class QPushButton;
 
@@ -43,6 +42,8 @@ protected:
 private:
     [[nodiscard]] QWidget *buildChoices();
     void addRequestChoices(QWidget &choices);
+    void addKeyChoices(QWidget &choices);
+    [[nodiscard]] qint64 salvagedKeyCount(RecoveryChoice::Keys keys) const;
     void showWarning();
     [[nodiscard]] RecoveryChoice choice() const;
     void chooseFile();
@@ -55,7 +56,7 @@ private:
     JobList &m_jobs;
     const std::shared_ptr<const MemberFiles> m_member; // null for a single file
     QButtonGroup *m_requests;
-    QCheckBox *m_uncertain = nullptr;
+    QButtonGroup *m_keys; // empty unless there are uncertain keys
     QWidget *m_choices = nullptr;
     MessageBar *m_warning;
     QLabel *m_status;

@@ -11,7 +11,6 @@
 #include "ui/window/closing.h"
 #include "ui/window/sessionview.h"
 
-#include <QCheckBox>
 #include <QFileDialog>
 #include <QLabel>
 #include <QPushButton>
@@ -149,10 +148,22 @@ private Q_SLOTS:
         QDialog *const dialog = dialogOf(run);
         QVERIFY(dialog);
         QTRY_VERIFY(barText(*dialog, u"saveSnapshotWarning"_s)
-                        .contains(losesPage ? u"only the certain keys"_s : u"does not fit its checksum"_s));
-        if (!losesPage)
+                        .contains(losesPage ? u"Choose which keys"_s : u"does not fit its checksum"_s));
+        const auto *const status = dialog->findChild<QLabel *>(u"saveSnapshotStatus"_s);
+        if (!losesPage) {
+            saveTo(*dialog, state.filePath(u"new.db"_s));
+            QTRY_VERIFY(status->text().contains(u"Keys: 20."));
             return;
-        dialog->findChild<QCheckBox *>(u"saveSnapshotUncertain"_s)->click();
+        }
+        auto *const certain = dialog->findChild<QRadioButton *>(u"saveSnapshotCertain"_s);
+        auto *const both = dialog->findChild<QRadioButton *>(u"saveSnapshotUncertain"_s);
+        QTRY_VERIFY(status->text().isEmpty()); // the checksum has been compared
+        audit(*dialog, u"undecided"_s);
+        QVERIFY(!certain->isChecked() && !both->isChecked());
+        QVERIFY(!dialog->findChild<QWidget *>(u"saveSnapshotSave"_s)->isEnabled());
+        certain->click();
+        QVERIFY(barText(*dialog, u"saveSnapshotWarning"_s).contains(u"only the certain keys"));
+        both->click();
         QVERIFY(barText(*dialog, u"saveSnapshotWarning"_s).contains(u"may be outdated or deleted"));
         audit(*dialog, u"damaged"_s);
         saveTo(*dialog, state.filePath(u"new.db"_s));
@@ -160,6 +171,7 @@ private Q_SLOTS:
         QVERIFY(server.restoreFrom(state.filePath(u"new.db"_s)));
         const QByteArray keys = server.etcdctl({"get", "key", "--prefix", "--keys-only"});
         QVERIFY(keys.contains("key10") && keys.contains("key29") && !keys.contains("key20"));
+        QVERIFY(both->text().endsWith(u": %1"_s.arg(keys.count("key"))));
     }
 
     void savesNoSnapshotWithoutKeys()
@@ -182,9 +194,10 @@ private Q_SLOTS:
         QDialog *const dialog = dialogOf(run);
         QVERIFY(dialog);
         const auto *const save = dialog->findChild<QWidget *>(u"saveSnapshotSave"_s);
+        dialog->findChild<QRadioButton *>(u"saveSnapshotCertain"_s)->click();
         QTRY_VERIFY(barText(*dialog, u"saveSnapshotWarning"_s).contains(u"No key is certain."));
         QVERIFY(!save->isEnabled());
-        dialog->findChild<QCheckBox *>(u"saveSnapshotUncertain"_s)->click();
+        dialog->findChild<QRadioButton *>(u"saveSnapshotUncertain"_s)->click();
         QTRY_VERIFY(save->isEnabled());
     }
 };
