@@ -56,6 +56,7 @@ public:
     {
         QStringList logs = {};
         std::optional<SourceRequest> source = {}; ///< empty = only the logs
+        QStringList snapshots = {};               ///< still to be read; each gets its own report
         int keyLevels = KeyLevel().levels;
         bool withUsage = false;
         bool isJson = false;
@@ -103,7 +104,16 @@ private:
 
     void openCluster()
     {
-        m_source = std::make_unique<VerbSource>(std::move(*m_choice.source), m_console);
+        m_usage.reset();
+        m_source.reset();
+        SourceRequest request = *m_choice.source;
+        if (!m_choice.snapshots.isEmpty())
+            request.snapshot = pathOfArgument(m_choice.snapshots.takeFirst());
+        request.onUnreadable = [this](const QString &reason) {
+            m_console.say(reason);
+            finishReport(ExitStatus::Error);
+        };
+        m_source = std::make_unique<VerbSource>(std::move(request), m_console);
         connect(m_source.get(), &VerbSource::opened, this,
                 m_source->isSnapshot() ? &ReportRun::takeFiles : &ReportRun::askMembers);
     }
@@ -226,18 +236,31 @@ private:
             m_facts.takeTimeline({.logs = m_facts.logs.get()}, {});
         const std::vector<ReportFinding> findings = reportFindings(m_facts);
         const ExitStatus status = seriousCount(findings) > 0 ? ExitStatus::Warning : ExitStatus::Success;
-        m_writing =
-            m_console.write(m_choice.isJson ? withEscapedControls(reportAsJson(m_facts, findings))
-                                            : markdownOf(reportAsDocument(m_facts, findings)).toUtf8());
+        const QByteArray text = m_choice.isJson ? withEscapedControls(reportAsJson(m_facts, findings))
+                                                : markdownOf(reportAsDocument(m_facts, findings)).toUtf8();
+        m_writing = m_console.write(m_choice.snapshots.isEmpty() ? text : text + '\n');
         m_writing.then(this, [this, status](const Result<Console::Reader> &reader) {
             if (reader)
-                m_console.finish(status);
+                finishReport(status);
             else
                 m_console.fail(tr("The output cannot be written: %1").arg(reader.error().detail));
         });
     }
 
+    void finishReport(ExitStatus status)
+    {
+        m_worstStatus = std::max(m_worstStatus, status);
+        if (m_choice.snapshots.isEmpty())
+            return m_console.finish(m_worstStatus);
+        m_facts.usage.reset();
+        m_facts.usageFailure.clear();
+        m_facts.usageNotes.clear();
+        QMetaObject::invokeMethod(
+            this, [this] { openCluster(); }, Qt::QueuedConnection);
+    }
+
     Choice m_choice;
+    ExitStatus m_worstStatus = ExitStatus::Success;
     Console &m_console;
     ReportFacts m_facts;
     std::unique_ptr<VerbSource> m_source;
@@ -280,6 +303,9 @@ Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
             return request.error();
         if (choice.comparesHashes && !request->snapshot.isEmpty())
             return Error::local(ReportRun::tr("--compare-hashes needs a running cluster."));
+        choice.snapshots = parser.values(u"snapshot"_s);
+        if (!choice.snapshots.isEmpty())
+            request->warnings.clear(); // no snapshot is ignored here
         request->readsKeys = choice.withUsage;
         request->choice.salvages = true; // damage is a finding
         request->tellsOfRecovery = false;

@@ -187,8 +187,12 @@ Result<void> takePlace(const QCommandLineParser &parser, const QProcessEnvironme
         if (!flag.isEmpty())
             return refuse(u"--snapshot"_s, flag);
         request.snapshot = pathOfArgument(parser.value(u"snapshot"_s));
-        if (request.snapshot.isEmpty())
+        const QStringList paths = parser.values(u"snapshot"_s);
+        if (request.snapshot.isEmpty() || paths.contains(QString()))
             return Error::local(OptionText::tr("--snapshot needs the name of a file."));
+        for (const QString &ignored : paths.first(paths.size() - 1))
+            request.warnings +=
+                OptionText::tr("Only the last --snapshot is read. %1 is ignored.").arg(ignored);
         return {};
     }
     if (!parser.isSet(u"profile"_s))

@@ -12,6 +12,7 @@
 #include <QString>
 #include <QStringList>
 
+#include <functional>
 #include <memory>
 #include <optional>
 
@@ -36,6 +37,8 @@ struct SourceRequest
     QStringList warnings = {};                                       ///< sentences
     RecoveryChoice choice = {.keys = RecoveryChoice::Keys::Certain}; ///< how `snapshot` is read
     bool tellsOfRecovery = true; ///< standard error says what was salvaged, applied, or left in the log
+    /// If set, it gets the reason why `snapshot` cannot be opened, and the subcommand does not end.
+    std::function<void(const QString &)> onUnreadable = {};
 };
 
 /// The options with which every verb is given its source: its own, and the connection flags of etcdctl.

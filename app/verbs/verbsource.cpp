@@ -89,13 +89,21 @@ Link &VerbSource::link() const
 
 void VerbSource::openSnapshot()
 {
-    m_snapshot = std::make_unique<SnapshotOpening>(m_request.snapshot, m_request.choice);
+    // Salvage finds damage that the strict reader accepts, and verifies the checksum before any output.
+    RecoveryChoice choice = m_request.choice;
+    choice.salvages = true;
+    m_snapshot = std::make_unique<SnapshotOpening>(m_request.snapshot, choice);
     m_console.showProgress([this] {
         return (m_snapshot->isUnpacking() ? tr("Unpacking the snapshot: %1%")
                                           : tr("Reading the snapshot: %1%"))
             .arg(int(m_snapshot->progress() * 100));
     });
     connect(m_snapshot.get(), &SnapshotOpening::finished, this, &VerbSource::takeSnapshot);
+}
+
+void VerbSource::refuseSnapshot(const QString &reason)
+{
+    m_request.onUnreadable ? m_request.onUnreadable(reason) : m_console.fail(reason);
 }
 
 void VerbSource::takeSnapshot()
@@ -108,9 +116,7 @@ void VerbSource::takeSnapshot()
             sentences +=
                 u' ' + tr("It cannot be salvaged while it is packed. If another program unpacks a part "
                           "of it, give that part.");
-        else if (isDamage && !m_request.choice.salvages)
-            sentences += u' ' + tr("To read what is left of it, add --salvage.");
-        return m_console.fail(sentences);
+        return refuseSnapshot(sentences);
     }
     const MemberFiles *const member = m_snapshot->member().get();
     if (const QString folder = member ? QString() : dataDirectoryOfDatabase(m_request.snapshot);
@@ -118,7 +124,7 @@ void VerbSource::takeSnapshot()
         m_console.say(LossText::logBeside() + u' ' +
                       tr("To read it too, give the data directory: %1").arg(folder));
     if (!member && m_request.choice.apply != RecoveryChoice::Apply::None)
-        return m_console.fail(
+        return refuseSnapshot(
             tr("--apply needs a data directory. %1 has no write-ahead log.").arg(m_request.snapshot));
     m_settings.loadsKeys = false;
     m_session = std::make_unique<Session>(m_settings, m_snapshot->services());
@@ -126,15 +132,16 @@ void VerbSource::takeSnapshot()
     if (loss && !m_request.choice.salvages) {
         QString sentences = LossText::headline(*loss, member);
         if (!member || !member->databaseName.isEmpty())
-            sentences += u' ' + tr("To read what is left of it, add --salvage.");
+            sentences += u' ' + tr("Details: %1.").arg(loss->detail) + u' ' +
+                         tr("To read what is left of it, add --salvage.");
         else if (member->replay->reachOf(RecoveryChoice::Apply::Agreed).requests > 0)
             sentences += u' ' + tr("To make the keys from the write-ahead log, add --apply agreed.");
         else
             sentences += u' ' + tr("etcdscope wal prints the requests in the write-ahead log.");
-        return m_console.fail(sentences);
+        return refuseSnapshot(m_request.snapshot + QStringLiteral(": ") + sentences);
     }
     if (!loss && m_request.choice.keys == RecoveryChoice::Keys::Uncertain)
-        return m_console.fail(tr("The database is intact, so it has no uncertain keys."));
+        return refuseSnapshot(tr("The database is intact, so it has no uncertain keys."));
     for (const QString &note : m_request.tellsOfRecovery ? recoveryNotes() : QStringList())
         m_console.say(note);
     m_session->open();
@@ -149,6 +156,7 @@ QStringList VerbSource::recoveryNotes() const
     QStringList notes{LossText::summary(facts, member.get())};
     if (hasCutChecksum(*m_session->snapshot()))
         notes += LossText::cutChecksum();
+    notes += LossText::extraBytes(bytesAfterChecksum(*m_session->snapshot()));
     if (facts.loss && (!member || !member->databaseName.isEmpty())) {
         notes << LossText::details(*facts.loss) << LossText::meaning(*facts.loss);
         if (facts.choice.keys == RecoveryChoice::Keys::Certain && facts.loss->uncertainKeys > 0)
@@ -423,18 +431,7 @@ QString VerbSource::failureText(const Error &error) const
 
 void VerbSource::whenVerified(const std::function<void()> &proceed)
 {
-    using enum SnapshotInfo::Checksum;
-    const SnapshotInfo *const snapshot = m_session->snapshot();
-    // The damage of a salvaged file was told at the start.
-    const SnapshotInfo::Checksum checksum =
-        snapshot && !snapshot->facts().loss ? snapshot->checksum() : Absent;
-    if (checksum == Checking) {
-        connect(snapshot, &SnapshotInfo::checked, this, [this, proceed] { whenVerified(proceed); });
-    } else if (checksum == Differs || checksum == Unreadable) {
-        m_console.say(tr("%1 is damaged or has changed: its checksum does not fit. The result may be wrong.")
-                          .arg(m_request.snapshot));
-        m_console.finish(ExitStatus::Error);
-    } else if (m_agreement && !m_agreement->isDone()) {
+    if (m_agreement && !m_agreement->isDone()) {
         connect(m_agreement.get(), &EndpointAgreement::done, this, proceed);
     } else {
         proceed();

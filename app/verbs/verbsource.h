@@ -57,8 +57,7 @@ public:
     [[nodiscard]] QStringList omissions() const;
     /// Why a read has failed, in sentences.
     [[nodiscard]] QString failureText(const Error &error) const;
-    /// Calls `proceed`, unless the checksum of a snapshot turns out not to fit. Then the verb fails. For a
-    /// cluster, first lets the endpoints be compared.
+    /// Calls `proceed`. For a cluster, first lets the endpoints be compared.
     void whenVerified(const std::function<void()> &proceed);
 
 signals:
@@ -67,6 +66,7 @@ signals:
 private:
     void openSnapshot();
     void takeSnapshot();
+    void refuseSnapshot(const QString &reason);
     [[nodiscard]] QStringList recoveryNotes() const;
     void findEndpoints();
     void makeSettings();

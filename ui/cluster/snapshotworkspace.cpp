@@ -200,7 +200,9 @@ QWidget *SnapshotWorkspace::buildLoss(QWidget *parent)
         const std::optional<DatabaseLoss> &loss = m_link.snapshot()->facts().loss;
         const SnapshotInfo::Checksum checksum = m_link.snapshot()->checksum();
         const bool isCut = hasCutChecksum(*m_link.snapshot());
-        const bool isDamaged = loss || isCut || checksum == SnapshotInfo::Checksum::Differs;
+        const bool differs = checksum == SnapshotInfo::Checksum::Differs;
+        const qint64 extraBytes = bytesAfterChecksum(*m_link.snapshot());
+        const bool isDamaged = loss || isCut || differs || extraBytes > 0;
         if (loss)
             panel->setContent(
                 {.glyph = Glyph::Warning,
@@ -213,8 +215,10 @@ QWidget *SnapshotWorkspace::buildLoss(QWidget *parent)
                                .tone = Tone::Warning,
                                .title = tr("etcd will not restore this file."),
                                .sentence = isCut ? LossText::cutChecksum()
-                                                 : tr("A new snapshot would have its keys as they are here, "
-                                                      "and some may be wrong.")});
+                                           : !differs
+                                               ? LossText::extraBytes(extraBytes)
+                                               : tr("A new snapshot would have its keys as they are here, "
+                                                    "and some may be wrong.")});
         else
             panel->setContent({.title = tr("This is a database, not a snapshot."),
                                .sentence = tr("Save it as a snapshot to get a file with a checksum.")});

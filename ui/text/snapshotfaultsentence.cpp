@@ -68,6 +68,10 @@ QString faultSentence(const SnapshotFault &fault, const QString &name)
                    "snapshot of it and open that.")
             .arg(name);
     case SnapshotFault::Kind::NoDatabase:
+        if (fault.content == SnapshotFault::Content::Empty)
+            return SnapshotFaultText::tr("%1 is an empty file.").arg(name);
+        if (fault.content == SnapshotFault::Content::Sqlite)
+            return SnapshotFaultText::tr("%1 is an SQLite database, not an etcd snapshot.").arg(name);
         return SnapshotFaultText::tr("%1 is not a snapshot of etcd 3. If it is compressed, unpack it first.")
             .arg(name);
     case SnapshotFault::Kind::NotOfEtcd:

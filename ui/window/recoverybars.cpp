@@ -66,6 +66,8 @@ RecoveryBars::RecoveryBars(const SnapshotInfo &files, QWidget *parent)
         addLoss(facts, member.get());
     if (hasCutChecksum(files))
         addBar("session.cutChecksum", Severity::Warning, LossText::cutChecksum());
+    if (const qint64 extra = bytesAfterChecksum(files); extra > 0)
+        addBar("session.extraBytes", Severity::Warning, LossText::extraBytes(extra));
     if (member) {
         addRequests(facts, *member);
         if (member->isInUse)

@@ -11,6 +11,8 @@ QString LossText::headline(const DatabaseLoss &loss, const MemberFiles *member)
 {
     if (member && member->databaseName.isEmpty() && member->has(MemberFault::Kind::NoDatabase))
         return tr("The database is missing or empty.");
+    if (member && member->areGapsFilled && loss.badPages > 0)
+        return tr("The database is damaged. Its lost revisions were recovered from the WAL.");
     if (loss.missingBytes == 0 && loss.isEndLost && loss.certainKeys == 0 && loss.uncertainKeys == 0)
         return tr("The database is missing, or none of its keys can be read.");
     if (loss.missingBytes > 0)
@@ -24,7 +26,16 @@ QString LossText::headline(const DatabaseLoss &loss, const MemberFiles *member)
 QString LossText::cutChecksum()
 {
     return tr("The checksum at the end of this snapshot is cut short, so the file could not be verified, and "
-              "etcdutl snapshot restore would refuse it.");
+              "etcdutl snapshot restore would refuse it without --skip-hash-check.");
+}
+
+QString LossText::extraBytes(qint64 count)
+{
+    if (count == 0)
+        return {};
+    return tr("Extra bytes after the checksum: %1. Remove them, or etcdutl snapshot restore refuses the file "
+              "without --skip-hash-check.")
+        .arg(formatNumber(count));
 }
 
 QString LossText::logBeside()

@@ -25,6 +25,8 @@ public:
     [[nodiscard]] static QString lostChecksum();
     /// For a file that hasCutChecksum().
     [[nodiscard]] static QString cutChecksum();
+    /// For a file with bytesAfterChecksum(). Empty for 0.
+    [[nodiscard]] static QString extraBytes(qint64 count);
     /// For a database that was opened without the log beside it.
     [[nodiscard]] static QString logBeside();
     /// Which kind of keys the store has, how many, and how many of the other kind are left out.

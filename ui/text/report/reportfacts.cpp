@@ -63,7 +63,8 @@ void ReportFacts::takeSession(Session &session)
     keyLevel.separator = session.firstLink()->keys().index().separator();
     isV3 = session.firstLink()->api() == Api::V3;
     if (const SnapshotInfo *file = session.snapshot())
-        snapshot = Snapshot{file->facts(), file->checksum(), memberFilesOf(file), hasCutChecksum(*file)};
+        snapshot = Snapshot{file->facts(),         file->checksum(),          memberFilesOf(file),
+                            hasCutChecksum(*file), bytesAfterChecksum(*file), storedKeyCount(*file)};
     const ClusterMonitor *const monitor = session.monitor();
     if (!monitor)
         return;

@@ -37,6 +37,8 @@ struct ReportFacts
         SnapshotInfo::Checksum checksum = SnapshotInfo::Checksum::Absent;
         std::shared_ptr<const MemberFiles> member = {}; ///< null unless it is a data directory
         bool isChecksumCut = false;
+        qint64 extraBytes = 0; ///< after the checksum
+        qint64 keys = 0;
     };
 
     /// The name of the connection, and its cluster or snapshot as it is now. Requires an open session.

@@ -33,7 +33,7 @@ std::vector<ReportFinding> storedFileFindings(const ReportFacts &facts)
     using enum Severity;
     if (!facts.snapshot)
         return {};
-    const auto &[file, checksum, member, isChecksumCut] = *facts.snapshot;
+    const auto &[file, checksum, member, isChecksumCut, extraBytes, keys] = *facts.snapshot;
     std::vector<ReportFinding> findings;
     if (member) {
         for (const MemberFaultText &one : MemberFilesText::faults(*member))
@@ -44,15 +44,28 @@ std::vector<ReportFinding> storedFileFindings(const ReportFacts &facts)
             findings.push_back({u"in-use"_s, Note, MemberFilesText::inUse(*member)});
     }
     if (checksum == SnapshotInfo::Checksum::Differs)
-        findings.push_back({u"snapshot-checksum"_s, Critical,
-                            ReportFilesText::tr("The SHA-256 does not match. The file is damaged.")});
+        findings.push_back(
+            {u"snapshot-checksum"_s, Critical,
+             ReportFilesText::tr("The SHA-256 does not match. The file is damaged.") + u' ' +
+                 ReportFilesText::tr(
+                     "A tool may have opened it for writing, as etcdutl hashkv and etcd-dump-db do.")});
     if (isChecksumCut)
         findings.push_back({u"snapshot-checksum"_s, Critical, LossText::cutChecksum()});
+    if (extraBytes > 0)
+        findings.push_back({u"snapshot-extra-bytes"_s, Warning, LossText::extraBytes(extraBytes)});
+    if (!member && !file.loss && !isChecksumCut && checksum == SnapshotInfo::Checksum::Absent)
+        findings.push_back({u"snapshot-no-checksum"_s, Note,
+                            ReportFilesText::tr("The file has no checksum, so its values cannot be verified. "
+                                                "Restoring it needs --skip-hash-check.")});
+    if (!member && !file.packing.isEmpty())
+        findings.push_back({u"snapshot-compressed"_s, Note,
+                            ReportFilesText::tr("Extract the snapshot from this file before restoring it.")});
     if (file.loss) {
         QStringList sentences{LossText::headline(*file.loss, member.get()), LossText::shownKeys(*file.loss),
                               LossText::meaning(*file.loss)};
         if (!member) // or its fault has said that
-            sentences += LossText::details(*file.loss);
+            sentences << LossText::details(*file.loss)
+                      << ReportFilesText::tr("Details: %1.").arg(file.loss->detail);
         findings.push_back({u"db-loss"_s, member ? Warning : Critical, joinedSentences(sentences)});
     }
     if (file.appliedRequests > 0)

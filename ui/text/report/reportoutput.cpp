@@ -133,6 +133,24 @@ public:
     }
 };
 
+QJsonObject snapshotAsJson(const ReportFacts::Snapshot &snapshot)
+{
+    using enum SnapshotInfo::Checksum;
+    const std::optional<DatabaseLoss> &loss = snapshot.facts.loss;
+    const bool isFileCut = loss && loss->missingBytes > 0;
+    const QString checksum = snapshot.isChecksumCut                      ? u"truncated"_s
+                             : snapshot.checksum == Fits                 ? u"ok"_s
+                             : snapshot.checksum == Differs              ? u"mismatch"_s
+                             : snapshot.checksum == Absent && !isFileCut ? u"absent"_s
+                                                                         : u"unknown"_s;
+    const bool isRevisionKnown = !loss || !(loss->isEndLost || loss->isGarbled);
+    return {{u"path"_s, snapshot.facts.path},
+            {u"checksum"_s, checksum},
+            {u"extraBytes"_s, snapshot.extraBytes},
+            {u"revision"_s, isRevisionKnown ? QJsonValue(snapshot.facts.position.value) : QJsonValue()},
+            {u"keys"_s, loss ? QJsonValue() : QJsonValue(snapshot.keys)}};
+}
+
 } // namespace
 
 ReportDocument reportAsDocument(const ReportFacts &facts, const std::vector<ReportFinding> &findings)
@@ -176,6 +194,8 @@ QByteArray reportAsJson(const ReportFacts &facts, const std::vector<ReportFindin
                        {u"findings"_s, list}};
     if (facts.cluster)
         addChecksToJson(report, reportHealth(facts), *facts.cluster);
+    if (facts.snapshot)
+        report.insert(u"snapshot"_s, snapshotAsJson(*facts.snapshot));
     return QJsonDocument(report).toJson();
 }
 
