@@ -92,6 +92,26 @@ std::vector<ReleaseFault> knownReleaseFaults()
          .isRare = true,
          .spans = {{{3, 4, 0}, {3, 7, 0}}},
          .source = u"https://github.com/etcd-io/etcd/issues/18667"_s},
+        {.kind = LeasesRevokedByOldLeader,
+         .needs = SeveralMembers,
+         .isRare = true,
+         .spans = {{{3, 4, 0}, {3, 4, 31}}, {{3, 5, 0}, {3, 5, 13}}},
+         .source = u"https://github.com/etcd-io/etcd/pull/17425"_s},
+        {.kind = CrashInCompaction,
+         .isRare = true,
+         .spans = {{{3, 4, 0}, {3, 4, 32}}, {{3, 5, 0}, {3, 5, 14}}},
+         .source = u"https://github.com/etcd-io/etcd/pull/17865"_s},
+        // The changelog of 3.4 names no fix.
+        {.kind = ForcedNewCluster,
+         .needs = SeveralMembers,
+         .isRare = true,
+         .spans = {{{3, 4, 0}, {3, 5, 22}}, {{3, 6, 0}, {3, 6, 1}}},
+         .source = u"https://github.com/etcd-io/etcd/pull/20339"_s},
+        {.kind = PromotionNotStored,
+         .needs = SeveralMembers,
+         .isRare = true,
+         .spans = {{{3, 5, 1}, {3, 5, 20}}},
+         .source = u"https://github.com/etcd-io/etcd/pull/19563"_s},
     };
 }
 

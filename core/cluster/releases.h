@@ -36,6 +36,10 @@ struct ReleaseFault
         LeftoverOfDefragmentation,
         SnapshotInDefragmentation,
         OldRevisionInTransaction,
+        LeasesRevokedByOldLeader,
+        CrashInCompaction,
+        ForcedNewCluster,
+        PromotionNotStored,
     };
     /// The clusters that it can hit. Authentication also means several members.
     enum class Needs { Nothing, OneVoter, SeveralMembers, Authentication };

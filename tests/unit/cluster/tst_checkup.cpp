@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <tuple>
 #include <vector>
 
 using namespace etcdscope;
@@ -94,6 +95,25 @@ private slots:
         QCOMPARE(words(KnownFault), u"3.5.2"_s);
     }
 
+    void recoveryIssuesEndWithTheirFixes()
+    {
+        const auto has = [this](const char *version, Fault fault) {
+            run(version);
+            return std::ranges::count(faults(RareFault), fault) == 1;
+        };
+        for (const auto &[fault, affected, unaffected] :
+             {std::tuple{Fault::LeasesRevokedByOldLeader, "3.4.30", "3.4.31"},
+              {Fault::LeasesRevokedByOldLeader, "3.5.12", "3.5.13"},
+              {Fault::CrashInCompaction, "3.4.31", "3.4.32"},
+              {Fault::CrashInCompaction, "3.5.13", "3.5.14"},
+              {Fault::ForcedNewCluster, "3.4.45", "3.5.22"},
+              {Fault::ForcedNewCluster, "3.5.21", "3.5.22"},
+              {Fault::ForcedNewCluster, "3.6.0", "3.6.1"},
+              {Fault::PromotionNotStored, "3.5.1", "3.5.0"},
+              {Fault::PromotionNotStored, "3.5.19", "3.5.20"}})
+            QVERIFY2(has(affected, fault) && !has(unaffected, fault), affected);
+    }
+
     void aFaultIsToldOnlyWhereItCanHit()
     {
         run("3.4.20");
@@ -106,7 +126,7 @@ private slots:
         QCOMPARE(faults(RareFault).front(), Fault::SnapshotInDefragmentation);
         m_state.members.resize(1);
         QCOMPARE(faults(KnownFault), Faults{Fault::SingleVoterCrash});
-        QCOMPARE(faults(RareFault), Faults());
+        QCOMPARE(faults(RareFault), Faults{Fault::CrashInCompaction});
         m_state.isListed = false; // there may be other voters
         QCOMPARE(faults(KnownFault), Faults());
     }

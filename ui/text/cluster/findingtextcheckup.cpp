@@ -51,6 +51,14 @@ public:
             return tr("snapshot in a defragmentation");
         case OldRevisionInTransaction:
             return tr("compacted revision");
+        case LeasesRevokedByOldLeader:
+            return tr("wrongly revoked leases");
+        case CrashInCompaction:
+            return tr("crash during a compaction");
+        case ForcedNewCluster:
+            return QStringLiteral("--force-new-cluster");
+        case PromotionNotStored:
+            return tr("promoted learners");
         }
         return {};
     }
@@ -179,6 +187,17 @@ QString FindingText::effectOf(const ReleaseFault &fault)
     case OldRevisionInTransaction:
         return tr("A transaction that writes, and also reads at a compacted revision, can make the members "
                   "differ.");
+    case LeasesRevokedByOldLeader:
+        return tr("A leader that stalls and is replaced can revoke leases that are still renewed, which "
+                  "deletes their keys.");
+    case CrashInCompaction:
+        return tr("A member that crashes during a compaction can come back with a lower revision.");
+    case ForcedNewCluster:
+        return tr("If a killed member is restarted with --force-new-cluster, members that join it can lack "
+                  "its last writes.");
+    case PromotionNotStored:
+        return tr("A promoted member stays a learner in the database and in its snapshots. That can break an "
+                  "upgrade to 3.6.");
     }
     return {};
 }
