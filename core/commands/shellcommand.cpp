@@ -141,9 +141,10 @@ private:
                                     "$kept | ForEach-Object { Set-Item Env:$($_.Name) $_.Value } } }");
 };
 
-/// `verb` is one or more plain words. `input` is for standard input.
+/// `verb` is one or more plain words. `input` is for standard input. `suffix` is appended as it is.
 QString powerShellCommand(const EtcdctlAccess &access, const QByteArray &verb,
-                          const QByteArrayList &arguments = {}, const QString &input = {})
+                          const QByteArrayList &arguments = {}, const QString &input = {},
+                          const QString &suffix = {})
 {
     QStringList words{QStringLiteral("etcdctl")};
     if (access.isTunnelled)
@@ -162,7 +163,7 @@ QString powerShellCommand(const EtcdctlAccess &access, const QByteArray &verb,
         words += powerShellWord(wholeText(word));
     return PowerShellBlock(access).around(
         QLatin1String(setsTimeout(verb.constData()) ? "$env:ETCDCTL_COMMAND_TIMEOUT = $null; " : "") +
-        (input.isEmpty() ? QString() : powerShellInput(input)) + words.join(u' '));
+        (input.isEmpty() ? QString() : powerShellInput(input)) + words.join(u' ') + suffix);
 }
 
 /// `step` does the same as the verb with its arguments.
@@ -319,6 +320,21 @@ QString etcdctlCommand(const char *words, const EtcdctlAccess &access)
     return isForPowerShell(access) ? powerShellCommand(access, words) : CommandLine(access, words).text();
 }
 
+QString etcdctlAwaitCompaction(qint64 revision, const EtcdctlAccess &access)
+{
+    const QByteArray verb = "compact --physical --command-timeout=1h " + QByteArray::number(revision);
+    // A member rejects a repeated compaction only after it has finished the first.
+    if (isForPowerShell(access))
+        return powerShellCommand(access, verb, {}, {},
+                                 QStringLiteral(" 2>&1 | Set-Variable said\n"
+                                                "if (\"$said\" -match 'has been compacted') { "
+                                                "$global:LASTEXITCODE = 0 } else { \"$said\" }"));
+    return QStringLiteral(
+               "(exec 3>&1; error=$(%1 2>&1 >&3) ||\n"
+               "  case $error in *'has been compacted'*) ;; *) printf '%s\\n' \"$error\" >&2; false ;; esac)")
+        .arg(etcdctlCommand(verb.constData(), access));
+}
+
 QString etcdctlCompare(QByteArrayView key, qint64 createRevision)
 {
     return QStringLiteral("create(%1) = \"%2\"").arg(goHexLiteral(key), QString::number(createRevision));
@@ -344,7 +360,8 @@ QString etcdctlSequence(const QStringList &commands, const EtcdctlAccess &access
     // PowerShell 5.1 has no &&.
     return isForPowerShell(access)
                ? PowerShellBlock(access).join(commands, u"\nif ($LASTEXITCODE) { return }\n")
-               : commands.join(u" &&\n");
+           : commands.size() > 1 ? withPassword(commands.join(u" &&\n"), access)
+                                 : commands.value(0);
 }
 
 QString passwordPrompt()

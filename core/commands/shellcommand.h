@@ -57,12 +57,16 @@ struct EtcdctlAccess
 /// Returns an etcdctl command such as "member list". `words` must not need quotes.
 [[nodiscard]] QString etcdctlCommand(const char *words, const EtcdctlAccess &access);
 
+/// Returns a command that compacts to `revision`, and waits until the member at the endpoint has removed the
+/// history. It also waits, and succeeds, if that compaction was requested before.
+[[nodiscard]] QString etcdctlAwaitCompaction(qint64 revision, const EtcdctlAccess &access);
+
 /// Returns `etcdctl txn` with this input, see txnText().
 [[nodiscard]] QString etcdctlTxn(const QString &input, const EtcdctlAccess &access);
 /// Joins commands for one paste. With a user, the shell reads all of them and then asks once for the
 /// password. Otherwise the second command would be taken for the password of the first.
 [[nodiscard]] QString etcdctlCommands(const QStringList &commands, const EtcdctlAccess &access);
-/// Joins commands so that each runs only if the one before it has succeeded.
+/// Joins commands so that each runs only if the one before it has succeeded. Asks once for the password.
 [[nodiscard]] QString etcdctlSequence(const QStringList &commands, const EtcdctlAccess &access);
 /// Returns lines for a POSIX shell that export ETCDCTL_PASSWORD. If it is empty, they ask for it on the
 /// terminal.

@@ -34,7 +34,19 @@ MaintenancePlan MaintenancePlan::recovery(const ClusterState &state, Position po
         plan.steps.push_back(step);
     for (const auto kind : {CheckQuota, Disarm, TryWriting})
         plan.steps.push_back({kind});
+    for (const MemberState &one : state.members) {
+        using enum MemberState::Reach;
+        // A hidden voter runs, and would raise the alarm again at the next write.
+        const bool isDead = one.reach == Down || one.reach == NeverStarted || one.reach == Unknown;
+        if (isDead && !one.member.isLearner && state.quorum().spare() >= 0)
+            plan.skippedVoters.push_back(one.member.id);
+    }
     return plan;
+}
+
+bool MaintenancePlan::skips(quint64 memberId) const
+{
+    return std::ranges::count(skippedVoters, memberId) > 0;
 }
 
 std::vector<quint64> MaintenancePlan::fullLearners(const ClusterState &state)

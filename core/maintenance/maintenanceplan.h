@@ -50,15 +50,19 @@ struct MaintenancePlan
     /// Of the member `only`, or with 0 of all voters that can be reached, the leader last. Learners refuse
     /// it.
     [[nodiscard]] static MaintenancePlan defragmentation(const ClusterState &state, quint64 only = 0);
-    /// The way out of NOSPACE.
+    /// The way out of NOSPACE. It skips dead voters if the others have a quorum.
     [[nodiscard]] static MaintenancePlan recovery(const ClusterState &state, Position position);
 
     /// The learners because of which recovery() cannot succeed. A learner cannot be defragmented, so its file
     /// stays too large. If its size is not known, the alarm counts that it has raised.
     [[nodiscard]] static std::vector<quint64> fullLearners(const ClusterState &state);
 
+    /// Whether the run goes on without this voter, instead of waiting for it.
+    [[nodiscard]] bool skips(quint64 memberId) const;
+
     std::vector<MaintenanceStep> steps;
     Position position = {}; ///< the oldest one that stays
+    std::vector<quint64> skippedVoters = {};
 };
 
 } // namespace etcdscope

@@ -163,7 +163,7 @@ quint64 MaintenanceRun::findUnhealthy()
             return id;
     }
     for (const MemberState &one : m_cluster.members) { // those that only their peers can reach
-        if (!one.member.isLearner && one.reach == MemberState::Reach::Down)
+        if (!one.member.isLearner && one.reach == MemberState::Reach::Down && !m_plan.skips(one.member.id))
             return one.member.id;
     }
     return 0;
@@ -187,6 +187,8 @@ void MaintenanceRun::checkQuota()
 {
     bool knowsAll = true;
     for (const MemberState &one : m_cluster.members) {
+        if (m_plan.skips(one.member.id) && !one.isKnownToRun())
+            continue;
         const auto voter = std::ranges::find(m_voters, one.member.id, &Voter::id);
         const double size =
             voter == m_voters.end() ? one.now[Figure::DatabaseSize] : double(voter->status.databaseSize);

@@ -130,6 +130,15 @@ private slots:
         const MaintenancePlan plan{{{Compact}, {Defragment, 1}, {Disarm}}, {2}};
         const QByteArray said = pasted(PlanText::commands(plan, state, etcdctlAccess(w->view->session())));
         QVERIFY2(said.startsWith("compacted revision 2 Finished defragmenting"), said.constData());
+
+        // A repeated compaction is no failure, but every other error stops the commands.
+        state.members.back().reach = MemberState::Reach::Answers;
+        const auto recover = [&](qint64 revision) {
+            return pasted(u"{ %1\n} 2>&1 || echo stopped"_s.arg(PlanText::commands(
+                MaintenancePlan::recovery(state, {revision}), state, etcdctlAccess(w->view->session()))));
+        };
+        QVERIFY(recover(2).contains("Finished defragmenting"));
+        QVERIFY(recover(1'000'000).endsWith("is a future revision stopped"));
     }
 
     /// This variable overrules --endpoints. It is only looked at here, because etcdctl would ask DNS.

@@ -232,8 +232,14 @@ void PlanSheet::judgeMembers(Effect &effect) const
             effect.danger =
                 tr("%1 cannot be reached from here. It is left out, and only its peers say that it runs.")
                     .arg(name);
-        else if (!one.isKnownToRun())
+        else if (!one.isKnownToRun() && !m_plan.skips(one.member.id))
             effect.problem = tr("%1 does not answer here. All voters have to be healthy first.").arg(name);
+    }
+    if (!m_plan.skippedVoters.empty()) {
+        if (m_state.quorum().spare() == 0)
+            effect.text += u'\n' + tr("The quorum needs every running voter, so the whole cluster can stall "
+                                      "during each defragmentation.");
+        effect.warning = QString(effect.warning + u'\n' + PlanText::skippedVoters(m_plan, m_state)).trimmed();
     }
     if (m_purpose == Purpose::Recover) {
         for (const quint64 learner : MaintenancePlan::fullLearners(m_state))

@@ -100,20 +100,36 @@ QString PlanText::figures(const MaintenanceStep &step, const ClusterState &state
              MemberText::figure(Figure::DatabaseInUse, one->now[Figure::DatabaseInUse]));
 }
 
+QString PlanText::skippedVoters(const MaintenancePlan &plan, const ClusterState &state)
+{
+    QStringList lines;
+    for (const quint64 id : plan.skippedVoters)
+        lines += tr("%1 is skipped because it is unreachable. Its database stays full, so it can raise the "
+                    "alarm again when it returns. Repeat these steps then, or replace the member.")
+                     .arg(MemberText::name(state, id));
+    return lines.join(u'\n');
+}
+
 QString PlanText::commands(const MaintenancePlan &plan, const ClusterState &state,
                            const EtcdctlAccess &access)
 {
     using enum MaintenanceStep::Kind;
+    const auto accessTo = [&access](const MemberState &one) {
+        EtcdctlAccess toMember = access;
+        toMember.endpoint = endpointText(one.endpoint);
+        return toMember;
+    };
+    const bool waits = std::ranges::count(plan.steps, AwaitCompaction, &MaintenanceStep::kind) > 0;
     QStringList lines;
     for (const MaintenanceStep &step : plan.steps) {
-        if (step.kind == Compact) {
-            const QByteArray verb = plan.steps.size() > 1 ? "compact --physical " : "compact ";
-            lines += etcdctlCommand(QByteArray(verb + QByteArray::number(plan.position.value)).constData(),
-                                    access);
+        if (step.kind == Compact && !waits) {
+            lines += etcdctlCommand(
+                QByteArray("compact " + QByteArray::number(plan.position.value)).constData(), access);
+        } else if (step.kind == AwaitCompaction) {
+            for (const MemberState *voter : state.runningVoters())
+                lines += etcdctlAwaitCompaction(plan.position.value, accessTo(*voter));
         } else if (const MemberState *one = state.find(step.memberId)) {
-            EtcdctlAccess toMember = access;
-            toMember.endpoint = endpointText(one->endpoint);
-            lines += etcdctlCommand("defrag --command-timeout=1h", toMember);
+            lines += etcdctlCommand("defrag --command-timeout=1h", accessTo(*one));
         } else if (step.kind == Disarm &&
                    std::ranges::count(state.alarms, QByteArray("CORRUPT"), &Alarm::kind) == 0) {
             // etcdctl can only disarm all alarms.

@@ -22,6 +22,8 @@ public:
                                               bool showsProgress, QWidget *parent);
     [[nodiscard]] static QString name(const MaintenancePlan &plan, const MaintenanceStep &step,
                                       const ClusterState &state);
+    /// Empty if the plan skips no voter.
+    [[nodiscard]] static QString skippedVoters(const MaintenancePlan &plan, const ClusterState &state);
     /// The same work for a shell, without the checks. Each command runs only if the former has succeeded.
     [[nodiscard]] static QString commands(const MaintenancePlan &plan, const ClusterState &state,
                                           const EtcdctlAccess &access);

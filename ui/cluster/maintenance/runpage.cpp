@@ -35,7 +35,8 @@ RunPage::RunPage(MaintenanceRun &run, const ClusterState &state, const ClusterAc
 
 void RunPage::refresh()
 {
-    say(headline(), explanation());
+    say(headline(),
+        QString(explanation() + u'\n' + PlanText::skippedVoters(m_run->plan(), m_cluster)).trimmed());
     m_steps->refresh();
     m_stop->setVisible(m_run->isActive());
     m_stop->setEnabled(m_run->state() == Job::State::Running);
