@@ -45,6 +45,8 @@ etcdscope_room(
   memberpage.h
   membersheet.cpp
   membersheet.h
+  replacememberpage.cpp
+  replacememberpage.h
   snapshotworkspace.cpp
   snapshotworkspace.h
   verdictlabel.cpp

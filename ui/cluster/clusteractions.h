@@ -14,6 +14,7 @@ struct ClusterActions
     QAction *moveLeader = nullptr;
     QAction *promote = nullptr;
     QAction *update = nullptr;
+    QAction *replace = nullptr;
     QAction *remove = nullptr;
     QAction *showMember = nullptr;
     QAction *showBoard = nullptr;
@@ -43,7 +44,7 @@ struct ClusterActions
 
     [[nodiscard]] QList<QAction *> ofMember() const
     {
-        return {defragmentMember, moveLeader, promote, update, remove};
+        return {defragmentMember, moveLeader, promote, update, replace, remove};
     }
 };
 

@@ -11,6 +11,7 @@
 #include "ui/cluster/diff/diffpage.h"
 #include "ui/cluster/maintenance/maintenancetools.h"
 #include "ui/cluster/memberpage.h"
+#include "ui/cluster/replacememberpage.h"
 #include "ui/cluster/snapshotworkspace.h"
 #include "ui/datadir/quorumguide.h"
 #include "ui/objects/objectchecktool.h"
@@ -129,6 +130,7 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
         .moveLeader = add("moveLeader", tr("Move &Leader…"), Writes, [this] { ask(MoveLeader); }),
         .promote = add("promote", tr("&Promote…"), Writes, [this] { ask(Promote); }),
         .update = add("update", tr("Change Peer A&ddresses…"), Writes, [this] { ask(Update); }),
+        .replace = add("replace", tr("R&eplace Member…"), Writes, [this] { replaceMember(); }),
         .remove = add("remove", tr("&Remove Member…"), Writes, [this] { ask(Remove); }),
         .showMember = add("showMember", tr("Show &Member"), Reads, [this] { showMember(true); }),
         .showBoard = add("showBoard", tr("&Back to All Members"), Local, [this] { showMember(false); }),
@@ -325,6 +327,15 @@ void ClusterWorkspace::updateActions()
         {v2, nobody, {selected() && !selected()->member.isLearner, tr("Only a learner can be promoted.")}});
     offerChange(m_actions.update, {nobody});
     offerChange(m_actions.remove, {nobody});
+    if (m_replacement && m_replacement->isUnfinished())
+        offerChange(m_actions.replace, {});
+    else
+        offerChange(m_actions.replace, {v2,
+                                        nobody,
+                                        {!state().hasLearners(), tr("This needs etcd 3.4 or newer.")},
+                                        {selected() && selected()->member.isLearner,
+                                         tr("Remove the learner, and add a new one.")},
+                                        {state().quorum().voters < 2, tr("There is no other voter.")}});
     offer(m_actions.showBoard, {{!m_front, tr("All members are shown.")}});
     offer(m_actions.showMember, {nobody});
     offer(m_actions.recoverQuorum, {v2});

@@ -26,6 +26,7 @@ class MaintenanceTools;
 class MemberPage;
 class MemberSheet;
 class ObjectCheckTool;
+class ReplaceMemberPage;
 class SessionObservers;
 class SessionUsage;
 class SheetStack;
@@ -89,6 +90,7 @@ private:
     void showDifferingKeys();
     void exportTo(const QString &suggestedName, const std::function<QByteArray()> &contents);
     void ask(MemberChange::Kind kind);
+    void replaceMember();
     void send(MemberSheet &sheet);
 
     Session &m_session;
@@ -103,6 +105,7 @@ private:
     QWidget *m_front = nullptr;      // the page in place of the board
     ClusterBoard *m_board = nullptr; // both are made when they are needed
     MemberPage *m_page = nullptr;
+    ReplaceMemberPage *m_replacement = nullptr;
     DiffPage *m_diff = nullptr; // made when it is needed
     quint64 m_opened = 0;       // the member whose page is in front
     QString m_metricsText;

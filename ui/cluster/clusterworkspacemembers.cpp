@@ -4,6 +4,7 @@
 #include "core/base/chained.h"
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/cluster/membersheet.h"
+#include "ui/cluster/replacememberpage.h"
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/errortext.h"
 #include "ui/widgets/messagebar.h"
@@ -25,6 +26,29 @@ void ClusterWorkspace::ask(MemberChange::Kind kind)
     m_sheets->present(sheet);
 }
 
+void ClusterWorkspace::replaceMember()
+{
+    const auto askForStep = [this](const MemberChange &change, const QString &name) {
+        auto *const sheet = new MemberSheet(*m_target, m_monitor, change);
+        if (change.adds())
+            sheet->presetSuccessor(name);
+        connect(sheet, &MemberSheet::confirmed, this, [this, sheet] {
+            if (sheet->change().adds())
+                m_replacement->setSuccessor(sheet->name(), sheet->change().peerUrls);
+            send(*sheet);
+        });
+        m_sheets->present(sheet);
+    };
+    if (!m_replacement) {
+        m_replacement = new ReplaceMemberPage(m_monitor, m_actions);
+        connect(m_replacement, &ReplaceMemberPage::changeRequested, this, askForStep);
+        connect(m_replacement, &ReplaceMemberPage::copyRequested, this, &ClusterWorkspace::copy);
+    }
+    if (!m_replacement->isUnfinished() && selected())
+        m_replacement->start(selected()->member);
+    showPage(m_replacement);
+}
+
 /// The sheet stays until the change has happened, so that nothing has to be typed again after a refusal.
 void ClusterWorkspace::send(MemberSheet &sheet)
 {
@@ -39,7 +63,8 @@ void ClusterWorkspace::send(MemberSheet &sheet)
     letFinish(
         m_monitor.apply(change), this, [this, change, open = QPointer(&sheet)](const Result<void> &result) {
             if (result) {
-                m_awaitedPeer = change.adds() ? change.peerUrls.first() : QString();
+                const bool isGuided = m_replacement && m_front == m_replacement;
+                m_awaitedPeer = change.adds() && !isGuided ? change.peerUrls.first() : QString();
                 if (open && open == m_sheets->sheet())
                     m_sheets->closeSheet();
                 return emit messageRequested(change.kind == MemberChange::Kind::MoveLeader

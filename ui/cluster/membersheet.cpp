@@ -63,6 +63,13 @@ void MemberSheet::buildFields()
     }
 }
 
+void MemberSheet::presetSuccessor(const QString &name)
+{
+    m_name->setText(name);
+    setShown(m_client, false);
+    setShown(m_learner, false);
+}
+
 MemberChange MemberSheet::change() const
 {
     MemberChange change = m_change;

@@ -18,6 +18,10 @@ public:
     /// may choose another member.
     MemberSheet(WriteTarget &target, const ClusterMonitor &monitor, const MemberChange &change);
 
+    /// For AddLearner in place of a removed member: enters the name, and asks only for it and the peer
+    /// addresses.
+    void presetSuccessor(const QString &name);
+
     [[nodiscard]] MemberChange change() const;
     /// For the command line of a new member; etcd does not store them before its start. They may be empty.
     [[nodiscard]] QString name() const;

@@ -382,8 +382,7 @@ Statistics MemberText::details(const ClusterState &state, const MemberState &one
     return all;
 }
 
-QString MemberText::startCommand(const ClusterState &state, const Member &added, const QString &name,
-                                 const QString &clientUrl)
+QString MemberText::initialCluster(const ClusterState &state, const Member &added, const QString &name)
 {
     QStringList peers;
     for (const MemberState &one : state.members) {
@@ -392,9 +391,15 @@ QString MemberText::startCommand(const ClusterState &state, const Member &added,
         for (const QString &url : one.member.peerUrls)
             peers += (one.member.id == added.id ? name : known) + u'=' + url;
     }
+    return peers.join(u',');
+}
+
+QString MemberText::startCommand(const ClusterState &state, const Member &added, const QString &name,
+                                 const QString &clientUrl)
+{
     QStringList lines{QStringLiteral("etcd --initial-cluster-state=existing")};
     for (const auto &[option, value] : {std::pair{"name", name},
-                                        {"initial-cluster", peers.join(u',')},
+                                        {"initial-cluster", initialCluster(state, added, name)},
                                         {"initial-advertise-peer-urls", added.peerUrls.join(u',')},
                                         {"listen-peer-urls", listenUrls(added.peerUrls)},
                                         {"advertise-client-urls", clientUrl},

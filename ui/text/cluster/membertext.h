@@ -40,6 +40,9 @@ public:
     /// When the member's certificate, its authorities and this program's certificate expire. A part of
     /// details().
     [[nodiscard]] static Statistics certificates(const ClusterState &state, const MemberState &one);
+    /// The value of --initial-cluster for a member that was added.
+    [[nodiscard]] static QString initialCluster(const ClusterState &state, const Member &added,
+                                                const QString &name);
     /// The command line that starts a member that was added.
     [[nodiscard]] static QString startCommand(const ClusterState &state, const Member &added,
                                               const QString &name, const QString &clientUrl);
