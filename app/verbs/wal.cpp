@@ -110,7 +110,7 @@ private:
             const WalRow line{entry, decodeRequest(*data, entry.isConfChange), m_files->statusOf(entry),
                               m_outcomes->at(row)};
             m_hasUser = m_hasUser || !line.request.user.isEmpty();
-            text += m_isJson ? walJsonLine(line) : walTableLine(line);
+            text += m_isJson ? walJsonLine(line) : walTableLine(line, m_matches);
         }
         m_writing = m_console.write(m_isJson && m_console.isTerminal() ? withEscapedControls(text) : text);
         m_writing.then(this, [this](const Result<Console::Reader> &reader) {
@@ -163,6 +163,7 @@ private:
 
     const QString m_path;
     const RequestFilter m_filter;
+    const RequestStepTest m_matches = requestStepTest(m_filter);
     const bool m_isJson;
     Console &m_console;
     SnapshotOpening m_opening;

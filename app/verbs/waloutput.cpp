@@ -49,18 +49,23 @@ bool hasAgreedRevision(const WalRow &row)
 
 QString walStatusText(const WalRow &row)
 {
-    const bool isRefused = row.outcome.effect == RequestOutcome::Effect::Refused;
-    switch (row.status) {
-    case RequestStatus::Applied:
-        return isRefused ? WalTableText::tr("refused") : WalTableText::tr("applied");
-    case RequestStatus::Agreed:
-        return isRefused ? WalTableText::tr("refused") : WalTableText::tr("agreed");
-    case RequestStatus::NotKnown:
-        break;
-    case RequestStatus::Overwritten:
+    using Effect = RequestOutcome::Effect;
+    using Kind = LoggedRequest::Kind;
+    if (row.status == RequestStatus::Overwritten)
         return WalTableText::tr("overwritten");
-    }
-    return WalTableText::tr("not known");
+    if (row.status == RequestStatus::NotKnown)
+        return WalTableText::tr("not known");
+    if (row.outcome.effect == Effect::Refused)
+        return WalTableText::tr("refused");
+    // etcd also logs the changes of users and roles that it denies, and they make no revision that could
+    // tell.
+    const Kind kind = row.request.kind;
+    if (row.outcome.effect == Effect::Unknown || kind == Kind::Access)
+        return WalTableText::tr("unknown");
+    if (row.outcome.effect == Effect::NoChange &&
+        (kind == Kind::Put || kind == Kind::Delete || kind == Kind::Txn || kind == Kind::RevokeLease))
+        return WalTableText::tr("unchanged");
+    return row.status == RequestStatus::Applied ? WalTableText::tr("applied") : WalTableText::tr("agreed");
 }
 
 /// Adds members to a JSON object that is open, and has one already.
@@ -183,7 +188,7 @@ QByteArray walTableHead()
                        WalTableText::tr("Bytes"), WalTableText::tr("Key")});
 }
 
-QByteArray walTableLine(const WalRow &row)
+QByteArray walTableLine(const WalRow &row, const RequestStepTest &matches)
 {
     using enum RequestOutcome::Effect;
     const bool mayHaveOne = row.status != RequestStatus::Overwritten &&
@@ -195,7 +200,7 @@ QByteArray walTableLine(const WalRow &row)
                        walStatusText(row), row.request.user.isEmpty() ? u"-"_s : printable(row.request.user),
                        requestKindText(row.request),
                        row.request.size ? QString::number(*row.request.size) : u"-"_s,
-                       requestSubjectText(row.request).joined()});
+                       requestSubjectText(row.request, row.outcome, matches).joined()});
 }
 
 QByteArray walJsonLine(const WalRow &row)

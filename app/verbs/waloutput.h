@@ -3,6 +3,7 @@
 
 #include "core/datadir/loggedrequest.h"
 #include "core/datadir/raftlog.h"
+#include "core/datadir/requestfilter.h"
 #include "core/datadir/requestoutcome.h"
 
 #include <QByteArray>
@@ -20,7 +21,7 @@ struct WalRow
 
 // Each is one line, with its line end.
 [[nodiscard]] QByteArray walTableHead();
-[[nodiscard]] QByteArray walTableLine(const WalRow &row);
+[[nodiscard]] QByteArray walTableLine(const WalRow &row, const RequestStepTest &matches);
 [[nodiscard]] QByteArray walJsonLine(const WalRow &row);
 
 } // namespace etcdscope

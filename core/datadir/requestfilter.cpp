@@ -112,6 +112,11 @@ public:
         return verdict;
     }
 
+    [[nodiscard]] bool matches(const LoggedRequest::Step &step)
+    {
+        return judgeStep(step) == QueryVerdict::Yes;
+    }
+
 private:
     // So many names match that the query is no search for one key.
     static constexpr qsizetype maxNameBytes = 16 << 20;
@@ -168,6 +173,8 @@ private:
         if ((m_filter.group == RequestGroup::Deletes && step.kind != Delete) ||
             (m_filter.group == RequestGroup::Writes && step.kind != Put))
             return QueryVerdict::No;
+        if (m_filter.query.kind() == Query::Kind::Empty)
+            return QueryVerdict::Yes;
         if (step.kind == Put) {
             return m_matcher.peek(
                 {.key = step.key,
@@ -244,6 +251,15 @@ std::optional<FilteredRequests> filterRequests(const RaftLog &log, const Request
     if (progress->isCancelled)
         return std::nullopt;
     return found;
+}
+
+RequestStepTest requestStepTest(const RequestFilter &filter)
+{
+    if (filter.takesAll())
+        return {};
+    return std::bind_front(
+        &LoggedRequestMatcher::matches,
+        std::make_shared<LoggedRequestMatcher>(filter, std::make_shared<std::atomic<bool>>(false)));
 }
 
 std::optional<qsizetype> firstMatchingName(const QByteArrayList &names, const RequestFilter &filter,

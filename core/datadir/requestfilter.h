@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/datadir/loggedrequest.h"
 #include "core/preferences/formatrules.h"
 #include "core/query/query.h"
 #include "core/query/querytally.h"
@@ -9,6 +10,7 @@
 #include <QtGlobal>
 
 #include <atomic>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -64,6 +66,12 @@ struct RequestFilterProgress
 [[nodiscard]] std::optional<FilteredRequests>
 filterRequests(const RaftLog &log, const RequestFilter &filter,
                const std::shared_ptr<RequestFilterProgress> &progress);
+
+/// Tells whether a filter matches one read, put or delete of a transaction. For one thread at a time.
+using RequestStepTest = std::function<bool(const LoggedRequest::Step &)>;
+/// Null if the filter takes all. `filter` is borrowed. A range matches only for keys that the query spells
+/// out.
+[[nodiscard]] RequestStepTest requestStepTest(const RequestFilter &filter);
 
 /// The place of the first of `names` that the query matches without a value. Blocks.
 [[nodiscard]] std::optional<qsizetype>

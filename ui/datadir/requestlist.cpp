@@ -238,6 +238,7 @@ void RequestList::search(const RequestFilter &filter)
             if (!searched.rows)
                 return;
             emit filtered(takesAll ? RequestFilter() : filter);
+            m_model->setFilter(takesAll ? RequestFilter() : filter);
             showRows(searched.rows);
             if (!takesAll)
                 showFound(filter, searched.found, searched.matches);

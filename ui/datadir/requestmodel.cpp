@@ -33,6 +33,20 @@ void RequestModel::setRows(std::shared_ptr<const RequestRows> rows)
 void RequestModel::setOutcomes(std::shared_ptr<const RequestOutcomes> outcomes)
 {
     m_outcomes = std::move(outcomes);
+    reloadTransactions();
+}
+
+void RequestModel::setFilter(const RequestFilter &filter)
+{
+    m_filter = filter;
+    reloadTransactions();
+}
+
+void RequestModel::reloadTransactions()
+{
+    m_reading.cancel();
+    m_lines.removeIf(
+        [](QHash<qsizetype, Line>::iterator line) { return line->kind == LoggedRequest::Kind::Txn; });
     showAgain();
 }
 
@@ -43,7 +57,8 @@ void RequestModel::showAgain()
 }
 
 RequestModel::Line RequestModel::lineOf(const MemberFiles &files, qsizetype row,
-                                        std::optional<QByteArrayView> data)
+                                        std::optional<QByteArrayView> data, const RequestOutcomes *outcomes,
+                                        const RequestStepTest &matches)
 {
     if (!data)
         return {.request = tr("Unreadable"), .subject = {.note = tr("the file has changed")}};
@@ -51,7 +66,7 @@ RequestModel::Line RequestModel::lineOf(const MemberFiles &files, qsizetype row,
     return {.kind = request.kind,
             .user = request.user.isEmpty() ? QString() : shortName(request.user),
             .request = requestKindText(request),
-            .subject = requestSubjectText(request),
+            .subject = requestSubjectText(request, outcomes ? outcomes->at(row) : RequestOutcome(), matches),
             .size = request.size};
 }
 
@@ -71,11 +86,12 @@ void RequestModel::readWanted()
     m_wanted.reset();
     m_reading = onWorker(
         this,
-        [files = m_files, rows] {
+        [files = m_files, rows, outcomes = m_outcomes, filter = m_filter] {
+            const RequestStepTest matches = requestStepTest(filter);
             QHash<qsizetype, Line> lines;
             RaftLog::Reader reader(*files->log);
             for (const qsizetype row : rows)
-                lines.insert(row, lineOf(*files, row, reader.dataOf(row)));
+                lines.insert(row, lineOf(*files, row, reader.dataOf(row), outcomes.get(), matches));
             return lines;
         },
         [this](const QHash<qsizetype, Line> &lines) {
@@ -156,32 +172,33 @@ qint64 RequestModel::linkedRevision(int position) const
 
 Call<QString> RequestModel::textOf(std::vector<int> positions)
 {
-    return onWorker<QString>(
-        this, [files = m_files, rows = m_rows, outcomes = m_outcomes, positions = std::move(positions)] {
-            QString text;
-            RaftLog::Reader reader(*files->log);
-            for (const int position : positions) {
-                QStringList cells;
-                if (const std::optional<qsizetype> row = rows->rowAt(position)) {
-                    const RaftLog::Entry entry = files->log->at(*row);
-                    const Line line = lineOf(*files, *row, reader.dataOf(*row));
-                    const qint64 revision = outcomes ? outcomes->at(*row).revision : 0;
-                    cells = QStringList{QString::number(entry.index),
-                                        QString::number(entry.term),
-                                        revision > 0 ? QString::number(revision)
-                                                     : revisionCell(*files, outcomes.get(), *row, line).text,
-                                        line.user,
-                                        line.request,
-                                        line.subject.joined(),
-                                        line.size ? QString::number(*line.size) : QString()};
-                } else if (const RequestRows::Mark *const mark = rows->markAt(position)) {
-                    const ListCell shown = RequestPaneText::markCell(*files, *mark);
-                    cells = QStringList{shown.text, shown.second};
-                }
-                text += cells.join(u'\t') + u'\n';
+    return onWorker<QString>(this, [files = m_files, rows = m_rows, outcomes = m_outcomes, filter = m_filter,
+                                    positions = std::move(positions)] {
+        const RequestStepTest matches = requestStepTest(filter);
+        QString text;
+        RaftLog::Reader reader(*files->log);
+        for (const int position : positions) {
+            QStringList cells;
+            if (const std::optional<qsizetype> row = rows->rowAt(position)) {
+                const RaftLog::Entry entry = files->log->at(*row);
+                const Line line = lineOf(*files, *row, reader.dataOf(*row), outcomes.get(), matches);
+                const qint64 revision = outcomes ? outcomes->at(*row).revision : 0;
+                cells = QStringList{QString::number(entry.index),
+                                    QString::number(entry.term),
+                                    revision > 0 ? QString::number(revision)
+                                                 : revisionCell(*files, outcomes.get(), *row, line).text,
+                                    line.user,
+                                    line.request,
+                                    line.subject.joined(),
+                                    line.size ? QString::number(*line.size) : QString()};
+            } else if (const RequestRows::Mark *const mark = rows->markAt(position)) {
+                const ListCell shown = RequestPaneText::markCell(*files, *mark);
+                cells = QStringList{shown.text, shown.second};
             }
-            return text;
-        });
+            text += cells.join(u'\t') + u'\n';
+        }
+        return text;
+    });
 }
 
 int RequestModel::rowCount(const QModelIndex &parent) const

@@ -36,6 +36,8 @@ public:
 
     void setRows(std::shared_ptr<const RequestRows> rows);
     [[nodiscard]] const RequestRows &rows() const { return *m_rows; }
+    /// A transaction shows the key that this filter matches.
+    void setFilter(const RequestFilter &filter);
     void setOutcomes(std::shared_ptr<const RequestOutcomes> outcomes);
 
     /// `second` is a note that follows the text. A head or a fault has the same cell in each column.
@@ -64,10 +66,12 @@ private:
     };
 
     [[nodiscard]] static Line lineOf(const MemberFiles &files, qsizetype row,
-                                     std::optional<QByteArrayView> data);
+                                     std::optional<QByteArrayView> data, const RequestOutcomes *outcomes,
+                                     const RequestStepTest &matches);
     [[nodiscard]] static ListCell revisionCell(const MemberFiles &files, const RequestOutcomes *outcomes,
                                                qsizetype row, const Line &line);
     void readWanted();
+    void reloadTransactions();
     void showAgain();
 
     const std::shared_ptr<const MemberFiles> m_files;
@@ -75,6 +79,7 @@ private:
     std::shared_ptr<const RequestOutcomes> m_outcomes;
     QHash<qsizetype, Line> m_lines;      // by row
     mutable std::optional<int> m_wanted; // the position that was missed last
+    RequestFilter m_filter;
     QString m_longestUser;
     QTimer *m_gathering;
     Call<void> m_reading;

@@ -93,13 +93,15 @@ private slots:
             const auto *const keys = run.part<QTableView>("requestKeys");
             return keys ? keys->currentIndex().data().toString() : QString();
         };
-        ETCDSCOPE_SOON(currentKey() == u"/r/1" && run.rowWith("|Transaction|/t|") >= 0);
+        ETCDSCOPE_SOON(currentKey() == u"/r/1" && run.rowWith("|Transaction|/t put may have run|") >= 0);
         QVERIFY(run.rows("requestTable").value(run.rowWith("Add user")).endsWith(u"|ann|"));
         const auto *const table = run.part<QTableView>("requestTable");
         ETCDSCOPE_SOON(table->columnWidth(RequestModel::User) >
                        table->fontMetrics().horizontalAdvance(u"kube-apiserver-etcd"_s));
 
         auto *const field = run.part<QLineEdit>("requestFilter");
+        field->setText(u"/guard"_s);
+        ETCDSCOPE_SOON(run.rowWith("|Transaction|/guard compare, and 1 more (put may have run)|") >= 0);
         field->setText(u"/r/2"_s);
         ETCDSCOPE_SOON(currentKey() == u"/r/2");
         field->setText(u"/lock/b"_s);

@@ -13,6 +13,7 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -102,33 +103,108 @@ RequestSubjectText loggedRangeText(const QByteArray &key, const QByteArray &end)
     return {loggedNameText(key), RequestText::tr("up to %1").arg(loggedNameText(end))};
 }
 
-/// A transaction is about the keys that it may change. Only if it has none, those that it reads count.
-RequestSubjectText loggedKeysText(const LoggedRequest &request)
+/// A read, put, delete or comparison of a transaction.
+struct LoggedOperation
 {
-    std::vector<const LoggedRequest::Step *> steps = request.keySteps();
-    const auto isRead = [](const LoggedRequest::Step *step) {
-        return step->kind == LoggedRequest::Kind::Range;
-    };
-    const bool onlyReads = std::ranges::all_of(steps, isRead);
-    if (!onlyReads)
-        std::erase_if(steps, isRead);
+    enum class Run { No, Unknown, Yes };
+
+    LoggedRequest::Step step = {};
+    Run run = Run::Yes; ///< whether its branch was taken
+    bool isComparison = false;
+    bool isMatch = false;
+
+    [[nodiscard]] bool writes() const { return step.kind != LoggedRequest::Kind::Range; }
+};
+
+void collectLoggedOperations(const LoggedRequest::Step &transaction, RequestOutcome::Branch taken,
+                             LoggedOperation::Run run, std::vector<LoggedOperation> &all)
+{
+    using Branch = RequestOutcome::Branch;
+    using Run = LoggedOperation::Run;
+    if (transaction.comparisons.empty())
+        taken = Branch::Success;
+    for (const Branch branch : {Branch::Success, Branch::Failure}) {
+        const Run inner = taken == branch            ? run
+                          : taken == Branch::Unknown ? std::min(run, Run::Unknown)
+                                                     : Run::No;
+        for (const LoggedRequest::Step &step :
+             branch == Branch::Success ? transaction.success : transaction.failure) {
+            if (step.kind == LoggedRequest::Kind::Txn)
+                collectLoggedOperations(step, Branch::Unknown, inner, all);
+            else
+                all.push_back({.step = step, .run = inner});
+        }
+    }
+    for (const LoggedRequest::Comparison &one : transaction.comparisons)
+        all.push_back({.step = {.kind = LoggedRequest::Kind::Range, .key = one.key, .rangeEnd = one.rangeEnd},
+                       .run = run,
+                       .isComparison = true});
+}
+
+QString loggedOperationText(const LoggedOperation &one)
+{
+    using enum LoggedRequest::Kind;
+    const QString name = one.isComparison          ? RequestText::tr("compare")
+                         : one.step.kind == Put    ? RequestText::tr("put")
+                         : one.step.kind == Delete ? RequestText::tr("delete")
+                                                   : RequestText::tr("read");
+    return one.run == LoggedOperation::Run::Yes  ? name
+           : one.run == LoggedOperation::Run::No ? RequestText::tr("%1 not run").arg(name)
+                                                 : RequestText::tr("%1 may have run").arg(name);
+}
+
+/// "and 2 more (delete)". It counts the other keys that may have been written. Reads count only if the
+/// transaction has no writes. The operations are named if they differ from `shown`.
+QString otherOperationsText(const std::vector<LoggedOperation> &all, const LoggedOperation &shown)
+{
+    const bool hasWrites = std::ranges::any_of(all, &LoggedOperation::writes);
     std::vector<std::pair<QByteArray, QByteArray>> ranges;
-    ranges.reserve(steps.size() + request.step.comparisons.size());
-    for (const LoggedRequest::Step *step : steps)
-        ranges.emplace_back(step->key, step->rangeEnd);
-    for (const LoggedRequest::Comparison &comparison : request.step.comparisons) {
-        if (onlyReads)
-            ranges.emplace_back(comparison.key, comparison.rangeEnd);
+    QStringList names;
+    for (const LoggedOperation &one : all) {
+        const bool isShown = one.step.key == shown.step.key && one.step.rangeEnd == shown.step.rangeEnd &&
+                             one.step.kind == shown.step.kind;
+        if (isShown || one.run == LoggedOperation::Run::No || one.writes() != hasWrites)
+            continue;
+        ranges.emplace_back(one.step.key, one.step.rangeEnd);
+        names += loggedOperationText(one);
     }
     if (ranges.empty())
         return {};
-    RequestSubjectText text = loggedRangeText(ranges.front().first, ranges.front().second);
     std::ranges::sort(ranges);
-    if (const auto others = std::unique(ranges.begin(), ranges.end()) - ranges.begin() - 1; others > 0) {
-        text.note += (text.note.isEmpty() ? QString() : u", "_s) +
-                     RequestText::tr("and %Ln more", nullptr, int(others));
+    names.removeDuplicates();
+    const QString count = RequestText::tr("and %Ln more", nullptr,
+                                          int(std::unique(ranges.begin(), ranges.end()) - ranges.begin()));
+    return names == QStringList{loggedOperationText(shown)} ? count
+                                                            : u"%1 (%2)"_s.arg(count, names.join(u", "_s));
+}
+
+RequestSubjectText loggedTransactionText(const LoggedRequest::Step &transaction,
+                                         const RequestOutcome &outcome, const RequestStepTest &matches)
+{
+    using Run = LoggedOperation::Run;
+    std::vector<LoggedOperation> all;
+    collectLoggedOperations(transaction, outcome.branch,
+                            outcome.effect == RequestOutcome::Effect::Refused ? Run::No : Run::Yes, all);
+    if (all.empty())
+        return {};
+    for (LoggedOperation &one : all) {
+        one.isMatch = matches && matches(one.step);
+        if (one.step.kind == LoggedRequest::Kind::Put && outcome.effect == RequestOutcome::Effect::NoChange)
+            one.run = Run::No;
     }
-    return text;
+    // If no operation matches by itself, a range may contain the key that the filter has found.
+    const LoggedOperation &shown = *std::ranges::max_element(all, {}, [&matches](const LoggedOperation &one) {
+        return std::tuple(one.isMatch, one.writes(), matches && !one.isMatch && !one.step.rangeEnd.isEmpty(),
+                          one.run);
+    });
+    const bool isPlainBatch = std::ranges::all_of(all, [](const LoggedOperation &one) {
+        return one.step.kind == LoggedRequest::Kind::Put && one.run == Run::Yes;
+    });
+    const RequestSubjectText range = loggedRangeText(shown.step.key, shown.step.rangeEnd);
+    QStringList notes{isPlainBatch ? QString() : loggedOperationText(shown), range.note,
+                      otherOperationsText(all, shown)};
+    notes.removeAll(QString());
+    return {range.key, notes.join(u", "_s)};
 }
 
 } // namespace
@@ -147,15 +223,17 @@ QString requestKindText(const LoggedRequest &request)
     return RequestText::tr("Unknown");
 }
 
-RequestSubjectText requestSubjectText(const LoggedRequest &request)
+RequestSubjectText requestSubjectText(const LoggedRequest &request, const RequestOutcome &outcome,
+                                      const RequestStepTest &matches)
 {
     using enum LoggedRequest::Kind;
     switch (request.kind) {
     case Range:
     case Put:
     case Delete:
+        return loggedRangeText(request.step.key, request.step.rangeEnd);
     case Txn:
-        return loggedKeysText(request);
+        return loggedTransactionText(request.step, outcome, matches);
     case Compact:
         return {.note = RequestText::tr("up to r %1").arg(formatNumber(request.number))};
     case GrantLease:

@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/datadir/requestfilter.h"
+#include "core/datadir/requestoutcome.h"
+
 #include <QString>
 
 namespace etcdscope {
-
-class RaftLog;
-struct FilteredRequests;
-struct LoggedRequest;
-struct RequestFilter;
-enum class RequestGroup;
 
 /// What a request is about, in one line. Neither part has a control character or a value.
 struct RequestSubjectText
@@ -22,7 +19,10 @@ struct RequestSubjectText
 
 /// "Put", "Grant lease", "Add user".
 [[nodiscard]] QString requestKindText(const LoggedRequest &request);
-[[nodiscard]] RequestSubjectText requestSubjectText(const LoggedRequest &request);
+/// For a transaction: the key that `matches`, or else the first that it wrote, and what it did with that key.
+[[nodiscard]] RequestSubjectText requestSubjectText(const LoggedRequest &request,
+                                                    const RequestOutcome &outcome = {},
+                                                    const RequestStepTest &matches = {});
 /// "All requests", "Deletes".
 [[nodiscard]] QString requestGroupText(RequestGroup group);
 /// Sentences about the requests that a filter could not judge. Empty if it judged all.
