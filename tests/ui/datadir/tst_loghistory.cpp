@@ -95,7 +95,7 @@ private slots:
         };
         ETCDSCOPE_SOON(offer());
         offer()->click();
-        ETCDSCOPE_SOON(textOf("historyRequest").contains(u"root wrote it. It is only in the log"));
+        ETCDSCOPE_SOON(textOf("historyRequest").contains(u"alice deleted it."));
         QCOMPARE(copiedValue(), u"postgres://db.example/shop"_s);
         QCOMPARE(namelessWidgets(*part("keyHistoryPage")), QString());
         QVERIFY(!part("historyRestore") && part("historyRecoveredStage"));
@@ -109,6 +109,7 @@ private slots:
         ETCDSCOPE_SOON(saved.size() > 0 && saved.open(QIODevice::ReadOnly));
         QCOMPARE(saved.readAll(), "postgres://db.example/shop");
 
+        QVERIFY(story().first().startsWith(u"root wrote it. It is only in the log"));
         QVERIFY(story().last().startsWith(u"alice deleted it."));
         part<QPushButton>("historyRequestLink")->click();
         QCOMPARE(view()->currentWorkspace(), "cluster");

@@ -78,11 +78,11 @@ KeyHistoryPage::KeyHistoryPage(OpenKey &key, WriteTarget &target, const Snapshot
     , m_copy(newButton(
           tr("Copy Value"), "historyCopy",
           [this] {
-              copyValueText(QString::fromUtf8(*chosen()->value));
+              copyValueText(QString::fromUtf8(*offered()->value));
               emit noted(tr("Value of %1 copied")
-                             .arg(chosen()->source == KeyVersion::Source::Log
-                                      ? tr("entry %1").arg(formatNumber(m_log->stepOf(*chosen())->index))
-                                      : positionText(m_key.features(), chosen()->revision)));
+                             .arg(offered()->source == KeyVersion::Source::Log
+                                      ? tr("entry %1").arg(formatNumber(m_log->stepOf(*offered())->index))
+                                      : positionText(m_key.features(), offered()->revision)));
           }))
     , m_travel(newButton(tr("Keys at This Revision"), "historyTravel",
                          [this] {
@@ -204,7 +204,7 @@ void KeyHistoryPage::addLog()
 {
     if (m_history->isActive() || m_history->span().newest == 0)
         return; // the versions of the store are still to come
-    if (m_slider->value() == placeOfFormerValue())
+    if (m_slider->value() == initialPlace())
         m_versions.clear(); // the user has not chosen one, and the log may have a better one
     showVersions(m_history->versions(), m_history->span().oldest);
 }
@@ -220,6 +220,45 @@ int KeyHistoryPage::placeOfFormerValue() const
         return !one.isDeletion && !one.isVoid && one.source != KeyVersion::Source::Gone;
     });
     return int(m_versions.rend() - (former == m_versions.rend() ? present : former)) - 1;
+}
+
+/// For a deleted key, the WAL's request that deleted it. A proven deletion is preferred to a possible one.
+int KeyHistoryPage::initialPlace() const
+{
+    std::optional<int> possible;
+    for (int place = int(m_versions.size()) - 1; place >= 0; --place) {
+        const KeyVersion &one = m_versions[size_t(place)];
+        if (one.isVoid)
+            continue;
+        if (one.isDeletion && one.logStep >= 0) {
+            if (!one.isInDoubt)
+                return place;
+            possible = possible.value_or(place);
+        } else if (!one.isDeletion && one.source == KeyVersion::Source::Store) {
+            return placeOfFormerValue();
+        } else if (!one.isInDoubt) {
+            break;
+        }
+    }
+    return possible.value_or(placeOfFormerValue());
+}
+
+size_t KeyHistoryPage::previousPlace() const
+{
+    size_t previous = size_t(m_slider->value()) - 1;
+    while (previous < m_versions.size() && m_versions[previous].source == KeyVersion::Source::Log &&
+           (m_versions[previous].isVoid || m_log->stepOf(m_versions[previous])->touch.keepsValue ||
+            (chosen()->isDeletion && m_versions[previous].isDeletion)))
+        --previous;
+    return previous;
+}
+
+const KeyVersion *KeyHistoryPage::offered() const
+{
+    const KeyVersion *const one = chosen();
+    return m_log && one && one->isDeletion && previousPlace() < m_versions.size()
+               ? &m_versions[previousPlace()]
+               : one;
 }
 
 void KeyHistoryPage::read()
@@ -249,7 +288,7 @@ void KeyHistoryPage::showVersions(const std::vector<Entry> &stored, qint64 oldes
     const int count = int(m_versions.size());
     int place = int(std::ranges::find(m_versions, revision, choiceOf) - m_versions.begin());
     if (place == count)
-        place = placeOfFormerValue();
+        place = initialPlace();
 
     const QSignalBlocker still(m_slider);
     const QSignalBlocker quiet(m_other);
@@ -403,14 +442,9 @@ void KeyHistoryPage::showChosen()
         return m_view->showNothing(tr("This request keeps the value"), tr("It only sets the key's lease."));
 
     const auto place = size_t(m_slider->value());
-    size_t previous = place - 1;
-    while (previous < m_versions.size() && m_versions[previous].source == KeyVersion::Source::Log &&
-           (m_versions[previous].isVoid || m_log->stepOf(m_versions[previous])->touch.keepsValue ||
-            (one->isDeletion && m_versions[previous].isDeletion)))
-        --previous;
     const qint64 choice = one->isDeletion ? withPrevious : m_other->currentData().toLongLong();
     const size_t other = choice == withPrevious
-                             ? previous
+                             ? previousPlace()
                              : size_t(std::ranges::find(m_versions, choice, choiceOf) - m_versions.begin());
     for (size_t i = 0; i < m_versions.size() && m_key.features().history; ++i) {
         if (i != place && i != other && m_versions[i].source != KeyVersion::Source::Journal)
@@ -435,7 +469,7 @@ void KeyHistoryPage::showChosen()
 
 void KeyHistoryPage::updateButtons()
 {
-    const KeyVersion *const one = chosen();
+    const KeyVersion *const one = offered();
     const std::optional<Entry> &now = m_key.current();
     const bool isRead = one && one->value && (now || m_key.state() == OpenKey::State::Absent || m_log);
     const QString objection = !isRead || m_log            ? QString()
@@ -464,8 +498,8 @@ void KeyHistoryPage::updateButtons()
     m_copy->setEnabled(isText);
     m_copy->setToolTip(plainToolTip(
         isRead && !isText ? tr("This value is not text. Copy it from the Hex view.") : QString()));
-    m_other->setVisible(one && !one->isDeletion); // a deletion shows what it deleted
-    m_travel->setEnabled(one && one->source == KeyVersion::Source::Store);
+    m_other->setVisible(one && !chosen()->isDeletion); // a deletion shows what it deleted
+    m_travel->setEnabled(one && chosen()->source == KeyVersion::Source::Store);
     if (m_request)
         showRequest();
 }
@@ -476,8 +510,9 @@ void KeyHistoryPage::showRequest()
     m_request->setText(one ? m_log->sentencesOf(*one) : QString(),
                        one && m_log->stepOf(*one) ? tr("Show in the Log") : QString());
     QList<RecoveredKey> keys;
-    if (one && one->value)
-        keys += RecoveredKey{m_key.key(), *one->value, !m_log->isCertain(*one), one->lease.idIfKnown() != 0};
+    if (const KeyVersion *const version = offered(); version && version->value)
+        keys += RecoveredKey{m_key.key(), *version->value, !m_log->isCertain(*version),
+                             version->lease.idIfKnown() != 0};
     m_recovered->setKeys(keys);
 }
 

@@ -65,6 +65,11 @@ private:
     void showVersions(const std::vector<Entry> &stored, qint64 oldest);
     void addLog();
     [[nodiscard]] int placeOfFormerValue() const;
+    [[nodiscard]] int initialPlace() const;
+    /// The version that the chosen one replaced; past the end if there is none.
+    [[nodiscard]] size_t previousPlace() const;
+    /// The version to copy or save. For a deletion in a data directory, it is the deleted one. May be null.
+    [[nodiscard]] const KeyVersion *offered() const;
     void showSummary();
     void showChosen();
     /// Returns false if the value has to be read first. Then showChosen() follows.
