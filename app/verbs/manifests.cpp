@@ -43,9 +43,11 @@ class ManifestsRun final : public QObject
     Q_DISABLE_COPY_MOVE(ManifestsRun)
 
 public:
-    ManifestsRun(QByteArray name, bool wantsAll, SourceRequest request, Console &console)
+    ManifestsRun(QByteArray name, bool wantsAll, bool wantsDefinitions, SourceRequest request,
+                 Console &console)
         : m_name(std::move(name))
         , m_wantsAll(wantsAll)
+        , m_wantsDefinitions(wantsDefinitions)
         , m_givenPrefixes(request.prefixes)
         , m_console(console)
         , m_source(std::move(request), console)
@@ -139,10 +141,21 @@ private:
         });
     }
 
+    /// A bit for each object that should be printed, even if it has no manifest.
+    [[nodiscard]] QBitArray wanted() const
+    {
+        QBitArray bits(qsizetype(m_plan->objects.size()));
+        for (qsizetype i = 0; i < bits.size(); ++i) {
+            const PlannedObject &object = m_plan->objects[size_t(i)];
+            bits.setBit(i, (m_wantsAll || object.advice != PlannedObject::Advice::NotNeeded) &&
+                               (m_wantsDefinitions || !object.isDefinition()));
+        }
+        return bits;
+    }
+
     void write()
     {
-        const QBitArray chosen =
-            m_wantsAll ? QBitArray(qsizetype(m_plan->objects.size()), true) : m_plan->advised();
+        const QBitArray chosen = wanted();
         m_writing = onWorker(
             this, [plan = m_plan, chosen] { return manifestFile(*plan, chosen, SecretValues::Shown); },
             [this](ManifestFile file) {
@@ -172,10 +185,10 @@ private:
             m_console.say(line);
         if (std::ranges::count(m_plan->objects, DecryptionProblem::NoKeys, &PlannedObject::problem) > 0)
             m_console.say(tr("Give the EncryptionConfiguration with --encryption-config."));
-        const qsizetype impossible =
-            std::ranges::count(m_plan->objects, PlannedObject::Advice::Impossible, &PlannedObject::advice);
-        const qsizetype missing =
-            (m_wantsAll ? total : m_plan->advised().count(true) + impossible) - m_file.objects;
+        if (m_file.hasDefinitions)
+            m_console.say(tr("Use --no-crds if the cluster still has the CRDs. An older CRD can remove "
+                             "fields from objects in every namespace."));
+        const qsizetype missing = wanted().count(true) - m_file.objects;
         if (missing > 0)
             m_console.fail(tr("%Ln object(s) have no manifest.", nullptr, int(missing)));
         else
@@ -184,6 +197,7 @@ private:
 
     const QByteArray m_name;
     const bool m_wantsAll;
+    const bool m_wantsDefinitions;
     const QByteArrayList m_givenPrefixes;
     const std::shared_ptr<std::atomic<qint64>> m_objectsRead = std::make_shared<std::atomic<qint64>>(0);
     Console &m_console;
@@ -209,8 +223,8 @@ std::unique_ptr<QObject> startManifests(const QCommandLineParser &parser, Consol
         refuseUsage(console, parser, request.error().detail);
         return nullptr;
     }
-    return std::make_unique<ManifestsRun>(names.first().toUtf8(), parser.isSet(u"all"_s), std::move(*request),
-                                          console);
+    return std::make_unique<ManifestsRun>(names.first().toUtf8(), parser.isSet(u"all"_s),
+                                          !parser.isSet(u"no-crds"_s), std::move(*request), console);
 }
 
 } // namespace
@@ -220,10 +234,11 @@ Verb manifestsVerb()
     const QList<QCommandLineOption> own{
         {{u"n"_s, u"namespace"_s}, ManifestsRun::tr("The namespace whose objects are printed."), u"NAME"_s},
         {u"all"_s, ManifestsRun::tr("Also prints Events, and the objects that Kubernetes makes again.")},
+        {u"no-crds"_s, ManifestsRun::tr("Omits CustomResourceDefinitions. Use it for a running cluster.")},
         encryptionOption()};
     const QString examples =
         u"  etcdscope manifests --snapshot backup.db --namespace shop --encryption-config enc.yaml\n"
-        u"  etcdscope manifests --profile staging --rev 48213 -n shop | kubectl apply -f -\n"_s;
+        u"  etcdscope manifests --profile staging --rev 48213 -n shop --no-crds | kubectl apply -f -\n"_s;
     return {.name = u"manifests"_s,
             .arguments = {},
             .summary = ManifestsRun::tr("Prints a namespace of Kubernetes for kubectl apply."),

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/objects/assignedfields.h"
 
+#include "core/kubernetes/resourcepath.h"
 #include "core/objects/objectmembers.h"
+#include "core/objects/servedversion.h"
 
 #include <QByteArray>
 #include <QJsonDocument>
@@ -27,6 +29,7 @@ enum class Dropping {
     Always,
     UnlessChosen,      ///< also if the object has no managedFields
     IfSurelyAssigned,  ///< the same, but it stays if the object has no managedFields
+    IfSubresource,     ///< see isStatusAssigned()
     UnlessVolumeIsKept ///< see BoundVolume
 };
 
@@ -92,7 +95,7 @@ constexpr AssignedField assignedFields[] = {
     {"", "metadata selfLink"},
     {"", "metadata clusterName"},
     {"", "metadata annotations kubectl.kubernetes.io/last-applied-configuration"},
-    {"", "status"},
+    {"", "status", Dropping::IfSubresource},
 
     {"Namespace", "metadata labels kubernetes.io/metadata.name"},
     {"Namespace", "spec finalizers"},
@@ -262,9 +265,46 @@ QByteArray droppedName(std::string_view path)
     return QByteArray(path.data(), qsizetype(path.size())).replace(" *", "").replace(' ', '.');
 }
 
+/// Without a status subresource, the status is data that clients write. In doubt it stays, because an API
+/// server ignores a status that it does not accept.
+bool isStatusAssigned(const Datum &object, const Datum &managers, const Datum *definition)
+{
+    if (definition != nullptr)
+        return hasStatusSubresource(object, *definition);
+    const QByteArray group = groupOfVersion(memberAt(object, {"apiVersion"}).bytes());
+    const BuiltInResource *const builtIn = BuiltInResource::ofKind(memberAt(object, {"kind"}).bytes());
+    if (!group.contains('.') || (builtIn != nullptr && builtIn->group == group))
+        return true;
+    return std::ranges::any_of(managers.items, [](const Datum &manager) {
+        return memberAt(manager, {"subresource"}).text == "status";
+    });
+}
+
+/// An API server merges the label keys of a new Pod into the selector beside them, and refuses a Pod that has
+/// both. The merged selector stays: it is what the Pod ran with, and it can be applied twice.
+bool dropMergedLabelKeys(Datum &part, std::string_view list, std::string_view operation)
+{
+    Datum *const keys = writableMember(part, list);
+    if (keys == nullptr || keys->kind != Datum::Kind::List) {
+        bool hasDropped = false;
+        for (Datum &inner : part.items)
+            hasDropped |= dropMergedLabelKeys(inner, list, operation);
+        return hasDropped;
+    }
+    const Datum &expressions = memberAt(part, {"labelSelector", "matchExpressions"});
+    const size_t merged = std::erase_if(keys->items, [&](const Datum &key) {
+        return std::ranges::any_of(expressions.items, [&](const Datum &one) {
+            return memberAt(one, {"key"}).text == key.text && memberAt(one, {"operator"}).text == operation;
+        });
+    });
+    if (keys->items.empty())
+        takeMember(part, list);
+    return merged > 0;
+}
+
 } // namespace
 
-QByteArrayList dropAssignedFields(Datum &object, BoundVolume volume)
+QByteArrayList dropAssignedFields(Datum &object, BoundVolume volume, const Datum *definition)
 {
     Datum *const metadata = writableMember(object, "metadata");
     const Datum managers =
@@ -280,6 +320,7 @@ QByteArrayList dropAssignedFields(Datum &object, BoundVolume volume)
     QByteArrayList dropped;
     for (const AssignedField &field : assignedFields) {
         if ((!field.kind.empty() && field.kind != kind) ||
+            (field.dropping == Dropping::IfSubresource && !isStatusAssigned(object, managers, definition)) ||
             (field.dropping == Dropping::UnlessVolumeIsKept && volume == BoundVolume::Kept))
             continue;
         const bool mayBeChosen =
@@ -289,6 +330,10 @@ QByteArrayList dropAssignedFields(Datum &object, BoundVolume volume)
         if (dropper.hasDropped)
             dropped += droppedName(field.path);
     }
+    if (kind == "Pod" && dropMergedLabelKeys(object, "matchLabelKeys", "In"))
+        dropped += "matchLabelKeys";
+    if (kind == "Pod" && dropMergedLabelKeys(object, "mismatchLabelKeys", "NotIn"))
+        dropped += "mismatchLabelKeys";
     if (!managers.items.empty())
         dropped += "managedFields";
     return dropped;

@@ -9,6 +9,6 @@
 namespace etcdscope {
 
 /// Removes from an object what the cluster has assigned to it, and returns the names for Manifest::dropped.
-[[nodiscard]] QByteArrayList dropAssignedFields(Datum &object, BoundVolume volume);
+[[nodiscard]] QByteArrayList dropAssignedFields(Datum &object, BoundVolume volume, const Datum *definition);
 
 } // namespace etcdscope

@@ -113,11 +113,13 @@ qsizetype kubectlJsonSize(const Datum &datum)
 
 } // namespace
 
-Manifest manifestOf(Datum object, BoundVolume volume)
+Manifest manifestOf(Datum object, BoundVolume volume, const Datum *definition)
 {
     constexpr qsizetype maxAnnotationBytes = 255 * 1024; // an API server takes 256 KiB
     Manifest manifest;
-    manifest.dropped = dropAssignedFields(object, volume);
+    if (definition != nullptr)
+        convertToServedVersion(object, *definition);
+    manifest.dropped = dropAssignedFields(object, volume, definition);
     convertToServedVersion(object);
     if (qualifiedKind(object) == "ConfigMap")
         moveBytesToBinaryData(object);
@@ -127,6 +129,8 @@ Manifest manifestOf(Datum object, BoundVolume volume)
     if (Datum *const metadata = writableMember(object, "metadata"))
         putMembersFirst(*metadata, {"name", "namespace"});
     manifest.isSecret = hasSecretInside(object);
+    manifest.isFromHelm =
+        !memberAt(object, {"metadata", "annotations", "meta.helm.sh/release-name"}).text.empty();
     manifest.needsServerSide =
         kubectlJsonSize(object) + kubectlJsonSize(memberAt(object, {"metadata", "annotations"})) >
         maxAnnotationBytes;

@@ -19,6 +19,7 @@ struct Manifest
     QByteArrayList lost = {};
     /// A plain `kubectl apply` copies the object into an annotation, and this one is too large for that.
     bool needsServerSide = false;
+    bool isFromHelm = false; ///< Helm 4 can upgrade it only if its field manager is "helm"
 };
 
 /// What becomes of the volume to which Kubernetes has bound a claim. One that the user has named always
@@ -27,8 +28,9 @@ enum class BoundVolume { Dropped, Kept };
 
 /// Takes from an ApiObject's datum what the cluster assigns, and gives it a version that is served. The
 /// managedFields tell whether the user has chosen a value, such as a node port. Runs on any thread, as do the
-/// functions below.
-[[nodiscard]] Manifest manifestOf(Datum object, BoundVolume volume = BoundVolume::Dropped);
+/// functions below. `definition` is the manifest of a custom resource's CRD; null = not known.
+[[nodiscard]] Manifest manifestOf(Datum object, BoundVolume volume = BoundVolume::Dropped,
+                                  const Datum *definition = nullptr);
 
 /// One document of YAML, without "---". It is whole at any size, and has no control characters but line ends
 /// and tabs.

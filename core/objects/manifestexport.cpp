@@ -49,6 +49,7 @@ void ManifestExport::append(QByteArray &text, const SourcePart &part, qsizetype 
     m_tally.secrets += manifest.isSecret ? 1 : 0;
     m_tally.hasDefinitions |= kind == "Namespace" || kind == "CustomResourceDefinition.apiextensions.k8s.io";
     m_tally.needsServerSide |= manifest.needsServerSide;
+    m_tally.hasHelmObjects |= manifest.isFromHelm;
 }
 
 } // namespace etcdscope

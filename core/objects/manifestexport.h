@@ -30,6 +30,7 @@ struct ManifestTally
     Keys incomplete = {};         ///< see Manifest::lost
     bool hasDefinitions = false;  ///< or Namespaces. Objects that need them may stand before them.
     bool needsServerSide = false; ///< see Manifest
+    bool hasHelmObjects = false;
 };
 
 /// Writes the manifest of each key, in the order of the keys. A comment stands for a key that has none.

@@ -259,8 +259,8 @@ ManifestFile manifestFile(const NamespacePlan &plan, const QBitArray &chosen, Se
         file.firstLines[size_t(i)] = line;
         line += file.lineCounts[size_t(i)] = text.count('\n');
         file.secrets += manifest.isSecret ? 1 : 0;
-        file.hasDefinitions |=
-            qualifiedKind(manifest.datum) == "CustomResourceDefinition.apiextensions.k8s.io";
+        file.hasDefinitions |= plan.objects[size_t(i)].isDefinition();
+        file.hasHelmObjects |= manifest.isFromHelm;
         file.needsServerSide |= manifest.needsServerSide;
     }
     return file;

@@ -61,6 +61,9 @@ struct PlannedObject
         InvalidQuantity, ///< kubectl refuses it until the field `detail` is corrected
         UnknownKind,     ///< it is stored as protobuf of a type that is not in our table
         Misplaced,       ///< it calls itself `detail`, unlike its key, and would overwrite that object
+        NewNodePorts,    ///< a Service loses the assigned node ports that `detail` lists
+        Paused,          ///< a paused Deployment starts no Pods
+        PartialRollout,  ///< some Pods ran an older template, but all come back with the current one
     };
 
     QByteArray key = {};
@@ -78,6 +81,8 @@ struct PlannedObject
     /// Empty if the advice is Impossible. Also empty for a Pod, a ReplicaSet or an Event that is NotNeeded,
     /// because these are many: plannedManifest() has it.
     Manifest manifest = {};
+
+    [[nodiscard]] bool isDefinition() const { return !isNamespaced && kind == "CustomResourceDefinition"; }
 };
 
 /// What it takes to bring a namespace back.
@@ -124,6 +129,7 @@ struct ManifestFile
     qsizetype secrets = 0;
     bool hasDefinitions = false;  ///< kubectl must be run twice: it finds a new kind only the second time
     bool needsServerSide = false; ///< for `kubectl apply --server-side`, see Manifest::needsServerSide
+    bool hasHelmObjects = false;  ///< see Manifest::isFromHelm
 };
 
 enum class SecretValues { Shown, Covered };

@@ -2,7 +2,6 @@
 // What a plan advises for each object, and in which order they are applied.
 #include "core/objects/objectmembers.h"
 #include "core/objects/planentry.h"
-#include "core/objects/servedversion.h"
 
 #include <QByteArrayList>
 #include <QByteArrayView>
@@ -174,6 +173,42 @@ bool losesAddress(const PlanEntry &service)
     return service.object.manifest.dropped.contains("spec.clusterIP");
 }
 
+QByteArrayList nodePortsOf(const Datum &service)
+{
+    QByteArrayList ports;
+    for (const Datum &port : memberAt(service, {"spec", "ports"}).items)
+        ports += memberAt(port, {"nodePort"}).bytes();
+    return ports << memberAt(service, {"spec", "healthCheckNodePort"}).bytes();
+}
+
+QByteArray lostNodePorts(const PlanEntry &service)
+{
+    const QByteArrayList kept = nodePortsOf(service.object.manifest.datum);
+    QByteArrayList ports = nodePortsOf(service.datum);
+    ports.removeIf([&kept](const QByteArray &port) { return port.isEmpty() || kept.contains(port); });
+    return ports.join(", ");
+}
+
+bool isPausedDeployment(const PlanEntry &deployment)
+{
+    return memberAt(deployment.datum, {"spec", "paused"}).text == "true";
+}
+
+/// The cause may be a partition, the OnDelete strategy, or a rollout that is stuck or still running.
+bool hasPartialRollout(const PlanEntry &workload)
+{
+    const Datum &status = memberAt(workload.datum, {"status"});
+    const auto count = [&status](const char *name) {
+        return memberAt(status, {name}).toSigned().value_or(0);
+    };
+    const Datum &partition =
+        memberAt(workload.datum, {"spec", "updateStrategy", "rollingUpdate", "partition"});
+    return count("updatedReplicas") < count("replicas") ||
+           count("updatedNumberScheduled") < count("currentNumberScheduled") ||
+           (partition.toSigned().value_or(0) > 0 &&
+            memberAt(status, {"currentRevision"}).text != memberAt(status, {"updateRevision"}).text);
+}
+
 /// What is to be said of an object that is restored.
 struct KindRemark
 {
@@ -190,6 +225,10 @@ constexpr KindRemark kindRemarks[] = {
     {"Service", PlannedObject::Remark::NewAddress, losesAddress},
     {"Pod", PlannedObject::Remark::RunsAgain, hasPodFinished},
     {"Job.batch", PlannedObject::Remark::RunsAgain, hasJobFinished},
+    {"Deployment.apps", PlannedObject::Remark::Paused, isPausedDeployment},
+    {"Deployment.apps", PlannedObject::Remark::PartialRollout, hasPartialRollout},
+    {"StatefulSet.apps", PlannedObject::Remark::PartialRollout, hasPartialRollout},
+    {"DaemonSet.apps", PlannedObject::Remark::PartialRollout, hasPartialRollout},
 };
 
 class PlanAdviser final
@@ -213,12 +252,12 @@ public:
     void advise()
     {
         for (PlanEntry &entry : m_entries) {
-            if (!entry.isImpossible())
+            if (!entry.isImpossible() && entry.definition.isEmpty())
                 decide(entry);
         }
         for (PlanEntry &entry : m_entries) {
             if (!entry.definition.isEmpty())
-                followDefinition(entry);
+                decideCustomResource(entry);
         }
     }
 
@@ -263,7 +302,7 @@ private:
         return isOfService ? Remark::FromService : Remark::Owned;
     }
 
-    void decide(PlanEntry &entry) const
+    void decide(PlanEntry &entry, const Datum *definition = nullptr) const
     {
         PlannedObject &object = entry.object;
         object.remark = whyNotNeeded(entry);
@@ -282,7 +321,8 @@ private:
         const bool isRetained =
             volume != nullptr &&
             memberAt(volume->datum, {"spec", "persistentVolumeReclaimPolicy"}).text == "Retain";
-        object.manifest = manifestOf(entry.datum, isRetained ? BoundVolume::Kept : BoundVolume::Dropped);
+        object.manifest =
+            manifestOf(entry.datum, isRetained ? BoundVolume::Kept : BoundVolume::Dropped, definition);
         if (object.advice == Advice::Restore)
             std::tie(object.remark, object.detail) = remarkOnRestored(entry, isRetained);
         if (entry.kind() == definitionKind)
@@ -299,6 +339,9 @@ private:
         if (kind == "PersistentVolumeClaim")
             return {isRetained ? Remark::VolumeRetained : Remark::ClaimOnly,
                     memberAt(entry.datum, {"spec", "volumeName"}).bytes()};
+        if (const QByteArray ports = kind == "Service" ? lostNodePorts(entry) : QByteArray();
+            !ports.isEmpty())
+            return {Remark::NewNodePorts, ports};
         const auto *const own = std::ranges::find_if(kindRemarks, [&](const KindRemark &one) {
             return one.kind == kind && (one.applies == nullptr || one.applies(entry));
         });
@@ -312,15 +355,16 @@ private:
         return {entry.definition.isEmpty() ? Remark::None : Remark::CustomResource, entry.definition};
     }
 
-    void followDefinition(PlanEntry &resource) const
+    /// The definitions must have their manifests by now.
+    void decideCustomResource(PlanEntry &resource) const
     {
         PlanEntry *const definition = named(definitionKind, resource.definition);
+        if (!resource.isImpossible())
+            decide(resource, definition != nullptr ? &definition->object.manifest.datum : nullptr);
         if (definition == nullptr)
             return;
-        const Datum &defined = definition->object.manifest.datum;
-        if (!resource.isImpossible())
-            convertToServedVersion(resource.object.manifest.datum, defined);
-        else if (const Datum &kind = memberAt(defined, {"spec", "names", "kind"}); !kind.text.empty())
+        const Datum &kind = memberAt(definition->datum, {"spec", "names", "kind"});
+        if (resource.isImpossible() && !kind.text.empty())
             resource.object.kind = kind.bytes(); // its key has only the plural
         if (resource.object.advice == Advice::Restore)
             definition->object.advice = Advice::Restore;

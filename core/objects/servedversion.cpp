@@ -3,6 +3,7 @@
 
 #include "core/objects/objectmembers.h"
 
+#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -149,6 +150,14 @@ void convertToServedVersion(Datum &resource, const Datum &definition)
     }
     if (!served.empty())
         setVersion(resource, served);
+}
+
+bool hasStatusSubresource(const Datum &resource, const Datum &definition)
+{
+    return std::ranges::any_of(memberAt(definition, {"spec", "versions"}).items, [&](const Datum &version) {
+        return memberAt(resource, {"apiVersion"}).text.ends_with('/' + memberAt(version, {"name"}).text) &&
+               memberAt(version, {"subresources", "status"}).kind == Datum::Kind::Map;
+    });
 }
 
 } // namespace etcdscope

@@ -13,4 +13,7 @@ void convertToServedVersion(Datum &object);
 /// a webhook is certain.
 void convertToServedVersion(Datum &resource, const Datum &definition);
 
+/// Whether the version of a custom resource has a status subresource, by the manifest of its definition.
+[[nodiscard]] bool hasStatusSubresource(const Datum &resource, const Datum &definition);
+
 } // namespace etcdscope

@@ -2,6 +2,7 @@
 #include "app/tour/samplecluster.h"
 #include "core/base/heartbeat.h"
 #include "core/datadir/snapshotopening.h"
+#include "core/kubernetes/resourcepath.h"
 #include "core/objects/objectcheck.h"
 #include "core/preferences/preferences.h"
 #include "core/values/encryption.h"
@@ -49,6 +50,18 @@ class TestNamespaceWindow : public QObject, TransferFixture
             removal.success.emplace_back(RemoveStep{.range = KeyRange::single(*key)});
             QVERIFY(awaited(keys().store().commit(removal)));
         }
+    }
+
+    /// Stores an object of the namespace shop. `rest` and `metadata` are JSON members, each with its comma.
+    void putObject(const QByteArray &kind, const QByteArray &name, const QByteArray &rest,
+                   const QByteArray &metadata = {}) const
+    {
+        const BuiltInResource &type = *BuiltInResource::ofKind(kind);
+        const QByteArray version = type.group.toByteArray() + (type.group.isEmpty() ? "v1" : "/v1");
+        put({{"/registry/" + type.folder.toByteArray() + (type.isNamespaced ? "/shop/" : "/") + name,
+              R"({"apiVersion":")" + version + R"(","kind":")" + kind + "\"," + rest + R"("metadata":{)" +
+                  metadata + (type.isNamespaced ? R"("namespace":"shop",)" : "") + R"("name":")" + name +
+                  R"(","uid":")" + name + "\"}}\n"}});
     }
 
     void decrypt() const
@@ -227,6 +240,47 @@ private slots:
         QVERIFY(chooseName("shop") && tells("namespaceFate", "still in prod") &&
                 tells("namespaceCount", "0 of"));
         QVERIFY(!w->part("namespaceSave")->isEnabled());
+    }
+
+    void aCrdIsPreselectedOnlyIfKnownToBeMissing()
+    {
+        const qint64 whole = newest();
+        QVERIFY(restoreAt("/registry/namespaces/shop"));
+        QCOMPARE(textOfRow(rowOf("CustomResourceDefinition")),
+                 "[ ] CustomResourceDefinition|1|Select only if missing from the cluster");
+        ctl("del --prefix /registry/apiextensions.k8s.io/");
+        QVERIFY(enterRevision(QByteArray::number(whole)));
+        ETCDSCOPE_SOON(textOfRow(rowOf("CustomResourceDefinition")).startsWith("[x]"));
+    }
+
+    void theDefaultsLoseNoSecretAndRepeatNoJob()
+    {
+        putObject("Job", "done", R"("status":{"conditions":[{"type":"Complete","status":"True"}]},)");
+        putObject("Job", "running", {}, R"("annotations":{"meta.helm.sh/release-name":"shop"},)");
+        putObject("Secret", "generated", {},
+                  R"("ownerReferences":[{"controller":true,"kind":"Widget","uid":"6c1f3c1e"}],)");
+        put({{"/registry/example.com/widgets/shop/a", testing::storedWidget("a")}});
+        QVERIFY(restoreAt("/registry/namespaces/shop"));
+        QVERIFY(textOfRow(rowOf("Job", "done")).startsWith("[ ]"));
+        QVERIFY(textOfRow(rowOf("Job", "running")).startsWith("[x]"));
+        QVERIFY(textOfRow(rowOf("Secret", "generated")).startsWith("[x] generated||Its Widget"));
+        QVERIFY(tells("namespaceCommand", "kubectl apply --server-side --field-manager=helm -f shop.yaml"));
+        tick("Job", "running");
+        QVERIFY(tells("namespaceCommand", "kubectl apply -f shop.yaml"));
+    }
+
+    void aClosedRowShowsEveryWarningAndEmptyClaimsFirst()
+    {
+        putObject("PersistentVolume", "disk", R"("spec":{"persistentVolumeReclaimPolicy":"Retain"},)");
+        putObject("PersistentVolumeClaim", "a", R"("spec":{"volumeName":"disk"},)");
+        put({{"/registry/persistentvolumeclaims/shop/b", "damaged"}});
+        putObject("PersistentVolumeClaim", "c", {});
+        QVERIFY(restoreAt("/registry/namespaces/shop"));
+        const QStringList warnings =
+            rowOf("PersistentVolumeClaim").siblingAtColumn(2).data().toString().split(u'·');
+        QCOMPARE(warnings.size(), 3);
+        QVERIFY(warnings[0].contains(u"Brings back the claim"));
+        QVERIFY(warnings[1].contains(u"Cannot be decoded") && warnings[2].contains(u"retained volume disk"));
     }
 
     void theTickOfAnObjectCountsAfterThatOfItsKind()

@@ -83,9 +83,18 @@ private slots:
             "selfLink: l,"
             " deletionGracePeriodSeconds: 0, finalizers: [f], ownerReferences: [{uid: o}], labels: {a: b},"
             " annotations: {kubectl.kubernetes.io/last-applied-configuration: x}, managedFields: [{manager: "
-            "m}]},"
+            "m, subresource: status}]},"
             " spec: {status: mine, none: null, empty: {}}, status: {ready: true}",
             "metadata: {name: a, labels: {a: b}}, spec: {status: mine, none: null, empty: {}}");
+        row("status that may be data", "example.com/v1, kind: Pod", "status: {paid: true}");
+        row("built-in status", "networking.k8s.io/v1, kind: Ingress", "spec: {}, status: {a: b}", "spec: {}");
+        row("merged label keys", "v1, kind: Pod",
+            "spec: {affinity: {podAffinity: {terms: [{matchLabelKeys: [a, b], mismatchLabelKeys: [c], "
+            "labelSelector: {matchExpressions: [{key: a, operator: In}, {key: c, operator: NotIn}]}}]}}}",
+            "spec: {affinity: {podAffinity: {terms: [{matchLabelKeys: [b], labelSelector: {matchExpressions: "
+            "[{key: a, operator: In}, {key: c, operator: NotIn}]}}]}}}");
+        row("label keys that were not merged", "v1, kind: Pod",
+            "spec: {topologySpreadConstraints: [{matchLabelKeys: [a], labelSelector: {}}]}");
         row("custom kind with a built-in name", "example.com/v1, kind: Service",
             "spec: {clusterIP: 10.0.0.1}");
         row("terminating namespace", "v1, kind: Namespace",

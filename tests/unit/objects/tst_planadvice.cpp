@@ -190,6 +190,48 @@ private slots:
         QVERIFY(manifestFile(m_plan, m_plan.advised(), SecretValues::Shown).hasDefinitions);
     }
 
+    void statusStaysUnlessItsVersionHasTheSubresource()
+    {
+        for (const bool hasSubresource : {false, true}) {
+            m_stored.clear();
+            add("Widget", "a", "status: {paid: true}");
+            add("CustomResourceDefinition", "widgets.example.com",
+                hasSubresource ? "spec: {versions: [{name: v1, subresources: {status: {}}}, {name: v2}]}"
+                               : "spec: {versions: [{name: v1}, {name: v2, subresources: {status: {}}}]}");
+            plan();
+            QCOMPARE(manifestText(named("a").manifest).contains("paid: true"), !hasSubresource);
+        }
+    }
+
+    void workloadsThatComeBackDifferentlyGetARemark()
+    {
+        add("StatefulSet", "held",
+            "spec: {updateStrategy: {rollingUpdate: {partition: 2}}}, status: {currentRevision: a, "
+            "updateRevision: b}");
+        add("StatefulSet", "on-delete", "status: {replicas: 2}");
+        add("StatefulSet", "done",
+            "status: {replicas: 2, updatedReplicas: 2, currentRevision: a, updateRevision: b}");
+        add("DaemonSet", "agent", "status: {currentNumberScheduled: 2, updatedNumberScheduled: 1}");
+        add("Deployment", "stuck", "status: {replicas: 3, updatedReplicas: 1}");
+        add("Deployment", "paused", "spec: {paused: true}");
+        plan();
+        for (const char *name : {"held", "on-delete", "agent", "stuck"})
+            QVERIFY2(named(name).remark == Remark::PartialRollout, name);
+        QCOMPARE(named("done").remark, Remark::None);
+        QCOMPARE(named("paused").remark, Remark::Paused);
+    }
+
+    void lostNodePortsAreNamed()
+    {
+        const QByteArray spec = "spec: {healthCheckNodePort: 30002, ports: [{nodePort: 30001}, {port: 1}]}";
+        add("Service", "assigned", spec, "managedFields: [{fieldsV1: {}}]");
+        add("Service", "kept", spec);
+        plan();
+        QCOMPARE(named("assigned").remark, Remark::NewNodePorts);
+        QCOMPARE(named("assigned").detail, "30001, 30002");
+        QCOMPARE(named("kept").remark, Remark::None);
+    }
+
     void whatHasNoManifestSaysWhy()
     {
         const QByteArray key = "/registry/secrets/shop/db";

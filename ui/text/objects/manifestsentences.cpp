@@ -46,6 +46,12 @@ public:
                    : remarkText(object);
     }
 
+    static QString helm()
+    {
+        return tr("Helm manages some of the objects. Use kubectl apply --server-side --field-manager=helm, "
+                  "so that Helm 4 can upgrade them.");
+    }
+
     static QStringList use(qint64 secrets, bool needsServerSide)
     {
         QStringList sentences;
@@ -123,6 +129,8 @@ QStringList manifestFileLines(const NamespacePlan &plan, const ManifestFile &fil
         lines +=
             ManifestSentences::tr("Apply the file twice: kubectl finds a new kind only the second time. Its "
                                   "CustomResourceDefinitions replace those of the whole cluster.");
+    if (file.hasHelmObjects)
+        lines += ManifestSentences::helm();
     lines += ManifestSentences::use(file.secrets, file.needsServerSide);
 
     const auto obstacle = [&](size_t i) {
@@ -177,6 +185,8 @@ QString exportLossSentences(const ManifestTally &tally)
 QString exportUseSentences(const ManifestTally &tally)
 {
     QStringList sentences = ManifestSentences::use(tally.secrets, tally.needsServerSide);
+    if (tally.hasHelmObjects)
+        sentences.prepend(ManifestSentences::helm());
     if (tally.hasDefinitions && tally.manifests > 1)
         sentences.prepend(ManifestSentences::tr(
             "Apply the file twice: objects may stand before their namespace or their definition."));

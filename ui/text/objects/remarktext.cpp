@@ -50,8 +50,13 @@ public:
         case Remark::FromService:
             return tr("Made again from its Service");
         case Remark::NewAddress:
-            return losesNodePorts() ? tr("Gets a new cluster IP and new node ports")
-                                    : tr("Gets a new cluster IP");
+            return tr("Gets a new cluster IP");
+        case Remark::NewNodePorts:
+            return tr("Gets new node ports instead of %1").arg(m_detail);
+        case Remark::Paused:
+            return tr("Paused: starts no Pods");
+        case Remark::PartialRollout:
+            return tr("Unfinished rollout: all Pods get the new template");
         case Remark::ClaimOnly:
             return tr("Brings back the claim, not its data");
         case Remark::VolumeRetained:
@@ -106,13 +111,17 @@ public:
                                             : tr("Kubernetes makes them itself");
         case Remark::Owned:
             return m_detail == u"CronJob" ? tr("Past runs of CronJobs")
-                                          : tr("Their controllers make them again");
+                   : m_object.kind == "Secret"
+                       ? tr("Their controllers make them again, perhaps with other values")
+                       : tr("Their controllers make them again");
         case Remark::OwnerGone:
             return tr("Their controllers are not restored");
         case Remark::FromService:
             return tr("Made again from the Services");
         case Remark::NewAddress:
             return tr("They get new cluster IPs");
+        case Remark::NewNodePorts:
+            return tr("They get new node ports");
         case Remark::ClaimOnly:
             return tr("Brings back the claims, not their data");
         case Remark::VolumeRetained:
@@ -142,6 +151,8 @@ public:
                        : tr("They are encrypted");
         case Remark::Undecodable:
             return tr("They cannot be decoded");
+        case Remark::Paused:
+        case Remark::PartialRollout:
         case Remark::Event:
         case Remark::WasTerminating:
         case Remark::NamespaceGone:
@@ -168,6 +179,16 @@ public:
                 .arg(m_detail);
         case Remark::RunsAgain:
             return tr("It had finished, and runs again when it is applied.");
+        case Remark::NewNodePorts:
+            return tr("It gets new node ports instead of %1. If a firewall or a load balancer uses the old "
+                      "ports, add them to the manifest.")
+                .arg(m_detail);
+        case Remark::Paused:
+            return tr("It is paused, so it starts no Pods until you run kubectl rollout resume. Check its "
+                      "template first: it may be newer than what the Pods ran.");
+        case Remark::PartialRollout:
+            return tr("Its rollout was unfinished. All Pods come back with the new template, including those "
+                      "that ran an older one. Check the template before you apply it.");
         case Remark::NewToken:
             return tr("It gets a new token, because the old one is not valid for the new account.");
         case Remark::WasTerminating:
@@ -200,11 +221,6 @@ public:
     }
 
 private:
-    [[nodiscard]] bool losesNodePorts() const
-    {
-        return m_object.manifest.dropped.contains("spec.ports.nodePort");
-    }
-
     [[nodiscard]] QString decryptionAdvice() const
     {
         switch (m_object.problem.value_or(DecryptionProblem::NoKeys)) {

@@ -33,7 +33,7 @@
 
 namespace etcdscope {
 
-QString kubectlApplyCommand(const QString &path, bool isServerSide)
+QString kubectlApplyCommand(const QString &path, bool isServerSide, bool isForHelm)
 {
     // kubectl reads the value of -f as a line of CSV, and expands patterns in it.
     const bool needsRedirection = path.startsWith(u'-') || std::ranges::any_of(path, [](QChar one) {
@@ -41,7 +41,9 @@ QString kubectlApplyCommand(const QString &path, bool isServerSide)
                                   });
     if (needsRedirection && chosenShell() == Shell::PowerShell)
         return {}; // it has no "<", and its pipe recodes the file
-    return QLatin1String(isServerSide ? "kubectl apply --server-side -f " : "kubectl apply -f ") +
+    return QLatin1String(isForHelm      ? "kubectl apply --server-side --field-manager=helm -f "
+                         : isServerSide ? "kubectl apply --server-side -f "
+                                        : "kubectl apply -f ") +
            QLatin1String(needsRedirection ? "- < " : "") + commandWord(path, chosenShell());
 }
 
@@ -115,6 +117,7 @@ void ManifestSaveBar::describe(const ManifestFile &file)
     m_secrets = file.secrets;
     m_hasDefinitions = file.hasDefinitions;
     m_needsServerSide = file.needsServerSide;
+    m_hasHelmObjects = file.hasHelmObjects;
     refresh();
 }
 
@@ -142,7 +145,7 @@ void ManifestSaveBar::refresh()
                               "finds a newly defined kind only the second time:")
                          : tr("Nothing is written to a cluster. Save the file, then apply it:"));
     m_command->setText(hasObjects ? kubectlApplyCommand(m_savedPath.isEmpty() ? proposedName() : m_savedPath,
-                                                        m_needsServerSide)
+                                                        m_needsServerSide, m_hasHelmObjects)
                                   : QString());
     const bool hasCommand = !m_command->text().isEmpty();
     m_command->setPlaceholderText(

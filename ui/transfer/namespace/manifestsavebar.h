@@ -19,7 +19,7 @@ class MessageBar;
 class NoteLine;
 
 /// The command that applies a file of manifests. Empty if the chosen shell cannot give this file to kubectl.
-[[nodiscard]] QString kubectlApplyCommand(const QString &path, bool isServerSide);
+[[nodiscard]] QString kubectlApplyCommand(const QString &path, bool isServerSide, bool isForHelm = false);
 
 /// The row below the list and the preview: the command for kubectl, what the user must know about the file,
 /// and the button that saves it. The file is made and written on a worker, whole, and only for its owner.
@@ -68,6 +68,7 @@ private:
     qsizetype m_secrets = 0;
     bool m_hasDefinitions = false;
     bool m_needsServerSide = false;
+    bool m_hasHelmObjects = false;
     QString m_savedPath; // empty unless that file has the present ticks
     QString m_folder;
     Call<void> m_saving;

@@ -186,7 +186,7 @@ void NamespacePage::followReader()
         m_progress.stop();
     }
     if (plan != m_model->plan()) {
-        m_model->setPlan(plan, m_reader->existing(), m_reader->clusterName());
+        m_model->setPlan(plan, m_reader->existing(), m_reader->clusterName(), m_reader->isCompared());
         warnOfPlan();
     }
     const bool hasObjects = plan && !plan->objects.empty();

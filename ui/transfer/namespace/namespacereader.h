@@ -79,6 +79,8 @@ public:
     [[nodiscard]] SharedPlan plan() const { return m_state == State::Finished ? m_plan : nullptr; }
     /// A bit for each object of plan(), set if the cluster has it and is going to keep it.
     [[nodiscard]] const QBitArray &existing() const { return m_existing; }
+    /// Whether the cluster is known to lack the objects that are not in existing().
+    [[nodiscard]] bool isCompared() const { return m_cluster && m_phases && !m_comparisonError; }
 
 signals:
     /// Not for objectsRead().

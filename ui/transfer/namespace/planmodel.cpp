@@ -23,13 +23,14 @@ PlanModel::PlanModel(QObject *parent)
 {
 }
 
-void PlanModel::setPlan(SharedPlan plan, const QBitArray &existing, const QString &cluster)
+void PlanModel::setPlan(SharedPlan plan, const QBitArray &existing, const QString &cluster, bool isCompared)
 {
     beginResetModel();
     m_plan = std::move(plan);
     m_cluster = cluster;
+    m_isCompared = isCompared;
     m_rows.clear();
-    m_ticked = m_plan ? m_plan->advised() : QBitArray();
+    m_ticked = QBitArray(m_plan ? qsizetype(m_plan->objects.size()) : 0);
     m_existing = existing;
     m_existing.resize(m_ticked.size());
     if (m_plan && std::exchange(m_name, m_plan->name) != m_plan->name)
@@ -52,9 +53,9 @@ void PlanModel::addKinds()
         bool isNeeded = false;
         for (; end < m_ticked.size() && object(end).kind == kind.kind && object(end).group == kind.group;
              ++end) {
-            const bool usual = choices.ofAll.value_or(m_ticked.testBit(end) && !m_existing.testBit(end));
+            const bool usual = choices.ofAll.value_or(isPreselected(end) && !m_existing.testBit(end));
             m_ticked.setBit(end, isPossible(end) && choices.byKey.value(object(end).key, usual));
-            isNeeded |= object(end).advice != PlannedObject::Advice::NotNeeded;
+            isNeeded |= isPreselected(end) || object(end).advice != PlannedObject::Advice::NotNeeded;
             row.possible += isPossible(end) ? 1 : 0;
             row.ticked += m_ticked.testBit(end) ? 1 : 0;
         }
@@ -73,11 +74,26 @@ bool PlanModel::isPossible(qsizetype index) const
     return object(index).advice != PlannedObject::Advice::Impossible;
 }
 
+bool PlanModel::isPreselected(qsizetype index) const
+{
+    const PlannedObject &one = object(index);
+    // An operator would generate a new password, which does not match the data on a restored volume.
+    if (one.kind == "Secret" && one.remark == PlannedObject::Remark::Owned)
+        return true;
+    return one.advice == PlannedObject::Advice::Restore && one.remark != PlannedObject::Remark::RunsAgain &&
+           (m_isCompared || !one.isDefinition());
+}
+
 ListCell PlanModel::remarkOf(qsizetype index) const
 {
     const PlannedObject &one = object(index);
     if (m_existing.testBit(index))
         return {.text = tr("Still in %1").arg(m_cluster), .tone = Tone::Muted};
+    if (one.isDefinition() && one.advice == PlannedObject::Advice::Restore && !m_isCompared)
+        return {.text = tr("Select only if missing from the cluster"),
+                .toolTip = tr("An older CRD can remove fields from objects in every namespace."),
+                .tone = Tone::Warning,
+                .glyph = Glyph::Warning};
     if (!needsAttention(one))
         return {.text = remarkText(one), .tone = Tone::Muted};
     return {.text = remarkText(one),
@@ -86,10 +102,10 @@ ListCell PlanModel::remarkOf(qsizetype index) const
             .glyph = Glyph::Warning};
 }
 
-/// The row of a kind has the most important remark of its objects, so that a closed row hides no warning.
+/// The row of a kind has all warnings of its objects, the worst first, or else their most important remark.
 ListCell PlanModel::remarkOf(PlanRange kind) const
 {
-    enum Weight { Nothing, Remark, Existing, Attention, Impossible };
+    enum Weight { Nothing, Remark, Existing, Attention, Impossible, EmptyVolume };
     QMap<PlannedObject::Remark, bool> warnings; // needsAttention() makes sentences, too slow for each object
     const auto warns = [&warnings](const PlannedObject &one) {
         if (!one.manifest.lost.isEmpty())
@@ -98,34 +114,54 @@ ListCell PlanModel::remarkOf(PlanRange kind) const
         return known != warnings.cend() ? *known : *warnings.insert(one.remark, needsAttention(one));
     };
     const auto weightOf = [this, &warns](qsizetype i) {
-        return m_existing.testBit(i)                             ? Existing
-               : !isPossible(i)                                  ? Impossible
-               : warns(object(i))                                ? Attention
-               : object(i).remark != PlannedObject::Remark::None ? Remark
-                                                                 : Nothing;
+        const PlannedObject &one = object(i);
+        if (m_existing.testBit(i))
+            return Existing;
+        if (!isPossible(i))
+            return Impossible;
+        if (one.remark == PlannedObject::Remark::ClaimOnly)
+            return EmptyVolume;
+        if (warns(one) || (one.isDefinition() && remarkOf(i).glyph))
+            return Attention;
+        return one.remark != PlannedObject::Remark::None ? Remark : Nothing;
     };
-    qsizetype chosen = kind.first;
-    qsizetype alike = 0;
-    Weight most = Nothing;
+    struct Group
+    {
+        Weight weight;
+        qsizetype first;
+        qsizetype count;
+    };
+    std::vector<Group> groups;
     for (qsizetype i = kind.first; i < kind.first + kind.count; ++i) {
         const Weight weight = weightOf(i);
-        if (weight > most) {
-            most = weight;
-            chosen = i;
-            alike = 0;
-        }
-        alike += weight == most && (most == Existing || object(i).remark == object(chosen).remark) ? 1 : 0;
+        const auto alike = std::ranges::find_if(groups, [&](const Group &group) {
+            return group.weight == weight &&
+                   (weight == Existing || object(group.first).remark == object(i).remark);
+        });
+        if (alike != groups.end())
+            ++alike->count;
+        else if (weight != Nothing)
+            groups.push_back({weight, i, 1});
     }
-    if (most == Nothing)
+    if (groups.empty())
         return {};
-    ListCell remark = remarkOf(chosen);
-    if (const QString shared = sharedRemarkText(object(chosen));
-        alike > 1 && most != Existing && !shared.isEmpty())
-        remark.text = shared;
-    const bool namesObject =
-        most == Remark && object(chosen).remark == PlannedObject::Remark::MadeByKubernetes;
-    if (alike < kind.count && !namesObject)
-        remark.text = tr("%Ln object(s): %1", nullptr, int(alike)).arg(remark.text);
+    std::ranges::sort(groups, {}, [](const Group &group) { return std::pair(-group.weight, group.first); });
+    QStringList texts;
+    for (const auto &[weight, first, count] : groups) {
+        if (weight < Attention && !texts.isEmpty())
+            break;
+        const PlannedObject &one = object(first);
+        const bool isAboutCluster = weight == Existing || (weight == Attention && one.isDefinition());
+        const QString shared = count > 1 && !isAboutCluster ? sharedRemarkText(one) : QString();
+        const QString text = shared.isEmpty() ? remarkOf(first).text : shared;
+        const bool namesObject = weight == Remark && one.remark == PlannedObject::Remark::MadeByKubernetes;
+        texts += count < kind.count && !namesObject ? tr("%Ln object(s): %1", nullptr, int(count)).arg(text)
+                                                    : text;
+    }
+    ListCell remark = remarkOf(groups.front().first);
+    remark.text = texts.join(QStringLiteral(" · "));
+    if (texts.size() > 1)
+        remark.toolTip = texts.join(u'\n');
     return remark;
 }
 

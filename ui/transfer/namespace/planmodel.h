@@ -37,8 +37,9 @@ public:
     explicit PlanModel(QObject *parent = nullptr);
 
     /// Ticks what is advised, unless its bit in `existing` says that `cluster` still has it. The user's own
-    /// ticks hold until a plan of another namespace comes. Null = no rows.
-    void setPlan(SharedPlan plan, const QBitArray &existing = {}, const QString &cluster = {});
+    /// ticks hold until a plan of another namespace comes. Null = no rows. CRDs are ticked only if
+    /// `isCompared` says that `existing` is known.
+    void setPlan(SharedPlan plan, const QBitArray &existing, const QString &cluster, bool isCompared);
     [[nodiscard]] const SharedPlan &plan() const { return m_plan; }
     /// A bit for each object of the plan.
     [[nodiscard]] const QBitArray &ticked() const { return m_ticked; }
@@ -87,11 +88,13 @@ private:
         return m_plan->objects[size_t(index)];
     }
     [[nodiscard]] bool isPossible(qsizetype index) const;
+    [[nodiscard]] bool isPreselected(qsizetype index) const;
     [[nodiscard]] ListCell remarkOf(qsizetype index) const;
     [[nodiscard]] ListCell remarkOf(PlanRange kind) const;
 
     SharedPlan m_plan;
     QBitArray m_existing;
+    bool m_isCompared = false;
     QBitArray m_ticked;
     QString m_cluster;
     std::vector<TopRow> m_rows;
