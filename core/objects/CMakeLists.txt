@@ -34,6 +34,8 @@ etcdscope_room(
   resourcefolders.h
   servedversion.cpp
   servedversion.h
+  storedversions.cpp
+  storedversions.h
   USES
   base
   text

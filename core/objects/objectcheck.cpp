@@ -117,6 +117,7 @@ void ObjectCheck::collect()
 void ObjectCheck::learnContainers()
 {
     const QHash<QByteArray, bool> &found = m_context->containers = m_tally->containers();
+    m_context->definedVersions = m_tally->definedVersions();
     if (m_isSalvaged) // a Namespace that is not here need not be gone
         return;
     for (const QByteArray &prefix : std::as_const(m_context->prefixes)) {

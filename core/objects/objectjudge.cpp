@@ -4,6 +4,7 @@
 #include "core/kubernetes/knownkeys.h"
 #include "core/kubernetes/storedobject.h"
 #include "core/kubernetes/valuemarks.h"
+#include "core/objects/storedversions.h"
 #include "core/values/decodingerror.h"
 
 #include <algorithm>
@@ -36,6 +37,13 @@ bool hasNameOfKey(const ObjectHead &head, QByteArrayView key, const ResourcePath
     return !StoredObject{.nameSpace = head.nameSpace, .name = head.name}.contradicts(key);
 }
 
+bool hasRemovedVersion(const ObjectHead &head, const ResourcePath &path, const ObjectFolder &folder)
+{
+    if (path.builtIn)
+        return !releaseThatRemoved(head.apiVersion, head.kind).isEmpty();
+    return !folder.definedVersions.isEmpty() && !folder.definedVersions.contains(head.apiVersion);
+}
+
 Judgement::Outcome outcomeOfUndecrypted(DecryptionProblem problem, const ObjectFolder &folder)
 {
     if (problem == DecryptionProblem::Kms)
@@ -50,6 +58,7 @@ ObjectFolder::ObjectFolder(const ResourcePath &path, const CheckContext &context
     : key(path.folderKey())
     , resource(path.isRecord() ? QByteArray() : path.qualifiedResource())
     , isServed(path.builtIn || context.containers.contains(definitionsOf(path.prefix).append(resource)))
+    , definedVersions(context.definedVersions.value(definitionsOf(path.prefix).append(resource)))
 {
     const EncryptionKeys *const keys = context.encryptionKeys.get();
     isForeign = keys && context.prefixes.size() > 1 && !keys->writesWith(resource);
@@ -67,7 +76,11 @@ Judgement judgeObject(QByteArrayView key, const QByteArray &value, const Resourc
         return std::move(judged);
     };
 
-    const Decrypted clear = clearValue(value, key, context.encryptionKeys.get());
+    const bool needsListedKey = folder.isConfigured && judged.encryptedBy;
+    const std::optional<QByteArray> byListedKey =
+        needsListedKey ? context.encryptionKeys->decryptAs(folder.resource, value, key) : std::nullopt;
+    const Decrypted clear =
+        byListedKey ? Decrypted{*byListedKey} : clearValue(value, key, context.encryptionKeys.get());
     if (clear.problem) {
         judged.problem = clear.problem;
         judged.outcome = outcomeOfUndecrypted(*clear.problem, folder);
@@ -88,10 +101,19 @@ Judgement judgeObject(QByteArrayView key, const QByteArray &value, const Resourc
         return faulty(ObjectFault::WrongKind);
     if (head.defect)
         return faulty(ObjectFault::InvalidQuantity);
+    if (path.kind() == QByteArrayView("CustomResourceDefinition"))
+        judged.definedVersions = definedApiVersions(apiObject(clear.bytes, context.limits).datum);
     if (folder.isConfigured && !context.encryptionKeys->reads(folder.resource, judged.encryptedBy)) {
         judged.problem = DecryptionProblem::MissingKey;
         return faulty(ObjectFault::NotDecryptable);
     }
+    if (needsListedKey && !byListedKey) {
+        judged.problem = DecryptionProblem::Rejected;
+        judged.isKeyMisplaced = true;
+        return faulty(ObjectFault::NotDecryptable);
+    }
+    if (hasRemovedVersion(head, path, folder))
+        return faulty(ObjectFault::RemovedVersion);
     if (path.isRecord())
         return judged;
     if (!hasNameOfKey(head, key, path, folder.isServed))

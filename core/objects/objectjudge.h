@@ -28,6 +28,8 @@ struct CheckContext
     QHash<QByteArray, bool> containers = {};
     /// Those namespacesOf() that could be read completely, and are not empty.
     QByteArrayList knownNamespaces = {};
+    /// The definedApiVersions() of each CustomResourceDefinition, by its key.
+    QHash<QByteArray, QByteArrayList> definedVersions = {};
 };
 
 /// What is the same for all keys of one folder.
@@ -43,6 +45,7 @@ struct ObjectFolder
     bool isConfigured = false;
     /// The file may be that of another API server, so a key that it lacks is no fault.
     bool isForeign = false;
+    QByteArrayList definedVersions = {}; ///< by its CustomResourceDefinition; empty = not known
 };
 
 struct Judgement
@@ -55,6 +58,8 @@ struct Judgement
     bool isNoObject = false;
     std::optional<EncryptedBy> encryptedBy = {};
     std::optional<DecryptionProblem> problem = {};
+    bool isKeyMisplaced = false;
+    QByteArrayList definedVersions = {}; ///< of a CustomResourceDefinition
 };
 
 /// Judges one object by itself, whatever became of its namespace. `path` is that of `key`. Runs on any

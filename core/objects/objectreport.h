@@ -25,6 +25,7 @@ enum class ObjectFault {
     WrongKind,       ///< its folder is for another kind or API group
     InvalidQuantity, ///< such as "2GB"
     NotDecryptable,  ///< with the chosen EncryptionConfiguration
+    RemovedVersion,  ///< its CRD or a newer Kubernetes lacks its API version, and lists fail there
     Misnamed,        ///< it has another name or namespace than its key
     Stuck,           ///< its deletion is overdue
     NamespaceGone,   ///< one finding for all objects in that namespace
@@ -74,6 +75,7 @@ struct ObjectFinding
     /// Of NotDecryptable: MissingKey or Rejected. MissingKey without `encryptedBy` means that the object is
     /// in the clear, and that the file lacks the provider "identity" for it.
     std::optional<DecryptionProblem> problem = {};
+    bool isKeyMisplaced = false; ///< of Rejected: the file has the right key, but for another resource
     bool isKeyProven = false; ///< of Rejected: the same encryption key decrypts other objects of the folder
     /// The keys in a Namespace that is Stuck or gone.
     CappedList<QByteArray> contents = {};
@@ -128,6 +130,7 @@ struct ObjectReport
     std::vector<EncryptionUse> encryption = {};
     /// Keys of the file that no object needs and that nothing is written with. Empty unless isComplete.
     QList<EncryptedBy> unusedKeys = {};
+    std::optional<EncryptionFileFlaw> fileFlaw = {}; ///< counts as a finding
 
     [[nodiscard]] const CappedList<ObjectFinding> &findings(ObjectFault fault) const
     {
@@ -135,7 +138,7 @@ struct ObjectReport
     }
     [[nodiscard]] qint64 findingCount() const
     {
-        qint64 sum = 0;
+        qint64 sum = fileFlaw ? 1 : 0;
         for (const CappedList<ObjectFinding> &list : faults)
             sum += list.count;
         return sum;

@@ -89,12 +89,15 @@ void ObjectTally::count(QByteArrayView key, const EntryBatch::Item &item, const 
                              .head = shortenedHead(judged.head),
                              .isNoObject = judged.isNoObject,
                              .encryptedBy = judged.encryptedBy,
-                             .problem = judged.problem};
+                             .problem = judged.problem,
+                             .isKeyMisplaced = judged.isKeyMisplaced};
     };
     const bool isFaulty = judged.outcome == Judgement::Outcome::Faulty;
     if (path.kind() == QByteArrayView("Namespace") ||
         path.kind() == QByteArrayView("CustomResourceDefinition"))
         m_containers.insert(key.toByteArray(), isFaulty && judged.fault == ObjectFault::Stuck);
+    if (!judged.definedVersions.isEmpty())
+        m_definedVersions.insert(key.toByteArray(), judged.definedVersions);
     if (judged.isNoObject)
         return folder.strangers.add(finding);
 
@@ -172,6 +175,7 @@ void ObjectTally::append(const ObjectTally &later)
     for (const auto &[container, keys] : later.m_contents)
         m_contents[container].append(keys);
     m_containers.insert(later.m_containers);
+    m_definedVersions.insert(later.m_definedVersions);
 }
 
 ObjectReport ObjectTally::report(const CheckContext &context, bool isComplete) const
@@ -187,6 +191,7 @@ ObjectReport ObjectTally::report(const CheckContext &context, bool isComplete) c
     }
     for (ObjectFinding &finding : report.faults.at(size_t(ObjectFault::NotDecryptable)).listed)
         finding.isKeyProven =
+            !finding.isKeyMisplaced &&
             m_folders.at(finding.folder).uses.at(nameOfUse(finding.encryptedBy)).decrypted > 0;
     reportNamespaces(report, context);
     reportEncryption(report, context);
@@ -217,6 +222,7 @@ void ObjectTally::reportNamespaces(ObjectReport &report, const CheckContext &con
 void ObjectTally::reportEncryption(ObjectReport &report, const CheckContext &context) const
 {
     const EncryptionKeys *const keys = context.encryptionKeys.get();
+    report.fileFlaw = keys ? keys->flaw() : std::nullopt;
     QList<EncryptedBy> unused = keys && report.isComplete ? keys->names() : QList<EncryptedBy>();
     for (const auto &[key, folder] : m_folders) {
         const QByteArray &resource = folder.facts.resource;

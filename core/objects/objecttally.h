@@ -24,6 +24,10 @@ public:
 
     /// See CheckContext::containers.
     [[nodiscard]] const QHash<QByteArray, bool> &containers() const { return m_containers; }
+    [[nodiscard]] const QHash<QByteArray, QByteArrayList> &definedVersions() const
+    {
+        return m_definedVersions;
+    }
     /// `isComplete` says that all keys below the prefixes were added.
     [[nodiscard]] ObjectReport report(const CheckContext &context, bool isComplete) const;
 
@@ -54,6 +58,7 @@ private:
     std::map<QByteArray, Folder> m_folders;
     std::map<QByteArray, CappedList<QByteArray>> m_contents; // by the keys of stuck and missing Namespaces
     QHash<QByteArray, bool> m_containers;
+    QHash<QByteArray, QByteArrayList> m_definedVersions;
 };
 
 } // namespace etcdscope

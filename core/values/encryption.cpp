@@ -19,10 +19,8 @@ namespace {
 std::vector<const EncryptionKey *> keysOfResource(const std::vector<EncryptionEntry> &entries,
                                                   const QByteArray &resource)
 {
-    const qsizetype dot = resource.indexOf('.');
-    const QByteArray ofGroup = dot < 0 ? QByteArray("*.") : QByteArray('*' + resource.sliced(dot));
     std::vector<const EncryptionKey *> keys;
-    for (const QByteArray &name : {resource, ofGroup, QByteArray("*.*")}) {
+    for (const QByteArray &name : {resource, groupWildcardOf(resource), QByteArray("*.*")}) {
         for (const EncryptionEntry &entry : entries) {
             if (!entry.resources.contains(name))
                 continue;
@@ -104,8 +102,9 @@ std::optional<EncryptedBy> encryptedBy(QByteArrayView value)
     return EncryptedBy{provider.toByteArray(), QByteArray(name.data(), name.size() + restOfTime(name, rest))};
 }
 
-EncryptionKeys::EncryptionKeys(std::vector<EncryptionEntry> entries)
+EncryptionKeys::EncryptionKeys(std::vector<EncryptionEntry> entries, std::optional<EncryptionFileFlaw> flaw)
     : m_entries(std::move(entries))
+    , m_flaw(flaw)
 {
 }
 
@@ -158,6 +157,18 @@ Decrypted EncryptionKeys::decrypt(QByteArrayView value, QByteArrayView key) cons
     if (isEncryptedByKms(value))
         return {.problem = DecryptionProblem::Kms};
     return tryEncryptionKeys(m_entries, value, key).result;
+}
+
+std::optional<QByteArray> EncryptionKeys::decryptAs(const QByteArray &resource, QByteArrayView value,
+                                                    QByteArrayView key) const
+{
+    for (const EncryptionKey *const one : keysOfResource(m_entries, resource)) {
+        if (one->prefix.isEmpty() || !value.startsWith(one->prefix))
+            continue;
+        if (std::optional<QByteArray> clear = one->decrypt(value.sliced(one->prefix.size()), key))
+            return clear;
+    }
+    return std::nullopt;
 }
 
 std::optional<QByteArray> EncryptionKeys::encrypt(QByteArrayView clear, QByteArrayView key,

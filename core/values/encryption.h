@@ -59,6 +59,21 @@ struct EncryptionFileError
     TextFault fault = {};
 };
 
+/// Why an API server does not start with a file, although its keys can be used to decrypt.
+struct EncryptionFileFlaw
+{
+    enum class Cause {
+        ApiVersion,
+        EmptyList,
+        ResourceName, ///< such as "Secrets" or "*"
+        Overlap, ///< a resource is listed twice in one entry, or beside or after a wildcard that covers it
+        ProviderCount, ///< an item of `providers` does not have exactly one
+    };
+
+    Cause cause = Cause::ApiVersion;
+    qsizetype line = 0; ///< from 1
+};
+
 struct EncryptionEntry;
 
 /// The keys of an EncryptionConfiguration. They never change, so threads share them. They stay in memory, and
@@ -82,9 +97,12 @@ public:
     [[nodiscard]] static Reading read(const QString &path);
     [[nodiscard]] static Reading parse(const QByteArray &contents);
 
-    explicit EncryptionKeys(std::vector<EncryptionEntry> entries);
+    explicit EncryptionKeys(std::vector<EncryptionEntry> entries,
+                            std::optional<EncryptionFileFlaw> flaw = {});
     ~EncryptionKeys();
 
+    /// The first one found. Unknown fields and the settings of KMS are not checked.
+    [[nodiscard]] const std::optional<EncryptionFileFlaw> &flaw() const { return m_flaw; }
     /// In the order of the file, each once. Plugins of KMS are among them.
     [[nodiscard]] QList<EncryptedBy> names() const;
     /// What an API server with this file encrypts a resource with. std::nullopt = it stores it in the clear.
@@ -99,6 +117,9 @@ public:
     /// tried, whatever resource it is listed for. aescbc does not notice a wrong key, so its clear text must
     /// also begin like a stored object.
     [[nodiscard]] Decrypted decrypt(QByteArrayView value, QByteArrayView key) const;
+    /// Like an API server, this tries only the keys that are listed for `resource`.
+    [[nodiscard]] std::optional<QByteArray> decryptAs(const QByteArray &resource, QByteArrayView value,
+                                                      QByteArrayView key) const;
     /// Returns the value to store under `key`, with a random nonce. std::nullopt if there is no such key.
     [[nodiscard]] std::optional<QByteArray> encrypt(QByteArrayView clear, QByteArrayView key,
                                                     const EncryptedBy &by) const;
@@ -108,6 +129,7 @@ public:
 
 private:
     std::vector<EncryptionEntry> m_entries;
+    std::optional<EncryptionFileFlaw> m_flaw;
 };
 
 /// Returns a value that is not encrypted as it is. `keys` may be null. With a problem, there are no bytes.

@@ -31,6 +31,13 @@ struct EncryptionKey
     [[nodiscard]] std::optional<QByteArray> encrypt(QByteArrayView clear, QByteArrayView etcdKey) const;
 };
 
+/// "*.apps" for "deployments.apps", and "*." for "pods".
+[[nodiscard]] inline QByteArray groupWildcardOf(const QByteArray &resource)
+{
+    const qsizetype dot = resource.indexOf('.');
+    return dot < 0 ? QByteArray("*.") : QByteArray('*' + resource.sliced(dot));
+}
+
 /// One item of the file's list `resources`.
 struct EncryptionEntry
 {

@@ -10,7 +10,10 @@
 
 #include <QHash>
 #include <QRegularExpression>
+#include <QSet>
 
+#include <algorithm>
+#include <array>
 #include <deque>
 #include <memory>
 #include <utility>
@@ -21,6 +24,7 @@ namespace etcdscope {
 namespace {
 
 using EncryptionCause = EncryptionFileError::Cause;
+using FlawCause = EncryptionFileFlaw::Cause;
 using YamlType = YamlParser::Event::Type;
 
 struct ConfigurationNode
@@ -95,6 +99,16 @@ private:
     QHash<QByteArray, const ConfigurationNode *> m_anchors;
 };
 
+/// These are the rules of Kubernetes 1.27 and later.
+bool isEncryptableResource(const QByteArray &name)
+{
+    static const QByteArrayList refused{"*", "apiserveripinfo", "serviceipallocations",
+                                        "servicenodeportallocations"};
+    static const QByteArrayList refusedGroups{"*.events.k8s.io", "*.extensions", "*.*"};
+    return name == "*.*" || (name == name.toLower() && !refused.contains(name) &&
+                             !refusedGroups.contains(groupWildcardOf(name)));
+}
+
 /// Takes the entries from a tree. It goes on after the first error, but keeps that one.
 class ConfigurationReader
 {
@@ -109,7 +123,8 @@ public:
             for (const Node *const item : list(*configuration, "resources"))
                 entries.push_back(readEntry(*item));
         }
-        auto keys = std::make_shared<const EncryptionKeys>(std::move(entries)); // it wipes them in any case
+        auto keys =
+            std::make_shared<const EncryptionKeys>(std::move(entries), m_flaw); // it always wipes them
         if (!m_error && keys->names().isEmpty())
             fail(EncryptionCause::NoKeys, 0);
         return {m_error ? nullptr : std::move(keys), m_error};
@@ -120,6 +135,12 @@ private:
     {
         if (!m_error)
             m_error = {cause, line, QString::fromLatin1(detail)};
+    }
+
+    void noteFlaw(FlawCause cause, const Node &node)
+    {
+        if (!m_flaw)
+            m_flaw = {cause, node.line};
     }
 
     /// Aliases can multiply a small file, so the work has a limit of its own.
@@ -161,6 +182,8 @@ private:
             fail(EncryptionCause::Misshapen, (found != nullptr ? *found : map).line, name);
             return {};
         }
+        if (found->items.empty())
+            noteFlaw(FlawCause::EmptyList, *found);
         return spend(found->items.size()) ? found->items : std::vector<const Node *>();
     }
 
@@ -182,6 +205,10 @@ private:
         for (const Node *const document : documents) {
             const Node *const kind = member(*document, "kind");
             const QByteArray name = kind != nullptr ? kind->text : QByteArray();
+            const Node *const version = member(*document, "apiVersion");
+            if (name == "EncryptionConfiguration" &&
+                (version == nullptr || version->text != "apiserver.config.k8s.io/v1"))
+                noteFlaw(FlawCause::ApiVersion, version != nullptr ? *version : *document);
             if (name == "EncryptionConfiguration" || name == "EncryptionConfig") // before Kubernetes 1.13
                 return document;
             if (other.isEmpty() && word.match(QString::fromLatin1(name.left(32))).hasMatch())
@@ -194,15 +221,37 @@ private:
     EncryptionEntry readEntry(const Node &item)
     {
         EncryptionEntry entry;
-        for (const Node *const resource : list(item, "resources")) {
-            const QByteArray &name = resource->text;
+        constexpr qsizetype maxNameBytes = 512; // aliases can repeat a huge one
+        const std::vector<const Node *> resources = list(item, "resources");
+        for (const Node *const resource : resources) {
+            const QByteArray name = resource->text.left(maxNameBytes);
             if (name.isEmpty())
                 fail(EncryptionCause::Misshapen, resource->line, "resources");
             entry.resources += name.endsWith('.') && name != "*." ? name.chopped(1) : name;
         }
+        checkResources(entry.resources, resources);
         for (const Node *const provider : list(item, "providers"))
             readProvider(*provider, entry.keys);
         return entry;
+    }
+
+    void checkResources(const QByteArrayList &names, const std::vector<const Node *> &nodes)
+    {
+        const QSet<QByteArray> listed(names.begin(), names.end());
+        QSet<QByteArray> seen;
+        for (size_t i = 0; i < nodes.size() && !m_flaw; ++i) {
+            const QByteArray &name = names[qsizetype(i)];
+            const auto isCoveredBy = [&](const QByteArray &wildcard) {
+                return m_earlierResources.contains(wildcard) ||
+                       (wildcard != name && listed.contains(wildcard));
+            };
+            if (!isEncryptableResource(name))
+                noteFlaw(FlawCause::ResourceName, *nodes[i]);
+            else if (seen.contains(name) || isCoveredBy(groupWildcardOf(name)) || isCoveredBy("*.*"))
+                noteFlaw(FlawCause::Overlap, *nodes[i]);
+            seen += name;
+        }
+        m_earlierResources += listed;
     }
 
     void readProvider(const Node &item, std::vector<EncryptionKey> &keys)
@@ -212,6 +261,9 @@ private:
             const Node *const found = member(item, name);
             return found != nullptr && found->type == YamlType::Mapping ? found : nullptr;
         };
+        if (std::ranges::count_if(std::array{"aescbc", "aesgcm", "secretbox", "kms", "identity"}, settings) !=
+            1)
+            noteFlaw(FlawCause::ProviderCount, item);
         const size_t before = keys.size();
         for (const char *const name : {"aescbc", "aesgcm", "secretbox"}) {
             if (const Node *const provider = settings(name)) {
@@ -243,6 +295,8 @@ private:
     }
 
     std::optional<EncryptionFileError> m_error;
+    std::optional<EncryptionFileFlaw> m_flaw;
+    QSet<QByteArray> m_earlierResources;
     size_t m_steps = 0;
 };
 

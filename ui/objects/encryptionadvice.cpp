@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/objects/objectadvice.h"
 
-#include "core/commands/powershell.h"
 #include "ui/text/encryptiontext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
-#include "ui/workspace/chosenshell.h"
 
 #include <QStringList>
 
@@ -90,14 +88,44 @@ ObjectAdvice ObjectAdvice::of(const EncryptionUse &use, const ObjectReport &repo
         advice.nextStep =
             tr("Make sure that all API servers run with the same file. Then write all objects of this "
                "resource again, and check again.");
-        advice.command = QStringLiteral("kubectl get %1 -A -o json | kubectl replace -f -")
-                             .arg(QString::fromLatin1(use.resource));
-        if (chosenShell() == Shell::PowerShell) // its own pipe would damage all text outside of ASCII
-            advice.command = powerShellBytePipe(advice.command);
+        advice.command = rewriteCommand(use.resource);
         advice.caution =
             tr("Remove a provider or a key from the file only when no object needs it any more.");
     }
     return advice;
+}
+
+ObjectAdvice ObjectAdvice::of(const EncryptionFileFlaw &flaw)
+{
+    QString cause;
+    switch (flaw.cause) {
+    case EncryptionFileFlaw::Cause::ApiVersion:
+        cause = tr("apiVersion must be apiserver.config.k8s.io/v1.");
+        break;
+    case EncryptionFileFlaw::Cause::EmptyList:
+        cause = tr("The list is empty.");
+        break;
+    case EncryptionFileFlaw::Cause::ResourceName:
+        cause =
+            tr("The resource name is not allowed. Valid examples are secrets, deployments.apps and *.apps.");
+        break;
+    case EncryptionFileFlaw::Cause::Overlap:
+        cause = tr("The resource is listed twice, or a wildcard in the same or an earlier entry covers it.");
+        break;
+    case EncryptionFileFlaw::Cause::ProviderCount:
+        cause = tr("Each item under providers must have exactly one provider.");
+        break;
+    }
+    const QString title = tr("EncryptionConfiguration, line %1").arg(flaw.line);
+    return {.title = title,
+            .summary = cause,
+            .glyph = Glyph::Error,
+            .heading = title.toUtf8(),
+            .effect = tr("An API server of Kubernetes 1.27 or later does not start with the chosen file."),
+            .cause = cause,
+            .nextStep = tr("Correct the file without removing any key. Choose it again here before you "
+                           "restart an API server."),
+            .offersFile = true};
 }
 
 ObjectAdvice ObjectAdvice::ofUnusedKey(const EncryptedBy &key, Scope scope)

@@ -5,6 +5,7 @@
 #include "core/commands/quoting.h"
 #include "core/commands/shellcommand.h"
 #include "core/objects/objectcheck.h"
+#include "core/objects/storedversions.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/values/decodingtext.h"
@@ -44,6 +45,8 @@ QString ObjectAdvice::titleOf(ObjectFault fault)
         return tr("Invalid quantity");
     case ObjectFault::NotDecryptable:
         return tr("Cannot be decrypted");
+    case ObjectFault::RemovedVersion:
+        return tr("Stored in a removed version");
     case ObjectFault::Misnamed:
         return tr("Name and key disagree");
     case ObjectFault::Stuck:
@@ -66,9 +69,19 @@ bool ObjectAdvice::isPlainName(const QByteArray &name)
     });
 }
 
+QString ObjectAdvice::rewriteCommand(const QByteArray &resource)
+{
+    if (!isPlainName(resource))
+        return {};
+    const QString pipe =
+        QStringLiteral("kubectl get %1 -A -o json | kubectl replace -f -").arg(QString::fromLatin1(resource));
+    // PowerShell's own pipe would damage all text outside of ASCII.
+    return chosenShell() == Shell::PowerShell ? powerShellBytePipe(pipe) : pipe;
+}
+
 ObjectAdvice ObjectAdvice::of(const ObjectFinding &finding, const ObjectReport &report, Scope scope)
 {
-    const bool breaksLists = finding.fault <= ObjectFault::NotDecryptable;
+    const bool breaksLists = finding.fault <= ObjectFault::RemovedVersion;
     ObjectAdvice advice{.title = shortName(finding.key),
                         .glyph = breaksLists ? Glyph::Error : Glyph::Warning,
                         .heading = finding.key,
@@ -94,6 +107,8 @@ ObjectAdvice ObjectAdvice::of(const ObjectFinding &finding, const ObjectReport &
 
     if (finding.fault == ObjectFault::NotDecryptable)
         advice.explainUndecryptable(finding);
+    else if (finding.fault == ObjectFault::RemovedVersion)
+        advice.explainRemovedVersion(finding);
     else if (breaksLists)
         advice.explainUnreadable(finding);
     else if (finding.fault == ObjectFault::Misnamed)
@@ -178,6 +193,13 @@ void ObjectAdvice::explainUndecryptable(const ObjectFinding &finding)
                     : tr("The object is not encrypted, and the file lacks the provider identity for this "
                          "resource.");
         nextStep = missingKeyStep(finding.encryptedBy);
+    } else if (finding.isKeyMisplaced) {
+        offersHistory = false;
+        cause = tr("The file has several keys named %1. The one that decrypts this object is listed for "
+                   "another resource.")
+                    .arg(used);
+        nextStep = tr("The object is intact. List that key for this resource too, on every API server, and "
+                      "restart them.");
     } else if (finding.isKeyProven) {
         cause = tr("%1 decrypts other objects, but not this one. The value is damaged, or it was copied from "
                    "another etcd key.")
@@ -195,6 +217,29 @@ void ObjectAdvice::explainUndecryptable(const ObjectFinding &finding)
                "the right file may still exist.");
     }
     summary = cause;
+}
+
+void ObjectAdvice::explainRemovedVersion(const ObjectFinding &finding)
+{
+    const QString version = shortName(finding.head.apiVersion);
+    const QString release =
+        QString::fromLatin1(releaseThatRemoved(finding.head.apiVersion, finding.head.kind));
+    if (release.isEmpty()) {
+        cause = tr("It is stored as %1, which its CRD no longer has.").arg(version);
+        nextStep = tr("Add that version to the CRD again, with storage: false. Rewrite all objects with this "
+                      "command. Then you can remove the version.");
+    } else {
+        glyph = Glyph::Warning;
+        cause = tr("It is stored as %1, which was removed in Kubernetes %2.").arg(version, release);
+        effect += u'\n' +
+                  tr("This applies from Kubernetes %1 on. The cluster's release is not known.").arg(release);
+        nextStep = tr(
+            "Rewrite all objects with this command on an older release that stores a newer version. If that "
+            "is not possible, copy the object as a manifest, delete it, and create it in a current version.");
+    }
+    summary = cause;
+    command = rewriteCommand(finding.resource);
+    offersHistory = false;
 }
 
 void ObjectAdvice::explainMisnamed(const ObjectFinding &finding)

@@ -32,6 +32,7 @@ public:
     [[nodiscard]] static ObjectAdvice of(const ObjectFinding &finding, const ObjectReport &report,
                                          Scope scope);
     [[nodiscard]] static ObjectAdvice of(const EncryptionUse &use, const ObjectReport &report, Scope scope);
+    [[nodiscard]] static ObjectAdvice of(const EncryptionFileFlaw &flaw);
     /// For one of ObjectReport::deleting.
     [[nodiscard]] static ObjectAdvice ofDeletion(const ObjectFinding &finding);
     [[nodiscard]] static ObjectAdvice ofUnusedKey(const EncryptedBy &key, Scope scope);
@@ -62,6 +63,7 @@ public:
 private:
     void explainUnreadable(const ObjectFinding &finding);
     void explainUndecryptable(const ObjectFinding &finding);
+    void explainRemovedVersion(const ObjectFinding &finding);
     void explainMisnamed(const ObjectFinding &finding);
     void explainStuck(const ObjectFinding &finding);
     void explainStuckNamespace(const ObjectFinding &finding, bool isComplete);
@@ -70,6 +72,8 @@ private:
     /// "key2 (aesgcm)", or "not encrypted".
     [[nodiscard]] static QString keyText(const std::optional<EncryptedBy> &by);
     [[nodiscard]] static QString missingKeyStep(const std::optional<EncryptedBy> &by);
+    /// Writes all objects of a resource again. Empty unless isPlainName().
+    [[nodiscard]] static QString rewriteCommand(const QByteArray &resource);
     /// Whether a resource or a namespace has a valid name, which needs no quotes and is no option.
     [[nodiscard]] static bool isPlainName(const QByteArray &name);
 };

@@ -102,6 +102,9 @@ void ObjectReportView::setReport(const ObjectReport &report, ObjectAdvice::Scope
             groups.back().note = tr("and %1 more").arg(formatNumber(rest));
     };
 
+    groups.push_back({.title = tr("Invalid configuration")});
+    if (report.fileFlaw)
+        addRow("file", [flaw = *report.fileFlaw] { return ObjectAdvice::of(flaw); });
     for (size_t fault = 0; fault < objectFaultCount; ++fault) {
         groups.push_back({.title = ObjectAdvice::titleOf(ObjectFault(fault))});
         const CappedList<ObjectFinding> &findings = m_report.faults.at(fault);

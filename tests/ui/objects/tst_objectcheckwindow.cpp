@@ -120,6 +120,38 @@ private slots:
         QVERIFY(!w->part("objectFindings"));
     }
 
+    void aRemovedVersionNamesTheRelease()
+    {
+        PlantedKeys planted = healthyShop();
+        planted["/registry/cronjobs/shop/old"] =
+            PlantedObject{
+                .kind = "CronJob", .nameSpace = "shop", .name = "old", .apiVersion = "batch/v2alpha1"}
+                .bytes();
+        open(planted);
+        QVERIFY(checks("1 problem") && w->says("adviceEffect", "from Kubernetes 1.21 on"));
+        QCOMPARE(copiedCommand("shop/old"), "kubectl get cronjobs.batch -A -o json | kubectl replace -f -");
+    }
+
+    void aFileThatBreaksAnApiServerIsAProblem()
+    {
+        PlantedKeys planted = healthyShop();
+        const QByteArray key = "/registry/secrets/shop/db";
+        planted[key] = encrypted(PlantedObject{"Secret", "shop", "db"}.bytes(), key);
+        open(planted);
+        const QByteArray masked = encryptionConfiguration().replace("[secrets]", "['*.', secrets]");
+        keys().preferences().setEncryptionKeys(EncryptionKeys::parse(masked).keys);
+        QVERIFY(checks("1 problem") && w->says("adviceEffect", "does not start"));
+        QVERIFY(w->select("objectFindings", "line 4") && w->says("adviceCause", "wildcard"));
+
+        const QByteArray swapped =
+            encryptionConfiguration().replace("[secrets]", "[configmaps]") +
+            "- {resources: [secrets], providers: [aesgcm: {keys: [{name: key2, secret: " +
+            encryptionSecret("other").toBase64() + "}]}]}\n";
+        keys().preferences().setEncryptionKeys(EncryptionKeys::parse(swapped).keys);
+        QVERIFY(tells("adviceCause", "listed for another resource") && w->says("adviceNextStep", "intact"));
+        QVERIFY(w->says("objectCheckTitle", "1 problem"));
+    }
+
     void choosingTheKeysChecksAgain()
     {
         PlantedKeys planted = healthyShop();

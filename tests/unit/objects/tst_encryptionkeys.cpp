@@ -173,6 +173,31 @@ private slots:
         QVERIFY(encryptionKeys()->reads("pods", {}) && !encryptionKeys()->writesWith("pods"));
     }
 
+    void aFileThatAnApiServerRefusesHasAFlaw()
+    {
+        using enum EncryptionFileFlaw::Cause;
+        const auto flawOf = [](const QByteArray &file) {
+            const std::optional<EncryptionFileFlaw> flaw = EncryptionKeys::parse(file).keys->flaw();
+            return flaw ? std::optional(flaw->cause) : std::nullopt;
+        };
+        const auto withEntries = [&](const QByteArray &lists) {
+            QByteArray file = encryptionConfiguration();
+            for (const QByteArray &list : lists.split(';'))
+                file += "- {resources: [" + list + "], providers: [identity: {}]}\n";
+            return flawOf(file);
+        };
+        QVERIFY(!withEntries("secrets; pods, '*.apps'; '*.'; jobs.batch; '*.*'"));
+        for (const char *lists : {"'*.'; pods", "'*.*'; jobs.batch", "'*.apps'; '*.apps'", "pods, pods.",
+                                  "pods, '*.'", "'*.', '*.*'"})
+            QVERIFY2(withEntries(lists) == Overlap, lists);
+        for (const char *name :
+             {"Pods", "'*'", "pods.*", "events.events.k8s.io", "ingresses.extensions", "apiserveripinfo"})
+            QVERIFY2(withEntries(name) == ResourceName, name);
+        QVERIFY(withEntries("") == EmptyList);
+        QVERIFY(flawOf(encryptionConfiguration().replace("- identity", "  identity")) == ProviderCount);
+        QVERIFY(flawOf(encryptionConfiguration().replace("k8s.io/v1", "k8s.io/v2")) == ApiVersion);
+    }
+
     void filesAsPeopleHaveThem_data()
     {
         QTest::addColumn<QByteArray>("contents");

@@ -67,8 +67,8 @@ class TestObjectCheck : public QObject
     /// A line for each finding, such as "stuck namespaces/legacy".
     static QByteArray faultsOf(const ObjectReport &report)
     {
-        constexpr std::array names{"undecodable", "kind",  "quantity", "undecryptable",
-                                   "misnamed",    "stuck", "gone"};
+        constexpr std::array names{"undecodable", "kind",     "quantity", "undecryptable",
+                                   "version",     "misnamed", "stuck",    "gone"};
         QByteArrayList lines;
         for (const CappedList<ObjectFinding> &list : report.faults) {
             for (const ObjectFinding &one : list.listed)
@@ -184,6 +184,26 @@ private slots:
         QCOMPARE(faultsOf(report), "");
         QVERIFY(keys.size() > 50);
         QCOMPARE(report.checked + report.notChecked.withoutKeys, qint64(keys.size()));
+    }
+
+    void aRemovedVersionIsFound()
+    {
+        const auto withVersions = [this](const QByteArray &versions) {
+            return faultsOf(checked(shopWith(
+                {{"/registry/apiextensions.k8s.io/customresourcedefinitions/widgets.example.com",
+                  widgetDefinition().chopped(2) + R"(,"spec":{"group":"example.com",)" + versions + "}}\n"},
+                 {"/registry/example.com/widgets/shop/a", storedWidget("a")}})));
+        };
+        QCOMPARE(withVersions(R"("versions":[{"name":"v2"}])"), "version example.com/widgets/shop/a");
+        QCOMPARE(withVersions(R"("version":"v2")"), "version example.com/widgets/shop/a");
+        QCOMPARE(withVersions(R"("versions":[{"name":"v2"},{"name":"v1","served":false}])"), "");
+
+        const auto alpha = [](const char *kind) {
+            return PlantedObject{.kind = kind, .name = "a", .apiVersion = "resource.k8s.io/v1alpha3"}.bytes();
+        };
+        QCOMPARE(faultsOf(checked(shopWith({{"/registry/deviceclasses/a", alpha("DeviceClass")},
+                                            {"/registry/devicetaintrules/a", alpha("DeviceTaintRule")}}))),
+                 "version deviceclasses/a");
     }
 
     void whatElseAHealthyClusterHasIsWell()
