@@ -46,6 +46,7 @@ etcdscope_room(
   USES
   base
   text
+  kubernetes
   logs
   store
   keys

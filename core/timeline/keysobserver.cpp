@@ -107,6 +107,8 @@ void KeysObserver::judgeOldest()
     if (m_written.size() >= maxUncountedRevisions)
         countBytesAnew();
     m_written.push_back({changes.revision, changes.bytes});
+    if (!changes.deletedNamespaces.isEmpty() && m_keys.store().features().history)
+        publishNamespaces(changes);
     if (m_ownRevisions.contains(changes.revision)) {
         m_ownWrites.noteWatched(changes);
         return;
@@ -274,6 +276,21 @@ void KeysObserver::publishDeletions(Deletions &deletions)
     }
     publish(event);
     deletions.eventId = event.id;
+}
+
+void KeysObserver::publishNamespaces(const RevisionChanges &changes)
+{
+    const bool isOwn = m_ownRevisions.contains(changes.revision);
+    for (const QByteArray &key : changes.deletedNamespaces) {
+        TimelineEvent event{.kind = TimelineEvent::Kind::NamespaceDeleted,
+                            .source = isOwn ? TimelineEvent::Source::You : TimelineEvent::Source::Watch,
+                            .earliest = changes.times.earliest,
+                            .latest = changes.times.latest > 0 ? changes.times.latest : changes.arrived,
+                            .firstRevision = changes.revision,
+                            .lastRevision = changes.revision,
+                            .key = key};
+        publish(event);
+    }
 }
 
 void KeysObserver::publish(TimelineEvent &event)

@@ -71,6 +71,7 @@ private:
     void takeDeletions(const Surge &surge);
     void checkLeases(qint64 now);
     void publishDeletions(Deletions &deletions);
+    void publishNamespaces(const RevisionChanges &changes);
     void publish(TimelineEvent &event);
     void forgetHistory();
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/timeline/revisionchanges.h"
 
+#include "core/kubernetes/knownkeys.h"
+#include "core/kubernetes/resourcepath.h"
 #include "core/timeline/foldertally.h"
 
 #include <algorithm>
@@ -8,6 +10,23 @@
 #include <optional>
 
 namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype maxDeletedNamespaces = 20; // one range deletion must not push out all other events
+
+/// A deletion has no value to judge by. So a prefix that is not a usual one must also have kube-system.
+bool isKubernetesNamespace(QByteArrayView key, const KeyIndex &index)
+{
+    if (!key.contains(namespaceObjectFolder))
+        return false;
+    const std::optional<ResourcePath> path = ResourcePath::guessed(key);
+    return path && path->kind() == QByteArrayView("Namespace") &&
+           (usualApiServerPrefixes().contains(path->prefix.toByteArray()) ||
+            index.find(path->folderKey().append("kube-system")));
+}
+
+} // namespace
 
 void RevisionChanges::dateBy(const RevisionClock &clock)
 {
@@ -67,6 +86,8 @@ void RevisionQueue::add(const WatchedChanges &changes, qint64 now, bool isLate)
             sum.lease = 0;
             continue;
         }
+        if (sum.deletedNamespaces.size() < maxDeletedNamespaces && isKubernetesNamespace(key, m_index))
+            sum.deletedNamespaces += key.toByteArray();
         const auto found = m_removed.find(item.modRevision);
         const Removed removed = found == m_removed.end() ? Removed() : found->second;
         sum.deletes += item.kind == Entry::Kind::Directory ? removed.keys : 1;

@@ -6,6 +6,7 @@
 #include "core/keys/watchedchanges.h"
 
 #include <QByteArray>
+#include <QByteArrayList>
 
 #include <deque>
 #include <map>
@@ -24,8 +25,9 @@ struct RevisionChanges
     /// a client that deletes its key.
     qint64 lease = 0;
     qint64 arrived = 0;
-    bool isLate = false;             ///< it was made well before it arrived, or may have been
-    RevisionClock::Times times = {}; ///< when it was made; both 0 = not known
+    bool isLate = false;                   ///< it was made well before it arrived, or may have been
+    RevisionClock::Times times = {};       ///< when it was made; both 0 = not known
+    QByteArrayList deletedNamespaces = {}; ///< the keys of the first few Kubernetes Namespaces
 
     /// Sets `times`, and `isLate` if the clock shows that.
     void dateBy(const RevisionClock &clock);

@@ -29,17 +29,18 @@ struct TimelineEvent
         Defragmented,    ///< the file of `member` has shrunk by `bytes`
         Restored, ///< it was at revision `count`; `words` is the first revision seen of the other history
         Burst,    ///< `count` writes of `bytes` below `key`; lasts
-        LargeDeletion, ///< `count` keys below `key`
-        LeasesEnded,   ///< `count` leases, at least if `words` is "more", with keys below `key`
-        OwnWrites,     ///< `count` keys; `words` is "put", "delete" or "mixed"; `key` is the key or folder
-        OwnAction,     ///< one that no other kind tells of: `words` is "snapshot" (`bytes`) or "access"
-        Started,       ///< `member`, in version `words`
-        Stopping,      ///< `member` has got the signal `words`
-        Election,      ///< `member` stands in `count` terms from `term` on
-        SlowSyncs,     ///< `count` on `member`, the slowest of `seconds`
-        SlowRequests,  ///< `count` on `member`, the slowest of `seconds`
-        Panic,         ///< of `member`, with the message `words`
-        CheckFailed,   ///< on `member`, which may be an endpoint; `words` is as Health::idOf(); lasts
+        LargeDeletion,    ///< `count` keys below `key`
+        LeasesEnded,      ///< `count` leases, at least if `words` is "more", with keys below `key`
+        OwnWrites,        ///< `count` keys; `words` is "put", "delete" or "mixed"; `key` is the key or folder
+        OwnAction,        ///< one that no other kind tells of: `words` is "snapshot" (`bytes`) or "access"
+        Started,          ///< `member`, in version `words`
+        Stopping,         ///< `member` has got the signal `words`
+        Election,         ///< `member` stands in `count` terms from `term` on
+        SlowSyncs,        ///< `count` on `member`, the slowest of `seconds`
+        SlowRequests,     ///< `count` on `member`, the slowest of `seconds`
+        Panic,            ///< of `member`, with the message `words`
+        CheckFailed,      ///< on `member`, which may be an endpoint; `words` is as Health::idOf(); lasts
+        NamespaceDeleted, ///< `key` was that of a Kubernetes Namespace
     };
     /// How it became known. An event of the cluster that this tab has caused is there once, with You.
     enum class Source { Cluster, Watch, You, Log };

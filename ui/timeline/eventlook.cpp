@@ -37,6 +37,7 @@ Glyph eventGlyph(const TimelineEvent &event, Severity severity)
         return Glyph::Add;
     case MemberRemoved:
     case LargeDeletion:
+    case NamespaceDeleted:
         return Glyph::Remove;
     case ConnectionLost:
         return Glyph::Plug;

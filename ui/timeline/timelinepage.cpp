@@ -22,6 +22,7 @@
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/transferrequest.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAction>
@@ -43,7 +44,7 @@ bool isChangeOfKeys(const TimelineEvent &event)
 {
     using enum TimelineEvent::Kind;
     return event.kind == Burst || event.kind == LargeDeletion || event.kind == LeasesEnded ||
-           event.kind == OwnWrites;
+           event.kind == OwnWrites || event.kind == NamespaceDeleted;
 }
 
 } // namespace
@@ -92,7 +93,7 @@ void TimelinePage::buildActions(ActionRegistry &registry)
                                      .group = group,
                                      .effect = ActionRegistry::Effect::Reads});
         ActionRegistry::setUnavailable(m_keys, tr("Select an event or a time in the timeline first."));
-        connect(m_keys, &QAction::triggered, this, [this] { showKeysAt(m_revision); });
+        connect(m_keys, &QAction::triggered, this, &TimelinePage::openSelection);
     }
     m_find = registry.add(this, {.id = "timeline.find",
                                  .text = tr("&Find Events"),
@@ -328,14 +329,20 @@ void TimelinePage::showSelection()
     const bool isBefore = event && isChangeOfKeys(*event);
     if (isBefore)
         m_revision = std::max<qint64>(event->firstRevision - 1, 0);
+    // The restore page also helps after a compaction: it offers to open a snapshot.
+    const bool offersRestore = event && event->kind == TimelineEvent::Kind::NamespaceDeleted;
     if (m_keys)
-        m_keys->setText(isBefore ? tr("&Keys Before This") : tr("&Keys at This Time"));
+        m_keys->setText(offersRestore ? tr("Restore &Namespace…")
+                        : isBefore    ? tr("&Keys Before This")
+                                      : tr("&Keys at This Time"));
     const QString whyNot = event && event->isForeign ? tr("The log of this event may be of another cluster.")
                            : event || time != 0      ? m_past->whyNot(m_revision, time)
                                                      : QString();
     if (m_keys)
-        ActionRegistry::setUnavailable(
-            m_keys, event || time != 0 ? whyNot : tr("Select an event or a time in the timeline first."));
+        ActionRegistry::setUnavailable(m_keys, offersRestore ? QString()
+                                               : event || time != 0
+                                                   ? whyNot
+                                                   : tr("Select an event or a time in the timeline first."));
     m_charts->setSelection(event ? event->id : 0, time);
     m_page->setWhyNoKeys(whyNot);
     if (event) {
@@ -370,6 +377,20 @@ void TimelinePage::closePage()
 {
     m_parts->turnToList();
     setFocus(Qt::OtherFocusReason);
+}
+
+void TimelinePage::openSelection()
+{
+    const TimelineEvent *const event = m_list->selected();
+    if (!event || event->kind != TimelineEvent::Kind::NamespaceDeleted)
+        return showKeysAt(m_revision);
+    const TransferRequest request{.kind = TransferRequest::Kind::RestoreNamespace,
+                                  .keys = &m_session->firstLink()->keys(),
+                                  .prefix = event->key,
+                                  .revision = m_revision,
+                                  .isBeforeDeletion = true};
+    Workspace::lead(
+        this, {.workspace = "transfer", .item = {}, .transfer = std::make_shared<TransferRequest>(request)});
 }
 
 void TimelinePage::showKeysAt(qint64 revision)

@@ -83,6 +83,7 @@ private:
     void chooseTime(qint64 time);
     void openPage();
     void closePage();
+    void openSelection();
     void showKeysAt(qint64 revision);
 
     Session *const m_session = nullptr;

@@ -43,6 +43,8 @@ struct TransferRequest
         {};              ///< for CopyHere: replaces `prefix`, and the preview starts at once
     bool isMove = false; ///< with `pastedAs`: DeleteOriginals follows the copy
     std::shared_ptr<const CopiedKeys> copied = {}; ///< for DeleteOriginals
+    /// For RestoreNamespace: go back from `revision` to before the deletion of the namespace began.
+    bool isBeforeDeletion = false;
 };
 
 } // namespace etcdscope

@@ -11,6 +11,7 @@
 #include "tests/support/timing.h"
 #include "tests/ui/window/textfit.h"
 #include "tests/ui/window/transferfixture.h"
+#include "ui/cluster/clusterworkspace.h"
 #include "ui/keys/keybrowser.h"
 #include "ui/keys/keyspaceview.h"
 #include "ui/transfer/namespace/manifestsavebar.h"
@@ -155,7 +156,10 @@ private slots:
         begin();
         settings.name = QStringLiteral("prod");
         files.emplace();
-        openTransfer();
+        if (QByteArray(QTest::currentTestFunction()) == "theTimelineLeadsToTheRestore")
+            open({transferWorkspace(), clusterWorkspace()});
+        else
+            openTransfer();
         if (QByteArray(QTest::currentTestFunction()) == "isOfferedOnlyWithObjects")
             return;
         put({m_cluster.keys.begin(), m_cluster.keys.end() - 1});
@@ -369,6 +373,23 @@ private slots:
         ctl("compact " + QByteArray::number(newest()));
         QVERIFY(enterRevision(QByteArray::number(whole)) && tells("namespaceEmpty", "has been compacted"));
         QVERIFY(enterRevision(" ") && tells("namespaceEmpty", "There is no namespace staging"));
+    }
+
+    void theTimelineLeadsToTheRestore()
+    {
+        QVERIFY(w->trigger("view.cluster") && w->trigger("timeline.show"));
+        const qint64 whole = newest();
+        deleteStaging();
+        QVERIFY(w->select("timelineEvents", "Namespace deleted") && tells("timelineText", "staging"));
+        QVERIFY(w->says("timeline.keysButton", "Restore Namespace") && w->click("timeline.keysButton"));
+        QVERIFY(tells("namespaceCount", "7 of 13"));
+        QCOMPARE(w->part<QLineEdit>("namespaceRevision")->text(), QString::number(whole));
+
+        // A new namespace of the same name is not the deleted one.
+        put({{"/registry/namespaces/staging", testing::protobufObject("Namespace", "", "staging")}});
+        ctl("compact " + QByteArray::number(newest()));
+        QVERIFY(w->trigger("view.cluster") && w->click("timeline.keysButton"));
+        QVERIFY(tells("namespaceEmpty", "has been compacted"));
     }
 
     void whatADeletionWillTakeIsTicked()

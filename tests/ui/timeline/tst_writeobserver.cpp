@@ -222,6 +222,28 @@ private slots:
         QCOMPARE(eventsOf(timeline, Kind::LargeDeletion).at(0).key, "/dir/");
     }
 
+    void onlyNamespacesOfKubernetesAreReported()
+    {
+        Timeline timeline;
+        EtcdServer server;
+        QVERIFY(server.start());
+        Session session(settingsFor({server.url()}));
+        session.open();
+        ETCDSCOPE_SOON(isLive(session));
+        const WriteObserver observer(session, timeline, nullptr);
+        QVERIFY(commit(*session.firstLink(),
+                       {PutStep{"/tenant/namespaces/kube-system", "v", LeaseChoice::detach()}}));
+        for (const char *key : {"/app/namespaces/a", "/registry/pods/namespaces/a",
+                                "/tenant/example.com/namespaces/a", "/tenant/namespaces/a"}) {
+            QVERIFY(commit(*session.firstLink(), {PutStep{key, "v", LeaseChoice::detach()}}));
+            server.etcdctl({"del", key});
+        }
+        ETCDSCOPE_SOON(!eventsOf(timeline, Kind::NamespaceDeleted).empty());
+        const TimelineEvent event = eventsOf(timeline, Kind::NamespaceDeleted).front();
+        QCOMPARE(event.key, "/tenant/namespaces/a");
+        QVERIFY(event.source == Source::Watch && event.firstRevision == 10);
+    }
+
 private:
     EtcdServer m_server{EtcdServer::hasV2() ? v2Options() : EtcdOptions()};
     std::optional<Session> m_other;

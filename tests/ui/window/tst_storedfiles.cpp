@@ -363,7 +363,10 @@ private slots:
         QVERIFY(saved->cluster.leaderId == member.id && member.isNearQuota && member.raftIndex == 950);
         QVERIFY(saved->witness.change.key == "/shop/a" && saved->witness.change.modRevision == 899);
         QCOMPARE(saved->marks.at(1).revision, 900);
-        QCOMPARE(saved->toBytes(), QByteArray(bytes).replace("timeline 1\n", "timeline 2\n"));
+        QCOMPARE(saved->toBytes(), QByteArray(bytes).replace("timeline 1\n", "timeline 3\n"));
+        const auto second =
+            SavedTimeline::fromBytes(QByteArray(bytes).replace("timeline 1\n", "timeline 2\n"));
+        QVERIFY(second && second->toBytes() == saved->toBytes());
     }
 };
 

@@ -125,6 +125,11 @@ public:
         case LargeDeletion:
             return {tr("%1 deleted").arg(keysText(m_event.count)), place(),
                     withNote(tr("They were deleted by a client, or have expired."))};
+        case NamespaceDeleted: // a report may have cut the key down to a folder
+            return {tr("Namespace deleted"),
+                    m_event.isFolder ? place() : shortName(m_event.key.mid(m_event.key.lastIndexOf('/') + 1)),
+                    tr("Its objects can be restored from the history until that is compacted, by default "
+                       "within ten minutes. After that, you need a snapshot.")};
         case LeasesEnded:
             return leasesEnded();
         case OwnWrites:

@@ -165,7 +165,8 @@ void NamespacePage::takePrefixes()
                                    [&](const QByteArray &one) { return request.prefix.startsWith(one); });
     });
     const QByteArrayList &prefixes = asked == clusters.end() ? clusters.first() : *asked;
-    m_reader->start(prefixes, request.revision, namespaceOfKey(prefixes, request.prefix));
+    m_reader->start(prefixes, request.revision, namespaceOfKey(prefixes, request.prefix),
+                    request.isBeforeDeletion);
 }
 
 void NamespacePage::takeEncryptionKeys()

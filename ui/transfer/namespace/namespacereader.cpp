@@ -42,13 +42,14 @@ NamespaceReader::NamespaceReader(KeySpace &keys, OpenPlaces &places, QObject *pa
 
 NamespaceReader::~NamespaceReader() = default;
 
-void NamespaceReader::start(const QByteArrayList &prefixes, qint64 revision, const QByteArray &name)
+void NamespaceReader::start(const QByteArrayList &prefixes, qint64 revision, const QByteArray &name,
+                            bool isBeforeDeletion)
 {
     m_prefixes = prefixes;
     m_name = name;
     m_names.clear();
     m_deleted.reset();
-    chooseRevision(revision);
+    chooseRevision(revision, isBeforeDeletion);
 }
 
 void NamespaceReader::refresh()
@@ -70,10 +71,10 @@ void NamespaceReader::chooseName(const QByteArray &name)
     read();
 }
 
-void NamespaceReader::chooseRevision(qint64 revision)
+void NamespaceReader::chooseRevision(qint64 revision, bool isBeforeDeletion)
 {
     m_revision = revision;
-    m_seenAt = {};
+    m_seenAt = isBeforeDeletion ? Position{revision} : Position();
     m_isRevisionFound = m_isListed = false;
     read();
 }
@@ -187,6 +188,9 @@ Call<void> NamespaceReader::findRevision()
     if (!m_seenAt.isValid())
         return skippedStep();
     const auto find = [this] {
+        // The next step reports the compaction. A search could find a newer namespace of the same name.
+        if (m_seenAt.value == m_revision && m_revision < m_history.oldest)
+            return skippedStep();
         return withoutValue(findRevisionBeforeDeletion(m_keys.store(), sourceAt(m_seenAt.value), m_name,
                                                        {m_history.oldest, m_history.newest}),
                             [this](const Position &found) {

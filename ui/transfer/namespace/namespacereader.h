@@ -43,12 +43,13 @@ public:
     // Each of these ends the reading that is under way, and starts another.
 
     /// Forgets all that was read. `revision` 0 = the newest. Without a name, the first lost namespace is
-    /// taken.
-    void start(const QByteArrayList &prefixes, qint64 revision, const QByteArray &name);
+    /// taken. See TransferRequest for `isBeforeDeletion`.
+    void start(const QByteArrayList &prefixes, qint64 revision, const QByteArray &name,
+               bool isBeforeDeletion = false);
     void refresh();
     /// A deleted namespace is read at the last revision before its deletion began.
     void chooseName(const QByteArray &name);
-    void chooseRevision(qint64 revision);
+    void chooseRevision(qint64 revision, bool isBeforeDeletion = false);
     /// For a plan whose Namespace is being deleted.
     void goBeforeDeletion();
 
