@@ -14,6 +14,7 @@ etcdscope_tests(
   edit
   objects
   session
+  timeline
   diagnosis
   testsupport
   LIBRARIES

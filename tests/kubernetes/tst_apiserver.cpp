@@ -1,19 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/keyspace.h"
 #include "core/objects/apiserverprefixes.h"
+#include "core/objects/lostnamespaces.h"
 #include "core/objects/manifest.h"
 #include "core/objects/objectcheck.h"
 #include "core/query/kubectlcolumns.h"
+#include "core/timeline/timeline.h"
+#include "core/timeline/writeobserver.h"
 #include "core/values/kubernetesobject.h"
 #include "core/values/notation.h"
 #include "core/values/valuetext.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/kubernetes/apiserver.h"
 #include "tests/support/otherclient.h"
+#include "tests/support/plantedobjects.h"
+#include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 
 #include <QDateTime>
 #include <QDirIterator>
+#include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRegularExpression>
@@ -76,6 +82,27 @@ std::map<QString, QJsonValue> byName(const QJsonArray &objects)
     return named;
 }
 
+/// A CRD without a status subresource, whose objects have string `fields`. The last version is the stored
+/// one.
+QByteArray payoutDefinition(const QByteArrayList &versions, const QByteArrayList &fields = {"status", "iban"})
+{
+    QByteArray yaml = "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\n"
+                      "metadata: {name: payouts.example.org}\nspec:\n  group: example.org\n"
+                      "  scope: Namespaced\n  names: {plural: payouts, kind: Payout}\n  versions:\n";
+    for (const QByteArray &version : versions)
+        yaml += "  - {name: " + version +
+                ", served: true, storage: " + (version == versions.last() ? "true" : "false") +
+                ", schema: {openAPIV3Schema: {type: object, properties: {" +
+                fields.join(": {type: string}, ") + ": {type: string}}}}}\n";
+    return yaml;
+}
+
+QByteArray wholeFile(const QString &path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
 } // namespace
 
 /// The API server is the judge. The functions share one cluster, which the last one breaks.
@@ -130,7 +157,7 @@ class TestApiServer : public QObject
         return {.encryptionKeys = m_keys, .key = key};
     }
     /// Checks as if an hour had passed, so that a deletion that has just begun is overdue.
-    [[nodiscard]] ObjectReport checked() const
+    [[nodiscard]] ObjectReport checked(const std::shared_ptr<const EncryptionKeys> &otherKeys = {}) const
     {
         Session session(settingsFor({m_etcd.url()}));
         session.open();
@@ -139,9 +166,40 @@ class TestApiServer : public QObject
         KeySpace &keys = session.firstLink()->keys();
         const Result<QByteArrayList> prefixes = awaited(findApiServerPrefixes(keys.store()));
         const ObjectCheck check(keys, {.prefixes = prefixes ? *prefixes : QByteArrayList(),
-                                       .encryptionKeys = m_keys,
+                                       .encryptionKeys = otherKeys ? otherKeys : m_keys,
                                        .now = QDateTime::currentSecsSinceEpoch() + 3'600});
         return QTest::qWaitFor([&] { return !check.isActive(); }, 60'000) ? check.report() : ObjectReport();
+    }
+    [[nodiscard]] Printed manifestsOf(const QTemporaryDir &home, const QStringList &options) const
+    {
+        QProcessEnvironment environment;
+        environment.insert(u"HOME"_s, home.path());
+        environment.insert(u"TMPDIR"_s, home.path());
+        environment.insert(u"LANG"_s, u"C.UTF-8"_s);
+        return runToEnd(QStringLiteral(ETCDSCOPE_PROGRAM),
+                        QStringList{u"manifests"_s, u"--encryption-config"_s, m_api.encryptionFile()} +
+                            options,
+                        {}, environment);
+    }
+    /// Repeats a command until its output or its error has `text`.
+    [[nodiscard]] bool soonPrints(const QString &words, const QByteArray &text,
+                                  const QByteArray &input = {}) const
+    {
+        Printed printed;
+        for (const QDeadlineTimer patience(90'000); !patience.hasExpired(); QTest::qWait(500)) {
+            printed = m_api.kubectl(words.split(u' '), input);
+            if (printed.output.contains(text) || printed.errors.contains(text))
+                return true;
+        }
+        qInfo().noquote() << words << printed.output << printed.errors;
+        return false;
+    }
+    [[nodiscard]] bool restartsWith(const QByteArray &encryption)
+    {
+        m_api.stop();
+        QFile file(m_api.encryptionFile());
+        return file.open(QIODevice::WriteOnly) && file.write(encryption) > 0 && file.flush() &&
+               m_api.start(m_etcd);
     }
 
 private slots:
@@ -293,15 +351,8 @@ private slots:
         const std::map<QString, QJsonValue> others = byName(m_api.objects());
 
         const QTemporaryDir home;
-        QProcessEnvironment environment;
-        environment.insert(u"HOME"_s, home.path());
-        environment.insert(u"TMPDIR"_s, home.path());
-        environment.insert(u"LANG"_s, u"C.UTF-8"_s);
         const Printed manifests =
-            runToEnd(QStringLiteral(ETCDSCOPE_PROGRAM),
-                     {u"manifests"_s, u"--snapshot"_s, m_api.path("backup.db"), u"--namespace"_s, u"shop"_s,
-                      u"--encryption-config"_s, m_api.encryptionFile()},
-                     {}, environment);
+            manifestsOf(home, {u"--snapshot"_s, m_api.path("backup.db"), u"--namespace"_s, u"shop"_s});
         QVERIFY2(manifests.ok, manifests.errors.constData());
         const QByteArray password = QByteArray("invented-for-the-test").toBase64();
         QVERIFY(manifests.output.contains(password) && !manifests.errors.contains(password));
@@ -341,6 +392,166 @@ private slots:
         m_api.startControllers();
         QVERIFY(hasAllPods());
         m_api.stopControllers();
+    }
+
+    void aNamespaceComesBackIntoARunningCluster()
+    {
+        const QByteArray objects = wholeFile(dataPath(u"kubernetes/billing.yaml"_s));
+        const QString asHelm = u"apply --server-side --field-manager=helm"_s;
+        QVERIFY(kubectl(u"apply -f -"_s, payoutDefinition({"v1"}, {"status"})));
+        QVERIFY(soonPrints(u"api-resources"_s, "payouts"));
+        QVERIFY(kubectl(asHelm + u" -f -"_s, objects));
+        m_api.startControllers();
+        const QString image = u"get pod db-0 -n billing -o jsonpath={..image}"_s;
+        const QString webPods = u"get pods -n billing -l app=web -o name"_s;
+        QVERIFY(soonPrints(image, "db:15") && soonPrints(webPods, "pod/web-"));
+        QVERIFY(kubectl(u"rollout pause deployment/web -n billing"_s));
+        QVERIFY(kubectl(u"set image statefulset/db main=db:16 -n billing"_s));
+        QVERIFY(kubectl(u"wait statefulset/db -n billing --for=jsonpath={.status.observedGeneration}=2"_s));
+        QCOMPARE(printedBy(image), "db:15");
+        const QByteArray port = printedBy(u"get service door -n billing -o jsonpath={..nodePort}"_s);
+        const QString selectors =
+            u"get pod keys -n billing -o jsonpath={.spec.affinity..labelSelector}{.spec.topologySpreadConstraints..labelSelector}"_s;
+        const QByteArray merged = printedBy(selectors);
+        QVERIFY(merged.contains("NotIn"));
+
+        Timeline timeline;
+        Session session(settingsFor({m_etcd.url()}));
+        session.open();
+        ETCDSCOPE_SOON(isLive(session));
+        const WriteObserver observer(session, timeline, nullptr);
+        QVERIFY(kubectl(u"delete namespace billing --wait=false"_s));
+        const auto deletion = [&timeline] {
+            return std::ranges::find(timeline.events(), TimelineEvent::Kind::NamespaceDeleted,
+                                     &TimelineEvent::kind);
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(deletion() != timeline.events().end(), 150'000);
+        QCOMPARE(deletion()->key, "/registry/namespaces/billing");
+        const qint64 gone = deletion()->firstRevision;
+        const Result<Position> whole = awaited(
+            findRevisionBeforeDeletion(session.firstLink()->keys().store(),
+                                       {.prefixes = {"/registry/"}, .at = {gone - 1}}, "billing", {1, gone}));
+        QVERIFY(whole);
+
+        // Meanwhile the CRD gains a field, which another namespace uses.
+        QVERIFY(kubectl(u"apply -f -"_s, payoutDefinition({"v1"})));
+        QVERIFY(soonPrints(u"create -n other -f -"_s, "june created",
+                           "apiVersion: example.org/v1\nkind: Payout\nmetadata: {name: june}\niban: XX00\n"));
+
+        const Printed manifests = manifestsOf(QTemporaryDir(), {u"--endpoint"_s, m_etcd.url().toString(),
+                                                                u"--rev"_s, QString::number(whole->value),
+                                                                u"-n"_s, u"billing"_s, u"--no-crds"_s});
+        QVERIFY2(manifests.ok, manifests.errors.constData());
+        for (const QByteArray &remark :
+             QByteArrayList{"StatefulSet db: Its rollout was unfinished", "Deployment web: It is paused",
+                            "Service door: It gets new node ports instead of " + port + '.', asHelm.toUtf8()})
+            QVERIFY2(manifests.errors.contains(remark), manifests.errors.constData());
+        for (int run = 0; run < 2; ++run)
+            QVERIFY(kubectl(asHelm + u" -f -"_s, manifests.output));
+        QCOMPARE(printedBy(u"get payout may -n billing -o jsonpath={.status}"_s), "paid");
+        QCOMPARE(printedBy(u"get payout june -n other -o jsonpath={.iban}"_s), "XX00");
+        QCOMPARE(printedBy(selectors), merged);
+
+        // Helm 4 upgrades with a server-side apply, which conflicts with any other field manager.
+        const QByteArray upgrade =
+            "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: chart}\ndata: {release: second}\n";
+        QVERIFY(soonPrints(u"apply --server-side -n billing -f -"_s, "conflict with \"helm\"", upgrade));
+        QVERIFY(kubectl(asHelm + u" -n billing -f -"_s, upgrade));
+
+        // The remarks are true.
+        QVERIFY(soonPrints(image, "db:16"));
+        QVERIFY(soonPrints(u"get deployment web -n billing -o jsonpath={..reason}"_s, "DeploymentPaused"));
+        QCOMPARE(printedBy(webPods), "");
+        QVERIFY(kubectl(u"rollout resume deployment/web -n billing"_s) && soonPrints(webPods, "pod/web-"));
+        m_api.stopControllers();
+    }
+
+    void aVersionThatItsCrdDroppedIsFoundAndFixed()
+    {
+        const QString read = u"get --raw /apis/example.org/v2/namespaces/billing/payouts/may"_s;
+        QVERIFY(kubectl(u"apply -f -"_s, payoutDefinition({"v1", "v2"})));
+        QVERIFY(kubectl(
+            uR"(patch crd payouts.example.org --subresource=status --type=merge -p {"status":{"storedVersions":["v2"]}})"_s));
+        QVERIFY(kubectl(u"apply -f -"_s, payoutDefinition({"v2"})));
+        QVERIFY(soonPrints(read, "invalid group/version"));
+        QCOMPARE(checked().findings(ObjectFault::RemovedVersion).count, 2);
+
+        QVERIFY(kubectl(u"apply -f -"_s, payoutDefinition({"v1", "v2"})) && soonPrints(read, "paid"));
+        QVERIFY(kubectl(u"replace -f -"_s, printedBy(u"get payouts.example.org -A -o json"_s)));
+        QVERIFY(kubectl(u"apply -f -"_s, payoutDefinition({"v2"})) && soonPrints(read, "paid"));
+        const ObjectReport fixed = checked();
+        QVERIFY(fixed.isComplete && fixed.findingCount() == 0);
+    }
+
+    void onlyVersionsThatKubernetesCannotReadAreFound()
+    {
+        struct Stored
+        {
+            QByteArray resource;
+            QByteArray kind;
+            QByteArray apiVersion;
+            QByteArray nameSpace = {};
+        };
+        const std::vector<Stored> all{
+            {"cronjobs", "CronJob", "batch/v2alpha1", "other"},
+            {"deployments", "Deployment", "apps/v1beta1", "other"},
+            {"deviceclasses", "DeviceClass", "resource.k8s.io/v1alpha3"},
+            {"endpointslices", "EndpointSlice", "discovery.k8s.io/v1alpha1", "other"},
+            {"flowschemas", "FlowSchema", "flowcontrol.apiserver.k8s.io/v1alpha1"},
+            {"ipaddresses", "IPAddress", "networking.k8s.io/v1alpha1"},
+            {"replicasets", "ReplicaSet", "extensions/v1beta1", "other"},
+            {"resourceslices", "ResourceSlice", "resource.k8s.io/v1alpha2"},
+            {"roles", "Role", "rbac.authorization.k8s.io/v1alpha1", "other"}};
+        QByteArrayList planted;
+        QByteArrayList unreadable;
+        for (const Stored &one : all) {
+            planted += "/registry/" + one.resource + (one.nameSpace.isEmpty() ? "/old" : "/other/old");
+            const testing::PlantedObject object{
+                .kind = one.kind, .nameSpace = one.nameSpace, .name = "old", .apiVersion = one.apiVersion};
+            QVERIFY(put(planted.last(), object.bytes()));
+            if (!kubectl(u"get %1 old -n other -o name"_s.arg(QString::fromUtf8(one.resource))))
+                unreadable += planted.last();
+        }
+        const ObjectReport report = checked();
+        for (const QByteArray &key : std::as_const(planted))
+            m_etcd.etcdctl({"del", key});
+        QByteArrayList found;
+        for (const ObjectFinding &finding : report.findings(ObjectFault::RemovedVersion).listed)
+            found += finding.key;
+        QCOMPARE(found, unreadable);
+        QCOMPARE(found.size(), 6);
+    }
+
+    /// Afterwards the API server cannot read Gadgets.
+    void encryptionFilesThatBreakTheApiServerAreFound()
+    {
+        const QByteArray right = wholeFile(m_api.encryptionFile());
+        const QByteArray masked = right + "- {resources: ['*.'], providers: [identity: {}]}\n"
+                                          "- {resources: [pods], providers: [identity: {}]}\n";
+        QTest::ignoreMessage(QtWarningMsg, QRegularExpression(u"is masked by earlier rule"_s));
+        QVERIFY(!restartsWith(masked));
+        const ObjectReport refused = checked(EncryptionKeys::parse(masked).keys);
+        QVERIFY(refused.findingCount() == 1 && refused.fileFlaw);
+        QCOMPARE(refused.fileFlaw->line, masked.count('\n'));
+
+        // Gadgets lose their key to another resource. Secrets get a wrong key too, but keep the right one, as
+        // the advice says.
+        const auto wrongKey = [](const QByteArray &resource, const QByteArray &provider) -> QByteArray {
+            return "- {resources: [" + resource + "], providers: [" + provider +
+                   ": {keys: [{name: " + provider + "-key, secret: " + QByteArray(32, 'x').toBase64() +
+                   "}]}]}\n";
+        };
+        QByteArray swapped = QByteArray(right).replace("[gadgets.", "[spares.");
+        swapped.insert(
+            swapped.indexOf("- resources"),
+            QByteArray(wrongKey("gadgets.example.org", "secretbox") + wrongKey("secrets", "aesgcm")));
+        QVERIFY(restartsWith(swapped));
+        QVERIFY(soonPrints(u"get gadget cog -n shop"_s, "Internal error"));
+        QVERIFY(kubectl(u"get secret login -n shop"_s));
+        const ObjectReport report = checked(EncryptionKeys::parse(swapped).keys);
+        QCOMPARE(report.findingCount(), 1);
+        const ObjectFinding finding = report.findings(ObjectFault::NotDecryptable).listed.value(0);
+        QVERIFY(finding.name == "cog" && finding.isKeyMisplaced);
     }
 
     void eachPlantedFaultIsFound()
