@@ -280,6 +280,12 @@ void KeysObserver::publishDeletions(Deletions &deletions)
 
 void KeysObserver::publishNamespaces(const RevisionChanges &changes)
 {
+    // A start from cached names replays revisions that the saved timeline may have already.
+    if (std::ranges::any_of(m_timeline.events(), [&changes](const TimelineEvent &event) {
+            return event.kind == TimelineEvent::Kind::NamespaceDeleted &&
+                   event.firstRevision == changes.revision;
+        }))
+        return;
     const bool isOwn = m_ownRevisions.contains(changes.revision);
     for (const QByteArray &key : changes.deletedNamespaces) {
         TimelineEvent event{.kind = TimelineEvent::Kind::NamespaceDeleted,
