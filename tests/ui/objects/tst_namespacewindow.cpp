@@ -59,10 +59,12 @@ class TestNamespaceWindow : public QObject, TransferFixture
     {
         const BuiltInResource &type = *BuiltInResource::ofKind(kind);
         const QByteArray version = type.group.toByteArray() + (type.group.isEmpty() ? "v1" : "/v1");
+        const QByteArray names =
+            "'name':'" + name + "','uid':'" + name + (type.isNamespaced ? "','namespace':'shop'" : "'");
+        QByteArray json = "{'apiVersion':'" + version + "','kind':'" + kind + "'," + rest + "'metadata':{" +
+                          metadata + names + "}}\n";
         put({{"/registry/" + type.folder.toByteArray() + (type.isNamespaced ? "/shop/" : "/") + name,
-              R"({"apiVersion":")" + version + R"(","kind":")" + kind + "\"," + rest + R"("metadata":{)" +
-                  metadata + (type.isNamespaced ? R"("namespace":"shop",)" : "") + R"("name":")" + name +
-                  R"(","uid":")" + name + "\"}}\n"}});
+              json.replace("'", "\"")}});
     }
 
     void decrypt() const
