@@ -73,6 +73,8 @@ etcdscope_room(
   survivorlist.h
   touchfate.cpp
   touchfate.h
+  v2state.cpp
+  v2state.h
   USES
   base
   kubernetes

@@ -5,6 +5,7 @@
 #include "core/datadir/memberfiles.h"
 #include "core/datadir/memberfolder.h"
 #include "core/datadir/snapfile.h"
+#include "core/datadir/v2state.h"
 #include "core/snapshot/packedsnapshot.h"
 #include "core/snapshot/rawfile.h"
 #include "core/snapshot/snapshotcontents.h"
@@ -13,6 +14,8 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <utility>
@@ -66,6 +69,8 @@ public:
     void run()
     {
         identify();
+        if (!isAtLeast(6))
+            readV2Store();
         if (m_database.isArchiveDamaged)
             return add({.kind = Kind::ArchiveDamaged});
         checkDatabaseFile();
@@ -141,6 +146,27 @@ private:
             else if (status == RequestStatus::Agreed)
                 takeUnapplied(request);
         }
+    }
+
+    void readV2Store()
+    {
+        constexpr qint64 maxSnapBytes = 64 * 1024 * 1024;
+        std::optional<SnappedStore> store;
+        qint64 index = 0;
+        for (const RaftLog::SnapshotMark &mark : agreedSnapshotsOf(*m_files.log)) {
+            if (hasSnapFile(mark) != true)
+                continue;
+            const RawFile &file = *m_snapFiles.at(snapFileNameOf(mark));
+            FileWindow window(file);
+            if (file.size() <= maxSnapBytes)
+                store = parseSnapFile(window.bytes(0, file.size()).value_or(QByteArrayView()));
+            index = store ? mark.index : 0;
+            break;
+        }
+        readV2State(m_files, store.value_or(SnappedStore()), index, m_isCancelled);
+        const auto own = std::ranges::find(m_files.members, m_files.memberId, &Member::id);
+        if (own != m_files.members.end() && !own->name.isEmpty())
+            m_files.name = own->name;
     }
 
     /// etcd applies it while it starts.
@@ -223,15 +249,19 @@ private:
     }
 
     /// Empty if the file cannot be read, which proves nothing.
-    [[nodiscard]] std::optional<bool> hasSnapFile(const RaftLog::SnapshotMark &mark) const
+    [[nodiscard]] std::optional<bool> hasSnapFile(const RaftLog::SnapshotMark &mark)
     {
         if (!m_folder.hasSnapFolder || !m_folder.snapRefusal.isEmpty())
             return std::nullopt;
         const auto found = m_folder.snap.find(snapFileNameOf(mark));
         if (found == m_folder.snap.end())
             return false;
-        RawFile file;
-        return found->second.openInto(file) ? std::nullopt : std::optional(snapFileFits(file, m_isCancelled));
+        if (!m_snapFiles.contains(found->first)) {
+            auto file = std::make_unique<RawFile>();
+            m_snapFiles[found->first] = found->second.openInto(*file) ? nullptr : std::move(file);
+        }
+        const RawFile *const file = m_snapFiles[found->first].get();
+        return file ? std::optional(snapFileFits(*file, m_isCancelled)) : std::nullopt;
     }
 
     /// etcd starts from the newest agreed snapshot. Before 3.7 it needs its file, and else takes an older
@@ -293,6 +323,7 @@ private:
     const StoredDatabase &m_database;
     const std::atomic<bool> &m_isCancelled;
     std::vector<Alarm> m_alarms;
+    std::map<QString, std::unique_ptr<RawFile>> m_snapFiles; // a file of an archive opens only once
     bool m_isRemoved = false;
     bool m_isLogWhole = true; // but for a torn tail
     bool m_isIndexKnown = true;

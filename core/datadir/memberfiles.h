@@ -59,6 +59,8 @@ struct MemberFiles
     quint64 clusterId = 0;
     QByteArray version = {};
     std::vector<Member> members = {};
+    /// The .snap file has v2 keys, the WAL writes one, or the files are too incomplete to tell.
+    bool mayHaveV2Keys = false;
 
     std::vector<MemberFault> faults = {}; ///< worst first
 

@@ -3,7 +3,11 @@
 
 #include "core/base/crc32c.h"
 #include "core/base/wire.h"
+#include "core/datadir/replay/storedmessage.h"
 #include "core/snapshot/rawfile.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
 
 #include <algorithm>
 
@@ -33,6 +37,30 @@ bool snapFileFits(const RawFile &file, const std::atomic<bool> &isCancelled)
         checksum = crc32c(*piece, checksum);
     }
     return checksum == stored.value;
+}
+
+/// The data is a raft snapshot, whose first field is the store as JSON.
+std::optional<SnappedStore> parseSnapFile(QByteArrayView bytes)
+{
+    const auto field = [](QByteArrayView message, quint32 number) {
+        return StoredMessage::read(message).value_or(StoredMessage()).bytes(number);
+    };
+    const auto children = [](const QJsonValue &node) { return node[u"Children"].toObject(); };
+    const QJsonObject root = children(QJsonDocument::fromJson(field(field(bytes, 2), 1))[u"Root"]);
+    const QJsonObject members = children(children(root[u"0"]).value(u"members"));
+    SnappedStore store{.hasKeys = !children(root[u"1"]).isEmpty()};
+    for (const QString &id : members.keys()) {
+        QJsonObject member;
+        const QJsonObject parts = children(members[id]); // "attributes" and "raftAttributes"
+        for (const QJsonValue part : parts) {
+            const QJsonObject attributes =
+                QJsonDocument::fromJson(part[u"Value"].toString().toUtf8()).object();
+            for (const QString &name : attributes.keys())
+                member[name] = attributes[name];
+        }
+        store.members[id.toUtf8()] = QJsonDocument(member).toJson(QJsonDocument::Compact);
+    }
+    return store.members.empty() ? std::nullopt : std::optional(store);
 }
 
 } // namespace etcdscope

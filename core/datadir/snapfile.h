@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <QByteArray>
+
 #include <atomic>
+#include <map>
+#include <optional>
 
 namespace etcdscope {
 
@@ -9,5 +13,15 @@ class RawFile;
 
 /// Whether a .snap file of a member fits its checksum. Blocks.
 [[nodiscard]] bool snapFileFits(const RawFile &file, const std::atomic<bool> &isCancelled);
+
+/// The v2 store in a .snap file.
+struct SnappedStore
+{
+    std::map<QByteArray, QByteArray> members = {}; ///< in the format of the database's bucket "members"
+    bool hasKeys = false;
+};
+
+/// `bytes` are a whole .snap file. Empty if it is malformed or has no members. Does not verify the checksum.
+[[nodiscard]] std::optional<SnappedStore> parseSnapFile(QByteArrayView bytes);
 
 } // namespace etcdscope

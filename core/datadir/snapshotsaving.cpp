@@ -54,6 +54,8 @@ SnapshotSaving::Outcome SnapshotSaving::save(const QString &source, const Recove
         return outcome;
     }
     outcome.written = written.value();
+    if (files.member) // the database's own list may be stale
+        outcome.written.members = files.member->members;
 
     files = {}; // the check needs as much memory again
     shared.step = outcome.step = Step::Checking;

@@ -87,6 +87,7 @@ Survivor Survivor::of(const MemberFiles &files, const std::atomic<bool> &isCance
                       .members = files.members,
                       .flaw = flawOfFiles(files),
                       .isInUse = files.isInUse,
+                      .isForced = shouldForceNewCluster(files),
                       .term = log.lastTerm,
                       .lastIndex = log.lastIndex,
                       .appliedIndex = files.databaseIndex,
@@ -113,6 +114,12 @@ Survivor Survivor::of(const MemberFiles &files, const std::atomic<bool> &isCance
     if (survivor.revision > 0 && survivor.revision <= files.facts().position.value)
         keepNewestChanges(survivor, *files.contents, isCancelled);
     return survivor;
+}
+
+bool shouldForceNewCluster(const MemberFiles &files)
+{
+    return files.mayHaveV2Keys && !files.isInUse && flawOfFiles(files) == Survivor::Flaw::None &&
+           files.log->facts().commit >= files.replay->agreedIndex();
 }
 
 } // namespace etcdscope

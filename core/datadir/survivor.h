@@ -49,7 +49,8 @@ struct Survivor
     QByteArray version = {};
     std::vector<Member> members = {};
     Flaw flaw = Flaw::None;
-    bool isInUse = false; ///< a member ran on the files while they were read
+    bool isInUse = false;  ///< a member ran on the files while they were read
+    bool isForced = false; ///< see shouldForceNewCluster()
 
     /// Of the last entry of the log. A member that answers tells only its present term, which grows with each
     /// election that fails, and so says nothing about its data.
@@ -68,5 +69,10 @@ struct Survivor
     std::shared_ptr<const std::vector<LostKey>> changes = {};
     qint64 changesSince = 0;
 };
+
+/// Whether to recover with --force-new-cluster instead of a snapshot, because only that keeps v2 keys. False
+/// if the stored commit index may lag the database: etcd cuts the WAL there, so members that join would lack
+/// writes.
+[[nodiscard]] bool shouldForceNewCluster(const MemberFiles &files);
 
 } // namespace etcdscope

@@ -33,9 +33,9 @@ public:
     [[nodiscard]] ReplayVerdict applyToMembers(const LoggedRequest &request);
     void applyToVersion(const LoggedRequest &request);
     void applyToAlarms(const LoggedRequest &request);
+    [[nodiscard]] std::vector<Member> members() const;
 
 private:
-    [[nodiscard]] std::vector<Member> members() const;
     void store(const Member &member);
     void readVersion();
     void readAlarms();

@@ -44,6 +44,11 @@ SoleVoter::SoleVoter(const RaftLog &log, const SnapshotContents &database)
     const std::optional<DatabaseLoss> &loss = database.facts.loss;
     if (!isWhole && loss && (loss->isGarbled || loss->damagedBuckets.contains("members")))
         return;
+    // etcd 3.5.1 to 3.5.19 store neither the name nor the promotion of a learner.
+    const auto mayBeVoter = [](const Member &member) { return member.isLearner && member.name.isEmpty(); };
+    if (!isWhole && database.facts.clusterVersion.startsWith("3.5.") &&
+        std::ranges::any_of(database.members, mayBeVoter))
+        return;
     ReplayedCluster cluster(records);
     const quint64 self = log.facts().memberId;
     m_after[0] = cluster.isOnlyVoter(self);

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/datadir/v2state.h"
+
+#include "core/datadir/loggedrequest.h"
+#include "core/datadir/memberfiles.h"
+#include "core/datadir/replay/replayedcluster.h"
+#include "core/snapshot/snapshotcontents.h"
+
+#include <algorithm>
+#include <optional>
+
+namespace etcdscope {
+
+namespace {
+
+/// Saves decoding most v3 requests. A v2 request starts with its ID, its method and its path.
+bool mayBeV2Request(QByteArrayView data)
+{
+    const QByteArrayView head = data.first(std::min<qsizetype>(data.size(), 48));
+    return head.contains("/0/") || head.contains("/1/");
+}
+
+bool hasAllEntriesAfter(const MemberFiles &files, qint64 index)
+{
+    const RaftLog::Facts &log = files.log->facts();
+    const auto isHarmless = [index](const RaftLogFault &fault) {
+        return fault.kind == RaftLogFault::Kind::TornTail || fault.lastIndex < index;
+    };
+    return log.lastIndex >= files.databaseIndex && (log.lastIndex == index || files.log->rowOf(index + 1)) &&
+           std::ranges::all_of(log.faults, isHarmless);
+}
+
+} // namespace
+
+void readV2State(MemberFiles &files, const SnappedStore &snapped, qint64 index,
+                 const std::atomic<bool> &isCancelled)
+{
+    const bool isComplete = hasAllEntriesAfter(files, index);
+    files.mayHaveV2Keys = snapped.hasKeys || !isComplete;
+    BucketRecords records{{"members", snapped.members}};
+    for (const auto &[bucket, items] : files.contents->records) {
+        if (!isComplete && bucket.startsWith("members"))
+            records[bucket] = items;
+    }
+    ReplayedCluster cluster(records);
+    const RaftLog &log = *files.log;
+    RaftLog::Reader reader(log);
+    for (qsizetype row = log.rowOf(index).value_or(0); row < log.size() && !isCancelled; ++row) {
+        const RaftLog::Entry entry = log.at(row);
+        if (entry.isOverwritten || entry.index <= index)
+            continue;
+        const std::optional<QByteArrayView> data = reader.dataOf(row);
+        if (!data || (!entry.isConfChange && !mayBeV2Request(*data)))
+            continue;
+        const LoggedRequest request = decodeRequest(*data, entry.isConfChange);
+        if ((request.name == "v2-put" || request.name == "v2-post") && request.subject.startsWith("/1/"))
+            files.mayHaveV2Keys = true;
+        if (request.kind == LoggedRequest::Kind::Member && files.statusOf(entry) != RequestStatus::NotKnown)
+            (void)cluster.applyToMembers(request);
+    }
+    if (const std::vector<Member> members = cluster.members(); !members.empty())
+        files.members = members;
+}
+
+} // namespace etcdscope
