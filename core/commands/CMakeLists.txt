@@ -9,6 +9,8 @@ etcdscope_room(
   quoting.h
   restorecommands.cpp
   restorecommands.h
+  restoredmembers.cpp
+  restoredmembers.h
   scriptformat.cpp
   scriptformat.h
   shellcommand.cpp

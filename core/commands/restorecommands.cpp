@@ -2,11 +2,13 @@
 #include "core/commands/restorecommands.h"
 
 #include "core/commands/quoting.h"
+#include "core/commands/restoredmembers.h"
 
-#include <QCryptographicHash>
 #include <QHostAddress>
+#include <QRandomGenerator>
 #include <QRegularExpression>
 #include <QUrl>
+#include <QVersionNumber>
 
 #include <algorithm>
 #include <utility>
@@ -29,17 +31,14 @@ public:
                     : installation == Installation::Rke2 ? u"rke2"_s
                                                          : QString())
     {
-        constexpr size_t maxMembers = 32; // a file can list any number
         m_subject.id = task.memberId;
-        for (const Member &member : task.members) {
+        for (const Member &member : distinctMembers(task)) {
             if (task.memberId != 0 && member.id == task.memberId &&
                 task.goal != RestoreTask::Goal::RestoreSnapshot)
                 m_subject = member;
-            else if (!member.name.isEmpty() && !member.peerUrls.isEmpty() && m_others.size() < maxMembers)
+            else
                 m_others.push_back(member);
         }
-        // etcd takes one learner at a time, so those that stay learners come last.
-        std::ranges::stable_sort(m_others, {}, &Member::isLearner);
     }
 
     std::vector<RestoreStep> steps()
@@ -47,6 +46,10 @@ public:
         switch (m_task.goal) {
         case RestoreTask::Goal::RestoreSnapshot:
             restoreSnapshot();
+            break;
+        case RestoreTask::Goal::SaveSurvivor:
+            stop(StopAll);
+            finish(SaveSnapshot, m_subject);
             break;
         case RestoreTask::Goal::KeepSurvivor:
             keepSurvivor();
@@ -73,25 +76,40 @@ private:
         if (isRefused)
             finish(AddChecksum);
         stop(StopAll);
-        std::erase_if(m_others, [](const Member &member) { return member.isLearner; });
         if (isEmbedded()) {
-            m_lines += m_program + " server --cluster-reset --cluster-reset-restore-path="_L1 +
-                       word(path, "SNAPSHOT");
+            // k3s changes into its data folder first, and with S3 backups it looks the path up in the bucket.
+            m_lines += u"snapshot=$(realpath %1)"_s.arg(word(path, "SNAPSHOT"));
+            resetCluster(uR"( --cluster-reset-restore-path="$snapshot" --etcd-s3=false)"_s);
             finish(Restore);
             m_lines += service("start");
             finish(StartRestored);
+            clearAlarms({});
             join({}, {});
             return check({});
         }
-        if (m_others.empty())
-            m_others.emplace_back();
-        for (const Member &member : m_others)
-            restore(member, path);
-        if (isKubeadm())
-            m_lines += u"mv %1/etcd.yaml %2"_s.arg(stoppedManifests, manifests);
+        std::vector<Member> cluster;
+        for (const Member &member : m_others) {
+            if (getsSnapshot(member, m_task)) {
+                cluster.push_back(member);
+                cluster.back().isLearner = false;
+                continue;
+            }
+            if (isPlain())
+                m_lines += service("disable");
+            moveAside();
+            finish(Retire, member);
+        }
+        for (const Member &member : cluster)
+            restore(member, cluster, path);
+        if (cluster.empty())
+            restore({}, {}, path);
+        m_lines += orFail(u"[ -e %1 ]"_s.arg(tokenFile()), u"This plan has not restored this member."_s);
+        // The service is only ready when a majority runs.
+        m_lines += isKubeadm() ? u"mv %1/etcd.yaml %2"_s.arg(stoppedManifests, manifests)
+                               : service("start --no-block");
         finish(StartRestored);
-        resumeKubernetes();
-        check(m_others);
+        clearAlarms(cluster);
+        checkAndResume(cluster);
     }
 
     void keepSurvivor()
@@ -104,9 +122,9 @@ private:
         // Without its data, a member would start as an empty cluster.
         m_lines += u"ls -d %1/member/wal"_s.arg(dataDirectory());
         if (isEmbedded())
-            m_lines += m_program + " server --cluster-reset"_L1;
+            resetCluster({});
         else
-            start(m_subject, {u"--force-new-cluster"_s});
+            start({u"--force-new-cluster=true"_s});
         finish(ForceNewCluster, m_subject);
 
         if (isEmbedded()) {
@@ -114,18 +132,21 @@ private:
         } else if (isKubeadm()) {
             etcdctl({m_subject}, u"endpoint health"_s);
             m_lines += u"mv %1/etcd.yaml %2"_s.arg(stoppedManifests, manifests);
+        } else {
+            etcdctl({m_subject}, u"endpoint health"_s);
+            start({u"--force-new-cluster=false"_s});
         }
         finish(StartNormally, m_subject);
 
         std::vector<Member> cluster{m_subject};
+        std::erase_if(m_others, [](const Member &member) { return member.name.isEmpty(); }); // never started
         if (m_others.empty() && m_subject.peerUrls.isEmpty()) // the members are not known
             m_others.emplace_back();
         for (const Member &member : m_others) {
             join(member, cluster);
             cluster.push_back(member);
         }
-        resumeKubernetes();
-        check(cluster);
+        checkAndResume(cluster);
     }
 
     void replaceMember()
@@ -144,15 +165,18 @@ private:
 
     void stop(RestoreStep::Kind kind, const Member &member = {})
     {
-        if (isEmbedded())
+        if (isPlain() && kind == StopAll)
+            finish(StopClients);
+        if (!isKubeadm())
             m_lines += service("stop");
         if (m_installation == Installation::Rke2) // its etcd is a pod, which outlives the service
             m_lines += u"rke2-killall.sh"_s;
         if (isKubeadm()) {
-            m_lines +=
-                {"mkdir -p "_L1 + stoppedManifests, "cd "_L1 + manifests,
-                 u"mv etcd.yaml %1%2"_s.arg(kind == StopAll ? controlPlane() : QString(), stoppedManifests),
-                 u"while pgrep -x etcd >/dev/null; do sleep 1; done"_s};
+            m_lines += {"mkdir -p "_L1 + stoppedManifests, "cd "_L1 + manifests,
+                        u"for file in %1etcd.yaml; do\n    [ ! -e $file ] || mv $file %2\n  done"_s.arg(
+                            kind == StopAll ? controlPlane() : QString(), stoppedManifests),
+                        u"while pgrep -x %1 >/dev/null; do sleep 1; done"_s.arg(
+                            kind == StopAll ? "'etcd|kube-apiserver'"_L1 : "etcd"_L1)};
         }
         finish(kind, member);
     }
@@ -182,32 +206,53 @@ private:
     }
 
     /// The old data is only moved when the new data is there.
-    void restore(const Member &member, const QString &path)
+    void restore(const Member &member, const std::vector<Member> &cluster, const QString &path)
     {
         const bool hasEtcdutl = m_version.isNull() || m_version >= QVersionNumber(3, 5);
-        // With the old token the cluster would get its old id, and take a member with the old data for its
-        // own.
-        const QByteArray token =
-            QCryptographicHash::hash(path.toUtf8(), QCryptographicHash::Sha256).toHex().left(8);
-        QStringList parts{(hasEtcdutl ? "etcdutl"_L1 : "ETCDCTL_API=3 etcdctl"_L1) + " snapshot restore "_L1 +
-                              word(path, "SNAPSHOT"),
-                          u"--data-dir=\"$new/data\" --name="_s + nameOf(member),
+        const QString tool =
+            hasEtcdutl ? u"etcdutl snapshot restore "_s : u"ETCDCTL_API=3 etcdctl snapshot restore "_s;
+        QStringList parts{tool + word(path, "SNAPSHOT") + " \"$@\""_L1,
+                          u"--data-dir=\"$new/data\" --name="_s +
+                              (cluster.empty() ? nameOf(member) : shellWord(uniqueName(member))),
                           "--initial-advertise-peer-urls="_L1 + peersOf(member),
-                          "--initial-cluster="_L1 + (member.name.isEmpty()
-                                                         ? nameOf(member) + u'=' + peersOf(member)
-                                                         : initialCluster(m_others)),
-                          "--initial-cluster-token=restored-"_L1 + QLatin1String(token)};
+                          "--initial-cluster="_L1 + initialCluster(cluster),
+                          "--initial-cluster-token="_L1 + shellWord(m_task.token)};
         if (!m_task.hasChecksum)
             parts += u"--skip-hash-check"_s;
-        // A file tells no patch release. An older etcdutl of 3.5 refuses the flags before it writes anything.
-        const bool mayBump = m_version.isNull() || m_version == QVersionNumber(3, 5, 0);
-        if ((m_task.isKubernetes || isKubeadm()) && (mayBump || canBumpRevision(m_version)))
-            parts += u"--bump-revision=1000000000 --mark-compacted"_s;
         const QString data = dataDirectory();
-        m_lines += {"mkdir -p -m 700 "_L1 + data, "new="_L1 + newFolder(data, "new"), continued(parts)};
+        m_lines += orFail(u"[ ! -e %1 ]"_s.arg(tokenFile()),
+                          u"This plan was already used here. For a new one, open Restore Commands again."_s);
+        // A file records no patch release, and the tool may be of another one.
+        m_lines += {u"set -- --bump-revision=1000000000 --mark-compacted"_s,
+                    tool + "--help 2>&1 | grep bump-revision >/dev/null ||\n"
+                           "    { set --; echo 'Warning: this tool cannot bump the revision.' >&2; }"_L1};
+        if (isKubeadm()) // any other data directory has to exist, because it tells the service's user
+            m_lines += "mkdir -p -m 700 "_L1 + data;
+        m_lines += {"new="_L1 + newFolder(data, "new"), continued(parts),
+                    u"chown -R \"$(stat -L -c %u:%g "_s + data + ")\" \"$new\""_L1};
         moveAside();
-        m_lines += {"mv \"$new/data/member\" "_L1 + data, u"rmdir \"$new/data\" \"$new\""_s};
+        m_lines += {"mv \"$new/data/member\" "_L1 + data, u"rmdir \"$new/data\" \"$new\""_s,
+                    "touch "_L1 + tokenFile()};
         finish(Restore, member);
+    }
+
+    void clearAlarms(const std::vector<Member> &cluster)
+    {
+        if (m_task.alarms.empty())
+            return;
+        etcdctl(cluster, u"alarm list"_s);
+        if (std::ranges::count(m_task.alarms, "NOSPACE"_ba, &Alarm::kind) > 0) {
+            // A repeated compaction is refused, but first waits until the member has finished the earlier
+            // one.
+            m_lines += uR"sh(export ETCDCTL_COMMAND_TIMEOUT=10m
+  revision=$(etcdctl endpoint status -w fields | awk '/^"Revision"/ { print $3; exit }')
+  for url in $(printenv ETCDCTL_ENDPOINTS | tr , ' '); do
+    ETCDCTL_ENDPOINTS=$url etcdctl compact --physical "$revision" 2>&1 | grep -o compacted
+    ETCDCTL_ENDPOINTS=$url etcdctl defrag
+  done)sh"_s;
+        }
+        m_lines += u"etcdctl alarm disarm"_s;
+        finish(ClearAlarms);
     }
 
     /// `cluster` are the members that are there by now. A learner that fails to start cannot cost them their
@@ -226,10 +271,10 @@ private:
         finish(Add, member);
 
         cluster.push_back(member);
+        const bool isKnown = !asked.empty() && uniqueName(member) == member.name;
         moveAside();
-        start(member, {"--initial-cluster="_L1 +
-                           (asked.empty() ? variable("INITIAL_CLUSTER") : initialCluster(cluster)),
-                       u"--initial-cluster-state=existing"_s});
+        start({"--initial-cluster="_L1 + (isKnown ? initialCluster(cluster) : variable("INITIAL_CLUSTER")),
+               u"--initial-cluster-state=existing"_s});
         finish(Join, member);
         if (!hasLearners || member.isLearner)
             return;
@@ -238,36 +283,58 @@ private:
         finish(Promote, member);
     }
 
-    void resumeKubernetes()
+    void checkAndResume(const std::vector<Member> &cluster)
     {
+        check(cluster);
         if (!isKubeadm())
             return;
         m_lines += {"cd "_L1 + stoppedManifests, "mv "_L1 + controlPlane() + manifests,
                     u"systemctl restart kubelet"_s};
         finish(ResumeKubernetes);
+        check(cluster);
     }
 
-    void check(const std::vector<Member> &members)
+    /// Asks each voter by its own address, because --cluster would miss a member that is in another cluster.
+    void check(std::vector<Member> voters)
     {
-        if (m_installation == Installation::K3s) {
-            m_lines += u"k3s kubectl get nodes"_s;
-        } else if (m_installation == Installation::Rke2) {
+        std::erase_if(voters, [](const Member &member) { return member.isLearner; });
+        if (std::ranges::any_of(voters, &QStringList::isEmpty, &Member::peerUrls))
+            voters.clear();
+        etcdctl(voters, u"endpoint health"_s);
+        const QString count = voters.empty() ? u"\"$(etcdctl member list | grep -vc 'true$')\""_s
+                                             : QString::number(voters.size());
+        m_lines +=
+            {uR"sh(values() { printf '%s\n' "$reply" | grep "^\"$1\" " | cut -d' ' -f3 | sort -u; })sh"_s,
+             uR"sh(same() { [ "$(values "$1" | wc -l)" -eq 1 ]; })sh"_s,
+             u"reply=$(etcdctl endpoint status -w fields)"_s,
+             // The halves of a forced split have the same ID.
+             orFail(u"same ClusterID && same Leader"_s, u"The members are not in one cluster."_s),
+             orFail(u"[ \"$(values MemberID | wc -l)\" -eq %1 ]"_s.arg(count),
+                    u"The endpoints do not match the voting members."_s)};
+        if (m_task.goal == RestoreTask::Goal::RestoreSnapshot && !voters.empty()) {
             m_lines +=
-                u"/var/lib/rancher/rke2/bin/kubectl --kubeconfig=/etc/rancher/rke2/rke2.yaml get nodes"_s;
-        } else {
-            etcdctl(members, u"member list"_s);
-            // With --cluster, a learner would be asked too, and refuse.
-            m_lines += std::ranges::any_of(members, &Member::isLearner)
-                           ? u"etcdctl endpoint health"_s
-                           : u"etcdctl endpoint health --cluster"_s;
+                orFail(u"[ \"$(values ClusterID)\" = %1 ]"_s.arg(restoredClusterId(voters, m_task.token)),
+                       u"This is not the cluster that this plan restores."_s);
         }
+        // etcd 3.4 refuses --rev at a compacted revision, so it is only given while the revisions differ.
+        m_lines += {u"reply=$(etcdctl endpoint hashkv -w fields)"_s, uR"sh(same Revision ||
+    reply=$(etcdctl endpoint hashkv -w fields --rev="$(values Revision | sort -n | tail -n 1)"))sh"_s,
+                    orFail(u"same Hash"_s, u"The hashes differ."_s),
+                    u"echo 'Verified: one cluster ID and equal hashes.'"_s};
         finish(Check);
     }
 
     // --- lines ---
 
-    /// `flags` are words for the shell.
-    void start(const Member &member, const QStringList &flags)
+    void resetCluster(const QString &flags)
+    {
+        m_variables += u"SERVER_FLAGS"_s;
+        m_lines +=
+            {u"eval \"set -- $SERVER_FLAGS\""_s, m_program + " server \"$@\" --cluster-reset"_L1 + flags};
+    }
+
+    /// Starts the service with its own flags and `flags`, which are words for the shell.
+    void start(const QStringList &flags)
     {
         if (isKubeadm()) {
             // The flags follow the line "- etcd" of a copy of the manifest, and replace those of the same
@@ -280,26 +347,17 @@ private:
                         u"mv changed.yaml %1/etcd.yaml"_s.arg(manifests)};
             return;
         }
-        const QString peers = peersOf(member);
-        const QString clients = word(member.clientUrls.join(u','), "CLIENT_URL");
-        QStringList parts =
-            QStringList{u"etcd --name=%1 --data-dir=%2"_s.arg(nameOf(member), dataDirectory())};
-        parts += flags;
-        parts += {"--initial-advertise-peer-urls="_L1 + peers,
-                  "--listen-peer-urls="_L1 + word(listenUrls(member.peerUrls), "PEER_URL"),
-                  "--advertise-client-urls="_L1 + clients,
-                  "--listen-client-urls="_L1 + word(listenUrls(member.clientUrls), "CLIENT_URL")};
-        if (member.clientUrls.join(u',').contains(u"https://")) {
-            parts += "--cert-file="_L1 + variable("CERT_FILE");
-            parts += "--key-file="_L1 + variable("KEY_FILE");
-            parts += "--client-cert-auth --trusted-ca-file="_L1 + variable("CA_FILE");
+        // The service may take flags, variables or YAML, and etcd refuses or ignores a mix. So the user edits
+        // the configuration, and the step checks it before it changes anything.
+        for (const QString &flag : flags) {
+            const QString name = flag.mid(2).section(u'=', 0, 0);
+            m_settings += flag.mid(2);
+            m_lines.prepend(
+                orFail(u"grep -i '^[^#]*%1[^-_]' %2 | grep -qF -e %3"_s.arg(
+                           QString(name).replace(u'-', u'.'), variable("CONFIG_FILE"), flag.section(u'=', 1)),
+                       u"First set %1 as this step says."_s.arg(name)));
         }
-        if (member.peerUrls.join(u',').contains(u"https://")) {
-            parts += "--peer-cert-file="_L1 + variable("PEER_CERT_FILE");
-            parts += "--peer-key-file="_L1 + variable("PEER_KEY_FILE");
-            parts += "--peer-client-cert-auth --peer-trusted-ca-file="_L1 + variable("PEER_CA_FILE");
-        }
-        m_lines += continued(parts);
+        m_lines += {u"systemctl daemon-reload"_s, service("restart")};
     }
 
     /// A data directory is often a mount point, so the old data stays inside it.
@@ -322,8 +380,10 @@ private:
             if (!member.isLearner)
                 endpoints += member.clientUrls;
         }
-        m_lines += "export ETCDCTL_ENDPOINTS="_L1 +
-                   (isEmbedded() ? u"https://127.0.0.1:2379"_s : word(endpoints.join(u','), "ENDPOINT"));
+        if (std::ranges::any_of(members,
+                                [](const Member &one) { return !one.isLearner && one.clientUrls.isEmpty(); }))
+            endpoints.clear();
+        m_lines += "export ETCDCTL_ENDPOINTS="_L1 + word(endpoints.join(u','), "ENDPOINTS");
         if (!m_version.isNull() && m_version < QVersionNumber(3, 4))
             m_lines += u"export ETCDCTL_API=3"_s;
         if (m_installation != Installation::Plain) {
@@ -342,14 +402,18 @@ private:
     {
         QStringList lines = std::exchange(m_lines, {});
         m_variables.removeDuplicates();
-        for (qsizetype i = 0; i < m_variables.size(); ++i)
-            lines.insert(i, u": \"${%1:?}\""_s.arg(m_variables[i]));
+        for (qsizetype i = 0; i < m_variables.size(); ++i) {
+            const bool mayBeEmpty = m_variables[i] == u"SERVER_FLAGS";
+            lines.insert(i, (mayBeEmpty ? u": \"${%1?}\""_s : u": \"${%1:?}\""_s).arg(m_variables[i]));
+        }
         m_steps.push_back({.kind = kind,
                            .member = member.name,
+                           .peerUrl = member.peerUrls.value(0),
                            .commands = lines.isEmpty() || (lines.size() == 1 && !lines[0].contains(u'\n'))
                                            ? lines.value(0)
                                            : "( set -e\n  "_L1 + lines.join(u"\n  ") + "\n)"_L1,
-                           .variables = std::exchange(m_variables, {})});
+                           .variables = std::exchange(m_variables, {}),
+                           .settings = std::exchange(m_settings, {})});
     }
 
     // --- words ---
@@ -365,18 +429,30 @@ private:
     }
     QString nameOf(const Member &member) { return word(member.name, "MEMBER_NAME"); }
     QString peersOf(const Member &member) { return word(member.peerUrls.join(u','), "PEER_URL"); }
+    /// A placeholder does no harm: IDs come from peer URLs, and a member publishes its name when it starts.
+    [[nodiscard]] QString uniqueName(const Member &member) const
+    {
+        const auto isNamesake = [&member](const Member &other) {
+            return other.id != member.id && other.name == member.name;
+        };
+        const bool isUsable = !member.name.isEmpty() && !member.name.contains(u',') &&
+                              !member.name.contains(u'=') && !isNamesake(m_subject) &&
+                              std::ranges::none_of(m_others, isNamesake);
+        return isUsable ? member.name : "member-"_L1 + QString::number(member.id, 16);
+    }
+    QString tokenFile() { return dataDirectory() + u'/' + shellWord(m_task.token); }
     QString initialCluster(const std::vector<Member> &members)
     {
         QStringList peers;
         for (const Member &member : members) {
-            if (member.name.isEmpty() || member.peerUrls.isEmpty())
+            if (member.peerUrls.isEmpty())
                 return variable("INITIAL_CLUSTER");
             for (const QString &url : member.peerUrls)
-                peers += member.name + u'=' + url;
+                peers += uniqueName(member) + u'=' + url;
         }
         const QString text = peers.join(u',');
         // A line break would add lines to a manifest.
-        return isPasteable(text.toUtf8()) ? shellWord(text) : variable("INITIAL_CLUSTER");
+        return word(isPasteable(text.toUtf8()) ? text : QString(), "INITIAL_CLUSTER");
     }
     QString dataDirectory()
     {
@@ -385,10 +461,16 @@ private:
                              : variable("DATA_DIR");
     }
     [[nodiscard]] QString serverFolder() const { return u"/var/lib/rancher/%1/server"_s.arg(m_program); }
-    [[nodiscard]] QString service(const char *verb) const
+    QString service(const char *verb)
     {
-        return u"systemctl %1 %2"_s.arg(QLatin1String(verb),
-                                        m_installation == Installation::K3s ? "k3s"_L1 : "rke2-server"_L1);
+        const QString unit = isPlain()                             ? variable("SERVICE")
+                             : m_installation == Installation::K3s ? u"k3s"_s
+                                                                   : u"rke2-server"_s;
+        return u"systemctl %1 %2"_s.arg(QLatin1String(verb), unit);
+    }
+    static QString orFail(const QString &condition, const QString &message)
+    {
+        return u"%1 ||\n    { echo %2 >&2; exit 1; }"_s.arg(condition, shellWord(message));
     }
     static QString newFolder(const QString &parent, const char *name)
     {
@@ -400,6 +482,7 @@ private:
     }
     static QString continued(const QStringList &parts) { return parts.join(u" \\\n    "); }
 
+    [[nodiscard]] bool isPlain() const { return m_installation == Installation::Plain; }
     [[nodiscard]] bool isKubeadm() const { return m_installation == Installation::Kubeadm; }
     [[nodiscard]] bool isEmbedded() const { return !m_program.isEmpty(); }
 
@@ -411,6 +494,7 @@ private:
     std::vector<Member> m_others;
     QStringList m_lines;
     QStringList m_variables;
+    QStringList m_settings;
     std::vector<RestoreStep> m_steps;
 };
 
@@ -426,9 +510,9 @@ QString pathOnMember(const QString &path, PathRules rules)
     return rules == PathRules::Posix || path.isEmpty() ? path : "./"_L1 + path.section(u'/', -1);
 }
 
-bool canBumpRevision(const QVersionNumber &version)
+QString freshClusterToken()
 {
-    return version >= (version >= QVersionNumber(3, 5) ? QVersionNumber(3, 5, 10) : QVersionNumber(3, 4, 28));
+    return "restored-"_L1 + QString::number(QRandomGenerator::system()->generate64(), 16);
 }
 
 QString listenUrls(QStringList advertised)

@@ -4,7 +4,6 @@
 #include "core/base/printable.h"
 #include "core/datadir/lonefile.h"
 #include "core/datadir/memberfiles.h"
-#include "core/objects/apiserverprefixes.h"
 #include "core/session/link.h"
 #include "core/session/session.h"
 #include "ui/datadir/memberfilespage.h"
@@ -90,12 +89,16 @@ SnapshotWorkspace::SnapshotWorkspace(Session &session, SessionObservers &observe
     connect(m_saveReport, &QAction::triggered, this,
             [this, &session, &observers] { saveReport(session, observers, {}, this); });
     m_listing = m_link.members()->list().then(this, [this](Result<std::vector<Member>> members) {
-        if (members)
+        if (m_files)
+            m_members = m_files->members;
+        else if (members)
             m_members = std::move(*members);
         m_list->setNumberedRows(m_members.size());
         // The file tells the minor version only.
         if (m_link.snapshot()->facts().clusterVersion.startsWith("3.5.") &&
-            std::ranges::any_of(m_members, &Member::isLearner))
+            std::ranges::any_of(m_members, [this](const Member &one) {
+                return one.isLearner && (!m_files || one.name.isEmpty());
+            }))
             m_learnerNote->setText(
                 tr("A learner in this list may have been a voter. etcd 3.5 before 3.5.20 does "
                    "not record a promotion in its database, and the file does not tell "
@@ -156,7 +159,7 @@ void SnapshotWorkspace::showCommands()
     const SnapshotFacts &facts = m_link.snapshot()->facts();
     RestoreTask task{.members = m_files ? m_files->members : m_members,
                      .version = m_files ? m_files->version : facts.clusterVersion,
-                     .isKubernetes = !ApiServerPrefixes::of(m_link.keys()).prefixes().isEmpty()};
+                     .alarms = facts.alarms};
     if (m_files) {
         task.goal = RestoreTask::Goal::ReplaceMember;
         task.memberId = m_files->memberId;

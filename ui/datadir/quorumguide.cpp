@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/datadir/quorumguide.h"
 
+#include "core/datadir/memberfiles.h"
+#include "core/datadir/snapshotopening.h"
 #include "core/session/session.h"
 #include "ui/datadir/restorecommandsview.h"
+#include "ui/datadir/savesnapshotdialog.h"
 #include "ui/datadir/survivorspage.h"
 #include "ui/datadir/survivortext.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 
+#include <QFileDialog>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QStackedWidget>
@@ -69,10 +74,20 @@ QuorumGuide::QuorumGuide(Session &session, QWidget *parent)
 
     connect(close, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_back, &QPushButton::clicked, this, [this] { turnTo(m_pages->currentIndex() - 1); });
-    connect(m_next, &QPushButton::clicked, this, [this] { turnTo(m_pages->currentIndex() + 1); });
+    connect(m_next, &QPushButton::clicked, this, [this] {
+        if (m_pages->currentIndex() == CommandsPage)
+            findFiles();
+        else
+            turnTo(m_pages->currentIndex() + 1);
+    });
     connect(m_survivors, &SurvivorsPage::changed, this, &QuorumGuide::refresh);
     resize(940, 660);
     turnTo(SafeWayPage);
+}
+
+QuorumGuide::~QuorumGuide()
+{
+    delete m_saveDialog;
 }
 
 QWidget *QuorumGuide::newSafeWayPage()
@@ -96,9 +111,8 @@ QWidget *QuorumGuide::newSafeWayPage()
            "cluster recovers by itself. Look for a full disk, an expired certificate or a broken network. A "
            "data directory can also be moved to a new host with the same peer address."));
     add(tr("If they are gone for good: go on from one survivor"),
-        tr("One member becomes a cluster of its own, and the others join it without their data. Whatever "
-           "that "
-           "member lacks is lost, even if clients were told of success. So compare the survivors first."));
+        tr("The cluster is rebuilt from one member's data. Whatever that member lacks is lost, even if "
+           "clients were told of success. So compare the survivors first."));
     add(tr("What the comparison needs"),
         tr("It takes members that still answer, data directories, and archives of them. A member that was "
            "restarted without a quorum may not answer, and signing in needs a quorum: use the data directory "
@@ -124,6 +138,7 @@ QWidget *QuorumGuide::newCommandsPage()
 /// The commands are made here alone, so that they do not change while the user follows them.
 void QuorumGuide::turnTo(int page)
 {
+    m_opening.reset();
     if (page == CommandsPage) {
         const std::optional<size_t> chosen = m_survivors->chosen();
         if (!chosen)
@@ -136,13 +151,18 @@ void QuorumGuide::turnTo(int page)
         else
             m_warning->showMessage(Severity::Warning, warning);
         const bool hasOwnList = survivor.flaw == Survivor::Flaw::OtherCluster || comparison.isSplit;
-        m_commands->setTask({.goal = RestoreTask::Goal::KeepSurvivor,
-                             .members = hasOwnList ? survivor.members : comparison.members,
-                             .memberId = survivor.memberId,
-                             .version = survivor.version});
+        m_path = survivor.path;
+        m_task = {.goal =
+                      survivor.isForced ? RestoreTask::Goal::KeepSurvivor : RestoreTask::Goal::SaveSurvivor,
+                  .members = hasOwnList ? survivor.members : comparison.members,
+                  .memberId = survivor.memberId,
+                  .version = survivor.version};
+        m_commands->setTask(m_task);
     }
     m_pages->setCurrentIndex(page);
-    m_next->setText(page == SafeWayPage ? tr("&Compare the Survivors") : tr("Show the &Commands"));
+    m_next->setText(page == SafeWayPage      ? tr("&Compare the Survivors")
+                    : page == ComparisonPage ? tr("Show the &Commands")
+                                             : tr("&Save as Snapshot…"));
     m_next->setAccessibleName(withoutMnemonic(m_next->text()));
     refresh();
     QWidget *const first = page == SafeWayPage      ? static_cast<QWidget *>(m_next)
@@ -155,8 +175,8 @@ void QuorumGuide::refresh()
 {
     const int page = m_pages->currentIndex();
     m_back->setVisible(page != SafeWayPage);
-    m_next->setVisible(page != CommandsPage);
-    m_next->setEnabled(page == SafeWayPage || m_survivors->chosen());
+    m_next->setVisible(page != CommandsPage || m_task.goal == RestoreTask::Goal::SaveSurvivor);
+    m_next->setEnabled(page != ComparisonPage || m_survivors->chosen());
     if (!m_survivors->hasLeader()) {
         m_hasLeader->dismiss();
     } else if (m_hasLeader->isHidden()) {
@@ -164,6 +184,71 @@ void QuorumGuide::refresh()
             Severity::Warning, tr("The cluster has a leader, so it has a quorum. Do not force a new cluster "
                                   "now. A lost member can be removed and added again."));
     }
+}
+
+void QuorumGuide::findFiles()
+{
+    if (!m_path.isEmpty())
+        return readFiles(m_path);
+    auto *const dialog = new QFileDialog(this, tr("Choose the Survivor's Data Directory"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::Directory);
+    connect(dialog, &QFileDialog::fileSelected, this, &QuorumGuide::readFiles);
+    dialog->open();
+}
+
+/// The whole WAL is applied, because its end may have acknowledged writes whose commit was not stored yet.
+void QuorumGuide::readFiles(const QString &path)
+{
+    m_warning->showMessage(Severity::Note, tr("Reading the files…"));
+    m_opening = std::make_unique<SnapshotOpening>(
+        path, RecoveryChoice{.salvages = true, .apply = RecoveryChoice::Apply::All});
+    connect(m_opening.get(), &SnapshotOpening::finished, this, &QuorumGuide::checkFiles);
+}
+
+void QuorumGuide::checkFiles()
+{
+    const std::unique_ptr<SnapshotOpening> opening = std::move(m_opening);
+    const std::shared_ptr<const MemberFiles> files = opening->member();
+    if (!files || files->memberId != m_task.memberId)
+        return m_warning->showMessage(Severity::Critical,
+                                      tr("That is not a readable data directory of this member."));
+    if (files->isInUse)
+        return m_warning->showMessage(Severity::Critical,
+                                      tr("etcd is still running on these files. Stop it first."));
+    m_warning->dismiss();
+    if (shouldForceNewCluster(*files)) {
+        m_warning->showMessage(Severity::Note,
+                               tr("This member may have v2 keys, which a snapshot would lose. Its files are "
+                                  "safe to use with --force-new-cluster, so follow these steps instead."));
+        m_task.goal = RestoreTask::Goal::KeepSurvivor;
+        m_commands->setTask(m_task);
+        return refresh();
+    }
+    delete m_saveDialog;
+    m_files = opening->services();
+    if (!files->mayHaveV2Keys)
+        return showSaveDialog();
+    auto *const question =
+        new QMessageBox(QMessageBox::Warning, windowTitle(),
+                        tr("This member may have v2 keys. A snapshot has only v3 keys, so the restored "
+                           "cluster will lack them. They remain in the old data directory, which is kept."),
+                        QMessageBox::Cancel, this);
+    question->setObjectName(u"quorumV2Question"_s);
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    QPushButton *const proceed =
+        question->addButton(tr("Continue Without v2 Keys"), QMessageBox::DestructiveRole);
+    proceed->setObjectName(u"quorumWithoutV2"_s);
+    question->setDefaultButton(QMessageBox::Cancel);
+    connect(proceed, &QPushButton::clicked, this, &QuorumGuide::showSaveDialog, Qt::QueuedConnection);
+    question->open();
+}
+
+void QuorumGuide::showSaveDialog()
+{
+    m_saveDialog = new SaveSnapshotDialog(*m_files.snapshot, m_jobs, this);
+    m_saveDialog->setAttribute(Qt::WA_DeleteOnClose);
+    m_saveDialog->open();
 }
 
 void showQuorumGuide(Session &session, QWidget *parent)

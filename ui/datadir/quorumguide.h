@@ -1,7 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/joblist.h"
+#include "core/commands/restorecommands.h"
+#include "core/store/services.h"
+
 #include <QDialog>
+#include <QPointer>
+
+#include <memory>
 
 class QLabel;
 class QPushButton;
@@ -12,10 +19,11 @@ namespace etcdscope {
 class MessageBar;
 class RestoreCommandsView;
 class Session;
+class SnapshotOpening;
 class SurvivorsPage;
 
 /// The guide Recover from Lost Quorum: the safe way, a comparison of the survivors, and the commands for one
-/// of them. It only reads.
+/// of them. It changes no member.
 class QuorumGuide final : public QDialog
 {
     Q_OBJECT
@@ -23,12 +31,17 @@ class QuorumGuide final : public QDialog
 
 public:
     QuorumGuide(Session &session, QWidget *parent);
+    ~QuorumGuide() override;
 
 private:
     [[nodiscard]] QWidget *newSafeWayPage();
     [[nodiscard]] QWidget *newCommandsPage();
     void turnTo(int page);
     void refresh();
+    void findFiles();
+    void readFiles(const QString &path);
+    void checkFiles();
+    void showSaveDialog();
 
     MessageBar *m_hasLeader;
     QStackedWidget *m_pages;
@@ -38,6 +51,12 @@ private:
     RestoreCommandsView *m_commands;
     QPushButton *m_back;
     QPushButton *m_next;
+    RestoreTask m_task;
+    QString m_path; // of the chosen survivor's files; empty for a running member
+    std::unique_ptr<SnapshotOpening> m_opening;
+    Services m_files;
+    JobList m_jobs;
+    QPointer<QDialog> m_saveDialog; // borrows m_files and m_jobs
 };
 
 /// Opens the guide, which is not modal, or raises the one that `parent` has. It begins with the members of

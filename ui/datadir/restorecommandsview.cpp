@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/datadir/restorecommandsview.h"
 
+#include "core/commands/restoredmembers.h"
 #include "ui/datadir/restoresteptext.h"
+#include "ui/text/keytext.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
@@ -13,6 +15,7 @@
 #include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollArea>
@@ -51,6 +54,7 @@ QPlainTextEdit *newCommandBox(const QString &commands, QWidget *parent)
 RestoreCommandsView::RestoreCommandsView(QWidget *parent)
     : QWidget(parent)
     , m_installation(new QComboBox(this))
+    , m_members(new QPushButton(tr("Members to Restore"), this))
     , m_note(makeSentences(u"restoreNote"_s, this))
     , m_steps(new QScrollArea(this))
 {
@@ -60,6 +64,10 @@ RestoreCommandsView::RestoreCommandsView(QWidget *parent)
     m_installation->addItems({tr("Plain etcd"), u"kubeadm"_s, u"k3s"_s, u"RKE2"_s}); // as in Installation
     QLabel *const label = plainLabel(tr("Installation:"), this);
     label->setBuddy(m_installation);
+    m_members->setObjectName(u"restoreMembers"_s);
+    m_members->setAccessibleName(m_members->text());
+    m_members->setAutoDefault(false);
+    m_members->setMenu(new QMenu(m_members));
     m_steps->setObjectName(u"restoreSteps"_s);
     m_steps->setFocusPolicy(Qt::NoFocus); // it scrolls to the step that has the focus
     m_steps->setWidgetResizable(true);
@@ -68,6 +76,7 @@ RestoreCommandsView::RestoreCommandsView(QWidget *parent)
     auto *const choice = new QHBoxLayout;
     choice->addWidget(label);
     choice->addWidget(m_installation);
+    choice->addWidget(m_members);
     choice->addStretch();
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -81,6 +90,29 @@ RestoreCommandsView::RestoreCommandsView(QWidget *parent)
 void RestoreCommandsView::setTask(const RestoreTask &task)
 {
     m_task = task;
+    m_members->menu()->clear();
+    for (const Member &member : distinctMembers(task)) {
+        QString text = shortName((member.name + u' ' + member.peerUrls.first()).trimmed().toUtf8());
+        QAction *const action = m_members->menu()->addAction(text.replace(u'&', u"&&"_s));
+        action->setData(member.id);
+        action->setCheckable(true);
+        action->setChecked(getsSnapshot(member, task));
+        connect(action, &QAction::triggered, this, &RestoreCommandsView::chooseMembers);
+    }
+    showSteps();
+}
+
+void RestoreCommandsView::chooseMembers()
+{
+    QList<quint64> ids;
+    for (const QAction *action : m_members->menu()->actions()) {
+        if (action->isChecked())
+            ids += action->data().toULongLong();
+    }
+    if (ids.isEmpty()) // a cluster needs a member
+        return qobject_cast<QAction *>(sender())->setChecked(true);
+    m_task.restoredIds = ids;
+    m_task.token = freshClusterToken();
     showSteps();
 }
 
@@ -88,6 +120,9 @@ void RestoreCommandsView::showSteps()
 {
     const auto installation = Installation(m_installation->currentIndex());
     m_note->setText(RestoreStepText::note(installation));
+    m_members->setVisible(m_task.goal == RestoreTask::Goal::RestoreSnapshot &&
+                          m_members->menu()->actions().size() > 1 &&
+                          (installation == Installation::Plain || installation == Installation::Kubeadm));
     auto *const page = new QWidget;
     auto *const layout = new QVBoxLayout(page);
     layout->setContentsMargins(0, 0, 8, 0);
@@ -100,6 +135,7 @@ void RestoreCommandsView::showSteps()
         makeBold(title);
         QLabel *const advice = makeSentences(u"restoreStepAdvice"_s, page);
         advice->setText(text.advice);
+        advice->setTextInteractionFlags(Qt::TextSelectableByMouse);
         auto *const head = new QHBoxLayout;
         head->addWidget(title, 1);
         layout->addSpacing(8);
@@ -126,7 +162,7 @@ void RestoreCommandsView::showSteps()
     m_steps->setWidget(page);
     page->setAutoFillBackground(false);
     // New widgets are the last of their window for the Tab key.
-    QWidget *before = m_installation;
+    QWidget *before = m_members;
     for (QWidget *const part : page->findChildren<QWidget *>(Qt::FindDirectChildrenOnly)) {
         if (part->focusPolicy() & Qt::TabFocus)
             setTabOrder(std::exchange(before, part), part);

@@ -7,6 +7,7 @@
 
 class QComboBox;
 class QLabel;
+class QPushButton;
 class QScrollArea;
 
 namespace etcdscope {
@@ -24,10 +25,12 @@ public:
     void setTask(const RestoreTask &task);
 
 private:
+    void chooseMembers();
     void showSteps();
 
     RestoreTask m_task;
     QComboBox *m_installation;
+    QPushButton *m_members;
     QLabel *m_note;
     QScrollArea *m_steps;
 };

@@ -23,6 +23,7 @@ public:
     QString advice = {}; ///< may be empty
 
 private:
+    [[nodiscard]] static QString variableText(const QString &name);
     [[nodiscard]] static RestoreStepText ofKind(const RestoreStep &step, const RestoreTask &task,
                                                 Installation installation);
 };

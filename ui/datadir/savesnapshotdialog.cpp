@@ -383,7 +383,6 @@ void SaveSnapshotDialog::showSaved()
 
     m_commands->setTask({.members = written.members,
                          .version = written.clusterVersion,
-                         .isKubernetes = written.isKubernetes,
                          .snapshotPath = pathOnMember(m_path)});
     m_choices->hide();
     m_warning->dismiss();

@@ -47,7 +47,7 @@ QStringList SurvivorText::doubts(const SurvivorComparison &comparison)
     if (comparison.newest && comparison.recommended && comparison.newest != comparison.recommended) {
         const Survivor &newest = all[*comparison.newest];
         doubts += (newest.flaw == Survivor::Flaw::None
-                       ? tr("%1 has the newest log, but would drop its end when it goes on alone.")
+                       ? tr("%1 has the newest log, but its end is not known to be committed.")
                        : tr("%1 has the newest log, but cannot go on alone."))
                       .arg(name(newest));
     }
@@ -127,8 +127,7 @@ QString SurvivorText::warning(const SurvivorComparison &comparison, size_t survi
         std::ranges::any_of(losses, [](const SurvivorLoss &loss) { return loss.revisions > 0; });
     return joinSentences(
         {tr("Going on from %1 loses agreed requests that another survivor has.").arg(name(chosen)),
-         goesBack ? tr("The revision goes back. If Kubernetes uses this cluster, read step 3 first.")
-                  : QString()});
+         goesBack ? tr("The revision goes back. Clients that keep a cache must be restarted.") : QString()});
 }
 
 QString SurvivorText::loss(const SurvivorLoss &loss, const Survivor &source)
@@ -151,8 +150,8 @@ QString SurvivorText::loss(const SurvivorLoss &loss, const Survivor &source)
     if (!loss.isAgreed && source.flaw == Survivor::Flaw::Damaged)
         sentences += tr("Clients may have been told of success. Its tab shows how many can be saved.");
     else if (!loss.isAgreed)
-        sentences +=
-            tr("Clients may have been told of success. “Save as Snapshot…” in its tab can keep them.");
+        sentences += tr("Clients may have been told of success. They are kept if you go on from that member "
+                        "with “Save as Snapshot…”.");
     if (loss.mayLackKeys)
         sentences += loss.keys.empty() ? tr("Their keys are not known.")
                                        : tr("They may change more keys than are listed.");

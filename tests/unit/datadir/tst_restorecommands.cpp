@@ -106,7 +106,6 @@ private slots:
         QCOMPARE(plain.count(tool + u" snapshot restore /a.db"_s), 3);
         QVERIFY(!plain.contains(u"--bump") && !plain.contains(u"--skip-hash-check"));
         QCOMPARE(commandsOf(task, Installation::Kubeadm).contains(u"--mark-compacted"), bumps);
-        task.isKubernetes = true;
         task.hasChecksum = false;
         plain = commandsOf(task, Installation::Plain);
         QCOMPARE(plain.contains(u"--bump-revision"), bumps);
@@ -268,7 +267,6 @@ private slots:
         const QTemporaryDir folder;
         const RestoreTask task{.members = membersOf(cluster.at(0)),
                                .version = versionOf(cluster.at(0)),
-                               .isKubernetes = true,
                                .snapshotPath = folder.filePath(u"it's old.gz"_s),
                                .hasChecksum = false,
                                .packing = u"gzip"_s};

@@ -2,6 +2,7 @@
 #include "ui/cluster/maintenance/maintenancetools.h"
 
 #include "core/base/chained.h"
+#include "core/commands/restorecommands.h"
 #include "core/session/session.h"
 #include "ui/cluster/maintenance/alarmspage.h"
 #include "ui/cluster/maintenance/downgradepage.h"
@@ -210,18 +211,18 @@ void MaintenanceTools::saveSnapshot(const QString &path)
                        "the copy is exact. Take the snapshot from a member that the alarm does not name.");
     if (!m_state.alarms.empty())
         source += u'\n' + tr("The alarms are in the snapshot too. Disarm them after a restore.");
-    const QByteArray version = link.pulse().status().value_or(MemberStatus()).version;
+    RestoreTask task{.version = link.pulse().status().value_or(MemberStatus()).version,
+                     .snapshotPath = pathOnMember(path),
+                     .alarms = m_state.alarms};
+    for (size_t i = 0; m_state.isListed && i < m_state.members.size(); ++i)
+        task.members.push_back(m_state.members[i].member);
     if (m_snapshot) {
         m_snapshot->deleteLater();
         m_snapshot->save().deleteLater();
     }
     m_snapshot = new SnapshotPage(
         *m_session.jobs().adopt(std::make_unique<SnapshotSave>(maintenance().snapshot(), path)),
-        source.arg(m_target.fullText()),
-        withMemberShellNote(
-            MemberText::restoreCommands(m_state, QVersionNumber::fromString(QLatin1String(version)), path)),
-        m_actions);
-    connect(m_snapshot, &SnapshotPage::copyRequested, this, &MaintenanceTools::copyRequested);
+        source.arg(m_target.fullText()), task, m_actions);
     connect(m_snapshot, &SnapshotPage::openRequested, this, &MaintenanceTools::snapshotRequested);
     connect(&m_snapshot->save(), &SnapshotSave::finished, this, [this] {
         m_lastEnded = m_snapshot;

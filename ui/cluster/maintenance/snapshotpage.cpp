@@ -1,40 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/maintenance/snapshotpage.h"
 
+#include "ui/datadir/restorecommandsview.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/widgets/jobbar.h"
-#include "ui/widgets/palette.h"
 #include "ui/workspace/driverights.h"
 
 #include <QDir>
-#include <QFrame>
-#include <QPlainTextEdit>
 #include <QPushButton>
 
 namespace etcdscope {
 
-SnapshotPage::SnapshotPage(SnapshotSave &save, const QString &source, const QString &restoring,
+SnapshotPage::SnapshotPage(SnapshotSave &save, const QString &source, const RestoreTask &task,
                            const ClusterActions &actions)
     : ToolPage(QStringLiteral("snapshot"), actions.showBoard)
     , m_save(&save)
     , m_source(source)
-    , m_command(new QPlainTextEdit(restoring, this))
+    , m_command(new RestoreCommandsView(this))
 {
-    m_command->setObjectName(QStringLiteral("snapshotCommand"));
-    m_command->setAccessibleName(tr("Commands that restore the snapshot"));
-    m_command->setFont(monospaceFont());
-    m_command->setFrameShape(QFrame::NoFrame);
-    m_command->document()->setDocumentMargin(16);
-    m_command->setReadOnly(true);
+    m_command->setContentsMargins(16, 0, 16, 0);
+    m_command->setTask(task);
     body().addWidget(m_command, 1);
     body().addStretch();
     m_again = addButton(actions.snapshot);
     m_cancel = addButton(tr("Cancel"), "snapshotCancel", [this] { m_save->stop(); });
     m_open =
         addButton(tr("Open the Snapshot"), "snapshotOpen", [this] { emit openRequested(m_save->path()); });
-    m_copy = addButton(tr("Copy the Commands"), "snapshotCopy",
-                       [this, restoring] { emit copyRequested(restoring); });
 
     m_clock.start();
     JobBar *const progress = addProgress();
@@ -55,7 +47,6 @@ void SnapshotPage::refresh()
     m_again->setVisible(!m_save->isActive());
     m_command->setVisible(isSaved);
     m_open->setVisible(isSaved);
-    m_copy->setVisible(isSaved);
 }
 
 QString SnapshotPage::headline() const
@@ -80,15 +71,11 @@ QString SnapshotPage::explanation() const
         m_save->state() == Job::State::Finished ? driveRightsWarning(m_save->path()) : QString();
     if (!exposed.isEmpty())
         return tr("Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and "
-                  "the hashes of all passwords. %4\n\nTo restore it, stop all members. "
-                  "Copy the file to the host of each member, run its command there, and start it with the "
-                  "new data directory.")
+                  "the hashes of all passwords. %4\n\nThese steps restore it:")
             .arg(QDir::toNativeSeparators(m_save->path()), total, rate, exposed);
     if (m_save->state() == Job::State::Finished)
         return tr("Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and "
-                  "the hashes of all passwords, so only you may read it.\n\nTo restore it, stop all members. "
-                  "Copy the file to the host of each member, run its command there, and start it with the "
-                  "new data directory.")
+                  "the hashes of all passwords, so only you may read it.\n\nThese steps restore it:")
             .arg(QDir::toNativeSeparators(m_save->path()), total, rate);
     if (m_save->state() == Job::State::Stopped)
         return tr("You cancelled it.");

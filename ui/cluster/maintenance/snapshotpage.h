@@ -7,10 +7,12 @@
 
 #include <QElapsedTimer>
 
-class QPlainTextEdit;
 class QPushButton;
 
 namespace etcdscope {
+
+class RestoreCommandsView;
+struct RestoreTask;
 
 /// Shows a SnapshotSave, which goes on while the page is hidden, and then how to restore the file.
 class SnapshotPage final : public ToolPage
@@ -20,14 +22,13 @@ class SnapshotPage final : public ToolPage
 
 public:
     /// `save` is borrowed. `source` is a sentence that says where the snapshot comes from.
-    SnapshotPage(SnapshotSave &save, const QString &source, const QString &restoring,
+    SnapshotPage(SnapshotSave &save, const QString &source, const RestoreTask &task,
                  const ClusterActions &actions);
 
     [[nodiscard]] SnapshotSave &save() const { return *m_save; }
     [[nodiscard]] QString headline() const;
 
 signals:
-    void copyRequested(const QString &command);
     void openRequested(const QString &path);
 
 private:
@@ -37,11 +38,10 @@ private:
     SnapshotSave *const m_save;
     const QString m_source;
     QElapsedTimer m_clock;
-    QPlainTextEdit *m_command;
+    RestoreCommandsView *m_command;
     QPushButton *m_again;
     QPushButton *m_cancel;
     QPushButton *m_open;
-    QPushButton *m_copy;
 };
 
 } // namespace etcdscope

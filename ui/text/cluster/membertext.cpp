@@ -408,32 +408,4 @@ QString MemberText::startCommand(const ClusterState &state, const Member &added,
     return lines.join(u" \\\n");
 }
 
-QString MemberText::restoreCommands(const ClusterState &state, const QVersionNumber &version,
-                                    const QString &path)
-{
-    const bool hasEtcdutl = version >= QVersionNumber(3, 5);
-    QString command = QLatin1String(hasEtcdutl ? "etcdutl" : "ETCDCTL_API=3 etcdctl") +
-                      QLatin1String(" snapshot restore ") + shellWord(pathOnMember(path));
-    // Clients then read everything again, instead of seeing revisions go back.
-    if (canBumpRevision(version))
-        command += QLatin1String(" --bump-revision 1000000000 --mark-compacted");
-
-    QStringList peers;
-    QStringList commands;
-    for (const MemberState &one : state.members) {
-        const Member &member = one.member;
-        if (member.isLearner || member.name.isEmpty())
-            continue;
-        for (const QString &url : member.peerUrls)
-            peers += member.name + u'=' + url;
-        commands +=
-            QStringLiteral("%1 \\\n  --name %2 --data-dir restored-%3.etcd --initial-advertise-peer-urls %4")
-                .arg(command, shellWord(member.name), QString::number(commands.size() + 1),
-                     shellWord(member.peerUrls.join(u',')));
-    }
-    for (QString &line : commands)
-        line += QLatin1String(" \\\n  --initial-cluster ") + shellWord(peers.join(u','));
-    return commands.isEmpty() ? command + QLatin1String(" --data-dir restored.etcd") : commands.join(u"\n\n");
-}
-
 } // namespace etcdscope

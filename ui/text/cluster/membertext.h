@@ -46,9 +46,6 @@ public:
     /// The command line that starts a member that was added.
     [[nodiscard]] static QString startCommand(const ClusterState &state, const Member &added,
                                               const QString &name, const QString &clientUrl);
-    /// The commands that restore a snapshot of this version, one for each voter.
-    [[nodiscard]] static QString restoreCommands(const ClusterState &state, const QVersionNumber &version,
-                                                 const QString &path);
 
 private:
     [[nodiscard]] static ListCell status(const ClusterState &state, const Health &health,
