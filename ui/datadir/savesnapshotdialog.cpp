@@ -238,6 +238,9 @@ void SaveSnapshotDialog::showWarning()
     if (m_member) {
         if (facts.loss && m_member->canBeRebuilt && !m_member->areGapsFilled)
             sentences += tr("Rebuilding the keys from the WAL may recover more of them.");
+        if (m_member->mayHaveV2Keys)
+            sentences += tr("This member may have v2 keys. They are not saved in a snapshot, so keep the "
+                            "data directory.");
         const LogReplay &replay = *m_member->replay;
         if (chosen.apply != All && replay.reachOf(All).requests > replay.reachOf(chosen.apply).requests)
             sentences += tr("The requests that are left out may have been acknowledged to clients.");

@@ -13,6 +13,8 @@
 
 #include <QFileDialog>
 #include <QLabel>
+#include <QNetworkAccessManager>
+#include <QNetworkReply>
 #include <QPushButton>
 #include <QRadioButton>
 #include <QTest>
@@ -87,6 +89,7 @@ private Q_SLOTS:
         QDialog *const dialog = dialogOf(run);
         QVERIFY(dialog);
         QVERIFY(dialog->findChild<QRadioButton *>(u"saveSnapshotAgreed"_s)->isChecked());
+        QVERIFY(!barText(*dialog, u"saveSnapshotWarning"_s).contains(u"v2"));
         audit(*dialog, u"choices"_s);
 
         saveTo(*dialog, folder + u"/member/new.db"_s);
@@ -118,6 +121,25 @@ private Q_SLOTS:
 
         QVERIFY(server.restoreFrom(state.filePath(u"new.db"_s)));
         QCOMPARE(server.etcdctl({"get", "only-in-the-log", "--print-value-only"}), "1\n");
+    }
+
+    void warnsOfV2Keys()
+    {
+        if (!EtcdServer::hasV2())
+            QSKIP("this etcd has no v2 API");
+        EtcdServer server(quickMember(v2Options().arguments));
+        QVERIFY(server.start());
+        QNetworkAccessManager network;
+        const QNetworkReply *const reply =
+            network.put(QNetworkRequest(server.url().resolved(QUrl(u"/v2/keys/a?value=1"_s))), QByteArray());
+        QTRY_VERIFY(reply->isFinished());
+        QCOMPARE(reply->error(), QNetworkReply::NoError);
+        server.stop();
+        const QTemporaryDir state;
+        const ProgramRun run(state, opening(dataDirectoryOf(server)));
+        QDialog *const dialog = dialogOf(run);
+        QVERIFY(dialog);
+        QTRY_VERIFY(barText(*dialog, u"saveSnapshotWarning"_s).contains(u"v2 keys. They are not saved"));
     }
 
     void saysWhatADamagedSourceMeans_data()
