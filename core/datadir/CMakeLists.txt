@@ -77,7 +77,6 @@ etcdscope_room(
   v2state.h
   USES
   base
-  kubernetes
   preferences
   query
   snapshot

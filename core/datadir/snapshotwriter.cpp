@@ -4,7 +4,6 @@
 #include "core/base/varint.h"
 #include "core/base/wholefile.h"
 #include "core/datadir/boltwriter.h"
-#include "core/kubernetes/objectkey.h"
 #include "core/snapshot/snapshotcontents.h"
 
 #include <QtEndian>
@@ -107,17 +106,6 @@ std::vector<bool> currentVersionsOf(const SnapshotContents &contents)
     return isCurrent;
 }
 
-bool isOfApiServer(const StoredVersion &version, FileWindow &window)
-{
-    const std::optional<ResourcePath> path = ResourcePath::guessed(version.key);
-    if (!path || version.valueSize == 0)
-        return false;
-    if (path->builtIn && usualApiServerPrefixes().contains(path->prefix.toByteArray()))
-        return true;
-    const std::optional<QByteArrayView> value = window.bytes(version.valueOffset, version.valueSize);
-    return value && pathOfObject(version.key, value->toByteArray());
-}
-
 WrittenSnapshot summaryOf(const SnapshotContents &contents, const std::vector<bool> &isCurrent,
                           const QByteArrayList &usersWithoutPassword)
 {
@@ -133,7 +121,6 @@ WrittenSnapshot summaryOf(const SnapshotContents &contents, const std::vector<bo
                             .isAuthenticationTurnedOff = accounts.isEnabled && !canRootSignIn,
                             .usersWithoutPassword = usersWithoutPassword,
                             .droppedAlarms = qint64(contents.facts.alarms.size())};
-    FileWindow window(contents.file);
     for (VersionNumber number = 0; number < contents.log.size(); ++number) {
         if (!isCurrent[number])
             continue;
@@ -141,7 +128,6 @@ WrittenSnapshot summaryOf(const SnapshotContents &contents, const std::vector<bo
         ++written.keys;
         if (version.lease != 0 && !contents.leases.contains(version.lease))
             ++written.keysWithoutLease;
-        written.isKubernetes = written.isKubernetes || isOfApiServer(version, window);
     }
     written.versions = keepsHistory(contents) ? qint64(contents.log.size()) : written.keys;
     return written;

@@ -25,7 +25,6 @@ struct WrittenSnapshot
     qint64 users = 0;
     std::vector<Member> members = {};
     QByteArray clusterVersion = {};
-    bool isKubernetes = false;
 
     bool hasAuthentication = false;
     /// The source has authentication on, but root could not sign in. So the snapshot has it off.

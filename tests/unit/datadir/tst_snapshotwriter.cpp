@@ -4,7 +4,6 @@
 #include "core/snapshot/snapshotcontents.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/fulldisk.h"
-#include "tests/support/kubernetesobjects.h"
 #include "tests/support/realmember.h"
 #include "tests/support/testclass.h"
 
@@ -164,29 +163,6 @@ private Q_SLOTS:
         QVERIFY(server.restoreFrom(path));
         QCOMPARE(revisionOf(listing(server)), 4);
         QVERIFY(listing(server)[u"kvs"] == now[u"kvs"]);
-    }
-
-    void kubernetesIsRecognisedBelowAnyPrefix_data()
-    {
-        QTest::addColumn<QByteArray>("key");
-        QTest::addColumn<bool>("isKubernetes");
-        QTest::newRow("OpenShift") << "/kubernetes.io/pods/shop/web"_ba << true;
-        QTest::newRow("custom prefix") << "/tenants/a/pods/shop/web"_ba << true;
-        QTest::newRow("a copy among plain keys") << "/backup/web"_ba << false;
-    }
-
-    void kubernetesIsRecognisedBelowAnyPrefix()
-    {
-        QFETCH(QByteArray, key);
-        EtcdServer server(quickMember());
-        QVERIFY(server.start());
-        server.etcdctl({"put", "/app/jobs/mail/7", "waiting"});
-        server.etcdctl({"put", "/registry/images/web", "1.2"});
-        server.etcdctl({"put", key}, protobufObject("Pod", "shop", "web"));
-        server.stop();
-        const auto saving = save(dataDirectoryOf(server), allAgreed, m_out.filePath(u"prefix.db"_s));
-        QCOMPARE(saving->state(), Job::State::Finished);
-        QTEST(saving->outcome().written.isKubernetes, "isKubernetes");
     }
 
     void alarmIsLeftOut()
