@@ -96,6 +96,33 @@ private slots:
         });
     }
 
+    void v2StoresInSnapFiles()
+    {
+        const auto node = [](const QByteArray &name, const QByteArray &children) -> QByteArray {
+            return '"' + name + "\":{\"Children\":{" + children + "}}";
+        };
+        QRandomGenerator random(1);
+        QByteArray file;
+        for (int round = 0; round < 100; ++round) {
+            SnappedStore expected{.hasKeys = random.bounded(2) == 0};
+            QByteArrayList members;
+            for (int left = random.bounded(1, 6); left > 0; --left) {
+                const QByteArray id = QByteArray::number(random.generate64(), 16);
+                const QByteArray role = random.bounded(2) == 0 ? "true" : "false";
+                expected.members[id] = "{\"isLearner\":" + role + ",\"name\":\"" + id + "\"}";
+                members += node(
+                    id, "\"attributes\":{\"Value\":\"{\\\"name\\\":\\\"" + id +
+                            "\\\"}\"},\"raftAttributes\":{\"Value\":\"{\\\"isLearner\\\":" + role + "}\"}");
+            }
+            const QByteArray root = node("0", node("members", members.join(','))) + ',' +
+                                    node("1", expected.hasKeys ? node("key", "") : QByteArray());
+            file = testing::made::bytes(2, testing::made::bytes(1, '{' + node("Root", root) + '}'));
+            const std::optional<SnappedStore> found = parseSnapFile(file);
+            QVERIFY(found && found->members == expected.members && found->hasKeys == expected.hasKeys);
+        }
+        parseMutations(file, [](const QByteArray &bytes) { return parseSnapFile(bytes).has_value(); });
+    }
+
     void snapFiles()
     {
         const QByteArray data = QByteArray("members and their addresses;").repeated(6);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/datadir/snapshotopening.h"
+#include "tests/support/shareddata.h"
 #include "tests/ui/window/clusterfixture.h"
 #include "tests/ui/window/viewaudit.h"
 #include "tests/unit/datadir/pastedcommands.h"
@@ -8,6 +9,7 @@
 #include "ui/widgets/palette.h"
 
 #include <QClipboard>
+#include <QComboBox>
 #include <QFileDialog>
 #include <QLabel>
 #include <QMenu>
@@ -40,6 +42,16 @@ class TestQuorumGuide : public QObject, ClusterFixture
         if (!QSignalSpy(&opening, &SnapshotOpening::finished).wait(30'000) || opening.fault())
             return false;
         w->view = w->window.addSession(std::make_unique<Session>(SessionSettings(), opening.services()));
+        return true;
+    }
+
+    [[nodiscard]] bool choosePath(const char *button, const QString &path) const
+    {
+        if (!w->click(button))
+            return false;
+        auto *const dialog = w->part("quorumGuide")->findChild<QFileDialog *>();
+        emit dialog->fileSelected(path);
+        delete dialog;
         return true;
     }
 
@@ -102,52 +114,78 @@ private slots:
         QVERIFY(w->click("quorumNext") && w->says("quorumChosen", "m2") && !w->part("quorumWarning"));
         QVERIFY(w->says("restoreNote", "runs none of these commands"));
 
-        cluster.at(1).stop();
+        audit("quorum-commands");
+        QVERIFY(choosePath("quorumNext", testing::dataDirectoryOf(cluster.at(0))));
+        ETCDSCOPE_SOON(w->says("quorumWarning", "not a readable data directory of this member"));
+        QVERIFY(choosePath("quorumNext", testing::dataDirectoryOf(cluster.at(1))));
+        ETCDSCOPE_SOON(w->says("quorumWarning", "Stop it first"));
+        cluster.killMember(1);
+        const QTemporaryDir folder;
+        QVERIFY(choosePath("quorumNext", testing::dataDirectoryOf(cluster.at(1))));
+        QVERIFY(choosePath("saveSnapshotSave", folder.filePath(u"m2.db"_s)));
+        ETCDSCOPE_SOON(w->says("saveSnapshotStatus", "is saved and checked"));
+        const QWidget *const plan = w->part("saveSnapshotDialog");
         std::array shells{testing::MemberShell(cluster.at(0)), testing::MemberShell(cluster.at(1)),
                           testing::MemberShell(cluster.at(2))};
-        const QList<QPlainTextEdit *> boxes = w->part("restoreSteps")->findChildren<QPlainTextEdit *>();
-        const QList<QPushButton *> buttons = w->part("restoreSteps")->findChildren<QPushButton *>();
-        QCOMPARE(buttons.size(), 9);
+        const auto commandBoxes = [plan] {
+            return plan->findChildren<QPlainTextEdit *>(u"restoreCommands"_s);
+        };
+        const QList<QPlainTextEdit *> boxes = commandBoxes();
+        const QList<QPushButton *> buttons = plan->findChildren<QPushButton *>(u"restoreCopy"_s);
+        QCOMPARE(buttons.size(), 6);
         for (qsizetype i = 0; i < buttons.size(); ++i) {
             buttons[i]->click();
             const QString commands = QGuiApplication::clipboard()->text();
             QCOMPARE(commands, boxes[i]->toPlainText());
             const QString title = boxes[i]->accessibleName();
             testing::MemberShell &shell = shells[title.contains(u"m1") ? 0 : title.contains(u"m3") ? 2 : 1];
-            if (!commands.contains(u"etcd --name")) {
-                QVERIFY(shell.run(commands, title.contains(u"vote") || title.contains(u"Check")));
-                continue;
-            }
-            shell.start(commands);
-            if (commands.contains(u"--force-new-cluster")) {
-                QVERIFY(QTest::qWaitFor(
-                    [&] { return testing::keysOfMember(cluster.at(1)) == testing::keysAfterFalling; },
-                    30'000));
-                shell.interrupt();
-                QVERIFY(cluster.restartMember(1));
-            }
+            QVERIFY(shell.run(commands, title.contains(u"Verify")));
+            for (size_t host = 0; title.contains(u"Start etcd") && host < 3; ++host)
+                shells[host].startService(u"m%1"_s.arg(host + 1));
         }
         for (int i = 0; i < 3; ++i)
             QTRY_COMPARE(testing::keysOfMember(cluster.at(i)), testing::keysAfterFalling);
         QCOMPARE(cluster.at(0).etcdctl({"member", "list"}).count(", false"), 3);
-        QVERIFY(shells[1].run(u"test -s \"$DATA_DIR\"/copy-*/member/snap/db"_s));
-        QCOMPARE(w->part("restoreSteps")->findChildren<QPlainTextEdit *>(), boxes); // they have stayed
+        QVERIFY(shells[1].run(u"test -s \"$DATA_DIR\"/old-*/member/snap/db"_s));
+        QCOMPARE(commandBoxes(), boxes); // they have stayed
 
-        QVERIFY(w->choose("restoreInstallation", "k3s"));
-        QVERIFY(w->part("restoreSteps")->findChild<QPlainTextEdit *>()->toPlainText().contains(u"stop k3s"));
-        const auto advice = [&](int step) {
-            return w->part("restoreSteps")
-                ->findChildren<QLabel *>(u"restoreStepAdvice"_s)
-                .at(step - 1)
-                ->text();
+        for (QAction *member : w->part<QPushButton>("restoreMembers")->menu()->actions())
+            member->trigger(); // the last one stays checked
+        QVERIFY(commandBoxes().at(1)->accessibleName().contains(u"Keep m1 out"));
+        QVERIFY(commandBoxes().at(3)->toPlainText().contains(u"--initial-cluster=m3="));
+        plan->findChild<QComboBox *>(u"restoreInstallation"_s)->setCurrentText(u"k3s"_s);
+        QVERIFY(commandBoxes().first()->toPlainText().contains(u"stop k3s"));
+        QVERIFY(plan->findChild<QLabel *>(u"restoreNote"_s)->text().contains(u"untested"));
+        const QString advice = plan->findChildren<QLabel *>(u"restoreStepAdvice"_s).at(1)->text();
+        QVERIFY(advice.contains(u"does not raise the revision") && advice.contains(u"SERVER_FLAGS"));
+    }
+
+    void v2KeysAreKeptOrAskedAbout()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        open(settingsAt(server.port()));
+        const auto showCommands = [&](const QString &name) {
+            QVERIFY(openTab(dataPath(u"recovery/v2-%1.tar.zst"_s.arg(name))));
+            showQuorumGuide(w->view->session(), w->view->findChild<Workspace *>());
+            QVERIFY(w->click("quorumNext"));
+            ETCDSCOPE_SOON(w->says("survivorsHeadline", "is the only survivor"));
+            QVERIFY(w->click("quorumNext"));
         };
-        QVERIFY(advice(5).startsWith(u"Run this on the host of m") && !advice(5).contains(u"m2"));
-        QVERIFY(advice(3).contains(u"does not raise the revision") && !advice(3).contains(u"--bump"));
+        showCommands(u"stopped"_s);
+        QVERIFY(w->says("restoreSteps", "this keeps v2 keys") && !w->part("quorumNext"));
         QVERIFY(w->choose("restoreInstallation", "kubeadm"));
-        for (const int step : {2, 3, 4})
-            QVERIFY(advice(step).startsWith(u"Run this on the host of m2."));
-        QVERIFY(advice(3).contains(u"--bump-revision and --mark-compacted"));
-        audit("quorum-commands");
+        const QList<QLabel *> advice =
+            w->part("restoreSteps")->findChildren<QLabel *>(u"restoreStepAdvice"_s);
+        for (const int step : {1, 2, 3})
+            QVERIFY(advice.at(step)->text().startsWith(u"Run this on the host of m1."));
+        QVERIFY(w->click("quorumClose"));
+
+        showCommands(u"killed"_s);
+        QVERIFY(w->says("restoreSteps", "Do not use --force-new-cluster") && w->click("quorumNext"));
+        ETCDSCOPE_SOON(w->part("quorumV2Question"));
+        QVERIFY(!w->part("saveSnapshotDialog") && w->click("quorumWithoutV2"));
+        ETCDSCOPE_SOON(w->part("saveSnapshotDialog"));
     }
 
     void foldersAndOpenTabsAreCompared()

@@ -7,6 +7,7 @@
 #include "tests/support/testclass.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/window/drivenwindow.h"
+#include "tests/unit/datadir/pastedcommands.h"
 #include "ui/cluster/clusterworkspace.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/window/closing.h"
@@ -20,6 +21,7 @@
 #include <QFile>
 #include <QFileDialog>
 #include <QGuiApplication>
+#include <QPushButton>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QVersionNumber>
@@ -216,18 +218,20 @@ private slots:
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"it's here.db"_s);
         saveSnapshot(path);
-        QVERIFY(w->click("snapshotCopy"));
+        ETCDSCOPE_SOON(w->part("restoreSteps"));
         QVERIFY(!(QFile::permissions(path) & (QFile::ReadGroup | QFile::ReadOther)));
         QCOMPARE(namelessWidgets(w->window) + misnamedButtons(w->window), QString());
 
         const QByteArray before = server.etcdctl({"get", "--prefix", ""});
         server.kill();
-        const QString script =
-            u"cd %1 && %2 && exec etcd --data-dir restored-1.etcd --listen-client-urls %3 --advertise-client-urls %3 --listen-peer-urls http://127.0.0.1:%4"_s;
-        OtherClient restored(
-            u"sh"_s, {u"-c"_s, script.arg(folder.path(), QGuiApplication::clipboard()->text(),
-                                          server.url().toString(), QString::number(server.peerPort()))});
-        QVERIFY(restored.says("ready to serve client requests"));
+        testing::MemberShell shell(server);
+        for (QPushButton *copy : w->part("restoreSteps")->findChildren<QPushButton *>()) {
+            copy->click();
+            const QString commands = QGuiApplication::clipboard()->text();
+            QVERIFY(shell.run(commands, commands.contains(u"hashkv")));
+            if (commands.contains(u"systemctl start"))
+                shell.startService(u"restored"_s);
+        }
         QVERIFY(before.size() > 6'000'000 && server.etcdctl({"get", "--prefix", ""}) == before);
     }
 

@@ -23,6 +23,14 @@ public:
     explicit MemberShell(const EtcdServer &member)
     {
         m_environment.insert(QStringLiteral("DATA_DIR"), dataDirectoryOf(member));
+        m_environment.insert(QStringLiteral("SERVICE"), QStringLiteral("test"));
+        m_environment.insert(QStringLiteral("CONFIG_FILE"), m_folder.filePath(QStringLiteral("flags")));
+        m_addresses =
+            QStringLiteral(
+                "--listen-client-urls=%1 --advertise-client-urls=%1 --listen-peer-urls=http://127.0.0.1:%2 "
+                "--initial-advertise-peer-urls=http://127.0.0.1:%2")
+                .arg(member.url().toString())
+                .arg(member.peerPort());
         // These stand for the member's other flags.
         m_environment.insert(QStringLiteral("ETCD_HEARTBEAT_INTERVAL"), QStringLiteral("50"));
         m_environment.insert(QStringLiteral("ETCD_ELECTION_TIMEOUT"), QStringLiteral("500"));
@@ -54,6 +62,13 @@ public:
         launch(m_running, commands);
     }
 
+    /// systemctl does nothing in this shell, so a test calls this after a step that starts the service.
+    void startService(const QString &name)
+    {
+        start(QStringLiteral(R"(touch flags; etcd --name=%1 --data-dir="$DATA_DIR" $(cat flags) %2)")
+                  .arg(name, m_addresses));
+    }
+
     void interrupt()
     {
         if (QFile log(m_folder.filePath(QStringLiteral("log")));
@@ -82,11 +97,13 @@ private:
         shell.setProcessChannelMode(QProcess::MergedChannels);
         shell.setWorkingDirectory(m_folder.path());
         shell.start(QStringLiteral("timeout"),
-                    {QStringLiteral("120"), QStringLiteral("sh"), QStringLiteral("-c"), commands});
+                    {QStringLiteral("120"), QStringLiteral("sh"), QStringLiteral("-c"),
+                     QStringLiteral("systemctl() { :; }\n") + commands});
     }
 
     QTemporaryDir m_folder;
     QProcessEnvironment m_environment = QProcessEnvironment::systemEnvironment();
+    QString m_addresses;
     QProcess m_running;
 };
 

@@ -1,5 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/commands/restorecommands.h"
+#include "core/datadir/memberfiles.h"
+#include "core/datadir/storedfiles.h"
+#include "core/datadir/survivorcomparison.h"
+#include "core/snapshot/snapshotcontents.h"
+#include "tests/support/shareddata.h"
 #include "tests/unit/datadir/pastedcommands.h"
 
 #include <QRegularExpression>
@@ -89,27 +94,94 @@ private slots:
     {
         QTest::addColumn<QByteArray>("version");
         QTest::addColumn<QString>("tool");
-        QTest::addColumn<bool>("bumps");
-        QTest::newRow("a file of 3.4") << "3.4.0"_ba << u"etcdctl"_s << false;
-        QTest::newRow("3.4.28") << "3.4.28"_ba << u"etcdctl"_s << true;
-        QTest::newRow("3.5.9") << "3.5.9"_ba << u"etcdutl"_s << false;
-        QTest::newRow("a file of 3.5") << "3.5.0"_ba << u"etcdutl"_s << true;
-        QTest::newRow("3.7") << "3.7.0"_ba << u"etcdutl"_s << true;
+        QTest::newRow("a file of 3.4") << "3.4.0"_ba << u"etcdctl"_s;
+        QTest::newRow("3.4.27") << "3.4.27"_ba << u"etcdctl"_s;
+        QTest::newRow("a file of 3.5") << "3.5.0"_ba << u"etcdutl"_s;
+        QTest::newRow("3.7") << "3.7.0"_ba << u"etcdutl"_s;
     }
     void toolAndFlagsFollowTheVersion()
     {
         QFETCH(QByteArray, version);
         QFETCH(QString, tool);
-        QFETCH(bool, bumps);
         RestoreTask task{.members = threeMembers(), .version = version, .snapshotPath = u"/a.db"_s};
-        QString plain = commandsOf(task, Installation::Plain);
-        QCOMPARE(plain.count(tool + u" snapshot restore /a.db"_s), 3);
-        QVERIFY(!plain.contains(u"--bump") && !plain.contains(u"--skip-hash-check"));
-        QCOMPARE(commandsOf(task, Installation::Kubeadm).contains(u"--mark-compacted"), bumps);
+        for (const Installation installation : {Installation::Plain, Installation::Kubeadm}) {
+            const QString all = commandsOf(task, installation);
+            QCOMPARE(all.count(tool + u" snapshot restore /a.db"_s), 3);
+            QCOMPARE(all.count(u"--bump-revision=1000000000 --mark-compacted"), 3);
+            QCOMPARE(all.count(u"--initial-cluster-token="_s + task.token), 3);
+            QVERIFY(!all.contains(u"--skip-hash-check") && !all.contains(u"cert-auth"));
+        }
+        QVERIFY(task.token != RestoreTask().token);
+        QCOMPARE(restoreSteps(task, Installation::Plain).front().kind, Kind::StopClients);
         task.hasChecksum = false;
-        plain = commandsOf(task, Installation::Plain);
-        QCOMPARE(plain.contains(u"--bump-revision"), bumps);
-        QCOMPARE(plain.count(u"--skip-hash-check"), 3);
+        QCOMPARE(commandsOf(task, Installation::Plain).count(u"--skip-hash-check"), 3);
+    }
+
+    void aStaleDatabaseGivesOneStepPerPeer()
+    {
+        for (const auto &[name, port] :
+             {std::pair{u"grown-3.5.16"_s, 30013}, {u"restored-once-3.4.23"_s, 30033}}) {
+            SnapshotProgress progress;
+            const StoredFiles files =
+                readStoredFiles(dataPath(u"recovery/%1.db.gz"_s.arg(name)), {}, progress);
+            QVERIFY(files.contents);
+            const QString all = commandsOf(
+                {.members = files.contents->members, .version = files.contents->facts.clusterVersion},
+                Installation::Plain, Kind::Restore);
+            for (const int one : {port, port + 2, port + 4}) {
+                QCOMPARE(all.count(u"peer-urls=http://127.0.0.1:%1"_s.arg(one)), 1);
+                QCOMPARE(all.count(u"=http://127.0.0.1:%1"_s.arg(one)), 4);
+            }
+        }
+    }
+
+    void rolesComeFromTheWal()
+    {
+        for (const QString &name : {u"m1"_s, u"m2"_s}) {
+            SnapshotProgress progress;
+            const StoredFiles files =
+                readStoredFiles(dataPath(u"recovery/grown-3.5.16-%1.tar.zst"_s.arg(name)),
+                                {.apply = RecoveryChoice::Apply::Agreed}, progress);
+            QVERIFY(files.member && !files.member->mayHaveV2Keys && !files.member->isOnlyVoter());
+            const auto alone = SurvivorComparison::of({Survivor::of(*files.member, progress.isCancelled)},
+                                                      progress.isCancelled);
+            QCOMPARE(alone.survivors[0].name, name);
+            QCOMPARE(alone.survivors[0].flaw, Survivor::Flaw::None);
+            QCOMPARE(alone.missing.size(), 2U);
+            QVERIFY(!alone.isMajority && std::ranges::none_of(alone.members, &Member::isLearner));
+        }
+    }
+
+    void learnersAndUnstartedMembersAreKeptOut()
+    {
+        RestoreTask task{.members = threeMembers(), .version = "3.6.0"};
+        task.members[1].isLearner = true;
+        task.members[2].name.clear();
+        QCOMPARE(commandsOf(task, Installation::Plain, Kind::Retire).count(u"systemctl disable"), 2);
+        QVERIFY(
+            commandsOf(task, Installation::Plain).contains(u"--initial-cluster=m1=https://m1.invalid:2380 "));
+    }
+
+    void theVerificationRefusesEachDifference()
+    {
+        ETCDSCOPE_SKIP_ON_WINDOWS(noShell);
+        const QTemporaryDir folder;
+        const auto passes = [&](const QStringList &differing) {
+            QString reply;
+            for (int i = 1; i <= 3; ++i) {
+                for (const QString &field : u"ClusterID MemberID Revision Leader Hash"_s.split(u' '))
+                    reply += u"\"%1\" : %2\n"_s.arg(field).arg(differing.contains(field) ? i : 7);
+            }
+            const QString check =
+                commandsOf({Goal::ReplaceMember, threeMembers(), 0xa1}, Installation::Plain, Kind::Check);
+            return runWith(u"grep cut sort wc tail"_s.split(u' '),
+                           u"etcdctl() { echo '%1'; }\n"_s.arg(reply) + check, folder)
+                .has_value();
+        };
+        QVERIFY(passes({u"MemberID"_s}) && passes({u"MemberID"_s, u"Revision"_s}));
+        QVERIFY(!passes({})); // one member behind all endpoints
+        for (const QString &field : {u"ClusterID"_s, u"Leader"_s, u"Hash"_s})
+            QVERIFY2(!passes({u"MemberID"_s, field}), qPrintable(field));
     }
 
     void aPathOfWindowsIsNotHandedToAMember()
@@ -122,8 +194,7 @@ private slots:
     void k3sAndRke2ResetOneServer()
     {
         RestoreTask task{.members = threeMembers(), .memberId = 0xa2, .snapshotPath = u"/a b.db"_s};
-        QCOMPARE(commandsOf(task, Installation::K3s, Kind::Restore),
-                 u"k3s server --cluster-reset --cluster-reset-restore-path='/a b.db'"_s);
+        QVERIFY(commandsOf(task, Installation::K3s, Kind::Restore).contains(u"realpath '/a b.db'"));
         task.hasChecksum = false;
         QCOMPARE(restoreSteps(task, Installation::Rke2).front().kind, Kind::AddChecksum);
         QVERIFY(!commandsOf(task, Installation::Rke2).contains(u"a b.db"));
@@ -131,8 +202,20 @@ private slots:
         task.goal = Goal::KeepSurvivor;
         const QString all = commandsOf(task, Installation::Rke2);
         const qsizetype copy = all.indexOf(u"cp -a /var/lib/rancher/rke2/server/db/etcd/member");
-        QVERIFY(copy > all.indexOf(u"rke2-killall.sh") && copy < all.indexOf(u"rke2 server --cluster-reset"));
+        QVERIFY(copy > all.indexOf(u"rke2-killall.sh") &&
+                copy < all.indexOf(u"rke2 server \"$@\" --cluster-reset"));
         QCOMPARE(all.count(u"mv /var/lib/rancher/rke2/server/db "), 2);
+    }
+
+    void k3sGetsItsFlagsAndAnAbsoluteLocalPath()
+    {
+        ETCDSCOPE_SKIP_ON_WINDOWS(noShell);
+        const QTemporaryDir folder;
+        const QString spy = u"k3s() { printf '<%s>' \"$@\"; }\nSERVER_FLAGS=\"--node-label 'a b'\"\n"_s;
+        const QString commands = commandsOf({.snapshotPath = u"a b.db"_s}, Installation::K3s, Kind::Restore);
+        QCOMPARE(runWith({u"realpath"_s}, spy + commands, folder).value_or(""),
+                 "<server><--node-label><a b><--cluster-reset><--cluster-reset-restore-path=" +
+                     QDir(folder.path()).canonicalPath().toUtf8() + "/a b.db><--etcd-s3=false>");
     }
 
     void nothingDeletesAndNothingRunsWithoutItsVariables()
@@ -169,9 +252,15 @@ private slots:
 
     void theLastStepAsksEveryVoter()
     {
-        for (const Goal goal : {Goal::RestoreSnapshot, Goal::KeepSurvivor, Goal::ReplaceMember})
-            QVERIFY(commandsOf({goal, threeMembers(), 0xa1}, Installation::Plain, Kind::Check)
-                        .contains(u"endpoint health --cluster"));
+        for (const Goal goal : {Goal::RestoreSnapshot, Goal::KeepSurvivor, Goal::ReplaceMember}) {
+            QCOMPARE(commandsOf({goal, threeMembers(), 0xa1}, Installation::Plain, Kind::Check)
+                         .count(u".invalid:2379"),
+                     3);
+            for (int installation = 0; installation < 4; ++installation)
+                QVERIFY(restoreSteps({goal, threeMembers(), 0xa1}, Installation(installation))
+                            .back()
+                            .commands.contains(u"same Hash"));
+        }
         RestoreTask task{Goal::KeepSurvivor, threeMembers(), 0xa1};
         task.members[2].isLearner = true;
         const QString check = commandsOf(task, Installation::Kubeadm, Kind::Check);
@@ -214,7 +303,7 @@ private slots:
                        : "failed"_ba;
         };
         QCOMPARE(manifestAfter(Goal::KeepSurvivor, Kind::ForceNewCluster),
-                 head + "    - --force-new-cluster\n" + own + tail);
+                 head + "    - --force-new-cluster=true\n" + own + tail);
         QCOMPARE(manifestAfter(Goal::ReplaceMember, Kind::Join),
                  head +
                      "    - --initial-cluster=m2=https://m2.invalid:2380,m3=https://m3.invalid:2380,"
@@ -277,12 +366,8 @@ private slots:
         QVERIFY(shells[0].run(u"gzip < \"$DATA_DIR/member/snap/db\" > \"%1\""_s.arg(task.snapshotPath)));
 
         for (const RestoreStep &step : restoreSteps(task, Installation::Plain)) {
-            for (int i = 0; step.kind == Kind::StartRestored && i < 3; ++i) {
-                const Member &member = task.members[size_t(i)];
-                shells[size_t(i)].start(u"etcd --name=%1 --data-dir=\"$DATA_DIR\" --listen-peer-urls=%2 "
-                                        "--listen-client-urls=%3 --advertise-client-urls=%3"_s.arg(
-                                            member.name, member.peerUrls[0], member.clientUrls[0]));
-            }
+            for (int i = 0; step.kind == Kind::StartRestored && i < 3; ++i)
+                shells[size_t(i)].startService(task.members[size_t(i)].name);
             const size_t host = step.member.isEmpty() ? 0 : step.member.mid(1).toUInt() - 1;
             QVERIFY(shells[host].run(step.commands, step.kind == Kind::Check));
         }
@@ -302,15 +387,22 @@ private slots:
         const RestoreTask task{Goal::ReplaceMember, members, members[0].id, versionOf(cluster.at(0))};
         QVERIFY(letFirstMemberFallBehind(cluster));
         MemberShell wrongHost(cluster.at(1));
+        const std::vector<RestoreStep> steps = restoreSteps(task, Installation::Plain);
+        const QString configure =
+            u"printf -- '--%s\\n' "_s +
+            std::ranges::find(steps, Kind::Join, &RestoreStep::kind)->settings.join(u' ') + u" > flags"_s;
+        QVERIFY(wrongHost.run(configure));
         QVERIFY(!wrongHost.run(commandsOf(task, Installation::Plain, Kind::Join)));
         QVERIFY(wrongHost.run(uR"(test -d "$DATA_DIR/member" && ! ls -d "$DATA_DIR"/old-*)"_s));
 
         MemberShell shell(cluster.at(0));
-        for (const RestoreStep &step : restoreSteps(task, Installation::Plain)) {
+        QVERIFY(shell.run(u"echo --initial-cluster-state=new > flags"_s));
+        QVERIFY(!shell.run(commandsOf(task, Installation::Plain, Kind::Join)));
+        QVERIFY(shell.run(uR"(test -d "$DATA_DIR/member")"_s) && shell.run(configure));
+        for (const RestoreStep &step : steps) {
+            QVERIFY(shell.run(step.commands, step.kind == Kind::Promote || step.kind == Kind::Check));
             if (step.kind == Kind::Join)
-                shell.start(step.commands);
-            else
-                QVERIFY(shell.run(step.commands, step.kind == Kind::Promote || step.kind == Kind::Check));
+                shell.startService(step.member);
         }
         QTRY_COMPARE(keysOfMember(cluster.at(0)), keysAfterFalling);
         QVERIFY(membersOf(cluster.at(1))[0].id != members[0].id);
