@@ -353,7 +353,7 @@ private:
             const QString name = flag.mid(2).section(u'=', 0, 0);
             m_settings += flag.mid(2);
             m_lines.prepend(
-                orFail(u"grep -i '^[^#]*%1[^-_]' %2 | grep -qF -e %3"_s.arg(
+                orFail(u"grep -v '^ *#' %2 | grep -Eio '%1[=:\" ]+[^ ]*' |\n    grep -qF -e %3"_s.arg(
                            QString(name).replace(u'-', u'.'), variable("CONFIG_FILE"), flag.section(u'=', 1)),
                        u"First set %1 as this step says."_s.arg(name)));
         }
