@@ -2945,6 +2945,14 @@ Hilfe: &apos;%1 --help&apos;
         <source>The cluster ID has changed. Revisions of earlier events no longer apply.</source>
         <translation>Die Cluster-ID hat sich geändert. Revisionen früherer Ereignisse gelten nicht mehr.</translation>
     </message>
+    <message>
+        <source>Namespace deleted</source>
+        <translation>Namespace gelöscht</translation>
+    </message>
+    <message>
+        <source>Its objects can be restored from the history until that is compacted, by default within ten minutes. After that, you need a snapshot.</source>
+        <translation>Seine Objekte lassen sich aus dem Verlauf wiederherstellen, bis dieser kompaktiert wird, standardmäßig binnen zehn Minuten. Danach brauchen Sie einen Snapshot.</translation>
+    </message>
 </context>
 <context>
     <name>FaultTopic</name>
@@ -2979,6 +2987,18 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>compacted revision</source>
         <translation>kompaktierte Revision</translation>
+    </message>
+    <message>
+        <source>wrongly revoked leases</source>
+        <translation>fälschlich widerrufene Leases</translation>
+    </message>
+    <message>
+        <source>crash during a compaction</source>
+        <translation>Absturz während einer Kompaktierung</translation>
+    </message>
+    <message>
+        <source>promoted learners</source>
+        <translation>hochgestufte Learner</translation>
     </message>
 </context>
 <context>
@@ -4200,6 +4220,22 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>Save a snapshot of both sides, because each may have writes that the other lacks. Then stop the member that has split off. While the others have a quorum, remove it there, and add it again with an empty data directory.</source>
         <translation>Speichern Sie von beiden Seiten einen Snapshot, denn jede kann Änderungen haben, die der anderen fehlen. Stoppen Sie dann den abgespaltenen Member. Solange die übrigen ein Quorum haben, entfernen Sie ihn dort und fügen ihn mit leerem Datenverzeichnis wieder hinzu.</translation>
+    </message>
+    <message>
+        <source>A leader that stalls and is replaced can revoke leases that are still renewed, which deletes their keys.</source>
+        <translation>Ein Leader, der hängt und abgelöst wird, kann Leases widerrufen, die noch verlängert werden. Das löscht ihre Schlüssel.</translation>
+    </message>
+    <message>
+        <source>A member that crashes during a compaction can come back with a lower revision.</source>
+        <translation>Ein Member, der während einer Kompaktierung abstürzt, kann mit einer niedrigeren Revision zurückkehren.</translation>
+    </message>
+    <message>
+        <source>If a killed member is restarted with --force-new-cluster, members that join it can lack its last writes.</source>
+        <translation>Wird ein hart beendeter Member mit --force-new-cluster gestartet, können beitretenden Membern seine letzten Schreibzugriffe fehlen.</translation>
+    </message>
+    <message>
+        <source>A promoted member stays a learner in the database and in its snapshots. That can break an upgrade to 3.6.</source>
+        <translation>Ein hochgestufter Member bleibt in der Datenbank und ihren Snapshots ein Learner. Daran kann ein Upgrade auf 3.6 scheitern.</translation>
     </message>
 </context>
 <context>
@@ -5749,10 +5785,6 @@ Lease %2, dezimal %3</translation>
         <translation>Die Datenbank fehlt oder ist leer.</translation>
     </message>
     <message>
-        <source>The checksum at the end of this snapshot is cut short, so the file could not be verified, and etcdutl snapshot restore would refuse it.</source>
-        <translation>Die Prüfsumme am Ende dieses Snapshots ist abgeschnitten. Die Datei ließ sich daher nicht prüfen, und etcdutl snapshot restore würde sie ablehnen.</translation>
-    </message>
-    <message>
         <source>This is only the database of a member. The write-ahead log beside it may have newer changes.</source>
         <translation>Dies ist nur die Datenbank eines Members. Das Write-Ahead-Log daneben kann neuere Änderungen haben.</translation>
     </message>
@@ -5763,6 +5795,18 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>The file is cut short. If it had a checksum, that is lost.</source>
         <translation>Die Datei ist abgeschnitten. Falls sie eine Prüfsumme hatte, ist diese verloren.</translation>
+    </message>
+    <message>
+        <source>The database is damaged. Its lost revisions were recovered from the WAL.</source>
+        <translation>Die Datenbank ist beschädigt. Ihre verlorenen Revisionen wurden aus dem WAL wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>The checksum at the end of this snapshot is cut short, so the file could not be verified, and etcdutl snapshot restore would refuse it without --skip-hash-check.</source>
+        <translation>Die Prüfsumme am Ende dieses Snapshots ist abgeschnitten. Die Datei konnte daher nicht geprüft werden, und etcdutl snapshot restore würde sie ohne --skip-hash-check ablehnen.</translation>
+    </message>
+    <message>
+        <source>Extra bytes after the checksum: %1. Remove them, or etcdutl snapshot restore refuses the file without --skip-hash-check.</source>
+        <translation>Zusätzliche Bytes nach der Prüfsumme: %1. Entfernen Sie sie, sonst lehnt etcdutl snapshot restore die Datei ohne --skip-hash-check ab.</translation>
     </message>
 </context>
 <context>
@@ -5954,6 +5998,10 @@ Lease %2, dezimal %3</translation>
         <source>Made by Kubernetes</source>
         <translation>Von Kubernetes angelegt</translation>
     </message>
+    <message>
+        <source>Helm manages some of the objects. Use kubectl apply --server-side --field-manager=helm, so that Helm 4 can upgrade them.</source>
+        <translation>Helm verwaltet einige der Objekte. Verwenden Sie kubectl apply --server-side --field-manager=helm, damit Helm 4 sie aktualisieren kann.</translation>
+    </message>
 </context>
 <context>
     <name>Manifests</name>
@@ -6043,6 +6091,14 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>It may exist at another revision.</source>
         <translation>Vielleicht gibt es ihn in einer anderen Revision.</translation>
+    </message>
+    <message>
+        <source>Use --no-crds if the cluster still has the CRDs. An older CRD can remove fields from objects in every namespace.</source>
+        <translation>Verwenden Sie --no-crds, wenn der Cluster die CRDs noch hat. Eine ältere CRD kann Felder aus Objekten in allen Namespaces entfernen.</translation>
+    </message>
+    <message>
+        <source>Omits CustomResourceDefinitions. Use it for a running cluster.</source>
+        <translation>Lässt CustomResourceDefinitions weg. Für einen laufenden Cluster empfohlen.</translation>
     </message>
 </context>
 <context>
@@ -6967,6 +7023,70 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>Check again later. A deletion counts as stuck when it is %1 minutes overdue.</source>
         <translation>Prüfen Sie später erneut. Ein Löschen gilt als hängend, wenn es %1 Minuten überfällig ist.</translation>
     </message>
+    <message>
+        <source>apiVersion must be apiserver.config.k8s.io/v1.</source>
+        <translation>apiVersion muss apiserver.config.k8s.io/v1 sein.</translation>
+    </message>
+    <message>
+        <source>The list is empty.</source>
+        <translation>Die Liste ist leer.</translation>
+    </message>
+    <message>
+        <source>The resource name is not allowed. Valid examples are secrets, deployments.apps and *.apps.</source>
+        <translation>Der Ressourcenname ist nicht erlaubt. Gültig sind etwa secrets, deployments.apps und *.apps.</translation>
+    </message>
+    <message>
+        <source>The resource is listed twice, or a wildcard in the same or an earlier entry covers it.</source>
+        <translation>Die Ressource ist doppelt aufgeführt, oder ein Platzhalter im selben oder einem früheren Eintrag deckt sie ab.</translation>
+    </message>
+    <message>
+        <source>Each item under providers must have exactly one provider.</source>
+        <translation>Jedes Element unter providers muss genau einen Provider haben.</translation>
+    </message>
+    <message>
+        <source>EncryptionConfiguration, line %1</source>
+        <translation>EncryptionConfiguration, Zeile %1</translation>
+    </message>
+    <message>
+        <source>An API server of Kubernetes 1.27 or later does not start with the chosen file.</source>
+        <translation>Ein API-Server ab Kubernetes 1.27 startet mit der gewählten Datei nicht.</translation>
+    </message>
+    <message>
+        <source>Correct the file without removing any key. Choose it again here before you restart an API server.</source>
+        <translation>Korrigieren Sie die Datei, ohne einen Schlüssel zu entfernen. Wählen Sie sie hier erneut, bevor Sie einen API-Server neu starten.</translation>
+    </message>
+    <message>
+        <source>Stored in a removed version</source>
+        <translation>In einer entfernten Version gespeichert</translation>
+    </message>
+    <message>
+        <source>The file has several keys named %1. The one that decrypts this object is listed for another resource.</source>
+        <translation>Die Datei hat mehrere Schlüssel namens %1. Der, der dieses Objekt entschlüsselt, steht bei einer anderen Ressource.</translation>
+    </message>
+    <message>
+        <source>The object is intact. List that key for this resource too, on every API server, and restart them.</source>
+        <translation>Das Objekt ist intakt. Tragen Sie den Schlüssel auf jedem API-Server auch für diese Ressource ein und starten Sie die Server neu.</translation>
+    </message>
+    <message>
+        <source>It is stored as %1, which its CRD no longer has.</source>
+        <translation>Es ist als %1 gespeichert. Seine CRD hat diese Version nicht mehr.</translation>
+    </message>
+    <message>
+        <source>Add that version to the CRD again, with storage: false. Rewrite all objects with this command. Then you can remove the version.</source>
+        <translation>Fügen Sie die Version mit storage: false wieder zur CRD hinzu. Schreiben Sie alle Objekte mit diesem Befehl neu. Danach können Sie die Version entfernen.</translation>
+    </message>
+    <message>
+        <source>It is stored as %1, which was removed in Kubernetes %2.</source>
+        <translation>Es ist als %1 gespeichert. Diese Version wurde in Kubernetes %2 entfernt.</translation>
+    </message>
+    <message>
+        <source>This applies from Kubernetes %1 on. The cluster&apos;s release is not known.</source>
+        <translation>Das gilt ab Kubernetes %1. Das Release des Clusters ist nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>Rewrite all objects with this command on an older release that stores a newer version. If that is not possible, copy the object as a manifest, delete it, and create it in a current version.</source>
+        <translation>Schreiben Sie alle Objekte mit diesem Befehl auf einem älteren Release neu, das eine neuere Version speichert. Geht das nicht, kopieren Sie das Objekt als Manifest, löschen Sie es und legen Sie es in einer aktuellen Version an.</translation>
+    </message>
 </context>
 <context>
     <name>ObjectText</name>
@@ -7285,6 +7405,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>%1 → %2, freed %3</source>
         <translation>%1 → %2, %3 frei</translation>
+    </message>
+    <message>
+        <source>%1 is skipped because it is unreachable. Its database stays full, so it can raise the alarm again when it returns. Repeat these steps then, or replace the member.</source>
+        <translation>%1 ist nicht erreichbar und wird übersprungen. Seine Datenbank bleibt voll, daher kann er den Alarm bei seiner Rückkehr erneut auslösen. Wiederholen Sie dann diese Schritte oder ersetzen Sie den Member.</translation>
     </message>
 </context>
 <context>
@@ -7709,10 +7833,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Entsteht neu aus dem Service</translation>
     </message>
     <message>
-        <source>Gets a new cluster IP and new node ports</source>
-        <translation>Erhält eine neue Cluster-IP und neue Node-Ports</translation>
-    </message>
-    <message>
         <source>Gets a new cluster IP</source>
         <translation>Erhält eine neue Cluster-IP</translation>
     </message>
@@ -7940,6 +8060,38 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>Decrypting needs an API server with the KMS plugin %1.</source>
         <translation>Zum Entschlüsseln ist ein API-Server mit dem KMS-Plugin %1 nötig.</translation>
     </message>
+    <message>
+        <source>Gets new node ports instead of %1</source>
+        <translation>Erhält neue Node-Ports statt %1</translation>
+    </message>
+    <message>
+        <source>Paused: starts no Pods</source>
+        <translation>Pausiert: startet keine Pods</translation>
+    </message>
+    <message>
+        <source>Unfinished rollout: all Pods get the new template</source>
+        <translation>Rollout unvollständig: Alle Pods erhalten das neue Template</translation>
+    </message>
+    <message>
+        <source>Their controllers make them again, perhaps with other values</source>
+        <translation>Ihre Controller legen sie neu an, vielleicht mit anderen Werten</translation>
+    </message>
+    <message>
+        <source>They get new node ports</source>
+        <translation>Sie erhalten neue Node-Ports</translation>
+    </message>
+    <message>
+        <source>It gets new node ports instead of %1. If a firewall or a load balancer uses the old ports, add them to the manifest.</source>
+        <translation>Er erhält neue Node-Ports statt %1. Falls eine Firewall oder ein Load Balancer die alten Ports nutzt, tragen Sie sie ins Manifest ein.</translation>
+    </message>
+    <message>
+        <source>It is paused, so it starts no Pods until you run kubectl rollout resume. Check its template first: it may be newer than what the Pods ran.</source>
+        <translation>Es ist pausiert und startet erst nach kubectl rollout resume Pods. Prüfen Sie vorher das Template: Es kann neuer sein als das, mit dem die Pods liefen.</translation>
+    </message>
+    <message>
+        <source>Its rollout was unfinished. All Pods come back with the new template, including those that ran an older one. Check the template before you apply it.</source>
+        <translation>Der Rollout war nicht abgeschlossen. Alle Pods kommen mit dem neuen Template zurück, auch die, die mit einem älteren liefen. Prüfen Sie das Template vor dem Anwenden.</translation>
+    </message>
 </context>
 <context>
     <name>ReportCharts</name>
@@ -8024,6 +8176,22 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>Details</source>
         <translation>Details</translation>
+    </message>
+    <message>
+        <source>A tool may have opened it for writing, as etcdutl hashkv and etcd-dump-db do.</source>
+        <translation>Vielleicht hat ein Werkzeug sie zum Schreiben geöffnet, wie es etcdutl hashkv und etcd-dump-db tun.</translation>
+    </message>
+    <message>
+        <source>The file has no checksum, so its values cannot be verified. Restoring it needs --skip-hash-check.</source>
+        <translation>Die Datei hat keine Prüfsumme, daher lassen sich ihre Werte nicht prüfen. Zum Wiederherstellen ist --skip-hash-check nötig.</translation>
+    </message>
+    <message>
+        <source>Extract the snapshot from this file before restoring it.</source>
+        <translation>Entpacken Sie den Snapshot aus dieser Datei, bevor Sie ihn wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Details: %1.</source>
+        <translation>Details: %1.</translation>
     </message>
 </context>
 <context>
@@ -9481,24 +9649,36 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <source>A key may also have ended with its lease. That is found only if the log has the put of the key.</source>
         <translation>Ein Schlüssel kann auch mit seiner Lease geendet haben. Das wird nur gefunden, wenn das Log das Schreiben des Schlüssels enthält.</translation>
     </message>
+    <message>
+        <source>compare</source>
+        <translation>Vergleich</translation>
+    </message>
+    <message>
+        <source>put</source>
+        <translation>Schreiben</translation>
+    </message>
+    <message>
+        <source>delete</source>
+        <translation>Löschen</translation>
+    </message>
+    <message>
+        <source>read</source>
+        <translation>Lesen</translation>
+    </message>
+    <message>
+        <source>%1 not run</source>
+        <translation>%1 nicht ausgeführt</translation>
+    </message>
+    <message>
+        <source>%1 may have run</source>
+        <translation>%1 möglicherweise ausgeführt</translation>
+    </message>
 </context>
 <context>
     <name>RestoreStepText</name>
     <message>
         <source>Etcdscope runs none of these commands. None of them deletes data: old data is moved aside.</source>
         <translation>Etcdscope führt keinen dieser Befehle aus. Keiner löscht Daten: Alte Daten werden beiseitegelegt.</translation>
-    </message>
-    <message>
-        <source>Run them as the user that etcd runs as. DATA_DIR is the member&apos;s --data-dir; copy or move a separate --wal-dir with it. etcdctl takes certificates and login from your ETCDCTL_ variables.</source>
-        <translation>Führen Sie sie als der Benutzer aus, unter dem etcd läuft. DATA_DIR ist das --data-dir des Members; kopieren oder verschieben Sie ein eigenes --wal-dir mit. etcdctl nimmt Zertifikate und Anmeldung aus Ihren ETCDCTL_-Variablen.</translation>
-    </message>
-    <message>
-        <source>Run them as root. They assume the default paths. etcdctl and etcdutl may have to be installed first.</source>
-        <translation>Führen Sie sie als root aus. Sie setzen die Standardpfade voraus. etcdctl und etcdutl müssen eventuell erst installiert werden.</translation>
-    </message>
-    <message>
-        <source>The revision is raised, so that Kubernetes reads everything again. That needs the tools of etcd 3.4.28, 3.5.10 or newer. Use the same flags on every member.</source>
-        <translation>Die Revision wird erhöht, damit Kubernetes alles neu liest. Das braucht die Werkzeuge von etcd 3.4.28, 3.5.10 oder neuer. Verwenden Sie auf jedem Member dieselben Flags.</translation>
     </message>
     <message>
         <source>The file has no checksum, so etcd cannot tell whether it is complete.</source>
@@ -9521,10 +9701,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>den Member</translation>
     </message>
     <message>
-        <source>Stop it as you usually do, for example with “systemctl stop etcd”.</source>
-        <translation>Stoppen Sie es wie gewohnt, zum Beispiel mit „systemctl stop etcd“.</translation>
-    </message>
-    <message>
         <source>The kubelet stops a pod whose manifest is moved away.</source>
         <translation>Das Kubelet stoppt einen Pod, dessen Manifest weggeschoben wird.</translation>
     </message>
@@ -9535,10 +9711,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>If the configuration has a “server” address, take it out for this step.</source>
         <translation>Hat die Konfiguration eine „server“-Adresse, nehmen Sie sie für diesen Schritt heraus.</translation>
-    </message>
-    <message>
-        <source>Add the member&apos;s other flags, or put these flags into its service and start that.</source>
-        <translation>Ergänzen Sie die übrigen Flags des Members, oder tragen Sie diese Flags in seinen Dienst ein und starten Sie ihn.</translation>
     </message>
     <message>
         <source>Stop etcd on every member</source>
@@ -9581,20 +9753,8 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Snapshot für %1 wiederherstellen</translation>
     </message>
     <message>
-        <source>Copy the file there first. Every member needs the same file.</source>
-        <translation>Kopieren Sie die Datei zuerst dorthin. Jeder Member braucht dieselbe Datei.</translation>
-    </message>
-    <message>
         <source>Start that server</source>
         <translation>Diesen Server starten</translation>
-    </message>
-    <message>
-        <source>Start etcd on every member</source>
-        <translation>etcd auf jedem Member starten</translation>
-    </message>
-    <message>
-        <source>Start it as you usually do. The cluster answers when a majority runs.</source>
-        <translation>Starten Sie es wie gewohnt. Der Cluster antwortet, sobald eine Mehrheit läuft.</translation>
     </message>
     <message>
         <source>Copy the data of %1</source>
@@ -9615,10 +9775,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>Start %1 without that flag</source>
         <translation>%1 ohne dieses Flag starten</translation>
-    </message>
-    <message>
-        <source>When it serves clients, stop it and start it as you usually do. With --force-new-cluster, each restart would drop the other members again.</source>
-        <translation>Sobald er Clients bedient, stoppen Sie ihn und starten ihn wie gewohnt. Mit --force-new-cluster würde jeder Neustart die anderen Member wieder entfernen.</translation>
     </message>
     <message>
         <source>This fails until etcd serves clients. With --force-new-cluster, each restart would drop the other members again.</source>
@@ -9661,20 +9817,12 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Kubernetes auf jedem Control-Plane-Knoten starten</translation>
     </message>
     <message>
-        <source>Check the cluster</source>
-        <translation>Cluster prüfen</translation>
-    </message>
-    <message>
         <source>Then restart clients that keep a cache, such as the API servers and controllers of Kubernetes. They may have seen newer revisions.</source>
         <translation>Starten Sie danach Clients mit Cache neu, etwa die API-Server und Controller von Kubernetes. Sie haben eventuell neuere Revisionen gesehen.</translation>
     </message>
     <message>
         <source>This does not raise the revision. If Kubernetes has seen a newer one, its watchers miss changes until they are restarted, on all nodes.</source>
         <translation>Das erhöht die Revision nicht. Hat Kubernetes eine neuere gesehen, verpassen seine Watches Änderungen, bis sie auf allen Nodes neu gestartet sind.</translation>
-    </message>
-    <message>
-        <source>To avoid that, leave these steps here: open the member&apos;s data directory in a tab, use “Save as Snapshot…”, and restore that file with --bump-revision and --mark-compacted (etcd 3.4.28, 3.5.10 or newer).</source>
-        <translation>Um das zu vermeiden, verlassen Sie diese Schritte hier: Öffnen Sie das Datenverzeichnis des Members in einem Tab, wählen Sie „Als Snapshot speichern…“, und stellen Sie diese Datei mit --bump-revision und --mark-compacted wieder her (etcd 3.4.28, 3.5.10 oder neuer).</translation>
     </message>
     <message>
         <source>Run this on its host.</source>
@@ -9691,6 +9839,114 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>--initial-cluster must list the members that the step before has printed.</source>
         <translation>--initial-cluster muss die Member nennen, die der vorige Schritt ausgegeben hat.</translation>
+    </message>
+    <message>
+        <source>Run them as root. Without systemd, replace the systemctl lines. Treat a separate --wal-dir as the commands treat member/wal. etcdctl takes certificates and the root login from your ETCDCTL_ variables.</source>
+        <translation>Führen Sie sie als root aus. Ersetzen Sie ohne systemd die systemctl-Zeilen. Behandeln Sie ein separates --wal-dir so, wie die Befehle member/wal behandeln. etcdctl nimmt Zertifikate und die root-Anmeldung aus Ihren ETCDCTL_-Variablen.</translation>
+    </message>
+    <message>
+        <source>These commands are untested on this kind of installation, and assume its default paths. Run them as root. etcdctl and etcdutl may have to be installed first.</source>
+        <translation>Diese Befehle sind auf dieser Installationsart ungetestet und setzen deren Standardpfade voraus. Führen Sie sie als root aus. etcdctl und etcdutl müssen eventuell erst installiert werden.</translation>
+    </message>
+    <message>
+        <source>The revision is bumped and the history compacted, so that watchers such as Kubernetes reload. That needs the tools of etcd 3.4.27, 3.5.10 or newer. Use the same release on every member.</source>
+        <translation>Die Revision wird erhöht und der Verlauf kompaktiert, damit Watcher wie Kubernetes neu laden. Das erfordert die Werkzeuge von etcd 3.4.27, 3.5.10 oder neuer. Verwenden Sie auf jedem Member dieselbe Version.</translation>
+    </message>
+    <message>
+        <source>The name and role of this member are unknown. It is restored as a voter, and takes its name from its service.</source>
+        <translation>Name und Rolle dieses Members sind unbekannt. Er wird mit Stimmrecht wiederhergestellt und erhält seinen Namen von seinem Dienst.</translation>
+    </message>
+    <message>
+        <source>First set this in CONFIG_FILE, in that file&apos;s syntax, and keep all other settings:</source>
+        <translation>Setzen Sie zuerst Folgendes in CONFIG_FILE, in der Syntax dieser Datei, und behalten Sie alle anderen Einstellungen:</translation>
+    </message>
+    <message>
+        <source>SERVICE (etcd&apos;s systemd unit)</source>
+        <translation>SERVICE (die systemd-Unit von etcd)</translation>
+    </message>
+    <message>
+        <source>DATA_DIR (the service&apos;s --data-dir, which must exist and belong to its user)</source>
+        <translation>DATA_DIR (das --data-dir des Dienstes; es muss existieren und dessen Benutzer gehören)</translation>
+    </message>
+    <message>
+        <source>CONFIG_FILE (the unit, environment or YAML file with etcd&apos;s settings)</source>
+        <translation>CONFIG_FILE (die Unit-, Umgebungs- oder YAML-Datei mit den Einstellungen von etcd)</translation>
+    </message>
+    <message>
+        <source>ENDPOINTS (the client URLs of all running voters, separated by commas)</source>
+        <translation>ENDPOINTS (die Client-URLs aller laufenden stimmberechtigten Member, durch Kommas getrennt)</translation>
+    </message>
+    <message>
+        <source>INITIAL_CLUSTER (name=peer URL of every member, separated by commas)</source>
+        <translation>INITIAL_CLUSTER (Name=Peer-URL jedes Members, durch Kommas getrennt)</translation>
+    </message>
+    <message>
+        <source>SERVER_FLAGS (the service&apos;s flags after “server”, or empty; also export the variables of its environment file)</source>
+        <translation>SERVER_FLAGS (die Flags des Dienstes nach „server“, oder leer; exportieren Sie auch die Variablen seiner Umgebungsdatei)</translation>
+    </message>
+    <message>
+        <source>every member</source>
+        <translation>jedem Member</translation>
+    </message>
+    <message>
+        <source>Stop the clients</source>
+        <translation>Clients stoppen</translation>
+    </message>
+    <message>
+        <source>If Kubernetes uses this cluster, stop all API servers now. They would keep serving their cached state.</source>
+        <translation>Wenn Kubernetes diesen Cluster nutzt, stoppen Sie jetzt alle API-Server. Sie würden weiter ihren zwischengespeicherten Stand ausliefern.</translation>
+    </message>
+    <message>
+        <source>This also stops the API servers.</source>
+        <translation>Das stoppt auch die API-Server.</translation>
+    </message>
+    <message>
+        <source>Make a snapshot of the database and WAL of %1</source>
+        <translation>Snapshot aus Datenbank und WAL von %1 erstellen</translation>
+    </message>
+    <message>
+        <source>If its data directory is on another host, copy it here after etcd has stopped. Then choose “Save as Snapshot…” below, which leaves the folder unchanged and shows the remaining steps. Do not use --force-new-cluster: it can leave acknowledged writes on this member only.</source>
+        <translation>Liegt sein Datenverzeichnis auf einem anderen Host, kopieren Sie es nach dem Stoppen von etcd hierher. Wählen Sie dann unten „Als Snapshot speichern…“; das lässt den Ordner unverändert und zeigt die übrigen Schritte. Verwenden Sie nicht --force-new-cluster: Bestätigte Schreibvorgänge können dann auf den anderen Membern fehlen.</translation>
+    </message>
+    <message>
+        <source>Keep %1 out of the cluster</source>
+        <translation>%1 aus dem Cluster heraushalten</translation>
+    </message>
+    <message>
+        <source>Skip this if the host is gone. The member is not restored, and must stay stopped until you add it again on the Cluster page.</source>
+        <translation>Überspringen Sie dies, wenn der Host nicht mehr existiert. Der Member wird nicht wiederhergestellt und muss gestoppt bleiben, bis Sie ihn auf der Seite Cluster wieder hinzufügen.</translation>
+    </message>
+    <message>
+        <source>Clear the stored alarms</source>
+        <translation>Gespeicherte Alarme löschen</translation>
+    </message>
+    <message>
+        <source>The snapshot has an alarm, so the restored cluster refuses writes. For NOSPACE, the history is compacted first; if it returns, raise the quota. After CORRUPT, the snapshot&apos;s data may be wrong.</source>
+        <translation>Der Snapshot enthält einen Alarm, daher lehnt der wiederhergestellte Cluster Schreibvorgänge ab. Bei NOSPACE wird zuerst der Verlauf kompaktiert; kehrt der Alarm zurück, erhöhen Sie das Kontingent. Nach CORRUPT können die Daten des Snapshots falsch sein.</translation>
+    </message>
+    <message>
+        <source>Copy the file there first. Keep this page open: all members need the same file and this plan&apos;s token. If a host is gone, uncheck it under “Members to Restore” before you begin.</source>
+        <translation>Kopieren Sie zuerst die Datei dorthin. Lassen Sie diese Seite offen: Alle Member brauchen dieselbe Datei und das Token dieses Plans. Existiert ein Host nicht mehr, wählen Sie ihn vorab unter „Wiederherzustellende Member“ ab.</translation>
+    </message>
+    <message>
+        <source>Start etcd on every restored member</source>
+        <translation>etcd auf jedem wiederhergestellten Member starten</translation>
+    </message>
+    <message>
+        <source>Each keeps its own flags, including TLS and authentication. The cluster answers when a majority runs.</source>
+        <translation>Jeder behält seine eigenen Flags, auch für TLS und Authentifizierung. Der Cluster antwortet, sobald eine Mehrheit läuft.</translation>
+    </message>
+    <message>
+        <source>Unlike a snapshot, this keeps v2 keys. It is only safe if the member has not run since the compared files were taken.</source>
+        <translation>Anders als ein Snapshot erhält dies die v2-Schlüssel. Es ist nur sicher, wenn der Member seit der Entnahme der verglichenen Dateien nicht gelaufen ist.</translation>
+    </message>
+    <message>
+        <source>Verify one cluster ID and equal hashes</source>
+        <translation>Eine Cluster-ID und gleiche Hashes prüfen</translation>
+    </message>
+    <message>
+        <source>Repeat it while members are starting. Do not go on until it prints “Verified”.</source>
+        <translation>Wiederholen Sie dies, solange Member starten. Fahren Sie erst fort, wenn „Verified“ erscheint.</translation>
     </message>
 </context>
 <context>
@@ -10479,6 +10735,10 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <source>Applies requests of the write-ahead log in memory: agreed or all.</source>
         <translation>Wendet Anfragen des Write-Ahead-Logs im Speicher an: agreed oder all.</translation>
     </message>
+    <message>
+        <source>Only the last --snapshot is read. %1 is ignored.</source>
+        <translation>Nur der letzte --snapshot wird gelesen. %1 wird ignoriert.</translation>
+    </message>
 </context>
 <context>
     <name>SourceText</name>
@@ -10744,10 +11004,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Diese Member sind eine Mehrheit. Wenn sie laufen und einander erreichen, erholt sich der Cluster von selbst und verliert nichts.</translation>
     </message>
     <message>
-        <source>%1 has the newest log, but would drop its end when it goes on alone.</source>
-        <translation>%1 hat das neueste Log, würde aber dessen Ende verwerfen, wenn er allein weitermacht.</translation>
-    </message>
-    <message>
         <source>%1 has the newest log, but cannot go on alone.</source>
         <translation>%1 hat das neueste Log, kann aber nicht allein weitermachen.</translation>
     </message>
@@ -10844,10 +11100,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Der gewählte Member hat an ihrer Stelle andere Anfragen.</translation>
     </message>
     <message>
-        <source>Clients may have been told of success. “Save as Snapshot…” in its tab can keep them.</source>
-        <translation>Clients haben dafür möglicherweise eine Bestätigung bekommen. Mit „Als Snapshot speichern…“ in seinem Tab lassen sich diese Schreibvorgänge retten.</translation>
-    </message>
-    <message>
         <source>Their keys are not known.</source>
         <translation>Ihre Schlüssel sind nicht bekannt.</translation>
     </message>
@@ -10896,16 +11148,24 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Clients kann Erfolg gemeldet worden sein. Sein Tab zeigt, wie viele sich retten lassen.</translation>
     </message>
     <message>
-        <source>The revision goes back. If Kubernetes uses this cluster, read step 3 first.</source>
-        <translation>Die Revision geht zurück. Nutzt Kubernetes diesen Cluster, lesen Sie zuerst Schritt 3.</translation>
-    </message>
-    <message>
         <source>Agreed writes behind the damage in the log of %1: %2.</source>
         <translation>Beschlossene Schreibvorgänge hinter dem Schaden im Log von %1: %2.</translation>
     </message>
     <message>
         <source>%1 has the files of several members. Unpack it, and use “Add Folder…” on the folder that has them all, or on each data directory.</source>
         <translation>%1 enthält die Dateien mehrerer Member. Entpacken Sie es, und wählen Sie mit „Ordner hinzufügen…“ den Ordner, der alle enthält, oder jedes Datenverzeichnis einzeln.</translation>
+    </message>
+    <message>
+        <source>%1 has the newest log, but its end is not known to be committed.</source>
+        <translation>%1 hat das neueste Log, aber ob dessen Ende committet wurde, ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>The revision goes back. Clients that keep a cache must be restarted.</source>
+        <translation>Die Revision geht zurück. Clients mit Cache müssen neu gestartet werden.</translation>
+    </message>
+    <message>
+        <source>Clients may have been told of success. They are kept if you go on from that member with “Save as Snapshot…”.</source>
+        <translation>Clients wurde möglicherweise Erfolg gemeldet. Sie bleiben erhalten, wenn Sie mit „Als Snapshot speichern…“ von diesem Member aus fortfahren.</translation>
     </message>
 </context>
 <context>
@@ -13071,6 +13331,14 @@ Exit-Status: 0, wenn eine Anfrage gefunden wurde, 1, wenn keine, 2 nach einem Fe
         <source>Key</source>
         <translation>Schlüssel</translation>
     </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>unchanged</source>
+        <translation>unverändert</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::AboutDialog</name>
@@ -14989,6 +15257,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Recover from Lost &amp;Quorum…</source>
         <translation>Nach &amp;Quorumverlust wiederherstellen…</translation>
+    </message>
+    <message>
+        <source>R&amp;eplace Member…</source>
+        <translation>Member e&amp;rsetzen…</translation>
+    </message>
+    <message>
+        <source>This needs etcd 3.4 or newer.</source>
+        <translation>Dafür ist etcd 3.4 oder neuer nötig.</translation>
+    </message>
+    <message>
+        <source>Remove the learner, and add a new one.</source>
+        <translation>Entfernen Sie den Learner und fügen Sie einen neuen hinzu.</translation>
     </message>
 </context>
 <context>
@@ -18122,12 +18402,12 @@ Nicht verfügbar: %2</translation>
         <translation>%1 enthält mehrere Datenbanken: %2. Öffnen Sie eine davon. Liegt sie in einem Archiv, entpacken Sie sie zuerst.</translation>
     </message>
     <message>
-        <source>%1 is a segment of a write-ahead log. Give the data directory instead: %2</source>
-        <translation>%1 ist ein Segment eines Write-Ahead-Logs. Geben Sie stattdessen das Datenverzeichnis an: %2</translation>
+        <source>%1 is an empty file.</source>
+        <translation>%1 ist eine leere Datei.</translation>
     </message>
     <message>
-        <source>%1 is a segment of a write-ahead log. Give the data directory instead, which has all segments in member/wal.</source>
-        <translation>%1 ist ein Segment eines Write-Ahead-Logs. Geben Sie stattdessen das Datenverzeichnis an, das alle Segmente in member/wal hat.</translation>
+        <source>%1 is an SQLite database, not an etcd snapshot.</source>
+        <translation>%1 ist eine SQLite-Datenbank, kein etcd-Snapshot.</translation>
     </message>
 </context>
 <context>
@@ -24219,6 +24499,10 @@ Nicht verfügbar: %2</translation>
         <source>Being deleted</source>
         <translation>Wird gelöscht</translation>
     </message>
+    <message>
+        <source>Invalid configuration</source>
+        <translation>Ungültige Konfiguration</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::OpenPlaces</name>
@@ -24746,6 +25030,14 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Objekte: %1</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Select only if missing from the cluster</source>
+        <translation>Nur auswählen, wenn im Cluster nicht vorhanden</translation>
+    </message>
+    <message>
+        <source>An older CRD can remove fields from objects in every namespace.</source>
+        <translation>Eine ältere CRD kann Felder aus Objekten in allen Namespaces entfernen.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PlanSheet</name>
@@ -24872,6 +25164,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>History already starts at revision %1, so compacting to %2 removes nothing.</source>
         <translation>Der Verlauf beginnt schon bei Revision %1, also entfernt das Kompaktieren bis %2 nichts.</translation>
+    </message>
+    <message>
+        <source>The quorum needs every running voter, so the whole cluster can stall during each defragmentation.</source>
+        <translation>Das Quorum braucht jeden laufenden Voter, daher kann der ganze Cluster bei jeder Defragmentierung stillstehen.</translation>
     </message>
 </context>
 <context>
@@ -25434,10 +25730,6 @@ Nicht verfügbar: %2</translation>
         <translation>Wenn sie endgültig weg sind: mit einem verbliebenen Member weitermachen</translation>
     </message>
     <message>
-        <source>One member becomes a cluster of its own, and the others join it without their data. Whatever that member lacks is lost, even if clients were told of success. So compare the survivors first.</source>
-        <translation>Ein Member wird zu einem eigenen Cluster, und die anderen treten ihm ohne ihre Daten bei. Was diesem Member fehlt, ist verloren, auch wenn Clients Erfolg gemeldet wurde. Vergleichen Sie deshalb zuerst die verbliebenen Member.</translation>
-    </message>
-    <message>
         <source>What the comparison needs</source>
         <translation>Was der Vergleich braucht</translation>
     </message>
@@ -25464,6 +25756,42 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Recover from Lost Quorum: %1</source>
         <translation>Nach Quorumverlust wiederherstellen: %1</translation>
+    </message>
+    <message>
+        <source>The cluster is rebuilt from one member&apos;s data. Whatever that member lacks is lost, even if clients were told of success. So compare the survivors first.</source>
+        <translation>Der Cluster wird aus den Daten eines Members neu aufgebaut. Was diesem Member fehlt, geht verloren, auch wenn Clients Erfolg gemeldet wurde. Vergleichen Sie daher zuerst die verbliebenen Member.</translation>
+    </message>
+    <message>
+        <source>&amp;Save as Snapshot…</source>
+        <translation>Als &amp;Snapshot speichern…</translation>
+    </message>
+    <message>
+        <source>Choose the Survivor&apos;s Data Directory</source>
+        <translation>Datenverzeichnis des verbliebenen Members wählen</translation>
+    </message>
+    <message>
+        <source>Reading the files…</source>
+        <translation>Die Dateien werden gelesen…</translation>
+    </message>
+    <message>
+        <source>That is not a readable data directory of this member.</source>
+        <translation>Das ist kein lesbares Datenverzeichnis dieses Members.</translation>
+    </message>
+    <message>
+        <source>etcd is still running on these files. Stop it first.</source>
+        <translation>etcd läuft noch mit diesen Dateien. Stoppen Sie es zuerst.</translation>
+    </message>
+    <message>
+        <source>This member may have v2 keys, which a snapshot would lose. Its files are safe to use with --force-new-cluster, so follow these steps instead.</source>
+        <translation>Dieser Member hat möglicherweise v2-Schlüssel, die ein Snapshot verlieren würde. Seine Dateien eignen sich für --force-new-cluster; folgen Sie daher diesen Schritten.</translation>
+    </message>
+    <message>
+        <source>This member may have v2 keys. A snapshot has only v3 keys, so the restored cluster will lack them. They remain in the old data directory, which is kept.</source>
+        <translation>Dieser Member hat möglicherweise v2-Schlüssel. Ein Snapshot enthält nur v3-Schlüssel, daher fehlen sie im wiederhergestellten Cluster. Sie bleiben im alten Datenverzeichnis, das erhalten bleibt.</translation>
+    </message>
+    <message>
+        <source>Continue Without v2 Keys</source>
+        <translation>Ohne v2-Schlüssel fortfahren</translation>
     </message>
 </context>
 <context>
@@ -25955,6 +26283,137 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Ersetzung</numerusform>
             <numerusform>%Ln Ersetzungen</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ReplaceMemberPage</name>
+    <message>
+        <source>Done</source>
+        <translation>Fertig</translation>
+    </message>
+    <message>
+        <source>Current step</source>
+        <translation>Aktueller Schritt</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>Schritt</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>Schritte</translation>
+    </message>
+    <message>
+        <source>Flags of the new member</source>
+        <translation>Flags des neuen Members</translation>
+    </message>
+    <message>
+        <source>Close Guide</source>
+        <translation>Anleitung schließen</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>%1 entfernen</translation>
+    </message>
+    <message>
+        <source>Add the new member as a learner</source>
+        <translation>Den neuen Member als Learner hinzufügen</translation>
+    </message>
+    <message>
+        <source>Start it with an empty data directory</source>
+        <translation>Mit leerem Datenverzeichnis starten</translation>
+    </message>
+    <message>
+        <source>Promote it to a voting member</source>
+        <translation>Zum stimmberechtigten Member hochstufen</translation>
+    </message>
+    <message>
+        <source>Compare the hashes of all members</source>
+        <translation>Die Hashes aller Member vergleichen</translation>
+    </message>
+    <message>
+        <source>The old member is removed first. The new one then copies all data from the leader. You confirm each change before it is sent.</source>
+        <translation>Zuerst wird der alte Member entfernt. Der neue kopiert dann alle Daten vom Leader. Sie bestätigen jede Änderung, bevor sie gesendet wird.</translation>
+    </message>
+    <message>
+        <source>Stop the etcd service of %1 if its host still runs. Then add the new member, with the same or another peer address.</source>
+        <translation>Stoppen Sie den etcd-Dienst von %1, falls sein Host noch läuft. Fügen Sie dann den neuen Member mit derselben oder einer anderen Peer-Adresse hinzu.</translation>
+    </message>
+    <message>
+        <source>On the host of the new member:</source>
+        <translation>Auf dem Host des neuen Members:</translation>
+    </message>
+    <message>
+        <source>1. Stop the etcd service.</source>
+        <translation>1. Stoppen Sie den etcd-Dienst.</translation>
+    </message>
+    <message>
+        <source>2. Set the four flags below where the service has its settings: on the command line, in ETCD_ variables or in a configuration file. Remove --force-new-cluster and discovery flags.</source>
+        <translation>2. Setzen Sie die vier Flags unten dort, wo der Dienst seine Einstellungen hat: in der Befehlszeile, in ETCD_-Variablen oder in einer Konfigurationsdatei. Entfernen Sie --force-new-cluster und Discovery-Flags.</translation>
+    </message>
+    <message>
+        <source>3. Keep the old member&apos;s other settings, such as TLS, authentication and quota. On another host, adjust the addresses and certificates.</source>
+        <translation>3. Behalten Sie die übrigen Einstellungen des alten Members, etwa TLS, Authentifizierung und Quota. Passen Sie auf einem anderen Host Adressen und Zertifikate an.</translation>
+    </message>
+    <message>
+        <source>4. Rename the data directory, and the WAL directory if it is separate. Create empty ones with the same owner and permissions.</source>
+        <translation>4. Benennen Sie das Datenverzeichnis um, ebenso ein separates WAL-Verzeichnis. Legen Sie leere mit demselben Besitzer und denselben Rechten an.</translation>
+    </message>
+    <message>
+        <source>5. Start the service. This page continues when the member has joined.</source>
+        <translation>5. Starten Sie den Dienst. Diese Seite fährt fort, sobald der Member beigetreten ist.</translation>
+    </message>
+    <message>
+        <source>The learner has joined. Promote it when it has caught up with the leader.</source>
+        <translation>Der Learner ist beigetreten. Stufen Sie ihn hoch, sobald er den Leader eingeholt hat.</translation>
+    </message>
+    <message>
+        <source>The new member votes. Keep the old data directory until the hashes match. Alarms of the old member stay until you disarm them.</source>
+        <translation>Der neue Member ist stimmberechtigt. Behalten Sie das alte Datenverzeichnis, bis die Hashes übereinstimmen. Alarme des alten Members bleiben, bis Sie sie aufheben.</translation>
+    </message>
+    <message>
+        <source>The cluster has no leader.</source>
+        <translation>Der Cluster hat keinen Leader.</translation>
+    </message>
+    <message>
+        <source>This tab is connected only to %1. Connect to another member first.</source>
+        <translation>Dieser Tab ist nur mit %1 verbunden. Verbinden Sie sich zuerst mit einem anderen Member.</translation>
+    </message>
+    <message>
+        <source>Too few of the other voting members are known to be up to keep the quorum.</source>
+        <translation>Für das Quorum laufen zu wenige der anderen stimmberechtigten Member nachweislich.</translation>
+    </message>
+    <message>
+        <source>By default, etcd allows only one learner. Promote or remove the existing learner first.</source>
+        <translation>Standardmäßig erlaubt etcd nur einen Learner. Stufen Sie den vorhandenen zuerst hoch oder entfernen Sie ihn.</translation>
+    </message>
+    <message>
+        <source>Replace %1: step %2 of 5</source>
+        <translation>%1 ersetzen: Schritt %2 von 5</translation>
+    </message>
+    <message>
+        <source>Remove Member…</source>
+        <translation>Member entfernen…</translation>
+    </message>
+    <message>
+        <source>Add Learner…</source>
+        <translation>Learner hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Copy Flags</source>
+        <translation>Flags kopieren</translation>
+    </message>
+    <message>
+        <source>Promote…</source>
+        <translation>Hochstufen…</translation>
+    </message>
+    <message>
+        <source>Compare Hashes</source>
+        <translation>Hashes vergleichen</translation>
     </message>
 </context>
 <context>
@@ -26641,6 +27100,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Copied the commands</source>
         <translation>Befehle kopiert</translation>
+    </message>
+    <message>
+        <source>Members to Restore</source>
+        <translation>Wiederherzustellende Member</translation>
     </message>
 </context>
 <context>
@@ -27364,10 +27827,6 @@ Nicht verfügbar: %2</translation>
         <translation>Dies schreibt eine neue Datei, aus der etcd einen Cluster wiederherstellen kann, mit Leases, Benutzern und Rollen. Sie enthält alle Werte und die Hashes der Passwörter, daher können nur Sie sie lesen.</translation>
     </message>
     <message>
-        <source>Also save the &amp;uncertain keys (%1)</source>
-        <translation>Auch die &amp;unsicheren Schlüssel speichern (%1)</translation>
-    </message>
-    <message>
         <source>Keys: %1. Revision: %2. Entries from the log: %3.</source>
         <translation>Schlüssel: %1. Revision: %2. Einträge aus dem Log: %3.</translation>
     </message>
@@ -27506,6 +27965,34 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>What the &amp;agreed requests of the log give</source>
         <translation>Was die &amp;beschlossenen Anfragen des Logs ergeben</translation>
+    </message>
+    <message>
+        <source>Keys to save</source>
+        <translation>Zu speichernde Schlüssel</translation>
+    </message>
+    <message>
+        <source>Only the &amp;certain keys: %1</source>
+        <translation>Nur die si&amp;cheren Schlüssel: %1</translation>
+    </message>
+    <message>
+        <source>The certain and the &amp;uncertain keys: %1</source>
+        <translation>Die sicheren und die &amp;unsicheren Schlüssel: %1</translation>
+    </message>
+    <message>
+        <source>The snapshot has no history.</source>
+        <translation>Der Snapshot hat keinen Verlauf.</translation>
+    </message>
+    <message>
+        <source>Choose which keys to save.</source>
+        <translation>Wählen Sie, welche Schlüssel gespeichert werden.</translation>
+    </message>
+    <message>
+        <source>Rebuilding the keys from the WAL may recover more of them.</source>
+        <translation>Ein Neuaufbau aus dem WAL kann mehr Schlüssel retten.</translation>
+    </message>
+    <message>
+        <source>This member may have v2 keys. They are not saved in a snapshot, so keep the data directory.</source>
+        <translation>Dieses Mitglied hat möglicherweise v2-Schlüssel. Sie werden in einem Snapshot nicht gespeichert; bewahren Sie daher das Datenverzeichnis auf.</translation>
     </message>
 </context>
 <context>
@@ -28362,20 +28849,12 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::SnapshotPage</name>
     <message>
-        <source>Commands that restore the snapshot</source>
-        <translation>Befehle zum Wiederherstellen des Snapshots</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
     <message>
         <source>Open the Snapshot</source>
         <translation>Snapshot öffnen</translation>
-    </message>
-    <message>
-        <source>Copy the Commands</source>
-        <translation>Befehle kopieren</translation>
     </message>
     <message>
         <source>A snapshot is being saved</source>
@@ -28418,14 +28897,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Prüfsumme stimmt. Warten auf die Platte…</translation>
     </message>
     <message>
-        <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords, so only you may read it.
-
-To restore it, stop all members. Copy the file to the host of each member, run its command there, and start it with the new data directory.</source>
-        <translation>%2 mit %3/s in %1 gespeichert. Die SHA-256-Prüfsumme stimmt. Die Datei enthält alle v3-Schlüssel und die Hashes aller Passwörter, daher dürfen nur Sie sie lesen.
-
-Stoppen Sie zum Wiederherstellen alle Member. Kopieren Sie die Datei auf den Host jedes Members, führen Sie dort seinen Befehl aus und starten Sie ihn mit dem neuen Datenverzeichnis.</translation>
-    </message>
-    <message>
         <source>It arrived damaged: its SHA-256 checksum is missing or does not match.</source>
         <translation>Er kam beschädigt an: Seine SHA-256-Prüfsumme fehlt oder stimmt nicht.</translation>
     </message>
@@ -28436,10 +28907,18 @@ Stoppen Sie zum Wiederherstellen alle Member. Kopieren Sie die Datei auf den Hos
     <message>
         <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords. %4
 
-To restore it, stop all members. Copy the file to the host of each member, run its command there, and start it with the new data directory.</source>
-        <translation>%2 mit %3/s in %1 gespeichert. Die SHA-256-Prüfsumme stimmt. Die Datei enthält alle v3-Schlüssel und die Hashes aller Passwörter. %4
+These steps restore it:</source>
+        <translation>%2 wurden in %1 gespeichert, mit %3/s. Die SHA-256-Prüfsumme stimmt. Die Datei enthält alle v3-Schlüssel und die Hashes aller Passwörter. %4
 
-Stoppen Sie zum Wiederherstellen alle Member. Kopieren Sie die Datei auf den Host jedes Members, führen Sie dort seinen Befehl aus und starten Sie ihn mit dem neuen Datenverzeichnis.</translation>
+Diese Schritte stellen sie wieder her:</translation>
+    </message>
+    <message>
+        <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords, so only you may read it.
+
+These steps restore it:</source>
+        <translation>%2 wurden in %1 gespeichert, mit %3/s. Die SHA-256-Prüfsumme stimmt. Die Datei enthält alle v3-Schlüssel und die Hashes aller Passwörter, daher dürfen nur Sie sie lesen.
+
+Diese Schritte stellen sie wieder her:</translation>
     </message>
 </context>
 <context>
@@ -30278,6 +30757,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>The log of this event may be of another cluster.</source>
         <translation>Das Log dieses Ereignisses kann von einem anderen Cluster stammen.</translation>
     </message>
+    <message>
+        <source>Restore &amp;Namespace…</source>
+        <translation>&amp;Namespace wiederherstellen…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TlsGroup</name>
@@ -31924,10 +32407,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Melden Sie sich mit --user an.</translation>
     </message>
     <message>
-        <source>%1 is damaged or has changed: its checksum does not fit. The result may be wrong.</source>
-        <translation>%1 ist beschädigt oder wurde geändert: Die Prüfsumme passt nicht. Das Ergebnis kann falsch sein.</translation>
-    </message>
-    <message>
         <source>ssh has a question, but there is no terminal to ask on.</source>
         <translation>ssh hat eine Frage, aber es gibt kein Terminal zum Nachfragen.</translation>
     </message>
@@ -32020,6 +32499,18 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Pages that nothing points to may have more keys. To search them, use --salvage=uncertain --unused-pages.</source>
         <translation>Seiten, auf die nichts verweist, können weitere Schlüssel haben. Um sie zu durchsuchen, verwenden Sie --salvage=uncertain --unused-pages.</translation>
+    </message>
+    <message>
+        <source>Details: %1.</source>
+        <translation>Details: %1.</translation>
+    </message>
+    <message>
+        <source>%1 is a segment of a write-ahead log. Give the data directory instead: %2</source>
+        <translation>%1 ist ein Segment eines Write-Ahead-Logs. Geben Sie stattdessen das Datenverzeichnis an: %2</translation>
+    </message>
+    <message>
+        <source>%1 is a segment of a write-ahead log. Give the data directory instead, which has all segments in member/wal.</source>
+        <translation>%1 ist ein Segment eines Write-Ahead-Logs. Geben Sie stattdessen das Datenverzeichnis an, das alle Segmente in member/wal hat.</translation>
     </message>
 </context>
 <context>

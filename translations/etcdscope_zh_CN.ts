@@ -2930,6 +2930,14 @@ Try &apos;%1 --help&apos;.
         <source>The cluster ID has changed. Revisions of earlier events no longer apply.</source>
         <translation>集群 ID 已改变。之前事件的修订版本不再适用。</translation>
     </message>
+    <message>
+        <source>Namespace deleted</source>
+        <translation>命名空间已删除</translation>
+    </message>
+    <message>
+        <source>Its objects can be restored from the history until that is compacted, by default within ten minutes. After that, you need a snapshot.</source>
+        <translation>在历史被压缩之前（默认在十分钟内），可以从历史中恢复其对象。之后则需要快照。</translation>
+    </message>
 </context>
 <context>
     <name>FaultTopic</name>
@@ -2964,6 +2972,18 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>compacted revision</source>
         <translation>已压缩的修订版本</translation>
+    </message>
+    <message>
+        <source>wrongly revoked leases</source>
+        <translation>租约被错误撤销</translation>
+    </message>
+    <message>
+        <source>crash during a compaction</source>
+        <translation>压缩期间崩溃</translation>
+    </message>
+    <message>
+        <source>promoted learners</source>
+        <translation>已提升的 Learner</translation>
     </message>
 </context>
 <context>
@@ -4181,6 +4201,22 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>Save a snapshot of both sides, because each may have writes that the other lacks. Then stop the member that has split off. While the others have a quorum, remove it there, and add it again with an empty data directory.</source>
         <translation>请为双方各保存一份快照，因为每一方都可能有对方缺少的写入。然后停止分裂出去的成员。在其余成员仍有法定人数时，从中移除该成员，再用空的数据目录重新添加。</translation>
+    </message>
+    <message>
+        <source>A leader that stalls and is replaced can revoke leases that are still renewed, which deletes their keys.</source>
+        <translation>卡顿后被取代的 Leader 可能撤销仍在续期的租约，从而删除其键。</translation>
+    </message>
+    <message>
+        <source>A member that crashes during a compaction can come back with a lower revision.</source>
+        <translation>在压缩期间崩溃的成员重启后，修订版本可能回退。</translation>
+    </message>
+    <message>
+        <source>If a killed member is restarted with --force-new-cluster, members that join it can lack its last writes.</source>
+        <translation>被强制终止的成员以 --force-new-cluster 重启后，新加入的成员可能缺少它最后的写入。</translation>
+    </message>
+    <message>
+        <source>A promoted member stays a learner in the database and in its snapshots. That can break an upgrade to 3.6.</source>
+        <translation>已提升的成员在数据库及其快照中仍是 Learner，这可能导致升级到 3.6 失败。</translation>
     </message>
 </context>
 <context>
@@ -5719,10 +5755,6 @@ Lease %2, in decimal %3</source>
         <translation>数据库缺失或为空。</translation>
     </message>
     <message>
-        <source>The checksum at the end of this snapshot is cut short, so the file could not be verified, and etcdutl snapshot restore would refuse it.</source>
-        <translation>此快照末尾的校验和被截断，因此无法验证该文件，etcdutl snapshot restore 也会拒绝它。</translation>
-    </message>
-    <message>
         <source>This is only the database of a member. The write-ahead log beside it may have newer changes.</source>
         <translation>这只是成员的数据库。它旁边的预写日志可能有更新的更改。</translation>
     </message>
@@ -5733,6 +5765,18 @@ Lease %2, in decimal %3</source>
     <message>
         <source>The file is cut short. If it had a checksum, that is lost.</source>
         <translation>文件被截断。如果它原有校验和，该校验和已丢失。</translation>
+    </message>
+    <message>
+        <source>The database is damaged. Its lost revisions were recovered from the WAL.</source>
+        <translation>数据库已损坏。丢失的修订版本已从 WAL 恢复。</translation>
+    </message>
+    <message>
+        <source>The checksum at the end of this snapshot is cut short, so the file could not be verified, and etcdutl snapshot restore would refuse it without --skip-hash-check.</source>
+        <translation>此快照末尾的校验和被截断，因此无法验证该文件；不加 --skip-hash-check 时，etcdutl snapshot restore 会拒绝它。</translation>
+    </message>
+    <message>
+        <source>Extra bytes after the checksum: %1. Remove them, or etcdutl snapshot restore refuses the file without --skip-hash-check.</source>
+        <translation>校验和之后的多余字节数：%1。请将其删除，否则不加 --skip-hash-check 时，etcdutl snapshot restore 会拒绝该文件。</translation>
     </message>
 </context>
 <context>
@@ -5916,6 +5960,10 @@ Lease %2, in decimal %3</source>
         <source>Made by Kubernetes</source>
         <translation>由 Kubernetes 创建</translation>
     </message>
+    <message>
+        <source>Helm manages some of the objects. Use kubectl apply --server-side --field-manager=helm, so that Helm 4 can upgrade them.</source>
+        <translation>部分对象由 Helm 管理。请使用 kubectl apply --server-side --field-manager=helm，以便 Helm 4 能够升级它们。</translation>
+    </message>
 </context>
 <context>
     <name>Manifests</name>
@@ -6002,6 +6050,14 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>It may exist at another revision.</source>
         <translation>它可能存在于其他修订版本中。</translation>
+    </message>
+    <message>
+        <source>Use --no-crds if the cluster still has the CRDs. An older CRD can remove fields from objects in every namespace.</source>
+        <translation>如果集群仍有这些 CRD，请使用 --no-crds。较旧的 CRD 可能移除所有命名空间中对象的字段。</translation>
+    </message>
+    <message>
+        <source>Omits CustomResourceDefinitions. Use it for a running cluster.</source>
+        <translation>省略 CustomResourceDefinition。用于正在运行的集群。</translation>
     </message>
 </context>
 <context>
@@ -6919,6 +6975,70 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Check again later. A deletion counts as stuck when it is %1 minutes overdue.</source>
         <translation>请稍后再检查。删除逾期 %1 分钟后才算卡住。</translation>
     </message>
+    <message>
+        <source>apiVersion must be apiserver.config.k8s.io/v1.</source>
+        <translation>apiVersion 必须是 apiserver.config.k8s.io/v1。</translation>
+    </message>
+    <message>
+        <source>The list is empty.</source>
+        <translation>列表为空。</translation>
+    </message>
+    <message>
+        <source>The resource name is not allowed. Valid examples are secrets, deployments.apps and *.apps.</source>
+        <translation>不允许使用该资源名称。有效示例：secrets、deployments.apps 和 *.apps。</translation>
+    </message>
+    <message>
+        <source>The resource is listed twice, or a wildcard in the same or an earlier entry covers it.</source>
+        <translation>该资源被列出两次，或已被同一条目或之前条目中的通配符覆盖。</translation>
+    </message>
+    <message>
+        <source>Each item under providers must have exactly one provider.</source>
+        <translation>providers 下的每一项必须恰好有一个提供程序。</translation>
+    </message>
+    <message>
+        <source>EncryptionConfiguration, line %1</source>
+        <translation>EncryptionConfiguration，第 %1 行</translation>
+    </message>
+    <message>
+        <source>An API server of Kubernetes 1.27 or later does not start with the chosen file.</source>
+        <translation>Kubernetes 1.27 及更高版本的 API 服务器无法使用所选文件启动。</translation>
+    </message>
+    <message>
+        <source>Correct the file without removing any key. Choose it again here before you restart an API server.</source>
+        <translation>请更正该文件，不要移除任何密钥。重启 API 服务器之前，请在此重新选择它。</translation>
+    </message>
+    <message>
+        <source>Stored in a removed version</source>
+        <translation>以已移除的版本存储</translation>
+    </message>
+    <message>
+        <source>The file has several keys named %1. The one that decrypts this object is listed for another resource.</source>
+        <translation>文件中有多个名为 %1 的密钥。能解密此对象的那个列在另一个资源下。</translation>
+    </message>
+    <message>
+        <source>The object is intact. List that key for this resource too, on every API server, and restart them.</source>
+        <translation>对象完好。请在每个 API 服务器上为此资源也列出该密钥，然后重启它们。</translation>
+    </message>
+    <message>
+        <source>It is stored as %1, which its CRD no longer has.</source>
+        <translation>它以 %1 存储，而其 CRD 已不再有该版本。</translation>
+    </message>
+    <message>
+        <source>Add that version to the CRD again, with storage: false. Rewrite all objects with this command. Then you can remove the version.</source>
+        <translation>将该版本重新加入 CRD，并设置 storage: false。用此命令重写所有对象，之后即可移除该版本。</translation>
+    </message>
+    <message>
+        <source>It is stored as %1, which was removed in Kubernetes %2.</source>
+        <translation>它以 %1 存储，该版本已在 Kubernetes %2 中移除。</translation>
+    </message>
+    <message>
+        <source>This applies from Kubernetes %1 on. The cluster&apos;s release is not known.</source>
+        <translation>这适用于 Kubernetes %1 及更高版本。集群的版本未知。</translation>
+    </message>
+    <message>
+        <source>Rewrite all objects with this command on an older release that stores a newer version. If that is not possible, copy the object as a manifest, delete it, and create it in a current version.</source>
+        <translation>请在以较新 API 版本存储的旧版 Kubernetes 上用此命令重写所有对象。如果无法做到，请将对象复制为清单，删除它，再以当前版本创建。</translation>
+    </message>
 </context>
 <context>
     <name>ObjectText</name>
@@ -7236,6 +7356,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>%1 → %2, freed %3</source>
         <translation>%1 → %2，释放了 %3</translation>
+    </message>
+    <message>
+        <source>%1 is skipped because it is unreachable. Its database stays full, so it can raise the alarm again when it returns. Repeat these steps then, or replace the member.</source>
+        <translation>%1 无法访问，因此被跳过。它的数据库仍然是满的，恢复后可能再次触发告警。届时请重复这些步骤，或替换该成员。</translation>
     </message>
 </context>
 <context>
@@ -7653,10 +7777,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>会根据其 Service 重新生成</translation>
     </message>
     <message>
-        <source>Gets a new cluster IP and new node ports</source>
-        <translation>将获得新的集群 IP 和节点端口</translation>
-    </message>
-    <message>
         <source>Gets a new cluster IP</source>
         <translation>将获得新的集群 IP</translation>
     </message>
@@ -7884,6 +8004,38 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Decrypting needs an API server with the KMS plugin %1.</source>
         <translation>解密需要带有 KMS 插件 %1 的 API 服务器。</translation>
     </message>
+    <message>
+        <source>Gets new node ports instead of %1</source>
+        <translation>将获得新的节点端口，而不是 %1</translation>
+    </message>
+    <message>
+        <source>Paused: starts no Pods</source>
+        <translation>已暂停：不会启动 Pod</translation>
+    </message>
+    <message>
+        <source>Unfinished rollout: all Pods get the new template</source>
+        <translation>发布未完成：所有 Pod 都将使用新模板</translation>
+    </message>
+    <message>
+        <source>Their controllers make them again, perhaps with other values</source>
+        <translation>其控制器会重新创建它们，值可能不同</translation>
+    </message>
+    <message>
+        <source>They get new node ports</source>
+        <translation>它们将获得新的节点端口</translation>
+    </message>
+    <message>
+        <source>It gets new node ports instead of %1. If a firewall or a load balancer uses the old ports, add them to the manifest.</source>
+        <translation>它将获得新的节点端口，而不是 %1。如果防火墙或负载均衡器使用旧端口，请将其加入清单。</translation>
+    </message>
+    <message>
+        <source>It is paused, so it starts no Pods until you run kubectl rollout resume. Check its template first: it may be newer than what the Pods ran.</source>
+        <translation>它已暂停，运行 kubectl rollout resume 之前不会启动 Pod。请先检查其模板：它可能比 Pod 原先使用的更新。</translation>
+    </message>
+    <message>
+        <source>Its rollout was unfinished. All Pods come back with the new template, including those that ran an older one. Check the template before you apply it.</source>
+        <translation>其发布尚未完成。所有 Pod 都将以新模板恢复，包括原先使用旧模板的 Pod。应用前请检查模板。</translation>
+    </message>
 </context>
 <context>
     <name>ReportCharts</name>
@@ -7968,6 +8120,22 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Details</source>
         <translation>详情</translation>
+    </message>
+    <message>
+        <source>A tool may have opened it for writing, as etcdutl hashkv and etcd-dump-db do.</source>
+        <translation>可能有工具以写入方式打开过它，例如 etcdutl hashkv 和 etcd-dump-db。</translation>
+    </message>
+    <message>
+        <source>The file has no checksum, so its values cannot be verified. Restoring it needs --skip-hash-check.</source>
+        <translation>该文件没有校验和，因此无法验证其中的值。恢复时需要 --skip-hash-check。</translation>
+    </message>
+    <message>
+        <source>Extract the snapshot from this file before restoring it.</source>
+        <translation>恢复前请先从此文件中解压出快照。</translation>
+    </message>
+    <message>
+        <source>Details: %1.</source>
+        <translation>详情：%1。</translation>
     </message>
 </context>
 <context>
@@ -9417,24 +9585,36 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <source>A key may also have ended with its lease. That is found only if the log has the put of the key.</source>
         <translation>键也可能随其租约一起结束。只有日志中有该键的写入时才能找到这种情况。</translation>
     </message>
+    <message>
+        <source>compare</source>
+        <translation>比较</translation>
+    </message>
+    <message>
+        <source>put</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>delete</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>read</source>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>%1 not run</source>
+        <translation>%1未执行</translation>
+    </message>
+    <message>
+        <source>%1 may have run</source>
+        <translation>%1可能已执行</translation>
+    </message>
 </context>
 <context>
     <name>RestoreStepText</name>
     <message>
         <source>Etcdscope runs none of these commands. None of them deletes data: old data is moved aside.</source>
         <translation>Etcdscope 不会运行这些命令。这些命令都不删除数据：旧数据只会被移到一旁。</translation>
-    </message>
-    <message>
-        <source>Run them as the user that etcd runs as. DATA_DIR is the member&apos;s --data-dir; copy or move a separate --wal-dir with it. etcdctl takes certificates and login from your ETCDCTL_ variables.</source>
-        <translation>请以运行 etcd 的用户执行。DATA_DIR 是该成员的 --data-dir；如有单独的 --wal-dir，请一并复制或移动。etcdctl 从 ETCDCTL_ 变量获取证书和登录信息。</translation>
-    </message>
-    <message>
-        <source>Run them as root. They assume the default paths. etcdctl and etcdutl may have to be installed first.</source>
-        <translation>请以 root 执行。命令假定使用默认路径。可能需要先安装 etcdctl 和 etcdutl。</translation>
-    </message>
-    <message>
-        <source>The revision is raised, so that Kubernetes reads everything again. That needs the tools of etcd 3.4.28, 3.5.10 or newer. Use the same flags on every member.</source>
-        <translation>修订版本会被提高，使 Kubernetes 重新读取全部内容。这需要 etcd 3.4.28、3.5.10 或更新版本的工具。请在每个成员上使用相同的参数。</translation>
     </message>
     <message>
         <source>The file has no checksum, so etcd cannot tell whether it is complete.</source>
@@ -9457,10 +9637,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>该成员</translation>
     </message>
     <message>
-        <source>Stop it as you usually do, for example with “systemctl stop etcd”.</source>
-        <translation>按平常的方式停止，例如“systemctl stop etcd”。</translation>
-    </message>
-    <message>
         <source>The kubelet stops a pod whose manifest is moved away.</source>
         <translation>清单被移走后，kubelet 会停止对应的 Pod。</translation>
     </message>
@@ -9471,10 +9647,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>If the configuration has a “server” address, take it out for this step.</source>
         <translation>如果配置中有“server”地址，请在此步骤中暂时去掉。</translation>
-    </message>
-    <message>
-        <source>Add the member&apos;s other flags, or put these flags into its service and start that.</source>
-        <translation>请补上该成员的其他参数，或把这些参数写入它的服务并启动服务。</translation>
     </message>
     <message>
         <source>Stop etcd on every member</source>
@@ -9517,20 +9689,8 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>在 %1 上恢复快照</translation>
     </message>
     <message>
-        <source>Copy the file there first. Every member needs the same file.</source>
-        <translation>请先把文件复制过去。每个成员都需要同一个文件。</translation>
-    </message>
-    <message>
         <source>Start that server</source>
         <translation>启动该服务器</translation>
-    </message>
-    <message>
-        <source>Start etcd on every member</source>
-        <translation>在每个成员上启动 etcd</translation>
-    </message>
-    <message>
-        <source>Start it as you usually do. The cluster answers when a majority runs.</source>
-        <translation>按平常的方式启动。多数成员运行后，集群即可响应。</translation>
     </message>
     <message>
         <source>Copy the data of %1</source>
@@ -9551,10 +9711,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Start %1 without that flag</source>
         <translation>不带该参数启动 %1</translation>
-    </message>
-    <message>
-        <source>When it serves clients, stop it and start it as you usually do. With --force-new-cluster, each restart would drop the other members again.</source>
-        <translation>它开始为客户端服务后，请停止它，再按平常的方式启动。若保留 --force-new-cluster，每次重启都会再次移除其他成员。</translation>
     </message>
     <message>
         <source>This fails until etcd serves clients. With --force-new-cluster, each restart would drop the other members again.</source>
@@ -9597,20 +9753,12 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>在每个控制平面节点上启动 Kubernetes</translation>
     </message>
     <message>
-        <source>Check the cluster</source>
-        <translation>检查集群</translation>
-    </message>
-    <message>
         <source>Then restart clients that keep a cache, such as the API servers and controllers of Kubernetes. They may have seen newer revisions.</source>
         <translation>然后重启带缓存的客户端，例如 Kubernetes 的 API 服务器和控制器。它们可能见过更新的修订版本。</translation>
     </message>
     <message>
         <source>This does not raise the revision. If Kubernetes has seen a newer one, its watchers miss changes until they are restarted, on all nodes.</source>
         <translation>这不会提高修订版本。如果 Kubernetes 见过更新的修订版本，它的监听方会漏掉更改，直到在所有节点上重启它们。</translation>
-    </message>
-    <message>
-        <source>To avoid that, leave these steps here: open the member&apos;s data directory in a tab, use “Save as Snapshot…”, and restore that file with --bump-revision and --mark-compacted (etcd 3.4.28, 3.5.10 or newer).</source>
-        <translation>要避免这一点，请不要继续这些步骤：在标签页中打开该成员的数据目录，使用“另存为快照…”，再加上 --bump-revision 和 --mark-compacted 恢复该文件（etcd 3.4.28、3.5.10 或更新版本）。</translation>
     </message>
     <message>
         <source>Run this on its host.</source>
@@ -9627,6 +9775,114 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>--initial-cluster must list the members that the step before has printed.</source>
         <translation>--initial-cluster 必须列出上一步输出的成员。</translation>
+    </message>
+    <message>
+        <source>Run them as root. Without systemd, replace the systemctl lines. Treat a separate --wal-dir as the commands treat member/wal. etcdctl takes certificates and the root login from your ETCDCTL_ variables.</source>
+        <translation>请以 root 身份运行。若没有 systemd，请替换 systemctl 所在的行。单独的 --wal-dir 请按命令处理 member/wal 的方式处理。etcdctl 从 ETCDCTL_ 变量读取证书和 root 登录信息。</translation>
+    </message>
+    <message>
+        <source>These commands are untested on this kind of installation, and assume its default paths. Run them as root. etcdctl and etcdutl may have to be installed first.</source>
+        <translation>这些命令未在此类安装上测试，并假定使用默认路径。请以 root 身份运行。可能需要先安装 etcdctl 和 etcdutl。</translation>
+    </message>
+    <message>
+        <source>The revision is bumped and the history compacted, so that watchers such as Kubernetes reload. That needs the tools of etcd 3.4.27, 3.5.10 or newer. Use the same release on every member.</source>
+        <translation>修订版本会被提升，历史会被压缩，使 Kubernetes 等监听方重新加载。这需要 etcd 3.4.27、3.5.10 或更新版本的工具。请在每个成员上使用相同版本。</translation>
+    </message>
+    <message>
+        <source>The name and role of this member are unknown. It is restored as a voter, and takes its name from its service.</source>
+        <translation>此成员的名称和角色未知。它将恢复为投票成员，名称取自其服务。</translation>
+    </message>
+    <message>
+        <source>First set this in CONFIG_FILE, in that file&apos;s syntax, and keep all other settings:</source>
+        <translation>请先在 CONFIG_FILE 中按该文件的语法设置以下内容，并保留其他所有设置：</translation>
+    </message>
+    <message>
+        <source>SERVICE (etcd&apos;s systemd unit)</source>
+        <translation>SERVICE（etcd 的 systemd 单元）</translation>
+    </message>
+    <message>
+        <source>DATA_DIR (the service&apos;s --data-dir, which must exist and belong to its user)</source>
+        <translation>DATA_DIR（服务的 --data-dir，必须存在且属于服务的用户）</translation>
+    </message>
+    <message>
+        <source>CONFIG_FILE (the unit, environment or YAML file with etcd&apos;s settings)</source>
+        <translation>CONFIG_FILE（包含 etcd 设置的单元文件、环境文件或 YAML 文件）</translation>
+    </message>
+    <message>
+        <source>ENDPOINTS (the client URLs of all running voters, separated by commas)</source>
+        <translation>ENDPOINTS（所有运行中投票成员的客户端 URL，以逗号分隔）</translation>
+    </message>
+    <message>
+        <source>INITIAL_CLUSTER (name=peer URL of every member, separated by commas)</source>
+        <translation>INITIAL_CLUSTER（每个成员的 名称=对等 URL，以逗号分隔）</translation>
+    </message>
+    <message>
+        <source>SERVER_FLAGS (the service&apos;s flags after “server”, or empty; also export the variables of its environment file)</source>
+        <translation>SERVER_FLAGS（服务中“server”之后的参数，可为空；同时导出其环境文件中的变量）</translation>
+    </message>
+    <message>
+        <source>every member</source>
+        <translation>每个成员</translation>
+    </message>
+    <message>
+        <source>Stop the clients</source>
+        <translation>停止客户端</translation>
+    </message>
+    <message>
+        <source>If Kubernetes uses this cluster, stop all API servers now. They would keep serving their cached state.</source>
+        <translation>如果 Kubernetes 使用此集群，请立即停止所有 API 服务器，否则它们会继续提供缓存的状态。</translation>
+    </message>
+    <message>
+        <source>This also stops the API servers.</source>
+        <translation>这也会停止 API 服务器。</translation>
+    </message>
+    <message>
+        <source>Make a snapshot of the database and WAL of %1</source>
+        <translation>用 %1 的数据库和 WAL 生成快照</translation>
+    </message>
+    <message>
+        <source>If its data directory is on another host, copy it here after etcd has stopped. Then choose “Save as Snapshot…” below, which leaves the folder unchanged and shows the remaining steps. Do not use --force-new-cluster: it can leave acknowledged writes on this member only.</source>
+        <translation>如果其数据目录在另一台主机上，请在 etcd 停止后复制到本机。然后选择下方的“另存为快照…”，它不会改动该文件夹，并会显示其余步骤。请勿使用 --force-new-cluster：已确认的写入可能只留在此成员上。</translation>
+    </message>
+    <message>
+        <source>Keep %1 out of the cluster</source>
+        <translation>将 %1 排除在集群之外</translation>
+    </message>
+    <message>
+        <source>Skip this if the host is gone. The member is not restored, and must stay stopped until you add it again on the Cluster page.</source>
+        <translation>如果主机已不存在，请跳过。该成员不会被恢复，在“集群”页面重新添加之前必须保持停止。</translation>
+    </message>
+    <message>
+        <source>Clear the stored alarms</source>
+        <translation>清除已存储的告警</translation>
+    </message>
+    <message>
+        <source>The snapshot has an alarm, so the restored cluster refuses writes. For NOSPACE, the history is compacted first; if it returns, raise the quota. After CORRUPT, the snapshot&apos;s data may be wrong.</source>
+        <translation>快照中带有告警，恢复后的集群会拒绝写入。对于 NOSPACE，会先压缩历史；若告警再次出现，请提高配额。若为 CORRUPT，快照数据可能有误。</translation>
+    </message>
+    <message>
+        <source>Copy the file there first. Keep this page open: all members need the same file and this plan&apos;s token. If a host is gone, uncheck it under “Members to Restore” before you begin.</source>
+        <translation>请先将文件复制过去。请保持此页面打开：所有成员都需要同一文件和本方案的令牌。如果某台主机已不存在，请在开始前于“要恢复的成员”中取消勾选。</translation>
+    </message>
+    <message>
+        <source>Start etcd on every restored member</source>
+        <translation>在每个已恢复的成员上启动 etcd</translation>
+    </message>
+    <message>
+        <source>Each keeps its own flags, including TLS and authentication. The cluster answers when a majority runs.</source>
+        <translation>各成员保留自己的参数，包括 TLS 和身份验证。多数成员运行后集群即可响应。</translation>
+    </message>
+    <message>
+        <source>Unlike a snapshot, this keeps v2 keys. It is only safe if the member has not run since the compared files were taken.</source>
+        <translation>与快照不同，这会保留 v2 键。仅当取得所比较的文件后该成员未再运行时才安全。</translation>
+    </message>
+    <message>
+        <source>Verify one cluster ID and equal hashes</source>
+        <translation>验证集群 ID 唯一且哈希一致</translation>
+    </message>
+    <message>
+        <source>Repeat it while members are starting. Do not go on until it prints “Verified”.</source>
+        <translation>成员启动期间可重复执行。输出“Verified”之前请勿继续。</translation>
     </message>
 </context>
 <context>
@@ -10403,6 +10659,10 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <source>Applies requests of the write-ahead log in memory: agreed or all.</source>
         <translation>在内存中应用预写日志的请求：agreed 或 all。</translation>
     </message>
+    <message>
+        <source>Only the last --snapshot is read. %1 is ignored.</source>
+        <translation>只读取最后一个 --snapshot。%1 已被忽略。</translation>
+    </message>
 </context>
 <context>
     <name>SourceText</name>
@@ -10665,10 +10925,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>这些成员已构成多数。只要它们运行并能互相访问，集群就会自行恢复，不会丢失任何数据。</translation>
     </message>
     <message>
-        <source>%1 has the newest log, but would drop its end when it goes on alone.</source>
-        <translation>%1 的日志最新，但单独继续运行时会丢弃日志的末尾。</translation>
-    </message>
-    <message>
         <source>%1 has the newest log, but cannot go on alone.</source>
         <translation>%1 的日志最新，但无法单独继续运行。</translation>
     </message>
@@ -10765,10 +11021,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>所选成员在相同位置上有其他请求。</translation>
     </message>
     <message>
-        <source>Clients may have been told of success. “Save as Snapshot…” in its tab can keep them.</source>
-        <translation>客户端可能已被告知成功。在它的标签页中使用“另存为快照…”可以保留这些写入。</translation>
-    </message>
-    <message>
         <source>Their keys are not known.</source>
         <translation>它们涉及的键未知。</translation>
     </message>
@@ -10817,16 +11069,24 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>客户端可能已收到成功的答复。它的标签页会显示其中有多少可以挽救。</translation>
     </message>
     <message>
-        <source>The revision goes back. If Kubernetes uses this cluster, read step 3 first.</source>
-        <translation>修订版本会倒退。如果 Kubernetes 使用此集群，请先阅读第 3 步。</translation>
-    </message>
-    <message>
         <source>Agreed writes behind the damage in the log of %1: %2.</source>
         <translation>%1 日志中损坏处之后已达成共识的写入：%2。</translation>
     </message>
     <message>
         <source>%1 has the files of several members. Unpack it, and use “Add Folder…” on the folder that has them all, or on each data directory.</source>
         <translation>%1 包含多个成员的文件。请先解压，再用“添加文件夹…”选择包含全部成员的文件夹，或逐个选择数据目录。</translation>
+    </message>
+    <message>
+        <source>%1 has the newest log, but its end is not known to be committed.</source>
+        <translation>%1 的日志最新，但无法确定其末尾是否已提交。</translation>
+    </message>
+    <message>
+        <source>The revision goes back. Clients that keep a cache must be restarted.</source>
+        <translation>修订版本会回退。带缓存的客户端必须重启。</translation>
+    </message>
+    <message>
+        <source>Clients may have been told of success. They are kept if you go on from that member with “Save as Snapshot…”.</source>
+        <translation>客户端可能已收到成功响应。若通过“另存为快照…”从该成员继续，这些写入会保留。</translation>
     </message>
 </context>
 <context>
@@ -12953,6 +13213,14 @@ Exit status: 0 if a request was found, 1 if none was, 2 after an error.</source>
         <source>Key</source>
         <translation>键</translation>
     </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>unchanged</source>
+        <translation>未更改</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::AboutDialog</name>
@@ -14848,6 +15116,18 @@ Not available: %2</source>
     <message>
         <source>Recover from Lost &amp;Quorum…</source>
         <translation>从法定人数丢失中恢复(&amp;Q)…</translation>
+    </message>
+    <message>
+        <source>R&amp;eplace Member…</source>
+        <translation>替换成员(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>This needs etcd 3.4 or newer.</source>
+        <translation>需要 etcd 3.4 或更高版本。</translation>
+    </message>
+    <message>
+        <source>Remove the learner, and add a new one.</source>
+        <translation>请移除该 Learner，再添加一个新的。</translation>
     </message>
 </context>
 <context>
@@ -17962,12 +18242,12 @@ Not available: %2</source>
         <translation>%1 包含多个数据库：%2。请打开其中一个。如果它在归档中，请先解压。</translation>
     </message>
     <message>
-        <source>%1 is a segment of a write-ahead log. Give the data directory instead: %2</source>
-        <translation>%1 是预写日志的一个段。请改为指定数据目录：%2</translation>
+        <source>%1 is an empty file.</source>
+        <translation>%1 是空文件。</translation>
     </message>
     <message>
-        <source>%1 is a segment of a write-ahead log. Give the data directory instead, which has all segments in member/wal.</source>
-        <translation>%1 是预写日志的一个段。请改为指定数据目录，其 member/wal 中有所有的段。</translation>
+        <source>%1 is an SQLite database, not an etcd snapshot.</source>
+        <translation>%1 是 SQLite 数据库，不是 etcd 快照。</translation>
     </message>
 </context>
 <context>
@@ -24015,6 +24295,10 @@ Not available: %2</source>
         <source>Being deleted</source>
         <translation>正在删除</translation>
     </message>
+    <message>
+        <source>Invalid configuration</source>
+        <translation>配置无效</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::OpenPlaces</name>
@@ -24541,6 +24825,14 @@ Not available: %2</source>
             <numerusform>%Ln 个对象：%1</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Select only if missing from the cluster</source>
+        <translation>仅在集群中缺失时选择</translation>
+    </message>
+    <message>
+        <source>An older CRD can remove fields from objects in every namespace.</source>
+        <translation>较旧的 CRD 可能移除所有命名空间中对象的字段。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PlanSheet</name>
@@ -24667,6 +24959,10 @@ Not available: %2</source>
     <message>
         <source>History already starts at revision %1, so compacting to %2 removes nothing.</source>
         <translation>历史已从修订版本 %1 开始，因此压缩到 %2 不会移除任何内容。</translation>
+    </message>
+    <message>
+        <source>The quorum needs every running voter, so the whole cluster can stall during each defragmentation.</source>
+        <translation>法定人数需要每个运行中的投票成员，因此每次碎片整理期间整个集群都可能暂停。</translation>
     </message>
 </context>
 <context>
@@ -25227,10 +25523,6 @@ Not available: %2</source>
         <translation>如果它们再也回不来：从一个幸存成员继续</translation>
     </message>
     <message>
-        <source>One member becomes a cluster of its own, and the others join it without their data. Whatever that member lacks is lost, even if clients were told of success. So compare the survivors first.</source>
-        <translation>一个成员成为独立的集群，其他成员不带数据加入它。该成员缺少的内容都会丢失，即使客户端已被告知成功。因此请先比较幸存成员。</translation>
-    </message>
-    <message>
         <source>What the comparison needs</source>
         <translation>比较需要什么</translation>
     </message>
@@ -25257,6 +25549,42 @@ Not available: %2</source>
     <message>
         <source>Recover from Lost Quorum: %1</source>
         <translation>从法定人数丢失中恢复：%1</translation>
+    </message>
+    <message>
+        <source>The cluster is rebuilt from one member&apos;s data. Whatever that member lacks is lost, even if clients were told of success. So compare the survivors first.</source>
+        <translation>集群将用一个成员的数据重建。该成员缺少的内容都会丢失，即使客户端已收到成功响应。因此请先比较幸存成员。</translation>
+    </message>
+    <message>
+        <source>&amp;Save as Snapshot…</source>
+        <translation>另存为快照(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Choose the Survivor&apos;s Data Directory</source>
+        <translation>选择幸存成员的数据目录</translation>
+    </message>
+    <message>
+        <source>Reading the files…</source>
+        <translation>正在读取文件…</translation>
+    </message>
+    <message>
+        <source>That is not a readable data directory of this member.</source>
+        <translation>这不是此成员的可读数据目录。</translation>
+    </message>
+    <message>
+        <source>etcd is still running on these files. Stop it first.</source>
+        <translation>etcd 仍在使用这些文件。请先停止它。</translation>
+    </message>
+    <message>
+        <source>This member may have v2 keys, which a snapshot would lose. Its files are safe to use with --force-new-cluster, so follow these steps instead.</source>
+        <translation>此成员可能有 v2 键，快照会丢失它们。其文件可安全用于 --force-new-cluster，请改按以下步骤操作。</translation>
+    </message>
+    <message>
+        <source>This member may have v2 keys. A snapshot has only v3 keys, so the restored cluster will lack them. They remain in the old data directory, which is kept.</source>
+        <translation>此成员可能有 v2 键。快照只包含 v3 键，因此恢复后的集群不会有这些键。它们仍保留在旧数据目录中。</translation>
+    </message>
+    <message>
+        <source>Continue Without v2 Keys</source>
+        <translation>不保留 v2 键并继续</translation>
     </message>
 </context>
 <context>
@@ -25735,6 +26063,137 @@ Not available: %2</source>
         <translation>
             <numerusform>%Ln 处替换</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::ReplaceMemberPage</name>
+    <message>
+        <source>Done</source>
+        <translation>完成</translation>
+    </message>
+    <message>
+        <source>Current step</source>
+        <translation>当前步骤</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>步骤</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>Steps</source>
+        <translation>步骤</translation>
+    </message>
+    <message>
+        <source>Flags of the new member</source>
+        <translation>新成员的参数</translation>
+    </message>
+    <message>
+        <source>Close Guide</source>
+        <translation>关闭向导</translation>
+    </message>
+    <message>
+        <source>Remove %1</source>
+        <translation>移除 %1</translation>
+    </message>
+    <message>
+        <source>Add the new member as a learner</source>
+        <translation>将新成员添加为 Learner</translation>
+    </message>
+    <message>
+        <source>Start it with an empty data directory</source>
+        <translation>以空数据目录启动</translation>
+    </message>
+    <message>
+        <source>Promote it to a voting member</source>
+        <translation>提升为投票成员</translation>
+    </message>
+    <message>
+        <source>Compare the hashes of all members</source>
+        <translation>比较所有成员的哈希</translation>
+    </message>
+    <message>
+        <source>The old member is removed first. The new one then copies all data from the leader. You confirm each change before it is sent.</source>
+        <translation>先移除旧成员，新成员随后从 Leader 复制全部数据。每项更改发送前都需要确认。</translation>
+    </message>
+    <message>
+        <source>Stop the etcd service of %1 if its host still runs. Then add the new member, with the same or another peer address.</source>
+        <translation>如果 %1 的主机仍在运行，请停止其 etcd 服务。然后使用相同或不同的对等地址添加新成员。</translation>
+    </message>
+    <message>
+        <source>On the host of the new member:</source>
+        <translation>在新成员的主机上：</translation>
+    </message>
+    <message>
+        <source>1. Stop the etcd service.</source>
+        <translation>1. 停止 etcd 服务。</translation>
+    </message>
+    <message>
+        <source>2. Set the four flags below where the service has its settings: on the command line, in ETCD_ variables or in a configuration file. Remove --force-new-cluster and discovery flags.</source>
+        <translation>2. 在服务现有的配置位置（命令行、ETCD_ 变量或配置文件）设置下面四个参数。移除 --force-new-cluster 和 discovery 参数。</translation>
+    </message>
+    <message>
+        <source>3. Keep the old member&apos;s other settings, such as TLS, authentication and quota. On another host, adjust the addresses and certificates.</source>
+        <translation>3. 保留旧成员的其他设置，如 TLS、认证和配额。如果更换了主机，请调整地址和证书。</translation>
+    </message>
+    <message>
+        <source>4. Rename the data directory, and the WAL directory if it is separate. Create empty ones with the same owner and permissions.</source>
+        <translation>4. 重命名数据目录以及单独的 WAL 目录（如有），再创建所有者和权限相同的空目录。</translation>
+    </message>
+    <message>
+        <source>5. Start the service. This page continues when the member has joined.</source>
+        <translation>5. 启动服务。成员加入后，本页会自动继续。</translation>
+    </message>
+    <message>
+        <source>The learner has joined. Promote it when it has caught up with the leader.</source>
+        <translation>Learner 已加入。请在它追上 Leader 后将其提升。</translation>
+    </message>
+    <message>
+        <source>The new member votes. Keep the old data directory until the hashes match. Alarms of the old member stay until you disarm them.</source>
+        <translation>新成员已参与投票。请保留旧数据目录，直到哈希一致。旧成员的告警需要手动解除。</translation>
+    </message>
+    <message>
+        <source>The cluster has no leader.</source>
+        <translation>集群没有 Leader。</translation>
+    </message>
+    <message>
+        <source>This tab is connected only to %1. Connect to another member first.</source>
+        <translation>此标签页只连接到 %1。请先连接到另一个成员。</translation>
+    </message>
+    <message>
+        <source>Too few of the other voting members are known to be up to keep the quorum.</source>
+        <translation>已知在运行的其他投票成员太少，无法保持法定人数。</translation>
+    </message>
+    <message>
+        <source>By default, etcd allows only one learner. Promote or remove the existing learner first.</source>
+        <translation>etcd 默认只允许一个 Learner。请先提升或移除现有的 Learner。</translation>
+    </message>
+    <message>
+        <source>Replace %1: step %2 of 5</source>
+        <translation>替换 %1：第 %2 步，共 5 步</translation>
+    </message>
+    <message>
+        <source>Remove Member…</source>
+        <translation>移除成员…</translation>
+    </message>
+    <message>
+        <source>Add Learner…</source>
+        <translation>添加 Learner…</translation>
+    </message>
+    <message>
+        <source>Copy Flags</source>
+        <translation>复制参数</translation>
+    </message>
+    <message>
+        <source>Promote…</source>
+        <translation>提升…</translation>
+    </message>
+    <message>
+        <source>Compare Hashes</source>
+        <translation>比较哈希</translation>
     </message>
 </context>
 <context>
@@ -26411,6 +26870,10 @@ Not available: %2</source>
     <message>
         <source>Copied the commands</source>
         <translation>已复制命令</translation>
+    </message>
+    <message>
+        <source>Members to Restore</source>
+        <translation>要恢复的成员</translation>
     </message>
 </context>
 <context>
@@ -27130,10 +27593,6 @@ Not available: %2</source>
         <translation>将写入一个新文件，etcd 可从中恢复集群，包括租约、用户和角色。文件含有所有值和密码的哈希，因此只有你可以读取。</translation>
     </message>
     <message>
-        <source>Also save the &amp;uncertain keys (%1)</source>
-        <translation>同时保存不确定的键（%1）(&amp;U)</translation>
-    </message>
-    <message>
         <source>Keys: %1. Revision: %2. Entries from the log: %3.</source>
         <translation>键：%1。修订版本：%2。来自日志的条目：%3。</translation>
     </message>
@@ -27272,6 +27731,34 @@ Not available: %2</source>
     <message>
         <source>What the &amp;agreed requests of the log give</source>
         <translation>日志中已达成共识的请求的结果(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Keys to save</source>
+        <translation>要保存的键</translation>
+    </message>
+    <message>
+        <source>Only the &amp;certain keys: %1</source>
+        <translation>仅确定的键(&amp;C)：%1</translation>
+    </message>
+    <message>
+        <source>The certain and the &amp;uncertain keys: %1</source>
+        <translation>确定和不确定的键(&amp;U)：%1</translation>
+    </message>
+    <message>
+        <source>The snapshot has no history.</source>
+        <translation>快照没有历史。</translation>
+    </message>
+    <message>
+        <source>Choose which keys to save.</source>
+        <translation>请选择要保存哪些键。</translation>
+    </message>
+    <message>
+        <source>Rebuilding the keys from the WAL may recover more of them.</source>
+        <translation>从 WAL 重建可能恢复更多的键。</translation>
+    </message>
+    <message>
+        <source>This member may have v2 keys. They are not saved in a snapshot, so keep the data directory.</source>
+        <translation>此成员可能有 v2 键。快照不会保存它们，因此请保留数据目录。</translation>
     </message>
 </context>
 <context>
@@ -28127,20 +28614,12 @@ Not available: %2</source>
 <context>
     <name>etcdscope::SnapshotPage</name>
     <message>
-        <source>Commands that restore the snapshot</source>
-        <translation>恢复快照的命令</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
     <message>
         <source>Open the Snapshot</source>
         <translation>打开快照</translation>
-    </message>
-    <message>
-        <source>Copy the Commands</source>
-        <translation>复制命令</translation>
     </message>
     <message>
         <source>A snapshot is being saved</source>
@@ -28183,14 +28662,6 @@ Not available: %2</source>
         <translation>校验和匹配。正在等待磁盘…</translation>
     </message>
     <message>
-        <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords, so only you may read it.
-
-To restore it, stop all members. Copy the file to the host of each member, run its command there, and start it with the new data directory.</source>
-        <translation>已将 %2 保存到 %1，速度 %3/s。SHA-256 校验和匹配。该文件包含所有 v3 键和所有密码的哈希，因此只有你可以读取。
-
-要恢复快照，请先停止所有成员。将文件复制到每个成员的主机，在那里运行对应的命令，再用新的数据目录启动它。</translation>
-    </message>
-    <message>
         <source>It arrived damaged: its SHA-256 checksum is missing or does not match.</source>
         <translation>收到的快照已损坏：SHA-256 校验和缺失或不匹配。</translation>
     </message>
@@ -28201,10 +28672,18 @@ To restore it, stop all members. Copy the file to the host of each member, run i
     <message>
         <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords. %4
 
-To restore it, stop all members. Copy the file to the host of each member, run its command there, and start it with the new data directory.</source>
-        <translation>已将 %2 保存到 %1，速度 %3/s。SHA-256 校验和匹配。该文件包含所有 v3 键和所有密码的哈希。%4
+These steps restore it:</source>
+        <translation>已将 %2 保存到 %1，速度 %3/s。SHA-256 校验和一致。该文件包含所有 v3 键和所有密码的哈希。%4
 
-要恢复快照，请先停止所有成员。将文件复制到每个成员的主机，在那里运行对应的命令，再用新的数据目录启动它。</translation>
+恢复步骤如下：</translation>
+    </message>
+    <message>
+        <source>Saved %2 to %1, at %3/s. Its SHA-256 checksum matches. The file holds every v3 key and the hashes of all passwords, so only you may read it.
+
+These steps restore it:</source>
+        <translation>已将 %2 保存到 %1，速度 %3/s。SHA-256 校验和一致。该文件包含所有 v3 键和所有密码的哈希，因此只有您可以读取。
+
+恢复步骤如下：</translation>
     </message>
 </context>
 <context>
@@ -30029,6 +30508,10 @@ The certificate claims, without proof: %3</source>
         <source>The log of this event may be of another cluster.</source>
         <translation>此事件的日志可能来自另一个集群。</translation>
     </message>
+    <message>
+        <source>Restore &amp;Namespace…</source>
+        <translation>恢复命名空间(&amp;N)…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TlsGroup</name>
@@ -31668,10 +32151,6 @@ The certificate claims, without proof: %3</source>
         <translation>请用 --user 登录。</translation>
     </message>
     <message>
-        <source>%1 is damaged or has changed: its checksum does not fit. The result may be wrong.</source>
-        <translation>%1 已损坏或已更改：校验和不符。结果可能有误。</translation>
-    </message>
-    <message>
         <source>ssh has a question, but there is no terminal to ask on.</source>
         <translation>ssh 需要提问，但没有可供询问的终端。</translation>
     </message>
@@ -31762,6 +32241,18 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Pages that nothing points to may have more keys. To search them, use --salvage=uncertain --unused-pages.</source>
         <translation>没有被引用的页中可能还有键。要搜索它们，请使用 --salvage=uncertain --unused-pages。</translation>
+    </message>
+    <message>
+        <source>Details: %1.</source>
+        <translation>详情：%1。</translation>
+    </message>
+    <message>
+        <source>%1 is a segment of a write-ahead log. Give the data directory instead: %2</source>
+        <translation>%1 是预写日志的一个段。请改为指定数据目录：%2</translation>
+    </message>
+    <message>
+        <source>%1 is a segment of a write-ahead log. Give the data directory instead, which has all segments in member/wal.</source>
+        <translation>%1 是预写日志的一个段。请改为指定数据目录，其 member/wal 中有所有的段。</translation>
     </message>
 </context>
 <context>
