@@ -36,7 +36,7 @@ class GapFillingTest final : public QObject
 
     static QByteArray put(const QByteArray &key, const QByteArray &value)
     {
-        return R"("key":")" + key.toBase64() + R"(","value":")" + value.toBase64() + '"';
+        return "\"key\":\"" + key.toBase64() + "\",\"value\":\"" + value.toBase64() + '"';
     }
 
     static bool zeroPageWith(const EtcdServer &server, const QByteArray &text)
@@ -69,11 +69,11 @@ private Q_SLOTS:
         QByteArrayList puts;
         for (int i = 0; i < 932; ++i) {
             puts +=
-                R"({"request_put":{)" +
+                "{\"request_put\":{" +
                 put("/key/" + QByteArray::number(i), i == 880 ? large : QByteArray(500, char('a' + i % 26))) +
                 "}}";
             if (i >= 850 || puts.size() == 100)
-                QVERIFY(!client.ask("kv/txn", R"("success":[)" + std::exchange(puts, {}).join(',') + ']')
+                QVERIFY(!client.ask("kv/txn", "\"success\":[" + std::exchange(puts, {}).join(',') + ']')
                              .isEmpty());
         }
         server.etcdctl({"defrag"}); // commits the database, and leaves each key in it once
@@ -102,15 +102,16 @@ private Q_SLOTS:
         MixedLoad client({.members = {server.url()}});
         const auto create = [&client](const QByteArray &request) {
             return !client
-                        .ask("kv/txn", R"("compare":[{"target":"CREATE","key":")" + "/lock"_ba.toBase64() +
-                                           R"(","create_revision":0}],"success":[{"request_put":{)" +
+                        .ask("kv/txn", "\"compare\":[{\"target\":\"CREATE\",\"key\":\"" +
+                                           "/lock"_ba.toBase64() +
+                                           "\",\"create_revision\":0}],\"success\":[{\"request_put\":{" +
                                            request + "}}]")
                         .isEmpty();
         };
         for (int i = 0; i < 60; ++i) {
             QVERIFY(!client.ask("kv/put", put(QByteArray::number(i), QByteArray(500, 'x'))).isEmpty());
             if (i == 40)
-                QVERIFY(!create(put("/lock", "rejected") + R"(,"lease":7)") &&
+                QVERIFY(!create(put("/lock", "rejected") + ",\"lease\":7") &&
                         create(put("/lock", "accepted")));
         }
         server.etcdctl({"defrag"});
