@@ -36,6 +36,7 @@ ReplaceMemberPage::ReplaceMemberPage(const ClusterMonitor &monitor, const Cluste
     m_steps->setObjectName(QStringLiteral("replaceMemberSteps"));
     m_steps->setAccessibleName(tr("Steps"));
     m_steps->setNumberedRows(size_t(Step::Verify) + 1);
+    m_flags->setObjectName(QStringLiteral("replaceMemberFlags"));
     m_flags->setAccessibleName(tr("Flags of the new member"));
     m_flags->setReadOnly(true);
     m_flags->setFont(monospaceFont());

@@ -104,7 +104,7 @@ QString PlanText::skippedVoters(const MaintenancePlan &plan, const ClusterState 
 {
     QStringList lines;
     for (const quint64 id : plan.skippedVoters)
-        lines += tr("%1 is skipped because it is unreachable. Its database stays full, so it can raise the "
+        lines += tr("%1 is skipped because it is unreachable. It is not defragmented, so it can raise the "
                     "alarm again when it returns. Repeat these steps then, or replace the member.")
                      .arg(MemberText::name(state, id));
     return lines.join(u'\n');
