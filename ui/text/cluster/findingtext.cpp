@@ -45,8 +45,8 @@ FindingText FindingText::withoutWindow(const ClusterFinding &finding, const Clus
     case NoSignIn:
         text.advice =
             tr("A member answers, but etcd needs a quorum to check a password. Start the missing "
-               "members. If they are lost, copy the file member/snap/db of a survivor, and restore a "
-               "new cluster from it with --skip-hash-check.");
+               "members. If they are lost, open a survivor's data directory in Etcdscope, and save it as a "
+               "snapshot with its whole WAL. The file member/snap/db alone can lack the latest writes.");
         break;
     case HashesDiffer:
         text.advice =
@@ -155,9 +155,8 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
             tr("Nobody can sign in, because the cluster has no leader."),
             tr("A member answers, but etcd needs a quorum to check a password. Start the missing members. "
                "Until then, a tab that is still signed in can read keys and save a snapshot. If the members "
-               "are lost, compare the survivors first. The file member/snap/db of a survivor also opens here "
-               "as a snapshot, and a new "
-               "cluster can be restored from it with --skip-hash-check."),
+               "are lost, compare the survivors first. The file member/snap/db alone can lack the latest "
+               "writes."),
             Step::RecoverQuorum};
     case NoQuorum:
         return {tr("The cluster has no quorum."),
