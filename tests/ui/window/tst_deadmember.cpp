@@ -5,7 +5,7 @@
 
 #include <QApplication>
 #include <QClipboard>
-#include <QFileInfo>
+#include <QJsonDocument>
 
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
@@ -58,7 +58,10 @@ private slots:
             ETCDSCOPE_SOON(w->says("runTitle", "a write succeeded") && w->says("runState", "is skipped"));
         }
         for (const int member : {0, 1}) {
-            QVERIFY(QFileInfo(cluster.at(member).databasePath()).size() < 1'500'000);
+            const auto status =
+                QJsonDocument::fromJson(cluster.at(member).etcdctl({"endpoint", "status", "-w", "json"}));
+            const qint64 size = status[0][u"Status"][u"dbSize"].toInteger();
+            QVERIFY2(size > 0 && size < 1'000'000, status.toJson().constData());
             QCOMPARE(cluster.at(member).etcdctl({"put", "/after", "1"}), "OK\n");
         }
         QCOMPARE(server.etcdctl({"alarm", "list"}), "");
@@ -151,7 +154,7 @@ private:
     {
         cluster.killMember(2);
         ETCDSCOPE_SOON(state().missingVoters().size() == 1 && state().leaderId != 0 &&
-                       state().find(state().leaderId)->answers());
+                       state().find(state().leaderId)->isKnownToRun());
     }
 };
 
