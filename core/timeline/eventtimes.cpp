@@ -121,7 +121,8 @@ void takeRevisionsFromClock(std::vector<TimelineEvent> &events, const RevisionCl
     };
     for (TimelineEvent &event : events) {
         if (event.isForeign || event.source == TimelineEvent::Source::Watch ||
-            event.kind == TimelineEvent::Kind::OwnWrites)
+            event.kind == TimelineEvent::Kind::OwnWrites ||
+            event.kind == TimelineEvent::Kind::NamespaceDeleted)
             continue;
         const bool isWatched = event.source != TimelineEvent::Source::Log;
         event.firstRevision = event.hasCloseTime() ? lowestAt(event.likely, isWatched) : 0;
