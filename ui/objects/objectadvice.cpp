@@ -198,7 +198,7 @@ void ObjectAdvice::explainUndecryptable(const ObjectFinding &finding)
         cause = tr("The file has several keys named %1. The one that decrypts this object is listed for "
                    "another resource.")
                     .arg(used);
-        nextStep = tr("The object is intact. List that key for this resource too, on every API server, and "
+        nextStep = tr("The object is intact. List that key first for this resource, on every API server, and "
                       "restart them.");
     } else if (finding.isKeyProven) {
         cause = tr("%1 decrypts other objects, but not this one. The value is damaged, or it was copied from "
