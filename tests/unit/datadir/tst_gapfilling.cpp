@@ -127,7 +127,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<quint32>("seed");
         for (int seed = 0; seed < std::max(2, qEnvironmentVariableIntValue("ETCDSCOPE_SEEDS")); ++seed)
-            QTest::addRow("%d", seed) << quint32(seed);
+            QTest::addRow("%d", 3 * seed) << quint32(3 * seed); // the first two differ in both options
     }
 
     void filledHistoryIsTheTrueOne()
