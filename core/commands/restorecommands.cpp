@@ -246,7 +246,8 @@ private:
             // one.
             m_lines += uR"sh(export ETCDCTL_COMMAND_TIMEOUT=10m
   revision=$(etcdctl endpoint status -w fields | awk '/^"Revision"/ { print $3; exit }')
-  for url in $(printenv ETCDCTL_ENDPOINTS | tr , ' '); do
+  urls=$(printenv ETCDCTL_ENDPOINTS | sed 's/,/ /g')
+  for url in $(echo "$urls"); do
     ETCDCTL_ENDPOINTS=$url etcdctl compact --physical "$revision" 2>&1 | grep -o compacted
     ETCDCTL_ENDPOINTS=$url etcdctl defrag
   done)sh"_s;

@@ -70,6 +70,8 @@ def full_database(site, host):
             break
     require("NOSPACE" in host.etcdctl("alarm", "list"), "no alarm was raised")
     site.follow(site.plan("restore", site.backup(host)))
+    for one in site.hosts:
+        require(one.ask("endpoint", "status")[0]["Status"]["dbSize"] < 1 << 20, f"{one.name} has not shrunk")
 
 
 def crash(site, survivor):

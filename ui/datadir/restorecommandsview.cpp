@@ -144,9 +144,9 @@ void RestoreCommandsView::showSteps()
         advice->setHidden(text.advice.isEmpty());
         if (step.commands.isEmpty())
             continue;
-        auto *const copy = new QPushButton(glyphIcon(Glyph::Copy), tr("Copy"), page);
+        auto *const copy = new QPushButton(glyphIcon(Glyph::Copy), tr("Copy Step %1").arg(number), page);
         copy->setObjectName(u"restoreCopy"_s);
-        copy->setAccessibleName(tr("Copy the commands of step %1").arg(number));
+        copy->setAccessibleName(copy->text());
         copy->setAutoDefault(false);
         connect(copy, &QPushButton::clicked, this, [copy, commands = step.commands] {
             QGuiApplication::clipboard()->setText(commands);

@@ -152,7 +152,7 @@ private slots:
         for (QAction *member : w->part<QPushButton>("restoreMembers")->menu()->actions())
             member->trigger(); // the last one stays checked
         QVERIFY(commandBoxes().at(1)->accessibleName().contains(u"Keep m1 out"));
-        QVERIFY(commandBoxes().at(3)->toPlainText().contains(u"--initial-cluster=m3="));
+        QVERIFY(commandBoxes().at(3)->toPlainText().contains(u"--initial-cluster='m3="));
         plan->findChild<QComboBox *>(u"restoreInstallation"_s)->setCurrentText(u"k3s"_s);
         QVERIFY(commandBoxes().first()->toPlainText().contains(u"stop k3s"));
         QVERIFY(plan->findChild<QLabel *>(u"restoreNote"_s)->text().contains(u"untested"));

@@ -158,8 +158,8 @@ private slots:
         task.members[1].isLearner = true;
         task.members[2].name.clear();
         QCOMPARE(commandsOf(task, Installation::Plain, Kind::Retire).count(u"systemctl disable"), 2);
-        QVERIFY(
-            commandsOf(task, Installation::Plain).contains(u"--initial-cluster=m1=https://m1.invalid:2380 "));
+        QVERIFY(commandsOf(task, Installation::Plain)
+                    .contains(u"--initial-cluster='m1=https://m1.invalid:2380' "));
     }
 
     void theVerificationRefusesEachDifference()
