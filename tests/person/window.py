@@ -257,7 +257,7 @@ class Window:
 
     def cells(self, tree):
         """What stands in a short tree, its head too."""
-        table = self.find(tree, "tree").object
+        table = self.control(tree, "tree").object
         cells = [table.get_child_at_index(number) for number in range(table.get_child_count())]
         return [cell.get_name() for cell in cells if cell]
 

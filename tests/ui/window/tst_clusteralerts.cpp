@@ -152,11 +152,18 @@ private slots:
 
     void aClusterFullOfKeysNeedsDeletions()
     {
-        EtcdServer server({.arguments = {u"--quota-backend-bytes=1000000"_s}});
+        // The quota comes last, because the number of free pages would depend on the pace of the writes.
+        EtcdServer server;
         QVERIFY(server.start());
+        for (int i = 0; i < 12; ++i)
+            server.etcdctl({"put", '/' + QByteArray::number(i)}, QByteArray(100'000, 'x'));
+        server.etcdctl({"defrag"});
+        server.stop();
+        server.addArguments({u"--quota-backend-bytes=1000000"_s});
+        QVERIFY(server.restart());
         bool fits = true;
-        for (int i = 0; i < 100 && fits; ++i)
-            server.etcdctl({"put", '/' + QByteArray::number(i)}, QByteArray(100'000, 'x'), &fits);
+        server.etcdctl({"put", "/more", "x"}, {}, &fits);
+        QVERIFY(!fits);
         open(settingsAt(server.port()));
         ETCDSCOPE_SOON(tabWord() == u"Full" && state().members[0].now[Figure::Quota] > 0);
         QVERIFY(w->click("status.alert"));
@@ -255,7 +262,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("status.alert", "No leader: nobody can sign in"));
         QVERIFY(w->says("session.messages", "Start the missing members") &&
                 w->says("session.messages", "member/snap/db") &&
-                w->says("session.messages", "--skip-hash-check"));
+                w->says("session.messages", "can lack the latest writes"));
         QCOMPARE(w->view->summary().user, QString());
         ETCDSCOPE_SOON(state().listError && link().keys().feed().lastError());
         ETCDSCOPE_SOON(w->says("session.stack", "could not be loaded yet"));

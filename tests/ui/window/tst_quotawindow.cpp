@@ -88,16 +88,18 @@ private slots:
 
     void aPlanThatFreesTooLittleSaysSoAndCanRun()
     {
-        EtcdServer server({.arguments = {u"--quota-backend-bytes=4000000"_s}});
+        // The quota comes last, because the number of free pages would depend on the pace of the writes.
+        EtcdServer server;
         QVERIFY(server.start());
-        for (int round = 0; round < 4; ++round) { // each leaves fewer free pages
-            server.etcdctl({"defrag"});
-            server.etcdctl({"alarm", "disarm"});
-            fill(server, [](int) -> QByteArray {
-                static int count = 0;
-                return "/blobs/" + QByteArray::number(++count);
-            });
-        }
+        for (int i = 0; i < 42; ++i)
+            server.etcdctl({"put", "/blobs/" + QByteArray::number(i)}, QByteArray(100'000, 'x'));
+        server.etcdctl({"defrag"});
+        server.stop();
+        server.addArguments({u"--quota-backend-bytes=4000000"_s});
+        QVERIFY(server.restart());
+        bool fits = true;
+        server.etcdctl({"put", "/more", "x"}, {}, &fits);
+        QVERIFY(!fits);
         open(server);
         ETCDSCOPE_SOON(w->says("window.tabAlert", "Full"));
         QVERIFY(w->trigger("view.usage"));
