@@ -7064,8 +7064,8 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Die Datei hat mehrere Schlüssel namens %1. Der, der dieses Objekt entschlüsselt, steht bei einer anderen Ressource.</translation>
     </message>
     <message>
-        <source>The object is intact. List that key for this resource too, on every API server, and restart them.</source>
-        <translation>Das Objekt ist intakt. Tragen Sie den Schlüssel auf jedem API-Server auch für diese Ressource ein und starten Sie die Server neu.</translation>
+        <source>The object is intact. List that key first for this resource, on every API server, and restart them.</source>
+        <translation>Das Objekt ist intakt. Tragen Sie den Schlüssel auf jedem API-Server als ersten für diese Ressource ein und starten Sie die Server neu.</translation>
     </message>
     <message>
         <source>It is stored as %1, which its CRD no longer has.</source>

@@ -7016,8 +7016,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>文件中有多个名为 %1 的密钥。能解密此对象的那个列在另一个资源下。</translation>
     </message>
     <message>
-        <source>The object is intact. List that key for this resource too, on every API server, and restart them.</source>
-        <translation>对象完好。请在每个 API 服务器上为此资源也列出该密钥，然后重启它们。</translation>
+        <source>The object is intact. List that key first for this resource, on every API server, and restart them.</source>
+        <translation>对象完好。请在每个 API 服务器上将该密钥列为此资源的第一个密钥，然后重启它们。</translation>
     </message>
     <message>
         <source>It is stored as %1, which its CRD no longer has.</source>
