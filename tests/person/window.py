@@ -257,7 +257,7 @@ class Window:
 
     def cells(self, tree):
         """What stands in a short tree, its head too."""
-        table = self.control(tree, "tree").object
+        table = wait_until(lambda: self.find(tree, "tree"), lambda: f"there is no tree {tree}").object
         cells = [table.get_child_at_index(number) for number in range(table.get_child_count())]
         return [cell.get_name() for cell in cells if cell]
 
