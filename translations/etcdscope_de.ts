@@ -3904,10 +3904,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Der Cluster oder das Netz dorthin ist vielleicht ausgefallen.</translation>
     </message>
     <message>
-        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. If they are lost, copy the file member/snap/db of a survivor, and restore a new cluster from it with --skip-hash-check.</source>
-        <translation>Ein Member antwortet, aber etcd braucht ein Quorum, um ein Passwort zu prüfen. Starten Sie die fehlenden Member. Sind sie verloren, kopieren Sie die Datei member/snap/db eines verbliebenen Members, und stellen Sie daraus mit --skip-hash-check einen neuen Cluster her.</translation>
-    </message>
-    <message>
         <source>Their hashes differ at revision %1. Replace the member that differs from the others.</source>
         <translation>Ihre Hashes unterscheiden sich bei Revision %1. Ersetzen Sie den Member, der von den anderen abweicht.</translation>
     </message>
@@ -4106,10 +4102,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Nach Quorumverlust wiederherstellen…</translation>
     </message>
     <message>
-        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. Until then, a tab that is still signed in can read keys and save a snapshot. If the members are lost, compare the survivors first. The file member/snap/db of a survivor also opens here as a snapshot, and a new cluster can be restored from it with --skip-hash-check.</source>
-        <translation>Ein Member antwortet, aber etcd braucht ein Quorum, um ein Passwort zu prüfen. Starten Sie die fehlenden Member. Bis dahin kann ein Tab, der noch angemeldet ist, Schlüssel lesen und einen Snapshot speichern. Sind die Member verloren, vergleichen Sie zuerst die verbliebenen. Die Datei member/snap/db eines verbliebenen lässt sich hier auch als Snapshot öffnen, und aus ihr lässt sich mit --skip-hash-check ein neuer Cluster wiederherstellen.</translation>
-    </message>
-    <message>
         <source>%1 Nothing can be written, and keys that are read may be stale. Start the missing members. If they are lost, compare the survivors, and go on from the one that keeps the most. Restore a snapshot only if none can go on.</source>
         <translation>%1 Nichts lässt sich schreiben, und gelesene Schlüssel können veraltet sein. Starten Sie die fehlenden Member. Sind sie verloren, vergleichen Sie die verbliebenen, und machen Sie mit dem weiter, der am meisten erhält. Stellen Sie einen Snapshot nur wieder her, wenn keiner weitermachen kann.</translation>
     </message>
@@ -4236,6 +4228,14 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>A promoted member stays a learner in the database and in its snapshots. That can break an upgrade to 3.6.</source>
         <translation>Ein hochgestufter Member bleibt in der Datenbank und ihren Snapshots ein Learner. Daran kann ein Upgrade auf 3.6 scheitern.</translation>
+    </message>
+    <message>
+        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. If they are lost, open a survivor&apos;s data directory in Etcdscope, and save it as a snapshot with its whole WAL. The file member/snap/db alone can lack the latest writes.</source>
+        <translation>Ein Member antwortet, aber etcd braucht ein Quorum, um ein Passwort zu prüfen. Starten Sie die fehlenden Member. Sind sie verloren, öffnen Sie das Datenverzeichnis eines verbliebenen Members in Etcdscope, und speichern Sie es mit dem ganzen WAL als Snapshot. Der Datei member/snap/db allein können die letzten Schreibvorgänge fehlen.</translation>
+    </message>
+    <message>
+        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. Until then, a tab that is still signed in can read keys and save a snapshot. If the members are lost, compare the survivors first. The file member/snap/db alone can lack the latest writes.</source>
+        <translation>Ein Member antwortet, aber etcd braucht ein Quorum, um ein Passwort zu prüfen. Starten Sie die fehlenden Member. Bis dahin kann ein Tab, der noch angemeldet ist, Schlüssel lesen und einen Snapshot speichern. Sind die Member verloren, vergleichen Sie zuerst die verbliebenen. Der Datei member/snap/db allein können die letzten Schreibvorgänge fehlen.</translation>
     </message>
 </context>
 <context>
@@ -7407,8 +7407,8 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>%1 → %2, %3 frei</translation>
     </message>
     <message>
-        <source>%1 is skipped because it is unreachable. Its database stays full, so it can raise the alarm again when it returns. Repeat these steps then, or replace the member.</source>
-        <translation>%1 ist nicht erreichbar und wird übersprungen. Seine Datenbank bleibt voll, daher kann er den Alarm bei seiner Rückkehr erneut auslösen. Wiederholen Sie dann diese Schritte oder ersetzen Sie den Member.</translation>
+        <source>%1 is skipped because it is unreachable. It is not defragmented, so it can raise the alarm again when it returns. Repeat these steps then, or replace the member.</source>
+        <translation>%1 ist nicht erreichbar und wird übersprungen. Er wird nicht defragmentiert, daher kann er den Alarm bei seiner Rückkehr erneut auslösen. Wiederholen Sie dann diese Schritte oder ersetzen Sie den Member.</translation>
     </message>
 </context>
 <context>
@@ -27090,20 +27090,16 @@ Nicht verfügbar: %2</translation>
         <translation>%1. %2</translation>
     </message>
     <message>
-        <source>Copy</source>
-        <translation>Kopieren</translation>
-    </message>
-    <message>
-        <source>Copy the commands of step %1</source>
-        <translation>Befehle von Schritt %1 kopieren</translation>
-    </message>
-    <message>
         <source>Copied the commands</source>
         <translation>Befehle kopiert</translation>
     </message>
     <message>
         <source>Members to Restore</source>
         <translation>Wiederherzustellende Member</translation>
+    </message>
+    <message>
+        <source>Copy Step %1</source>
+        <translation>Schritt %1 kopieren</translation>
     </message>
 </context>
 <context>

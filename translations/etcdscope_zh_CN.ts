@@ -3885,10 +3885,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>可能是集群或通往集群的网络发生了故障。</translation>
     </message>
     <message>
-        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. If they are lost, copy the file member/snap/db of a survivor, and restore a new cluster from it with --skip-hash-check.</source>
-        <translation>有成员应答，但 etcd 需要法定人数才能验证密码。请启动缺失的成员。如果它们已丢失，请复制幸存成员的 member/snap/db 文件，并用 --skip-hash-check 从中恢复新集群。</translation>
-    </message>
-    <message>
         <source>Their hashes differ at revision %1. Replace the member that differs from the others.</source>
         <translation>它们在修订版本 %1 的哈希不同。请替换与其他成员不一致的成员。</translation>
     </message>
@@ -4087,10 +4083,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>从法定人数丢失中恢复…</translation>
     </message>
     <message>
-        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. Until then, a tab that is still signed in can read keys and save a snapshot. If the members are lost, compare the survivors first. The file member/snap/db of a survivor also opens here as a snapshot, and a new cluster can be restored from it with --skip-hash-check.</source>
-        <translation>有成员应答，但 etcd 需要法定人数才能验证密码。请启动缺失的成员。在此之前，仍处于登录状态的标签页可以读取键并保存快照。如果这些成员已丢失，请先比较幸存成员。幸存成员的 member/snap/db 文件也可以在此作为快照打开，并可加上 --skip-hash-check 恢复出新集群。</translation>
-    </message>
-    <message>
         <source>%1 Nothing can be written, and keys that are read may be stale. Start the missing members. If they are lost, compare the survivors, and go on from the one that keeps the most. Restore a snapshot only if none can go on.</source>
         <translation>%1无法写入，读到的键可能已过时。请启动缺失的成员。如果它们已丢失，请比较幸存成员，并从保留数据最多的成员继续。只有在没有成员能继续时，才从快照恢复。</translation>
     </message>
@@ -4217,6 +4209,14 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>A promoted member stays a learner in the database and in its snapshots. That can break an upgrade to 3.6.</source>
         <translation>已提升的成员在数据库及其快照中仍是 Learner，这可能导致升级到 3.6 失败。</translation>
+    </message>
+    <message>
+        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. If they are lost, open a survivor&apos;s data directory in Etcdscope, and save it as a snapshot with its whole WAL. The file member/snap/db alone can lack the latest writes.</source>
+        <translation>有成员应答，但 etcd 需要法定人数才能验证密码。请启动缺失的成员。如果它们已丢失，请在 Etcdscope 中打开幸存成员的数据目录，并连同完整的 WAL 保存为快照。仅凭 member/snap/db 文件可能缺少最新的写入。</translation>
+    </message>
+    <message>
+        <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. Until then, a tab that is still signed in can read keys and save a snapshot. If the members are lost, compare the survivors first. The file member/snap/db alone can lack the latest writes.</source>
+        <translation>有成员应答，但 etcd 需要法定人数才能验证密码。请启动缺失的成员。在此之前，仍处于登录状态的标签页可以读取键并保存快照。如果这些成员已丢失，请先比较幸存成员。仅凭 member/snap/db 文件可能缺少最新的写入。</translation>
     </message>
 </context>
 <context>
@@ -7358,8 +7358,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>%1 → %2，释放了 %3</translation>
     </message>
     <message>
-        <source>%1 is skipped because it is unreachable. Its database stays full, so it can raise the alarm again when it returns. Repeat these steps then, or replace the member.</source>
-        <translation>%1 无法访问，因此被跳过。它的数据库仍然是满的，恢复后可能再次触发告警。届时请重复这些步骤，或替换该成员。</translation>
+        <source>%1 is skipped because it is unreachable. It is not defragmented, so it can raise the alarm again when it returns. Repeat these steps then, or replace the member.</source>
+        <translation>%1 无法访问，因此被跳过。它未经碎片整理，恢复后可能再次触发告警。届时请重复这些步骤，或替换该成员。</translation>
     </message>
 </context>
 <context>
@@ -26860,20 +26860,16 @@ Not available: %2</source>
         <translation>%1. %2</translation>
     </message>
     <message>
-        <source>Copy</source>
-        <translation>复制</translation>
-    </message>
-    <message>
-        <source>Copy the commands of step %1</source>
-        <translation>复制第 %1 步的命令</translation>
-    </message>
-    <message>
         <source>Copied the commands</source>
         <translation>已复制命令</translation>
     </message>
     <message>
         <source>Members to Restore</source>
         <translation>要恢复的成员</translation>
+    </message>
+    <message>
+        <source>Copy Step %1</source>
+        <translation>复制第 %1 步</translation>
     </message>
 </context>
 <context>
