@@ -160,7 +160,10 @@ void ClusterMonitor::locate(MemberState &one) const
     for (const QUrl &address : m_sources.endpoints())
         consider(address, false);
     for (const QString &url : one.member.clientUrls.mid(0, maxUrls)) {
-        if (const auto reach = consider(m_sources.addressOf(url), true); reach == Unknown || reach == Down)
+        const QUrl address = m_sources.addressOf(url);
+        const MemberState::Reach reach = consider(address, true);
+        const bool isUntried = !address.isEmpty() && !m_probes.contains(address);
+        if ((reach == Unknown || reach == Down) && !isUntried)
             one.unreachableUrls += url;
     }
 
