@@ -259,7 +259,7 @@ private slots:
     void aLeaseThatEndsDuringAPauseIsReplaced()
     {
         openTransfer();
-        const qint64 lease = leaseWithKeys(*server, 8, {});
+        const qint64 lease = leaseWithKeys(*server, 20, {}); // its replacement must outlast the copy
         const OtherClient renewing(*server, "lease keep-alive " + QByteArray::number(lease, 16));
         putMany(LeaseChoice::attach(lease));
         openOther();

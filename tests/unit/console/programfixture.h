@@ -29,8 +29,14 @@ public:
     ProgramFixture()
     {
         std::vector<BoltFile::Item> items;
-        for (const QByteArray &key : keys())
-            items.push_back(BoltFile::put(qint64(items.size()) + 2, key, "value"));
+        for (const QByteArray &key : keys()) {
+            // A first version must be created at its own revision, or the file counts as damaged.
+            const quint64 revision = items.size() + 2;
+            items.push_back({BoltFile::revision(qint64(revision)),
+                             BoltFile::field(1, key) + BoltFile::field(2, revision) +
+                                 BoltFile::field(3, revision) + BoltFile::field(4, 1) +
+                                 BoltFile::field(5, "value")});
+        }
         BoltFile bolt;
         const quint64 page = bolt.addLeaf(items);
         QFile file(snapshot());

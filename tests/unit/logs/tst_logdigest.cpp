@@ -22,7 +22,6 @@
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
-#include <QTimeZone>
 
 #include <algorithm>
 #include <array>
@@ -39,8 +38,7 @@ constexpr qint64 digestEpoch = 1'767'225'600'000;
 /// The quotes in `fields` are single ones.
 QByteArray lineAt(double second, const QByteArray &message, const QByteArray &fields = {})
 {
-    const QDateTime time =
-        QDateTime::fromMSecsSinceEpoch(digestEpoch + qRound64(second * 1000), QTimeZone::utc());
+    const QDateTime time = QDateTime::fromMSecsSinceEpoch(digestEpoch + qRound64(second * 1000)).toUTC();
     QByteArray line = "{'level':'warn','ts':'" + time.toString(Qt::ISODateWithMs).toLatin1() +
                       "','caller':'etcdserver/server.go:1','msg':'" + message + "'" + fields + "}\n";
     return line.replace('\'', '"');

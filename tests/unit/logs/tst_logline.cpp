@@ -10,7 +10,6 @@
 #include <QMap>
 #include <QRandomGenerator>
 #include <QTest>
-#include <QTimeZone>
 
 #include <algorithm>
 
@@ -33,10 +32,10 @@ class TestLogLine : public QObject
 
     static QByteArray timeAndOrigin(const LogLine &line)
     {
-        const QByteArray time = line.time ? QDateTime::fromMSecsSinceEpoch(*line.time, QTimeZone::utc())
-                                                .toString(Qt::ISODateWithMs)
-                                                .toLatin1()
-                                          : "no time";
+        const QByteArray time =
+            line.time
+                ? QDateTime::fromMSecsSinceEpoch(*line.time).toUTC().toString(Qt::ISODateWithMs).toLatin1()
+                : "no time";
         return time + (line.isZoneAssumed ? " assumed" : "") + (line.origin.isEmpty() ? "" : " @") +
                line.origin;
     }
