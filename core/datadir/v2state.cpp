@@ -45,9 +45,13 @@ void readV2State(MemberFiles &files, const SnappedStore &snapped, qint64 index,
     ReplayedCluster cluster(records);
     const RaftLog &log = *files.log;
     RaftLog::Reader reader(log);
+    // Starting from the database, the requests that it has applied matter only for a missing name.
+    bool readsAll = isComplete || std::ranges::any_of(cluster.members(), &QString::isEmpty, &Member::name);
     for (qsizetype row = log.rowOf(index).value_or(0); row < log.size() && !isCancelled; ++row) {
         const RaftLog::Entry entry = log.at(row);
         if (entry.isOverwritten || entry.index <= index)
+            continue;
+        if (!readsAll && !entry.isConfChange && entry.index <= files.databaseIndex)
             continue;
         const std::optional<QByteArrayView> data = reader.dataOf(row);
         if (!data || (!entry.isConfChange && !mayBeV2Request(*data)))
@@ -55,8 +59,11 @@ void readV2State(MemberFiles &files, const SnappedStore &snapped, qint64 index,
         const LoggedRequest request = decodeRequest(*data, entry.isConfChange);
         if ((request.name == "v2-put" || request.name == "v2-post") && request.subject.startsWith("/1/"))
             files.mayHaveV2Keys = true;
-        if (request.kind == LoggedRequest::Kind::Member && files.statusOf(entry) != RequestStatus::NotKnown)
+        if (request.kind == LoggedRequest::Kind::Member && files.statusOf(entry) != RequestStatus::NotKnown) {
             (void)cluster.applyToMembers(request);
+            readsAll =
+                readsAll || entry.isConfChange; // a replayed addition may reset the member's attributes
+        }
     }
     if (const std::vector<Member> members = cluster.members(); !members.empty())
         files.members = members;
