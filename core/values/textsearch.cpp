@@ -4,6 +4,8 @@
 #include <QByteArrayMatcher>
 #include <QStringMatcher>
 
+#include <algorithm>
+
 namespace etcdscope {
 
 namespace {
@@ -25,6 +27,10 @@ std::vector<qsizetype> collect(const Matcher &matcher, View text, qsizetype leng
 std::vector<qsizetype> occurrencesOf(const QString &needle, QStringView text, Qt::CaseSensitivity sensitivity,
                                      qsizetype most)
 {
+    // Ignoring case, the matcher of Qt 6.8 misses characters such as emoji. Folding keeps all positions.
+    if (sensitivity == Qt::CaseInsensitive &&
+        std::ranges::any_of(needle, [](QChar unit) { return unit.isSurrogate(); }))
+        return occurrencesOf(needle.toCaseFolded(), text.toString().toCaseFolded(), Qt::CaseSensitive, most);
     return collect(QStringMatcher(needle, sensitivity), text, needle.size(), most);
 }
 
