@@ -97,12 +97,12 @@ void RestoreCommandsView::setTask(const RestoreTask &task)
         action->setData(member.id);
         action->setCheckable(true);
         action->setChecked(getsSnapshot(member, task));
-        connect(action, &QAction::triggered, this, &RestoreCommandsView::chooseMembers);
+        connect(action, &QAction::triggered, this, [this, action] { chooseMembers(*action); });
     }
     showSteps();
 }
 
-void RestoreCommandsView::chooseMembers()
+void RestoreCommandsView::chooseMembers(QAction &toggled)
 {
     QList<quint64> ids;
     for (const QAction *action : m_members->menu()->actions()) {
@@ -110,7 +110,7 @@ void RestoreCommandsView::chooseMembers()
             ids += action->data().toULongLong();
     }
     if (ids.isEmpty()) // a cluster needs a member
-        return qobject_cast<QAction *>(sender())->setChecked(true);
+        return toggled.setChecked(true);
     m_task.restoredIds = ids;
     m_task.token = freshClusterToken();
     showSteps();

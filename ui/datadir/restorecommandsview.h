@@ -25,7 +25,7 @@ public:
     void setTask(const RestoreTask &task);
 
 private:
-    void chooseMembers();
+    void chooseMembers(QAction &toggled);
     void showSteps();
 
     RestoreTask m_task;
