@@ -30,6 +30,7 @@ etcdscope_room(
   job.h
   joblist.cpp
   joblist.h
+  linkspeed.h
   onworker.h
   owneronly.cpp
   owneronly.h

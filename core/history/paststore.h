@@ -21,6 +21,7 @@ public:
     [[nodiscard]] Api api() const override { return m_store.api(); }
     [[nodiscard]] StoreFeatures features() const override { return m_store.features(); }
     [[nodiscard]] int pageLimit() const override { return m_store.pageLimit(); }
+    [[nodiscard]] LinkSpeed linkSpeed() const override { return m_store.linkSpeed(); }
     [[nodiscard]] Call<ReadResult> get(const QByteArray &key, const ReadOptions &options = {}) override;
     [[nodiscard]] std::unique_ptr<Listing> list(const ListQuery &query) override;
     [[nodiscard]] std::unique_ptr<ChangeStream> watch(const WatchQuery &query) override;

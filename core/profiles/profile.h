@@ -76,6 +76,7 @@ struct Profile
     bool readOnly = false;
     int connectTimeout = 10'000; ///< milliseconds for one attempt at one endpoint
     int callTimeout = 10'000;    ///< milliseconds for one small call
+    bool compression = true;     ///< compress on a slow link, which costs the server CPU time
     bool autoOpen = false;       ///< open when the program starts
     bool keepWork = true;     ///< save drafts and journal on disk (0600); false in a new production profile
     bool keepSecrets = false; ///< that work may have the values of Kubernetes Secrets

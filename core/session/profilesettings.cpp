@@ -78,6 +78,7 @@ Result<SessionSettings> sessionSettings(const Profile &profile)
     settings.tunnel = profile.tunnel;
     settings.connectTimeout = profile.connectTimeout;
     settings.callTimeout = profile.callTimeout;
+    settings.compression = profile.compression;
     settings.environment = profile.environment;
     settings.readOnly = profile.readOnly;
     settings.keepWork = profile.keepWork;
@@ -109,6 +110,7 @@ Profile profileOf(const SessionSettings &settings)
     profile.tunnel = settings.tunnel;
     profile.connectTimeout = settings.connectTimeout;
     profile.callTimeout = settings.callTimeout;
+    profile.compression = settings.compression;
     profile.environment = settings.environment;
     profile.readOnly = settings.readOnly;
     profile.keepWork = settings.keepWork;

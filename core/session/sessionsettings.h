@@ -35,6 +35,7 @@ struct SessionSettings
     TunnelSettings tunnel = {};  ///< if set, all connections go through it, and `proxy` is not used
     int connectTimeout = 10'000; ///< milliseconds for one attempt at one endpoint
     int callTimeout = 10'000;    ///< milliseconds for one small call
+    bool compression = true;     ///< as Profile::compression
     Environment environment = {};
     bool readOnly = false;     ///< the initial state; see Session::setReadOnly()
     bool keepWork = true;      ///< whether drafts, journal and key names may be saved on disk

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/base/linkspeed.h"
 #include "core/store/api.h"
 #include "core/store/change.h"
 #include "core/store/completeness.h"
@@ -47,7 +48,7 @@ struct ReadOptions
 {
     Position at = {};          ///< invalid = newest
     bool serializable = false; ///< one member answers alone, and its data may be old
-    int deadline = 10'000;     ///< milliseconds
+    int deadline = 10'000;     ///< milliseconds without progress
     bool isAutomatic = false;  ///< as CallInfo::isAutomatic
     bool needsQuorum = false;  ///< old data would mislead, so KeyStore::readsLocally() does not apply
     bool positionOnly = false; ///< the store may leave out ReadResult::entry
@@ -81,7 +82,7 @@ struct ListQuery
     bool isStreamed = false;
     qint64 minModRevision = 0, maxModRevision = 0; ///< 0 = no bound
     qint64 minCreateRevision = 0, maxCreateRevision = 0;
-    int deadline = 60'000; ///< milliseconds
+    int deadline = 60'000; ///< milliseconds without progress
     /// Only the member at this address is asked; empty = the endpoint in use, with failover. The login goes
     /// there as for Maintenance::probe(). Only for the v3 API, and not with `isStreamed`.
     QUrl member = {};
@@ -201,6 +202,8 @@ public:
                                                     const TimeToLive &timeToLive);
     /// The largest useful number of entries in one listing.
     [[nodiscard]] virtual int pageLimit() const = 0;
+    /// The path to the endpoint in use, as measured so far.
+    [[nodiscard]] virtual LinkSpeed linkSpeed() const { return {}; }
 
     /// While this is on, get() and list() are serializable: the member in use answers alone, also without a
     /// leader.

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QtGlobal>
+
+namespace etcdscope {
+
+/// What has been measured of the network path to a server. The defaults describe a file, or a server that has
+/// not answered yet.
+struct LinkSpeed
+{
+    int roundTrip = 0; ///< milliseconds; the shortest of late, so without queues and the server's work
+    /// Bytes on the wire towards this program. Compressed answers carry more. 0 = too little has arrived.
+    qint64 bytesPerSecond = 0;
+    bool isRemote = false; ///< round trips are worth saving: not loopback or a LAN
+    bool isBusy = false;   ///< bulk data is arriving now
+
+    /// Whether the link, and not the server or this program, limits a large transfer.
+    [[nodiscard]] bool isSlow() const
+    {
+        constexpr qint64 fast = 12'000'000; // about 100 Mbit/s
+        return isRemote && bytesPerSecond < fast;
+    }
+
+    /// The rate to plan with on a slow link. Until it is measured, that is 2 Mbit/s.
+    [[nodiscard]] qint64 expectedRate() const { return bytesPerSecond > 0 ? bytesPerSecond : 250'000; }
+
+    /// Estimates the time that `bytes` take without compression. 0 if the link is not slow.
+    [[nodiscard]] qint64 millisecondsFor(qint64 bytes) const
+    {
+        return isSlow() ? roundTrip + bytes * 1000 / expectedRate() : 0;
+    }
+};
+
+} // namespace etcdscope
