@@ -25,7 +25,10 @@ struct StoreFeatures
     bool transactions = true;    ///< several steps at one revision
     bool rangeConditions = true; ///< a condition can be about all keys of a range
     bool history = true;         ///< reads at an older position
-    bool changes = true; ///< its keys can change; false for a snapshot, where nothing is worth editing
+    bool changes = true;  ///< its keys can change; false for a snapshot, where nothing is worth editing
+    bool writes = true;   ///< false = other clients change its keys, but this program must not (kine)
+    bool versions = true; ///< false = it has history, but Entry::version may be 0 (kine)
+    bool raft = true; ///< false = it has no members, no leader and no bbolt file, but another database (kine)
     bool leases = true;
     /// Reads of keys alone have the lease of each key. Otherwise it is KeyLease::unknown() in them
     /// (etcd 3.7).
