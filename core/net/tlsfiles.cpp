@@ -41,16 +41,38 @@ QList<QSslCertificate> chainFrom(const QSslCertificate &leaf, QList<QSslCertific
     return chain + others;
 }
 
+TlsFile remoteTlsFile(const QString &path, const QString &passphrase, const RemoteFileContents &remote)
+{
+    if (!remote.contains(path))
+        return {.path = path,
+                .kind = TlsFile::Kind::Unreadable,
+                .detail = QStringLiteral("this file is on an SSH server, and no SSH tunnel has read it")};
+    TlsFile file = parseTlsFile(remote.value(path), passphrase);
+    file.path = path;
+    return file;
+}
+
 } // namespace
 
-TlsFiles::TlsFiles(const TlsSettings &settings, const QString &passphrase)
-    : authority(readTlsFile(settings.authorityFile, passphrase))
-    , m_isOneFieldEmpty(settings.certificateFile.isEmpty() != settings.keyFile.isEmpty())
+QStringList TlsSettings::files() const
 {
+    QStringList paths{authorityFile, certificateFile, keyFile};
+    paths.removeAll(QString());
+    paths.removeDuplicates();
+    return paths;
+}
+
+TlsFiles::TlsFiles(const TlsSettings &settings, const QString &passphrase, const RemoteFileContents &remote)
+    : m_isOneFieldEmpty(settings.certificateFile.isEmpty() != settings.keyFile.isEmpty())
+{
+    const auto read = [&](const QString &path) {
+        return settings.isOnSshHost && !path.isEmpty() ? remoteTlsFile(path, passphrase, remote)
+                                                       : readTlsFile(path, passphrase);
+    };
+    authority = read(settings.authorityFile);
     const QString &first = settings.certificateFile.isEmpty() ? settings.keyFile : settings.certificateFile;
-    certificate = first == authority.path ? authority : readTlsFile(first, passphrase);
-    key = settings.keyFile.isEmpty() || settings.keyFile == first ? certificate
-                                                                  : readTlsFile(settings.keyFile, passphrase);
+    certificate = first == authority.path ? authority : read(first);
+    key = settings.keyFile.isEmpty() || settings.keyFile == first ? certificate : read(settings.keyFile);
 }
 
 Result<TlsFiles::Client> TlsFiles::client() const

@@ -22,7 +22,8 @@ struct TlsFiles
         QSslKey key;
     };
 
-    TlsFiles(const TlsSettings &settings, const QString &passphrase);
+    /// With TlsSettings::isOnSshHost, the files are taken from `remote`. One that is not there is Unreadable.
+    TlsFiles(const TlsSettings &settings, const QString &passphrase, const RemoteFileContents &remote = {});
 
     /// Precondition: `certificate` has a path. An error has the tlsCause Other if several keys would do.
     [[nodiscard]] Result<Client> client() const;

@@ -72,13 +72,14 @@ bool TlsIdentity::accepts(const QSslCertificate &certificate, bool isFaultless) 
                                           : acceptedFingerprints.contains(fingerprintOf(certificate));
 }
 
-Result<TlsIdentity> loadTlsIdentity(const TlsSettings &settings, const QString &passphrase)
+Result<TlsIdentity> loadTlsIdentity(const TlsSettings &settings, const QString &passphrase,
+                                    const RemoteFileContents &remote)
 {
     TlsIdentity identity;
     identity.configuration.setPeerVerifyMode(QSslSocket::VerifyPeer);
     identity.serverName = settings.serverName.trimmed();
     identity.acceptedFingerprints = settings.acceptedFingerprints;
-    const TlsFiles files(settings, passphrase);
+    const TlsFiles files(settings, passphrase, remote);
     if (!settings.authorityFile.isEmpty()) {
         if (const std::optional<Error> error = files.authority.lackOfCertificate())
             return *error;

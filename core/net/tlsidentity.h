@@ -42,8 +42,9 @@ struct TlsIdentity
 
 /// Reads the files named in `settings`. See TlsFile and TlsFiles for the forms that they may have. An error
 /// is of kind Local: its tlsCause says what is wrong, and its detail names the file. It never contains the
-/// passphrase.
-[[nodiscard]] Result<TlsIdentity> loadTlsIdentity(const TlsSettings &settings, const QString &passphrase);
+/// passphrase. With TlsSettings::isOnSshHost, the files are taken from `remote`.
+[[nodiscard]] Result<TlsIdentity> loadTlsIdentity(const TlsSettings &settings, const QString &passphrase,
+                                                  const RemoteFileContents &remote = {});
 
 /// Returns the SHA-256 of a certificate, in the form of TlsSettings::acceptedFingerprints.
 [[nodiscard]] QByteArray fingerprintOf(const QSslCertificate &certificate);

@@ -14,11 +14,15 @@ namespace etcdscope {
 
 class CallPolicy;
 class SocketGate;
+class Tunnel;
 struct ProxySettings;
 struct SessionSettings;
 
 /// Converts the settings to a proxy of Qt. QNetworkProxy::DefaultProxy stands for the system's settings.
 [[nodiscard]] QNetworkProxy networkProxy(const ProxySettings &settings, const QString &password);
+
+/// Makes the tunnel of these settings, which must have one. It is not started yet.
+[[nodiscard]] std::unique_ptr<Tunnel> makeTunnel(const SessionSettings &settings);
 
 /// The two networks of a session: one for calls, and one for the long polls of v2, each of which occupies a
 /// connection.
@@ -34,6 +38,8 @@ public:
 
     /// Sends all connections through this proxy from now on, whatever the settings say.
     void confineTo(const QNetworkProxy &proxy);
+    /// The certificate files that the tunnel has read, for the next prepare().
+    void setRemoteFiles(const RemoteFileContents &files) { m_remoteFiles = files; }
     /// Sets proxy, timeouts and certificates. Certificate files are read each time, because they may have
     /// been replaced. If they cannot be read, the old contents stay in use, and the returned error says why.
     /// It is an error too when every endpoint is a socket that cannot be opened.
@@ -56,6 +62,7 @@ private:
     NetworkAccess m_polls;
     QByteArray m_certificateName;
     TlsFileForms m_fileForms;
+    RemoteFileContents m_remoteFiles;
     bool m_isConfined = false;
 };
 
