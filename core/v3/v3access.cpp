@@ -138,7 +138,8 @@ Call<void> readOwn(Channel &channel, const SharedAccounts &accounts, const QByte
 }
 
 /// etcd before 3.5 has no call for this. It gives tokens only while authentication is on, and says so to any
-/// login.
+/// login. etcd 3.1 checks the password first. But it knows users only by their tokens, so it has listed them
+/// without one only if authentication is off.
 Call<void> readWhetherEnabled(Channel &channel, const SharedAccounts &accounts)
 {
     accounts->isEnabled = true;
@@ -154,9 +155,11 @@ Call<void> readWhetherEnabled(Channel &channel, const SharedAccounts &accounts)
     return chained<void>(std::move(asked), &channel, [&channel, takeLogin](const Result<void> &status) {
         if (status || channel.hasToken())
             return answered<void>({});
-        return withoutValue(askAuth<etcdserverpb::AuthEnableResponse>(channel, methods::authenticate,
-                                                                      etcdserverpb::AuthenticateRequest()))
-            .transform(takeLogin);
+        const auto signIn = [&channel] {
+            return withoutValue(askAuth<etcdserverpb::AuthEnableResponse>(
+                channel, methods::authenticate, etcdserverpb::AuthenticateRequest()));
+        };
+        return v3::sendIfSupported(channel, QVersionNumber(3, 2), signIn).transform(takeLogin);
     });
 }
 
