@@ -22,6 +22,9 @@ etcdscope_room(
   http2session.h
   http2stream.cpp
   http2stream.h
+  idletimer.h
+  linkmeter.cpp
+  linkmeter.h
   login.h
   networkaccess.cpp
   networkaccess.h

@@ -24,7 +24,7 @@ struct CallInfo
     QByteArray method;        ///< "etcdserverpb.KV/Put", or "v2 PUT /v2/keys" for the v2 API
     bool mutates = true;      ///< false only if nothing can change (a Txn that only reads)
     QByteArray key;           ///< first key the call concerns, raw bytes; empty = none
-    int deadline = 0;         ///< milliseconds after which the reply ends with a timeout; 0 = none
+    int deadline = 0;         ///< milliseconds without progress until a timeout, see IdleTimer; 0 = none
     bool isAutomatic = false; ///< a renewal or a poll, not something the user just did
     std::shared_ptr<const CallPermit> permit = {}; ///< see CallPermit; usually null
     qint64 lease = 0;                              ///< the lease that is renewed or revoked; 0 = none
@@ -32,6 +32,8 @@ struct CallInfo
     std::shared_ptr<const TxnNote> txn = {};       ///< null for other methods
     ConnectionKind connection = ConnectionKind::Usual;
     std::shared_ptr<PinnedConnection> pinned = {}; ///< usually null
+    /// A harmless read that may be sent before the peer has shown that it speaks HTTP/2.
+    bool isProbe = false;
 
     /// Stores this in a request, or reads it from one. A request without CallInfo counts as mutating and has
     /// no method.

@@ -40,7 +40,7 @@ struct Http2Framing::Callbacks
         Http2Framing &self = framing(user);
         if (frame->hd.type == NGHTTP2_HEADERS) {
             if (Http2Stream *stream = self.find(frame->hd.stream_id))
-                stream->noteSent();
+                stream->noteSent(self.m_settingsCame);
         } else if (frame->hd.type == NGHTTP2_GOAWAY && frame->goaway.error_code != NGHTTP2_NO_ERROR) {
             self.m_peerBrokeProtocol = true;
             const QString reason = printableText(frame->goaway.opaque_data, frame->goaway.opaque_data_len);
@@ -95,11 +95,9 @@ struct Http2Framing::Callbacks
         return 0;
     }
 
-    static int data(nghttp2_session *session, uint8_t, int32_t streamId, const uint8_t *bytes, size_t size,
+    static int data(nghttp2_session *, uint8_t, int32_t streamId, const uint8_t *bytes, size_t size,
                     void *user)
     {
-        if (nghttp2_session_consume_connection(session, size) != 0)
-            return NGHTTP2_ERR_CALLBACK_FAILURE;
         if (Http2Stream *stream = framing(user).find(streamId))
             stream->noteBody(QByteArrayView(bytes, qsizetype(size)));
         return 0;
@@ -147,7 +145,15 @@ struct Http2Framing::Callbacks
                     .trimmed();
             break;
         case NGHTTP2_SETTINGS:
-            self.m_settingsCame = true;
+            self.m_settingsAcknowledged |= (frame->hd.flags & NGHTTP2_FLAG_ACK) != 0;
+            if (!std::exchange(self.m_settingsCame, true)) {
+                for (Http2Stream *probe : std::as_const(self.m_streams))
+                    probe->notePeerKnown();
+            }
+            break;
+        case NGHTTP2_WINDOW_UPDATE:
+            if (streamId == 0)
+                self.m_credit += frame->window_update.window_size_increment;
             break;
         case NGHTTP2_PING:
             if (frame->hd.flags & NGHTTP2_FLAG_ACK)
@@ -227,7 +233,6 @@ Http2Framing::Http2Framing()
         {NGHTTP2_SETTINGS_MAX_HEADER_LIST_SIZE, HeaderListSize},
     };
     nghttp2_submit_settings(m_session, NGHTTP2_FLAG_NONE, settings, std::size(settings));
-    nghttp2_session_set_local_window_size(m_session, NGHTTP2_FLAG_NONE, 0, ConnectionWindow);
 }
 
 Http2Framing::~Http2Framing()
@@ -265,6 +270,14 @@ void Http2Framing::resume(int streamId)
 void Http2Framing::consume(int streamId, qint64 size)
 {
     nghttp2_session_consume_stream(m_session, streamId, size_t(size));
+}
+
+void Http2Framing::grantWindow(qint64 window, qint64 step)
+{
+    const qint64 increase =
+        qMin<qint64>(window, ConnectionWindow) - nghttp2_session_get_local_window_size(m_session);
+    if (increase >= step)
+        nghttp2_submit_window_update(m_session, NGHTTP2_FLAG_NONE, 0, int32_t(increase));
 }
 
 void Http2Framing::cancel(int streamId)

@@ -10,6 +10,7 @@
 #include <QString>
 
 #include <deque>
+#include <utility>
 #include <vector>
 
 struct nghttp2_session;
@@ -28,8 +29,7 @@ class Http2Framing final
 public:
     /// Flow control: how many bytes the peer may send on one stream before the consumer reads them.
     static constexpr int StreamWindow = 4 * 1024 * 1024;
-    /// The same for the whole connection. Bytes are credited on receipt, so that a stream that nobody reads
-    /// blocks only itself.
+    /// The most for the whole connection, see grantWindow().
     static constexpr int ConnectionWindow = 64 * 1024 * 1024;
     /// Maximum size of one block of headers or trailers, counted as in RFC 9113, 6.5.2. The peer is told of
     /// it. A longer block ends the stream. More than 8 CONTINUATION frames end the connection; nghttp2 sees
@@ -48,6 +48,10 @@ public:
 
     /// Tells the framing that the consumer has read `size` bytes, so the peer may send as many more.
     void consume(int streamId, qint64 size);
+
+    /// Lets the peer send `window` more bytes on the connection than have arrived. Unread bytes do not count,
+    /// so a stream that nobody reads blocks only itself. An increase below `step` is left for later.
+    void grantWindow(qint64 window, qint64 step);
 
     /// Ends the stream with RST_STREAM (CANCEL) if it is still open, and forgets its Http2Stream.
     void cancel(int streamId);
@@ -69,6 +73,11 @@ public:
     [[nodiscard]] bool over() const;
 
     [[nodiscard]] bool settingsCame() const { return m_settingsCame; }
+    /// Whether the peer has acknowledged our SETTINGS.
+    [[nodiscard]] bool settingsAcknowledged() const { return m_settingsAcknowledged; }
+    /// Returns how many more bytes the peer has allowed us to send since the last call.
+    [[nodiscard]] qint64 takeCredit() { return std::exchange(m_credit, 0); }
+    [[nodiscard]] QList<Http2Stream *> streams() const { return m_streams.values(); }
     [[nodiscard]] bool goingAway() const { return m_lastStreamId >= 0; }
     /// Whether the peer sent GOAWAY with HTTP_1_1_REQUIRED.
     [[nodiscard]] bool peerWantsHttp1() const { return m_peerWantsHttp1; }
@@ -99,7 +108,9 @@ private:
     int m_headerListSize = 0;
     int m_lastStreamId = -1;
     int m_newestStreamId = 0;
+    qint64 m_credit = 0;
     bool m_settingsCame = false;
+    bool m_settingsAcknowledged = false;
     bool m_peerWantsHttp1 = false;
     bool m_pingOutstanding = false;
     bool m_peerBrokeProtocol = false;

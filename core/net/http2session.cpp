@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/net/http2session.h"
 
+#include "core/base/steadytime.h"
 #include "core/net/http2stream.h"
 #include "core/net/requestheaders.h"
 #include "core/net/tlscause.h"
@@ -58,12 +59,14 @@ QString otherCertificateText(const QSslCertificate &certificate)
 } // namespace
 
 Http2Session::Http2Session(const QUrl &origin, const std::optional<TlsIdentity> &tls,
-                           const ConnectionTiming &timing, const QNetworkProxy &proxy, QObject *parent)
+                           const ConnectionTiming &timing, const QNetworkProxy &proxy, QObject *parent,
+                           std::shared_ptr<LinkMeter> meter)
     : QObject(parent)
     , m_origin(origin)
     , m_tls(origin.scheme() == QLatin1String("https") ? std::optional(tls ? *tls : TlsIdentity())
                                                       : std::nullopt)
     , m_timing(timing)
+    , m_meter(std::move(meter))
     , m_connector(origin.host(), quint16(origin.port(isSecure() ? 443 : 80)), proxy,
                   [this] { return makeSocket(); })
     , m_silence(timing.silence, timing.pingAnswer)
@@ -168,6 +171,7 @@ void Http2Session::becomeReady()
 {
     m_connectTimer.stop();
     m_ready = true;
+    m_settingsTimer.start();
     wake();
 }
 
@@ -181,9 +185,14 @@ Http2Reply *Http2Session::open(const QNetworkRequest &request, QIODevice *outgoi
 
 void Http2Session::submitHeld()
 {
-    if (!m_framing.settingsCame())
+    // One probe goes out with our SETTINGS, which saves a round trip. Any peer allows one stream.
+    const bool sendsProbe =
+        m_ready && m_framing.openStreams() == 0 && !m_held.empty() && m_held.front()->isProbe();
+    if (!m_framing.settingsCame() && !sendsProbe)
         return;
-    const std::vector<Http2Stream *> held = std::exchange(m_held, {});
+    const auto last = m_framing.settingsCame() ? m_held.end() : m_held.begin() + 1;
+    const std::vector<Http2Stream *> held(m_held.begin(), last);
+    m_held.erase(m_held.begin(), last);
     for (Http2Stream *stream : held) {
         const int id = m_framing.submit(stream, requestHeaders(stream->request()));
         if (id > 0)
@@ -259,6 +268,7 @@ void Http2Session::turn()
         return;
     }
     submitHeld();
+    grantWindow();
     send();
     m_silence.setActive(!m_ended && m_ready && hasRequests());
 }
@@ -287,25 +297,30 @@ void Http2Session::pauseReading()
     });
 }
 
-void Http2Session::noteReceived(qint64 bytes)
+void Http2Session::noteResponse(ResponseTimer::Time time)
 {
-    constexpr qint64 span = 2'000; // milliseconds
-    constexpr qint64 bulkBytes = 16 * 1024;
-    m_lastByte.start();
-    if (m_recentUntil.hasExpired()) {
-        m_recentUntil.setRemainingTime(span);
-        m_recentBytes = 0;
-    }
-    if ((m_recentBytes += bytes) >= bulkBytes)
-        m_busyUntil.setRemainingTime(span);
+    m_meter->noteResponse(time, steadyNow());
 }
 
-bool Http2Session::isBusy(const QObject &network, const QUrl &origin)
+void Http2Session::noteProgress()
 {
-    const auto sessions = network.findChildren<Http2Session *>(Qt::FindDirectChildrenOnly);
-    return std::ranges::any_of(sessions, [&origin](const Http2Session *one) {
-        return !one->m_busyUntil.hasExpired() && one->m_origin.authority() == origin.authority();
-    });
+    if (const auto time = m_framing.settingsAcknowledged() ? m_settingsTimer.stop() : std::nullopt)
+        noteResponse(*time);
+    if (const qint64 credit = m_framing.takeCredit(); credit > 0 && m_meter->speed(steadyNow()).isRemote) {
+        const QList<Http2Stream *> streams = m_framing.streams();
+        for (Http2Stream *stream : streams)
+            stream->noteUploadProgress(credit);
+    }
+}
+
+/// What the server may not send yet stays in its HTTP/2 layer, where the streams take turns. In a socket's
+/// buffer, or in that of ssh, a small response would wait behind all of it.
+void Http2Session::grantWindow()
+{
+    if (const std::optional<qint64> window = m_meter->window())
+        m_framing.grantWindow(*window, qMin(*window / 16, Portion));
+    else
+        m_framing.grantWindow(Http2Framing::ConnectionWindow, Http2Framing::ConnectionWindow / 2);
 }
 
 void Http2Session::receive()
@@ -315,12 +330,14 @@ void Http2Session::receive()
     if (m_socket->bytesAvailable() > 0 && (m_peerKnown || peerSpeaksHttp2())) {
         const qint64 size = m_socket->read(m_input.data(), Portion);
         m_readSincePause += size;
-        noteReceived(size);
+        m_lastByte.start();
+        m_meter->noteReceived(size, steadyNow());
         m_silence.heard();
         if (size > 0 && !m_framing.receive(QByteArrayView(m_input.constData(), size))) {
             end(Failure::ProtocolError, m_framing.errorText());
             return;
         }
+        noteProgress();
         if (m_socket->bytesAvailable() > 0) {
             wake();
             return;
@@ -376,6 +393,7 @@ void Http2Session::send()
         m_output.resize(0); // keeps the allocated memory
         const bool ok = m_framing.collect(m_output, WriteLimit);
         if (!m_output.isEmpty()) {
+            m_meter->noteSent(m_output.size(), steadyNow());
             m_socket->write(m_output);
             m_socket->flush();
         }

@@ -5,10 +5,10 @@
 #include "core/net/hostconnector.h"
 #include "core/net/http2framing.h"
 #include "core/net/http2reply.h"
+#include "core/net/linkmeter.h"
 #include "core/net/silencewatch.h"
 #include "core/net/tlsidentity.h"
 
-#include <QDeadlineTimer>
 #include <QElapsedTimer>
 #include <QNetworkProxy>
 #include <QTcpSocket>
@@ -31,9 +31,11 @@ class Http2Session final : public QObject
     Q_DISABLE_COPY_MOVE(Http2Session)
 
 public:
-    /// The scheme of `origin` decides about TLS. Without it, an empty `tls` spares its start.
+    /// The scheme of `origin` decides about TLS. Without it, an empty `tls` spares its start. `meter` is that
+    /// of the other connections to this origin, if there are any.
     Http2Session(const QUrl &origin, const std::optional<TlsIdentity> &tls, const ConnectionTiming &timing,
-                 const QNetworkProxy &proxy, QObject *parent);
+                 const QNetworkProxy &proxy, QObject *parent,
+                 std::shared_ptr<LinkMeter> meter = std::make_shared<LinkMeter>());
     ~Http2Session() override;
 
     /// False after a GOAWAY and after the end.
@@ -44,9 +46,6 @@ public:
     {
         return !m_lastByte.isValid() || m_lastByte.hasExpired(milliseconds);
     }
-
-    /// Whether a connection of `network` to this origin is receiving bulk data, behind which answers queue.
-    [[nodiscard]] static bool isBusy(const QObject &network, const QUrl &origin);
 
     /// Opens a stream. The request is sent from the event loop, in one write with everything else that is
     /// due. Precondition: acceptsRequests().
@@ -60,6 +59,7 @@ public:
     void resume(int streamId);
     void consume(int streamId, qint64 size);
     void touch(Http2Stream *stream);
+    void noteResponse(ResponseTimer::Time time);
 
 signals:
     /// Emitted once, after all replies have ended.
@@ -75,7 +75,8 @@ private:
     void becomeReady();
     void wake();
     void turn();
-    void noteReceived(qint64 bytes);
+    void noteProgress();
+    void grantWindow();
     void receive();
     void pauseReading();
     bool peerSpeaksHttp2();
@@ -91,6 +92,7 @@ private:
     QUrl m_origin;
     std::optional<TlsIdentity> m_tls;
     ConnectionTiming m_timing;
+    std::shared_ptr<LinkMeter> m_meter;
     Http2Framing m_framing;
     std::vector<Http2Stream *> m_held; // wait for the peer's SETTINGS
     HostConnector m_connector;
@@ -98,9 +100,7 @@ private:
     QTimer m_connectTimer;
     qint64 m_readSincePause = 0; // bytes
     QElapsedTimer m_lastByte;
-    qint64 m_recentBytes = 0;
-    QDeadlineTimer m_recentUntil;
-    QDeadlineTimer m_busyUntil;
+    ResponseTimer m_settingsTimer;
     bool m_isPausing = false;
     SilenceWatch m_silence;
     QByteArray m_input;

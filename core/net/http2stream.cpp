@@ -6,7 +6,6 @@
 #include "core/net/outgoingstream.h"
 
 #include <QBuffer>
-#include <QTimerEvent>
 
 #include <cstring>
 
@@ -58,8 +57,17 @@ Http2Stream::Http2Stream(Http2Session &session, const QNetworkRequest &request, 
     setAttribute(QNetworkRequest::Http2WasUsedAttribute, true);
     open(QIODevice::ReadOnly | QIODevice::Unbuffered);
     takeOutgoing(outgoing);
-    if (const int deadline = CallInfo::of(request).deadline; deadline > 0)
-        m_deadline.start(deadline, deadline < 2000 ? Qt::PreciseTimer : Qt::CoarseTimer, this);
+    const CallInfo call = CallInfo::of(request);
+    m_isRead = !call.mutates;
+    m_isProbe = m_isRead && call.isProbe;
+    if (call.deadline > 0) {
+        connect(&m_deadline, &QTimer::timeout, this, [this] {
+            endHere(Failure::DeadlineExceeded, TimeoutError,
+                    QStringLiteral("no answer within the time given"));
+        });
+        m_deadline.setTimerType(call.deadline < 2000 ? Qt::PreciseTimer : Qt::CoarseTimer);
+        m_deadline.start(call.deadline);
+    }
 }
 
 Http2Stream::~Http2Stream()
@@ -112,7 +120,21 @@ void Http2Stream::touch()
     }
 }
 
-void Http2Stream::noteSent()
+void Http2Stream::noteSent(bool isPeerKnown)
+{
+    if (m_isRead)
+        m_responseTimer.start();
+    if (isPeerKnown)
+        notePeerKnown();
+}
+
+void Http2Stream::noteUploadProgress(qint64 bytes)
+{
+    if (!m_headersCame)
+        m_deadline.noteProgress(bytes);
+}
+
+void Http2Stream::notePeerKnown()
 {
     if (m_fate == RequestFate::NotSent)
         m_fate = RequestFate::MaybeSent;
@@ -146,6 +168,8 @@ void Http2Stream::noteHeaderBlockEnds()
     m_fate = RequestFate::Answered;
     if (!m_headersCame) {
         m_headersCame = true;
+        if (const auto time = m_responseTimer.stop(); time && m_session)
+            m_session->noteResponse(*time);
         m_tellHeaders = true;
         touch();
     }
@@ -160,6 +184,7 @@ void Http2Stream::noteBody(QByteArrayView bytes)
     else
         m_chunks.emplace_back(bytes.data(), bytes.size());
     m_available += bytes.size();
+    m_deadline.noteProgress(bytes.size());
     m_tellBody = true;
     touch();
 }
@@ -256,16 +281,6 @@ void Http2Stream::detach()
         return;
     noteFailed(Failure::ConnectionClosed, QStringLiteral("the connection was closed by this program"));
     QMetaObject::invokeMethod(this, &Http2Stream::deliver, Qt::QueuedConnection);
-}
-
-void Http2Stream::timerEvent(QTimerEvent *event)
-{
-    if (event->timerId() != m_deadline.timerId()) {
-        Http2Reply::timerEvent(event);
-        return;
-    }
-    m_deadline.stop();
-    endHere(Failure::DeadlineExceeded, TimeoutError, QStringLiteral("no answer within the time given"));
 }
 
 qint64 Http2Stream::bytesAvailable() const

@@ -2,9 +2,10 @@
 #pragma once
 
 #include "core/net/http2reply.h"
+#include "core/net/idletimer.h"
+#include "core/net/linkmeter.h"
 #include "core/net/requestheaders.h"
 
-#include <QBasicTimer>
 #include <QByteArrayView>
 #include <QPointer>
 
@@ -33,7 +34,13 @@ public:
     void close() override;
     [[nodiscard]] qint64 bytesAvailable() const override;
 
-    void noteSent();
+    [[nodiscard]] bool isProbe() const { return m_isProbe; }
+
+    /// A probe counts as not sent until the peer is known to speak HTTP/2.
+    void noteSent(bool isPeerKnown);
+    void notePeerKnown();
+    /// The peer has taken more of the connection's upload, behind which this request may be waiting.
+    void noteUploadProgress(qint64 bytes);
     void noteHeaderBlockBegins();
     void noteHeader(QByteArray name, QByteArray value);
     void noteHeaderBlockEnds();
@@ -55,7 +62,6 @@ public:
 
 protected:
     qint64 readData(char *data, qint64 maxSize) override;
-    void timerEvent(QTimerEvent *event) override;
 
 private:
     void takeOutgoing(QIODevice *outgoing);
@@ -76,7 +82,10 @@ private:
     qint64 m_chunkRead = 0;
     qint64 m_available = 0;
 
-    QBasicTimer m_deadline;
+    IdleTimer m_deadline;
+    ResponseTimer m_responseTimer; // runs only for reads
+    bool m_isRead = false;
+    bool m_isProbe = false;
     NetworkError m_endError = NoError;
     QString m_endText;
     bool m_headersCame = false;

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/net/networkaccess.h"
 
+#include "core/base/steadytime.h"
 #include "core/net/endpointset.h"
 #include "core/net/http2session.h"
+#include "core/net/idletimer.h"
+#include "core/net/linkmeter.h"
 #include "core/net/onceonlybody.h"
 #include "core/net/operationtap.h"
 #include "core/net/pinnedconnection.h"
@@ -30,11 +33,34 @@ bool isGrpc(QNetworkAccessManager::Operation operation, const QNetworkRequest &r
            request.header(QNetworkRequest::ContentTypeHeader).toByteArray().startsWith("application/grpc");
 }
 
-// Qt's own deadline (transferTimeout) is one of idleness, and of its own replies only.
+/// Calls `take` with the number of further bytes whenever `signal` reports progress.
+template<class Take>
+void onProgress(QNetworkReply *reply, void (QNetworkReply::*signal)(qint64, qint64), Take take)
+{
+    QObject::connect(reply, signal, reply, [take, before = qint64(0)](qint64 bytes) mutable {
+        if (bytes > before)
+            take(bytes - std::exchange(before, bytes));
+    });
+}
+
+void measure(QNetworkReply *reply, const std::shared_ptr<LinkMeter> &meter)
+{
+    const auto timer = std::make_shared<ResponseTimer>();
+    QObject::connect(reply, &QNetworkReply::metaDataChanged, reply, [timer, meter] {
+        if (const auto time = timer->stop())
+            meter->noteResponse(*time, steadyNow());
+    });
+    onProgress(reply, &QNetworkReply::downloadProgress,
+               [meter](qint64 bytes) { meter->noteReceived(bytes, steadyNow()); });
+    timer->start();
+}
+
+// With Qt's own transferTimeout, single bytes would keep a call open.
 void endAfter(QNetworkReply *reply, int milliseconds)
 {
-    auto *timer = new QTimer(reply);
-    timer->setSingleShot(true);
+    auto *timer = new IdleTimer(reply);
+    for (const auto signal : {&QNetworkReply::downloadProgress, &QNetworkReply::uploadProgress})
+        onProgress(reply, signal, [timer](qint64 bytes) { timer->noteProgress(bytes); });
     QObject::connect(timer, &QTimer::timeout, reply, [reply] {
         if (reply->isFinished())
             return;
@@ -170,6 +196,26 @@ void NetworkAccess::setConnectionTiming(const ConnectionTiming &timing)
         lane->setConnectionTiming(timing);
 }
 
+std::shared_ptr<LinkMeter> NetworkAccess::meterFor(const QUrl &url)
+{
+    std::shared_ptr<LinkMeter> &meter = m_meters[originOf(url)];
+    if (!meter)
+        meter = std::make_shared<LinkMeter>();
+    return meter;
+}
+
+LinkSpeed NetworkAccess::linkSpeed(const QUrl &url) const
+{
+    const std::shared_ptr<LinkMeter> meter = m_meters.value(originOf(url));
+    return meter ? meter->speed(steadyNow()) : LinkSpeed();
+}
+
+bool NetworkAccess::isBusy() const
+{
+    return std::any_of(m_meters.cbegin(), m_meters.cend(),
+                       [](const auto &meter) { return meter->speed(steadyNow()).isBusy; });
+}
+
 void NetworkAccess::dropConnections()
 {
     const QHash<QByteArray, Http2Session *> sessions = std::exchange(m_sessions, {});
@@ -259,7 +305,7 @@ Http2Session *NetworkAccess::newSession(const QUrl &url, ConnectionKind kind)
         timing.readPause = 4;
     else if (kind == ConnectionKind::Patient)
         timing.pingAnswer = 7 * 24 * 3'600'000; // TCP still notices a host that is gone
-    return new Http2Session(url, tlsFor(url), timing, proxyFor(url), this);
+    return new Http2Session(url, tlsFor(url), timing, proxyFor(url), this, meterFor(url));
 }
 
 Http2Session *NetworkAccess::sessionFor(const QUrl &url, ConnectionKind kind)
@@ -334,6 +380,8 @@ QNetworkReply *NetworkAccess::viaQt(Operation operation, QNetworkRequest request
         verifyPeer(reply, *tls);
     if (call.deadline > 0)
         endAfter(reply, call.deadline);
+    if (!call.mutates && !call.isAutomatic) // a page of metrics is no bulk data
+        measure(reply, meterFor(request.url()));
     endAfterLostConnections(reply);
     return reply;
 }

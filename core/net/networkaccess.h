@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/linkspeed.h"
 #include "core/net/callpolicy.h"
 #include "core/net/connectiontiming.h"
 #include "core/net/operation.h"
@@ -17,6 +18,7 @@
 namespace etcdscope {
 
 class Http2Session;
+class LinkMeter;
 class OperationTap;
 
 /// All network traffic of a session goes through its NetworkAccess. A request whose Content-Type is
@@ -65,6 +67,15 @@ public:
     /// Sets the timeouts of new connections.
     void setConnectionTiming(const ConnectionTiming &timing);
 
+    /// The path to the origin of `url`, as measured so far.
+    [[nodiscard]] LinkSpeed linkSpeed(const QUrl &url) const;
+    /// Whether bulk data is passing to or from any origin.
+    [[nodiscard]] bool isBusy() const;
+
+    /// Whether channels may ask for compression on a slow link. The default is true.
+    void setAllowsCompression(bool allows) { m_allowsCompression = allows; }
+    [[nodiscard]] bool allowsCompression() const { return m_allowsCompression; }
+
     /// Closes the HTTP/2 connections to all origins, and the idle connections of Qt's HTTP; those of all
     /// lanes too.
     void dropConnections();
@@ -99,6 +110,7 @@ private:
     [[nodiscard]] std::optional<TlsIdentity> tlsFor(const QUrl &url);
     Http2Session *sessionFor(const QUrl &url, ConnectionKind kind);
     Http2Session *newSession(const QUrl &url, ConnectionKind kind);
+    [[nodiscard]] std::shared_ptr<LinkMeter> meterFor(const QUrl &url);
     [[nodiscard]] bool hasRoom() const;
     [[nodiscard]] QNetworkProxy proxyFor(const QUrl &url) const;
 
@@ -109,7 +121,9 @@ private:
     ConnectionTiming m_timing;
     std::unique_ptr<OperationTap> m_tap;
     QHash<QByteArray, Http2Session *> m_sessions; // by origin; only sessions that still take requests
+    QHash<QByteArray, std::shared_ptr<LinkMeter>> m_meters; // by origin
     std::vector<std::unique_ptr<NetworkAccess>> m_lanes;
+    bool m_allowsCompression = true;
 };
 
 } // namespace etcdscope
