@@ -56,6 +56,8 @@ etcdscope_room(
   grpcframes.h
   grpcstream.cpp
   grpcstream.h
+  gzip.cpp
+  gzip.h
   hotdecoder.cpp
   hotdecoder.h
   method.h
@@ -73,4 +75,5 @@ etcdscope_room(
   net
   LIBRARIES
   etcdscope_proto
+  PkgConfig::Formats
   Qt6::Network)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/base/linkspeed.h"
 #include "core/net/connectiontiming.h"
 #include "core/net/txnnote.h"
 #include "core/rpc/method.h"
@@ -23,7 +24,7 @@ class PinnedConnection;
 
 struct CallOptions
 {
-    int deadline = 10'000; ///< for the whole call, in milliseconds; 0 = none; also sent as grpc-timeout
+    int deadline = 10'000; ///< milliseconds without progress; 0 = none
     std::vector<std::pair<QByteArray, QByteArray>> metadata;
     qint64 maxMessageSize = 64 * 1024 * 1024; ///< in bytes; a longer answer ends the call with TooLarge
     QByteArray key;                           ///< raw bytes, for the log and the policy
@@ -40,6 +41,8 @@ struct CallOptions
     /// endpoint in use, with failover.
     QUrl member = {};
     std::shared_ptr<PinnedConnection> pinned = {}; ///< only with `member`; the gateway ignores it
+    /// The response may be so long that finding out whether the server compresses is worth a round trip.
+    bool isBulk = false;
 };
 
 /// In nanoseconds. A stream that has passed bytes to its sink for this long lets the event loop run before it
@@ -52,6 +55,9 @@ constexpr qint64 longestTurn = 3'000'000;
 class MessageSink
 {
 public:
+    /// The size of a compressed message, which is known only at its end.
+    static constexpr qint64 unknownSize = -1;
+
     virtual ~MessageSink() = default;
     [[nodiscard]] virtual std::optional<QString> messageStarted(qint64 size) = 0;
     [[nodiscard]] virtual std::optional<QString> messageData(QByteArrayView bytes) = 0;
@@ -155,6 +161,9 @@ public:
     /// Whether the parts of a large message are passed to the sink as they arrive. Otherwise the sink gets a
     /// message only when it is complete.
     [[nodiscard]] virtual bool isIncremental() const = 0;
+
+    /// The path to the endpoint in use.
+    [[nodiscard]] virtual LinkSpeed linkSpeed() const { return {}; }
 
     /// The version that the server named when the channel was opened; empty = it did not.
     [[nodiscard]] const QByteArray &probedVersion() const { return m_probedVersion; }

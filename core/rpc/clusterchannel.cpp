@@ -133,6 +133,11 @@ int ClusterChannel::pageLimit() const
     return channelTo(endpoint()).pageLimit();
 }
 
+LinkSpeed ClusterChannel::linkSpeed() const
+{
+    return channelTo(endpoint()).linkSpeed();
+}
+
 bool ClusterChannel::isIncremental() const
 {
     return channelTo(endpoint()).isIncremental();

@@ -71,6 +71,7 @@ public:
     [[nodiscard]] std::shared_ptr<CallPermit> permit() const override;
     [[nodiscard]] bool hasToken() const override { return !m_authenticator.credentials().token().isEmpty(); }
     [[nodiscard]] int pageLimit() const override;
+    [[nodiscard]] LinkSpeed linkSpeed() const override;
     [[nodiscard]] bool isIncremental() const override;
 
 signals:

@@ -273,7 +273,15 @@ std::optional<QString> ClusterStream::messageData(QByteArrayView bytes)
     if (!m_holdsFirst)
         return m_sink.messageData(bytes);
     m_first.append(bytes);
-    return std::nullopt;
+    return m_first.size() > longestFirst ? passOnFirst(unknownSize) : std::nullopt;
+}
+
+std::optional<QString> ClusterStream::passOnFirst(qint64 size)
+{
+    m_holdsFirst = false;
+    m_handed = true;
+    auto problem = m_sink.messageStarted(size);
+    return problem || m_first.isEmpty() ? problem : m_sink.messageData(m_first);
 }
 
 /// A watch without a valid token is taken and cancelled in one message, with success as far as gRPC goes.
@@ -290,10 +298,7 @@ std::optional<QString> ClusterStream::messageEnded()
             return QStringLiteral("the watch was refused");
         }
     }
-    m_handed = true;
-    auto problem = m_sink.messageStarted(m_first.size());
-    if (!problem && !m_first.isEmpty())
-        problem = m_sink.messageData(m_first);
+    const auto problem = passOnFirst(m_first.size());
     return problem ? problem : m_sink.messageEnded();
 }
 

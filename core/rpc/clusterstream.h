@@ -39,6 +39,7 @@ private:
     [[nodiscard]] std::optional<QString> messageStarted(qint64 size) override;
     [[nodiscard]] std::optional<QString> messageData(QByteArrayView bytes) override;
     [[nodiscard]] std::optional<QString> messageEnded() override;
+    [[nodiscard]] std::optional<QString> passOnFirst(qint64 size);
 
     [[nodiscard]] ClusterIdentity *identity() const;
     [[nodiscard]] bool awaitsVerifying() const;

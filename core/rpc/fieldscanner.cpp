@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rpc/fieldscanner.h"
 
+#include <limits>
+
 namespace etcdscope {
 
 void FieldScanner::start(qint64 size)
 {
-    m_size = size;
+    m_isSizeKnown = size >= 0;
+    m_size = m_isSizeKnown ? size : std::numeric_limits<qint64>::max();
     m_received = 0;
     m_partHead.resize(0);
     m_gathered.resize(0);
@@ -16,7 +19,7 @@ void FieldScanner::start(qint64 size)
 
 std::optional<QString> FieldScanner::finish() const
 {
-    if (m_received != m_size || m_missing > 0 || !m_partHead.isEmpty())
+    if ((m_isSizeKnown && m_received != m_size) || m_missing > 0 || !m_partHead.isEmpty())
         return atOffset(QStringLiteral("the message ends early"), m_received);
     return std::nullopt;
 }

@@ -20,7 +20,7 @@ public:
     /// In bytes. A longer field ends the message with an error.
     static constexpr qint64 maximumElement = 64 * 1024 * 1024;
 
-    /// Begins a message of `size` bytes. Drops the rest of the previous one.
+    /// Begins a message of `size` bytes; negative = unknown. Drops the rest of the previous one.
     void start(qint64 size);
 
     /// Scans the next piece of the message and calls:
@@ -47,6 +47,7 @@ private:
     [[nodiscard]] qint64 offsetOf(const char *at, const char *end) const { return m_received - (end - at); }
 
     qint64 m_size = 0;
+    bool m_isSizeKnown = true;
     qint64 m_received = 0;  ///< bytes of the message passed to feed() so far, with the current piece
     QByteArray m_partHead;  ///< first part of a field's head that was split
     QByteArray m_gathered;  ///< first part of a field's contents that were split

@@ -46,6 +46,11 @@ std::unique_ptr<ServerStream> GatewayChannel::open(const Method &method,
                                            options.maxMessageSize);
 }
 
+LinkSpeed GatewayChannel::linkSpeed() const
+{
+    return m_network.linkSpeed(m_endpoint);
+}
+
 int GatewayChannel::pageLimit() const
 {
     return 2'000;
@@ -58,7 +63,7 @@ QNetworkRequest GatewayChannel::networkRequest(const Method &method, const CallO
     QNetworkRequest request(url);
     request.setHeader(QNetworkRequest::ContentTypeHeader, QStringLiteral("application/json"));
     request.setRawHeader("user-agent", userAgent());
-    if (options.deadline > 0)
+    if (tellsDeadline(method, options, linkSpeed()))
         request.setRawHeader("grpc-timeout", grpcTimeout(options.deadline));
     if (m_credentials && !m_credentials->token().isEmpty())
         request.setRawHeader("authorization", m_credentials->token());

@@ -37,6 +37,7 @@ public:
                                                      MessageSink &sink, const CallOptions &options) override;
     [[nodiscard]] std::shared_ptr<CallPermit> permit() const override;
     [[nodiscard]] int pageLimit() const override;
+    [[nodiscard]] LinkSpeed linkSpeed() const override;
     [[nodiscard]] bool isIncremental() const override { return false; }
 
 private:

@@ -6,6 +6,7 @@
 #include "core/rpc/credentials.h"
 #include "core/rpc/grpcframes.h"
 #include "core/rpc/grpcstream.h"
+#include "core/rpc/methods.h"
 #include "core/rpc/requests.h"
 
 #include <QNetworkRequest>
@@ -16,6 +17,7 @@ GrpcChannel::GrpcChannel(NetworkAccess &network, const QUrl &endpoint, QObject *
     : Channel(parent)
     , m_network(network)
     , m_endpoint(endpoint)
+    , m_gzip(std::make_shared<GzipSupport>(GzipSupport::Unknown))
 {
 }
 
@@ -31,7 +33,21 @@ std::unique_ptr<ServerStream> GrpcChannel::open(const Method &method,
                                                 const CallOptions &options)
 {
     return std::make_unique<GrpcStream>(m_network, networkRequest(method, options), grpcFrame(request),
-                                        method, sink, options.maxMessageSize);
+                                        method, sink, options.maxMessageSize,
+                                        compresses(method, options) ? m_gzip : nullptr);
+}
+
+bool GrpcChannel::compresses(const Method &method, const CallOptions &options) const
+{
+    if (*m_gzip == GzipSupport::No || !m_network.allowsCompression() || !linkSpeed().isSlow())
+        return false;
+    const bool carriesKeys = &method == &methods::range || &method == &methods::txn;
+    return options.isBulk || (carriesKeys && *m_gzip == GzipSupport::Yes);
+}
+
+LinkSpeed GrpcChannel::linkSpeed() const
+{
+    return m_network.linkSpeed(m_endpoint);
 }
 
 int GrpcChannel::pageLimit() const
@@ -47,7 +63,7 @@ QNetworkRequest GrpcChannel::networkRequest(const Method &method, const CallOpti
     request.setHeader(QNetworkRequest::ContentTypeHeader, QStringLiteral("application/grpc"));
     request.setRawHeader("te", "trailers");
     request.setRawHeader("user-agent", userAgent());
-    if (options.deadline > 0)
+    if (tellsDeadline(method, options, linkSpeed()))
         request.setRawHeader("grpc-timeout", grpcTimeout(options.deadline));
     if (m_credentials && !m_credentials->token().isEmpty())
         request.setRawHeader("token", m_credentials->token());

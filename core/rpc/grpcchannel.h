@@ -11,9 +11,13 @@ namespace etcdscope {
 
 class Credentials;
 class NetworkAccess;
+enum class GzipSupport;
 
 /// gRPC over HTTP/2. The network is borrowed and must outlive the channel. Streams may outlive the channel.
 /// Unanswered calls end with an error when the channel is destroyed.
+///
+/// On a slow link, calls that carry keys ask for gzip. The first long read finds out whether this endpoint
+/// has it, and is repeated without if not.
 class GrpcChannel final : public Channel
 {
     Q_OBJECT
@@ -31,14 +35,17 @@ public:
                                                      MessageSink &sink, const CallOptions &options) override;
     [[nodiscard]] std::shared_ptr<CallPermit> permit() const override;
     [[nodiscard]] int pageLimit() const override;
+    [[nodiscard]] LinkSpeed linkSpeed() const override;
     [[nodiscard]] bool isIncremental() const override { return true; }
 
 private:
+    [[nodiscard]] bool compresses(const Method &method, const CallOptions &options) const;
     [[nodiscard]] QNetworkRequest networkRequest(const Method &method, const CallOptions &options) const;
 
     NetworkAccess &m_network;
     QUrl m_endpoint;
     const Credentials *m_credentials = nullptr;
+    std::shared_ptr<GzipSupport> m_gzip; // shared with the streams, which find it out
 };
 
 } // namespace etcdscope

@@ -6,6 +6,7 @@
 #include <QtEndian>
 
 #include <cstring>
+#include <utility>
 
 namespace etcdscope {
 
@@ -17,6 +18,18 @@ QByteArray grpcFrame(const google::protobuf::Message &message)
     qToBigEndian(quint32(size), frame.data() + 1);
     message.SerializeWithCachedSizesToArray(reinterpret_cast<uint8_t *>(frame.data() + 5));
     return frame;
+}
+
+QByteArray compressedFrame(const QByteArray &frame)
+{
+    if (frame.size() < 1024 || frame.size() > 256 * 1024)
+        return frame;
+    const QByteArray message = gzipped(QByteArrayView(frame).sliced(5));
+    if (message.isEmpty() || message.size() + 5 >= frame.size())
+        return frame;
+    QByteArray prefix(5, '\1');
+    qToBigEndian(quint32(message.size()), prefix.data() + 1);
+    return prefix + message;
 }
 
 std::optional<GrpcFrameParser::Fault> GrpcFrameParser::feed(QByteArrayView bytes, MessageSink &sink)
@@ -34,8 +47,8 @@ std::optional<GrpcFrameParser::Fault> GrpcFrameParser::feed(QByteArrayView bytes
         } else {
             const qsizetype take = qsizetype(qMin(m_missing, qint64(bytes.size())));
             m_missing -= take;
-            if (auto problem = sink.messageData(bytes.first(take)))
-                return Fault{ErrorKind::Protocol, *problem};
+            if (auto fault = passOn(bytes.first(take), sink))
+                return fault;
             bytes = bytes.sliced(take);
         }
         if (m_inMessage && m_missing == 0) {
@@ -60,10 +73,10 @@ std::optional<GrpcFrameParser::Fault> GrpcFrameParser::startMessage(MessageSink 
 {
     const qint64 size = qFromBigEndian<quint32>(m_prefix.data() + 1);
     m_prefixSize = 0;
-    if (m_prefix[0] == 1)
+    if (m_prefix[0] == 1 && !m_inflater)
         return Fault{ErrorKind::Protocol,
                      QStringLiteral("the server sent a compressed message, which was not offered")};
-    if (m_prefix[0] != 0)
+    if (m_prefix[0] != 0 && m_prefix[0] != 1)
         return Fault{ErrorKind::Protocol, QStringLiteral("the answer is not made of gRPC messages")};
     if (size > m_maxMessageSize)
         return Fault{ErrorKind::TooLarge,
@@ -72,13 +85,38 @@ std::optional<GrpcFrameParser::Fault> GrpcFrameParser::startMessage(MessageSink 
                          .arg(m_maxMessageSize)};
     m_inMessage = true;
     m_missing = size;
-    if (auto problem = sink.messageStarted(size))
+    m_isCompressed = m_prefix[0] == 1 && size > 0;
+    m_inflatedSize = 0;
+    if (m_isCompressed)
+        m_inflater->reset();
+    if (auto problem = sink.messageStarted(m_isCompressed ? MessageSink::unknownSize : size))
         return Fault{ErrorKind::Protocol, *problem};
     return std::nullopt;
 }
 
+std::optional<GrpcFrameParser::Fault> GrpcFrameParser::passOn(QByteArrayView bytes, MessageSink &sink)
+{
+    while (true) {
+        const std::optional<QByteArrayView> piece =
+            m_isCompressed ? m_inflater->next(bytes) : std::exchange(bytes, {});
+        if (!piece)
+            return Fault{ErrorKind::Protocol, QStringLiteral("a compressed message is damaged")};
+        if (piece->isEmpty())
+            return std::nullopt;
+        m_inflatedSize += piece->size();
+        if (m_inflatedSize > m_maxMessageSize)
+            return Fault{ErrorKind::TooLarge,
+                         QStringLiteral("a compressed message grows beyond the limit of %1 bytes")
+                             .arg(m_maxMessageSize)};
+        if (auto problem = sink.messageData(*piece))
+            return Fault{ErrorKind::Protocol, *problem};
+    }
+}
+
 std::optional<GrpcFrameParser::Fault> GrpcFrameParser::endMessage(MessageSink &sink)
 {
+    if (m_isCompressed && !m_inflater->isComplete())
+        return Fault{ErrorKind::Protocol, QStringLiteral("a compressed message ends early")};
     m_inMessage = false;
     ++m_messages;
     if (auto problem = sink.messageEnded())

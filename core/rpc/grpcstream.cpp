@@ -4,6 +4,7 @@
 #include "core/net/networkaccess.h"
 #include "core/net/outgoingstream.h"
 #include "core/net/transporterror.h"
+#include "core/rpc/methods.h"
 #include "core/rpc/status.h"
 
 #include <QElapsedTimer>
@@ -15,6 +16,7 @@ namespace etcdscope {
 namespace {
 
 constexpr qsizetype pieceSize = 64 * 1024;
+constexpr qsizetype compressedPieceSize = 2 * 1024; // can grow a thousandfold
 
 /// How the stream below ended, when that was not the server's END_STREAM.
 std::optional<Error> streamFailure(const QNetworkReply &reply)
@@ -72,20 +74,39 @@ std::optional<Error> grpcOutcome(const QNetworkReply &reply)
 } // namespace
 
 GrpcStream::GrpcStream(NetworkAccess &network, const QNetworkRequest &request, const QByteArray &frame,
-                       const Method &method, MessageSink &sink, qint64 maxMessageSize)
-    : m_sink(sink)
-    , m_frames(maxMessageSize)
+                       const Method &method, MessageSink &sink, qint64 maxMessageSize,
+                       std::shared_ptr<GzipSupport> gzip)
+    : m_network(&network)
+    , m_request(request)
+    , m_frame(frame)
+    , m_method(method)
+    , m_gzip(std::move(gzip))
+    , m_sink(sink)
+    , m_frames(maxMessageSize, m_gzip != nullptr)
 {
-    if (method.kind == Method::Kind::BidiStream) {
+    connect(&m_continue, &QTimer::timeout, this, &GrpcStream::takeTurn);
+    post();
+}
+
+void GrpcStream::post()
+{
+    QNetworkRequest request = m_gzip ? m_request : std::exchange(m_request, QNetworkRequest());
+    QByteArray frame = m_gzip ? m_frame : std::exchange(m_frame, {});
+    if (m_gzip) {
+        request.setRawHeader("grpc-encoding", "gzip"); // etcd ignores grpc-accept-encoding
+        request.setRawHeader("grpc-accept-encoding", "gzip");
+        if (*m_gzip == GzipSupport::Yes)
+            frame = compressedFrame(frame);
+    }
+    if (m_method.kind == Method::Kind::BidiStream) {
         auto *requests = new OutgoingStream;
         requests->append(frame);
-        m_reply = network.post(request, requests);
+        m_reply = m_network->post(request, requests);
         requests->setParent(m_reply);
         m_requests = requests;
     } else {
-        m_reply = network.post(request, frame);
+        m_reply = m_network->post(request, frame);
     }
-    connect(&m_continue, &QTimer::timeout, this, &GrpcStream::takeTurn);
     connect(m_reply, &QNetworkReply::readyRead, this, &GrpcStream::takeTurn);
     connect(m_reply, &QNetworkReply::finished, this, &GrpcStream::replyFinished);
 }
@@ -106,9 +127,28 @@ bool GrpcStream::canSend() const
     return m_reply && m_requests && !m_replyFinished;
 }
 
+/// A server without gzip answers UNIMPLEMENTED before it reads the request, so a write can be repeated too.
+bool GrpcStream::repeatsWithoutGzip()
+{
+    const bool hasData = m_reply->bytesAvailable() > 0 || !m_buffer.isEmpty();
+    if (!m_gzip || !m_network || hasData || m_reply->rawHeader("grpc-status") != "12")
+        return false;
+    // A proxy may lack this method instead.
+    if (&m_method != &methods::rangeStream)
+        *m_gzip = GzipSupport::No;
+    m_gzip.reset();
+    NetworkAccess::annotate(m_reply, 0, outcome());
+    dropReply();
+    m_replyFinished = false;
+    post();
+    return true;
+}
+
 void GrpcStream::replyFinished()
 {
     m_replyFinished = true;
+    if (repeatsWithoutGzip())
+        return;
     const QPointer<GrpcStream> self(this);
     read();
     if (!self || !m_reply)
@@ -142,17 +182,22 @@ void GrpcStream::read()
         end(error);
         return;
     }
+    if (m_gzip && m_reply && m_reply->rawHeader("grpc-encoding") == "gzip")
+        *m_gzip = GzipSupport::Yes;
     while (m_reply && !m_paused && m_reply->bytesAvailable() > 0) {
         if (turn.nsecsElapsed() > longestTurn) {
             m_continue.start(0);
             break;
         }
         m_buffer.resize(pieceSize);
-        const qint64 size = m_reply->read(m_buffer.data(), pieceSize);
+        const qint64 size = m_reply->read(m_buffer.data(), m_gzip ? compressedPieceSize : pieceSize);
         if (size <= 0)
             break;
         handed = true;
-        const auto fault = m_frames.feed(QByteArrayView(m_buffer.constData(), qsizetype(size)), m_sink);
+        auto fault = m_frames.feed(QByteArrayView(m_buffer.constData(), qsizetype(size)), m_sink);
+        // Otherwise an endless response would keep its deadline from passing.
+        if (!fault && m_method.kind == Method::Kind::Unary && m_frames.messages() > 1)
+            fault = {ErrorKind::Protocol, QStringLiteral("more than one answer to one request")};
         if (fault) {
             end(Error{.kind = fault->kind, .fate = RequestFate::MaybeSent, .detail = fault->text});
             return;

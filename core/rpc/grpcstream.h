@@ -4,14 +4,17 @@
 #include "core/rpc/grpcframes.h"
 #include "core/rpc/replystream.h"
 
+#include <QNetworkRequest>
 #include <QPointer>
 
-class QNetworkRequest;
+#include <memory>
 
 namespace etcdscope {
 
 class NetworkAccess;
 class OutgoingStream;
+
+enum class GzipSupport { Unknown, Yes, No };
 
 /// One gRPC call over HTTP/2. It reads the reply in pieces of at most 64 KiB, for at most 3 ms at a time. A
 /// sink must not destroy the stream from its own functions; a slot of received() or finished() may.
@@ -22,15 +25,19 @@ class GrpcStream final : public ReplyStream
 
 public:
     /// Sends `frame` at once. Afterwards the request side is closed, except for methods that take a stream of
-    /// requests.
+    /// requests. With `gzip`, the call asks for compression, notes the outcome there, and is sent again if
+    /// the server refuses that.
     GrpcStream(NetworkAccess &network, const QNetworkRequest &request, const QByteArray &frame,
-               const Method &method, MessageSink &sink, qint64 maxMessageSize);
+               const Method &method, MessageSink &sink, qint64 maxMessageSize,
+               std::shared_ptr<GzipSupport> gzip);
     ~GrpcStream() override;
 
     void send(const google::protobuf::Message &message) override;
     [[nodiscard]] bool canSend() const override;
 
 private:
+    void post();
+    [[nodiscard]] bool repeatsWithoutGzip();
     void replyFinished();
     void takeTurn();
     void read();
@@ -38,6 +45,11 @@ private:
     void end(const std::optional<Error> &error);
     [[nodiscard]] std::optional<Error> outcome() const;
 
+    QPointer<NetworkAccess> m_network;
+    QNetworkRequest m_request; // these two are kept only while the call may be repeated
+    QByteArray m_frame;
+    const Method &m_method;
+    std::shared_ptr<GzipSupport> m_gzip;
     QPointer<OutgoingStream> m_requests; ///< owned by the reply
     MessageSink &m_sink;
     GrpcFrameParser m_frames;

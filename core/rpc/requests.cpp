@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rpc/requests.h"
 
+#include "core/rpc/methods.h"
+
 #include <QCoreApplication>
 
 namespace etcdscope {
@@ -17,7 +19,14 @@ CallInfo callInfo(const Method &method, const CallOptions &options)
             .onlyRemovesKey = options.onlyRemovesKey,
             .txn = options.txn,
             .connection = options.connection,
-            .pinned = options.pinned};
+            .pinned = options.pinned,
+            .isProbe = &method == &methods::status};
+}
+
+bool tellsDeadline(const Method &method, const CallOptions &options, const LinkSpeed &link)
+{
+    const bool isRange = &method == &methods::range || &method == &methods::rangeStream;
+    return options.deadline > 0 && !isRange && !link.isRemote;
 }
 
 QByteArray userAgent()

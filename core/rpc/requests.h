@@ -13,6 +13,9 @@ namespace etcdscope {
 
 [[nodiscard]] QByteArray userAgent();
 
+/// Whether the server is told the deadline. It counts the whole time, and would end a long transfer.
+[[nodiscard]] bool tellsDeadline(const Method &method, const CallOptions &options, const LinkSpeed &link);
+
 /// Formats a deadline in milliseconds for gRPC: at most eight digits and a unit (gRPC over HTTP/2,
 /// "Timeout").
 [[nodiscard]] QByteArray grpcTimeout(int milliseconds);

@@ -68,7 +68,7 @@ std::optional<QString> UnaryCall::Sink::messageStarted(qint64 size)
     if (messages > 0)
         return QStringLiteral("more than one answer to one request");
     // The size is only claimed as yet.
-    message.reserve(qsizetype(qMin(size, qint64(1024 * 1024))));
+    message.reserve(qsizetype(qBound(qint64(0), size, qint64(1024 * 1024))));
     return std::nullopt;
 }
 

@@ -6,6 +6,7 @@
 #include "core/session/sessionpolicy.h"
 #include "core/session/sessionsettings.h"
 #include "core/session/socketgate.h"
+#include "core/tunnel/tunnel.h"
 
 #include <QNetworkReply>
 #include <QPointer>
@@ -29,6 +30,17 @@ QNetworkProxy networkProxy(const ProxySettings &settings, const QString &passwor
     const auto type =
         settings.kind == ProxySettings::Kind::Http ? QNetworkProxy::HttpProxy : QNetworkProxy::Socks5Proxy;
     return QNetworkProxy(type, settings.host, quint16(settings.port), settings.user, password);
+}
+
+std::unique_ptr<Tunnel> makeTunnel(const SessionSettings &settings)
+{
+    const QUrl first = settings.endpoints.urls().value(0);
+    auto tunnel = std::make_unique<Tunnel>(settings.tunnel, first, settings.connectTimeout);
+    const bool isEncrypted = first.scheme() == QLatin1String("https");
+    tunnel->setCompression(settings.compression && !isEncrypted); // TLS records do not shrink
+    if (isEncrypted && settings.tls.isOnSshHost)
+        tunnel->setFilesToRead(settings.tls.files(), settings.tls.usesSudo);
+    return tunnel;
 }
 
 SessionNetwork::SessionNetwork(CallPolicy &policy)
@@ -57,6 +69,7 @@ std::optional<Error> SessionNetwork::prepare(const SessionSettings &settings)
             network->setProxies(proxy, m_sockets->proxy());
         else if (!m_isConfined)
             network->setProxy(proxy);
+        network->setAllowsCompression(settings.compression);
         network->setConnectionTiming({.connect = settings.connectTimeout});
     }
     if (std::optional<Error> error = loadCertificates(settings))
@@ -70,7 +83,7 @@ std::optional<Error> SessionNetwork::loadCertificates(const SessionSettings &set
 {
     if (settings.endpoints.current().scheme() != QLatin1String("https"))
         return std::nullopt;
-    const Result<TlsIdentity> identity = loadTlsIdentity(settings.tls, settings.keyPassphrase);
+    const Result<TlsIdentity> identity = loadTlsIdentity(settings.tls, settings.keyPassphrase, m_remoteFiles);
     if (!identity)
         return identity.error();
     for (NetworkAccess *network : {&m_calls, &m_polls})

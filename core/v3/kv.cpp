@@ -198,6 +198,7 @@ std::unique_ptr<ServerStream> Kv::openRange(const RangeQuery &query, RangeDecode
     CallOptions options = optionsFor(query.range.key, deadline);
     options.maxMessageSize = largestPage;
     options.member = member;
+    options.isBulk = !query.countOnly && (query.limit == 0 || query.limit > (query.keysOnly ? 500 : 50));
     return m_channel.open(methods::range, toMessage(query), decoder, options);
 }
 
@@ -206,6 +207,7 @@ std::unique_ptr<ServerStream> Kv::openRangeStream(const RangeQuery &query, Range
 {
     CallOptions options = optionsFor(query.range.key, deadline);
     options.maxMessageSize = largestPage;
+    options.isBulk = true;
     return std::make_unique<RangeStreamCall>(m_channel, toMessage(query), decoder, options);
 }
 

@@ -4,12 +4,15 @@
 #include "core/base/wire.h"
 #include "core/rpc/methods.h"
 
+#include <limits>
+
 namespace etcdscope::v3 {
 
 std::optional<QString> RangeStreamSink::messageStarted(qint64 size)
 {
     m_head.resize(0);
-    m_left = size;
+    m_isSizeKnown = size != unknownSize;
+    m_left = m_isSizeKnown ? size : std::numeric_limits<qint64>::max();
     m_part = 0;
     m_inside = false;
     return std::nullopt;
@@ -39,7 +42,7 @@ std::optional<QString> RangeStreamSink::messageData(QByteArrayView bytes)
 
 std::optional<QString> RangeStreamSink::messageEnded()
 {
-    if (m_left != 0 || m_part != 0 || !m_head.isEmpty())
+    if ((m_isSizeKnown && m_left != 0) || m_part != 0 || !m_head.isEmpty())
         return QStringLiteral("a RangeStreamResponse ends early");
     return std::nullopt;
 }

@@ -31,6 +31,7 @@ private:
     qint64 m_left = 0;     ///< bytes of the message still to come
     qint64 m_part = 0;     ///< bytes of the current field still to come
     bool m_inside = false; ///< the current field is the RangeResponse
+    bool m_isSizeKnown = true;
 };
 
 /// One RangeStream call (etcd 3.7). The keys come in many messages. Only the last one has the header, `more`

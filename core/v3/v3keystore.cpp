@@ -151,6 +151,11 @@ Call<TransactionResult> V3KeyStore::send(const Transaction &transaction)
     return promise.call();
 }
 
+LinkSpeed V3KeyStore::linkSpeed() const
+{
+    return m_channel->linkSpeed();
+}
+
 int V3KeyStore::pageLimit() const
 {
     return m_channel->pageLimit();

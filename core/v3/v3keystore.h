@@ -35,6 +35,7 @@ public:
     [[nodiscard]] std::unique_ptr<ChangeStream> watch(const WatchQuery &query) override;
     [[nodiscard]] Call<TransactionResult> commit(const Transaction &transaction) override;
     [[nodiscard]] int pageLimit() const override;
+    [[nodiscard]] LinkSpeed linkSpeed() const override;
 
 private:
     [[nodiscard]] Call<TransactionResult> send(const Transaction &transaction);

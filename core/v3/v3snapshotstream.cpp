@@ -10,6 +10,7 @@ V3SnapshotStream::V3SnapshotStream(Channel &channel)
     CallOptions options;
     options.deadline = 0;
     options.connection = ConnectionKind::Download;
+    options.isBulk = true;
     m_stream = channel.open(methods::snapshot, etcdserverpb::SnapshotRequest(), *this, options);
     connect(m_stream.get(), &ServerStream::received, this, [this] {
         if (m_databaseSize > 0)

@@ -135,6 +135,7 @@ Watch::Watch(Channel &channel, const WatchQuery &query, WatchSink &sink, QObject
 {
     CallOptions options;
     options.deadline = 0;
+    options.isBulk = true;
     options.key = query.range.key;
     options.metadata.emplace_back("hasleader", "true");
     // Nothing keeps a response whole; a server before 3.4 does not know fragments.

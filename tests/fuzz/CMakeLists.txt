@@ -36,10 +36,11 @@ add_executable(
   ${CORE}/keys/keytree.cpp
   ${CORE}/rpc/fieldscanner.cpp
   ${CORE}/rpc/grpcframes.cpp
+  ${CORE}/rpc/gzip.cpp
   ${CORE}/rpc/hotdecoder.cpp)
 set_target_properties(fuzz_framestoindex PROPERTIES AUTOMOC OFF)
 etcdscope_compile_together(fuzz_framestoindex)
-target_link_libraries(fuzz_framestoindex PRIVATE etcdscope_options Qt6::Core etcdscope_proto)
+target_link_libraries(fuzz_framestoindex PRIVATE etcdscope_options Qt6::Core etcdscope_proto PkgConfig::Formats)
 target_compile_definitions(fuzz_framestoindex PRIVATE QT_FORCE_ASSERTS)
 if(ETCDSCOPE_HAS_SANITIZERS)
   target_compile_options(fuzz_framestoindex PRIVATE ${FUZZ_CHECKS})
@@ -61,8 +62,8 @@ endif()
 set_tests_properties(fuzz_framestoindex PROPERTIES LABELS fuzz TIMEOUT 300)
 
 # Makes the corpus anew: fuzz_makeseeds tests/fuzz/corpus
-add_executable(fuzz_makeseeds EXCLUDE_FROM_ALL makeseeds.cpp ${CORE}/rpc/grpcframes.cpp)
+add_executable(fuzz_makeseeds EXCLUDE_FROM_ALL makeseeds.cpp ${CORE}/rpc/grpcframes.cpp ${CORE}/rpc/gzip.cpp)
 set_target_properties(fuzz_makeseeds PROPERTIES AUTOMOC OFF)
-target_link_libraries(fuzz_makeseeds PRIVATE etcdscope_options Qt6::Core etcdscope_proto)
+target_link_libraries(fuzz_makeseeds PRIVATE etcdscope_options Qt6::Core etcdscope_proto PkgConfig::Formats)
 
 include(parsers.cmake)

@@ -31,13 +31,13 @@ etcdscope_sanitized_sources(net endpointset pathprefix tlsfile tlskey tlspem tls
 etcdscope_sanitized_sources(preferences formatrules)
 etcdscope_sanitized_sources(
   profiles addresslist commandreader etcdctloptions etcdkeeperimport foreignconnections givenoptions pastedscript
-  profiledocument profileimport profilejson shellwords unusedwords)
+  profiledocument profileimport profilejson shellwords sshcommand unusedwords)
 etcdscope_sanitized_sources(
   query bareliteral catalogsampler completion exactdecimal fieldcatalog fieldcomparison fieldfinder fieldtree
   fieldtreejson kubectlcells kubectlcolumns objectfacts
   matchinglines plaintextsearch queriedvalue query querycells querycondition querymatcher querynumber
   queryparser querysyntax querytally querytext querytree textpattern textreplacer)
-etcdscope_sanitized_sources(rpc gatewayjson status)
+etcdscope_sanitized_sources(rpc fieldscanner gatewayjson grpcframes gzip hotdecoder status)
 etcdscope_sanitized_sources(snapshot boltreader keyorder packedreader packedsnapshot packedstream rawfile scratchfile
                             snapshotcontents snapshotreader storedrecords versionlog boltlayout boltsalvager chosenkeys
                             salvage snapshotrecords treesurvey)

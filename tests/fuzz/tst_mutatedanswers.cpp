@@ -2,6 +2,8 @@
 #include "core/cluster/metrics.h"
 #include "core/kubernetes/storedobject.h"
 #include "core/rpc/gatewayjson.h"
+#include "core/rpc/grpcframes.h"
+#include "core/rpc/hotdecoder.h"
 #include "core/rpc/methods.h"
 #include "core/v2/errors.h"
 #include "core/v2/keysjson.h"
@@ -39,6 +41,25 @@ class TestMutatedAnswers : public QObject
     }
 
 private slots:
+    void compressedRanges()
+    {
+        struct Decoder final : RangeDecoder
+        {
+            void keyValue(const KeyValueView &) override {}
+        };
+        etcdserverpb::RangeResponse response;
+        for (int i = 0; i < 40; ++i)
+            response.add_kvs()->set_key("/a/key/of/some/length/number/" + std::to_string(i));
+        const QByteArray frame = compressedFrame(grpcFrame(response));
+        QVERIFY(frame.startsWith('\1'));
+        // The checksum refuses nearly every mutation, but only after the decoder has seen it.
+        parseMutations(frame, [](const QByteArray &body) {
+            const std::vector<char> bytes = withoutZero(body);
+            Decoder decoder;
+            return !GrpcFrameParser(100'000, true).feed(bytes, decoder);
+        });
+    }
+
     void v2Listings()
     {
         parseMutations(v2Listing(), [](const QByteArray &body) {

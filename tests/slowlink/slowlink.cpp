@@ -31,10 +31,10 @@ SlowLink::SlowLink(quint16 targetPort, int roundTrip, double megabits)
     for (int attempt = 0; attempt < 5 && m_port == 0; ++attempt) { // another test can take a port meanwhile
         const quint16 port = unusedPort();
         m_controlPort = unusedPort();
-        m_process.start(script, {QStringLiteral("--rtt=%1").arg(roundTrip),
-                                 QStringLiteral("--mbit=%1").arg(megabits),
-                                 QStringLiteral("--control=%1").arg(m_controlPort),
-                                 QStringLiteral("%1:%2").arg(port).arg(targetPort)});
+        m_process.start(script,
+                        {QStringLiteral("--rtt=%1").arg(roundTrip), QStringLiteral("--mbit=%1").arg(megabits),
+                         QStringLiteral("--control=%1").arg(m_controlPort),
+                         QStringLiteral("%1:%2").arg(port).arg(targetPort)});
         if (m_process.waitForReadyRead(patience) && m_process.readAll().startsWith("ready")) {
             m_port = port;
         } else {

@@ -112,6 +112,23 @@ private slots:
         QCOMPARE(answer->header().revision(), 1'000'000);
     }
 
+    void onlyAStatusLeavesBeforeTheServersSettings()
+    {
+        const auto bytesOfOpening = [](const Method &method) {
+            ScriptedHttp2Server server;
+            server.setSaysSettings(false);
+            NetworkAccess network;
+            KeepingSink sink;
+            const auto stream =
+                GrpcChannel(network, server.url()).open(method, etcdserverpb::StatusRequest(), sink, {});
+            return QTest::qWaitFor([&] { return server.bytesReceived() > 0; }) ? server.bytesReceived() : 0;
+        };
+        const qint64 preface = bytesOfOpening(methods::put);
+        QVERIFY(preface > 0);
+        QCOMPARE(bytesOfOpening(methods::range), preface);
+        QVERIFY(bytesOfOpening(methods::status) > preface);
+    }
+
     void statusInTrailersOnly()
     {
         onEachRequest([this](int i) {

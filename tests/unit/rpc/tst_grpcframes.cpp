@@ -6,6 +6,7 @@
 
 #include "rpc.pb.h"
 
+#include <QRandomGenerator>
 #include <QTest>
 
 using namespace etcdscope;
@@ -90,6 +91,64 @@ private slots:
         QVERIFY(fault);
         QCOMPARE(name(fault->kind), name(ErrorKind::Protocol));
         QVERIFY(fault->text.contains(QLatin1String("compressed")));
+    }
+
+    void compressedMessagesArriveWholeInAnyPieces()
+    {
+        QRandomGenerator random(5);
+        for (int round = 0; round < 50; ++round) {
+            QList<QByteArray> expected;
+            QByteArray body;
+            for (int message = 0; message < 3; ++message) {
+                etcdserverpb::PutRequest request;
+                std::string value(size_t(random.bounded(200'000)), 'a');
+                for (size_t at = 0; at < value.size(); at += size_t(random.bounded(1, 300)))
+                    value[at] = char(random.bounded(256));
+                request.set_value(value);
+                expected.append(QByteArray::fromStdString(request.SerializeAsString()));
+                body += message == 1 ? grpcFrame(request) : compressedFrame(grpcFrame(request));
+            }
+            KeepingSink sink;
+            GrpcFrameParser parser(300'000, true);
+            for (QByteArrayView rest = body; !rest.isEmpty();) {
+                const qsizetype size = qMin<qsizetype>(rest.size(), 1 + random.bounded(1 << (round % 16)));
+                QVERIFY(!parser.feed(rest.first(size), sink));
+                rest = rest.sliced(size);
+            }
+            QVERIFY(!parser.finish());
+            QVERIFY(sink.messages == expected);
+        }
+    }
+
+    void gzipOfAnotherProgramIsRead()
+    {
+        KeepingSink sink;
+        GrpcFrameParser parser(1000, true);
+        QVERIFY(!parser.feed(QByteArray::fromHex("0100000017"
+                                                 "1f8b08000000000000034b4c4a0600c241243503000000"),
+                             sink));
+        QCOMPARE(sink.messages, QList<QByteArray>{"abc"});
+    }
+
+    void damagedGzipIsAFault()
+    {
+        for (const char *hex : {"01000000171f8b08000000000000034b4c4a0600c241243603000000",      // checksum
+                                "01000000161f8b08000000000000034b4c4a0600c2412435030000",        // cut
+                                "01000000181f8b08000000000000034b4c4a0600c24124350300000000"}) { // too long
+            KeepingSink sink;
+            const auto fault = GrpcFrameParser(1000, true).feed(QByteArray::fromHex(hex), sink);
+            QVERIFY2(fault && fault->kind == ErrorKind::Protocol && sink.messages.isEmpty(), hex);
+        }
+    }
+
+    void theLimitHoldsAfterDecompression()
+    {
+        etcdserverpb::PutRequest request;
+        request.set_value(std::string(250'000, 'a'));
+        KeepingSink sink;
+        const auto fault = GrpcFrameParser(100'000, true).feed(compressedFrame(grpcFrame(request)), sink);
+        QVERIFY(fault && fault->kind == ErrorKind::TooLarge);
+        QVERIFY(sink.current.size() <= 100'000);
     }
 
     void otherFirstByteIsRefused()

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArray>
+#include <QByteArrayView>
+
+#include <memory>
+#include <optional>
+
+struct z_stream_s;
+
+namespace etcdscope {
+
+/// Compresses with gzip's fastest level. Returns an empty array if that fails.
+[[nodiscard]] QByteArray gzipped(QByteArrayView bytes);
+
+/// Decompresses one gzip stream after another, each in pieces of any size.
+class Inflater final
+{
+    Q_DISABLE_COPY_MOVE(Inflater)
+
+public:
+    Inflater();
+    ~Inflater();
+
+    /// Begins the next stream.
+    void reset();
+
+    /// Consumes from the start of `input`, and returns at most 64 KiB, which are valid until the next call.
+    /// Call it until it returns an empty view. Returns std::nullopt for damaged data, and for bytes behind
+    /// the end of the stream.
+    [[nodiscard]] std::optional<QByteArrayView> next(QByteArrayView &input);
+
+    /// Whether the stream has ended, with a correct checksum.
+    [[nodiscard]] bool isComplete() const { return m_isComplete; }
+
+private:
+    std::unique_ptr<z_stream_s> m_stream;
+    QByteArray m_output;
+    bool m_isComplete = false;
+};
+
+} // namespace etcdscope

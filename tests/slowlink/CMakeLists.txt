@@ -1,0 +1,31 @@
+# Our core against real etcd servers behind a slow link.
+etcdscope_tests(
+  slowlink
+  SOURCES
+  slowlink.cpp
+  slowlink.h
+  USES
+  base
+  net
+  rpc
+  v3
+  store
+  keys
+  query
+  edit
+  history
+  watch
+  coordination
+  access
+  cluster
+  session
+  diagnosis
+  usage
+  timeline
+  testsupport
+  LIBRARIES
+  etcdscope_proto
+  PkgConfig::Nghttp2
+  Qt6::Network)
+set_target_properties(test_slowlink PROPERTIES UNITY_BUILD OFF)
+etcdscope_test_classes(slowlink CLASSES slowtransport lagging roundtrips slowbulk LABELS integration TIMEOUT 300)
