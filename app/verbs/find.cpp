@@ -103,7 +103,11 @@ private:
                 return print(textOf(**part), [this] { readNext(); });
             const QByteArray rest =
                 m_output == FindOutput::Count ? QByteArray::number(m_matches) + '\n' : textOf({});
-            m_source.whenVerified([this, rest] { print(rest, [this] { conclude(); }); });
+            m_source.whenVerified([this, rest] {
+                print(rest, [this] {
+                    m_matches > 0 ? conclude() : m_source.whenApisAreKnown([this] { conclude(); });
+                });
+            });
         });
     }
 

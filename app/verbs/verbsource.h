@@ -59,6 +59,8 @@ public:
     [[nodiscard]] QString failureText(const Error &error) const;
     /// Calls `proceed`. For a cluster, first lets the endpoints be compared.
     void whenVerified(const std::function<void()> &proceed);
+    /// Calls `proceed` once omissions() knows whether the cluster has the v2 API too, or after three seconds.
+    void whenApisAreKnown(const std::function<void()> &proceed);
 
 signals:
     void opened();

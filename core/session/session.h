@@ -122,6 +122,8 @@ public:
     [[nodiscard]] QUrl endpointInUse() const;
     /// The session is open, and still looks for the other API.
     [[nodiscard]] bool isLookingForMore() const;
+    /// The first request for the other API has not ended yet.
+    [[nodiscard]] bool awaitsOtherApi() const { return isLookingForMore() && m_v2Misses == 0; }
     /// Null unless the settings have a tunnel. It runs from open() to close(). statusChanged() tells of it.
     [[nodiscard]] const Tunnel *tunnel() const { return m_tunnel.get(); }
     /// The network of all calls but the long polls of v2. Each long poll occupies a connection, so they have
