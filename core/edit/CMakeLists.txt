@@ -59,6 +59,8 @@ etcdscope_room(
   stage/unstage.cpp
   stage/unstage.h
   templatestore.h
+  uploadwindow.cpp
+  uploadwindow.h
   workkeeper.cpp
   workkeeper.h
   workorigin.h

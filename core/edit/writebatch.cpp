@@ -47,6 +47,13 @@ void addConditions(std::vector<Condition> &conditions, const Write &write, bool 
             {.key = write.key, .target = Condition::Target::Value, .value = write.expected->value});
 }
 
+qint64 bytesInRequest(const Write &write)
+{
+    // The name stands in a comparison, in a step, and in what is read when the comparison fails.
+    const qint64 bytes = 3 * write.key.size() + write.value.size() + stepFraming;
+    return write.expected && write.guard != Guard::Revision ? bytes + write.expected->value.size() : bytes;
+}
+
 bool holdsTimeToLive(const Entry &now, const TimeToLive &wanted, qint64 seconds)
 {
     if (wanted.kind != TimeToLive::Kind::Seconds)
@@ -187,6 +194,16 @@ bool WriteBatch::lacksValues() const
     return items.front().writes.back().wanted == Wanted::Copy;
 }
 
+qint64 WriteBatch::bytes() const
+{
+    qint64 sum = 0;
+    for (const Item &item : items) {
+        for (const Write &write : item.writes)
+            sum += bytesInRequest(write);
+    }
+    return sum;
+}
+
 Call<TransactionResult> WriteBatch::send(KeyStore &store)
 {
     const StoreFeatures features = store.features();
@@ -289,16 +306,19 @@ TransactionRoom::TransactionRoom(const StoreFeatures &features)
 {
 }
 
+StoreFeatures TransactionRoom::narrowed(StoreFeatures features, qint64 bytes)
+{
+    features.requestLimit = std::min(features.requestLimit, bytes + batchFraming);
+    return features;
+}
+
 bool TransactionRoom::add(std::span<const Write> group)
 {
     int steps = 0;
     qint64 bytes = 0;
     for (const Write &write : group) {
         steps += write.guard == Guard::RevisionAndValue ? 2 : 1;
-        // The name stands in a comparison, in a step, and in what is read when the comparison fails.
-        bytes += 3 * write.key.size() + write.value.size() + stepFraming;
-        if (write.expected && write.guard != Guard::Revision)
-            bytes += write.expected->value.size();
+        bytes += bytesInRequest(write);
     }
     const bool fits = m_steps == 0 || (m_steps + steps <= m_mostSteps && m_bytes + bytes <= m_mostBytes);
     m_steps = fits ? m_steps + steps : steps;

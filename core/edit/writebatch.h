@@ -35,6 +35,8 @@ struct WriteBatch
     /// Whether the batch holds copies without values (Write::Wanted::Copy). Read and judge such a batch
     /// before sending it: judge() fills in the values of the originals.
     [[nodiscard]] bool lacksValues() const;
+    /// Estimates the size of the transaction.
+    [[nodiscard]] qint64 bytes() const;
 
     /// Commits all writes in one transaction. If a key is not as the person saw it, the transaction writes
     /// nothing and reads the keys instead. For a group of more than two writes, call read() then.
@@ -58,6 +60,9 @@ class TransactionRoom final
 {
 public:
     explicit TransactionRoom(const StoreFeatures &features);
+
+    /// Returns `features` with room for at most `bytes` of writes in one transaction.
+    [[nodiscard]] static StoreFeatures narrowed(StoreFeatures features, qint64 bytes);
 
     /// Adds a group. Returns false if the transaction has no room for it; then the group is counted as the
     /// first one of the next transaction. A group that is too large even for an empty transaction is

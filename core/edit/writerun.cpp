@@ -2,6 +2,7 @@
 #include "core/edit/writerun.h"
 
 #include "core/edit/guard/writecheck.h"
+#include "core/edit/uploadwindow.h"
 #include "core/edit/writebatch.h"
 
 #include <algorithm>
@@ -47,6 +48,8 @@ struct WriteRun::Flight
 {
     WriteBatch batch;
     Call<TransactionResult> call;
+    qint64 bytes = 0;         // of the writes that were sent
+    qint64 bytesInFlight = 0; // of all flights at that moment
 };
 
 WriteRun::WriteRun(KeyStore &store, Journal &journal, std::unique_ptr<const Writes> writes,
@@ -71,7 +74,6 @@ WriteRun::WriteRun(KeyStore &store, Journal &journal, std::unique_ptr<const Writ
         pump();
     });
     m_patience.setSingleShot(true);
-    m_patience.setInterval(patience);
     connect(&m_patience, &QTimer::timeout, this, [this] {
         abandonFlights();
         abandon();
@@ -80,6 +82,11 @@ WriteRun::WriteRun(KeyStore &store, Journal &journal, std::unique_ptr<const Writ
 }
 
 WriteRun::~WriteRun() = default;
+
+void WriteRun::shareWindow(std::shared_ptr<UploadWindow> window)
+{
+    m_window = std::move(window);
+}
 
 void WriteRun::start()
 {
@@ -149,7 +156,7 @@ void WriteRun::stop()
     if (state() != State::Running && state() != State::Waiting)
         return;
     m_retry.stop();
-    m_patience.start();
+    m_patience.start(patience + int(m_store.linkSpeed().millisecondsFor(bytesInFlight())));
     setState(State::Stopping);
     QMetaObject::invokeMethod(this, &WriteRun::pump, Qt::QueuedConnection);
 }
@@ -167,7 +174,9 @@ void WriteRun::pump()
     }
     if (m_keeping.isActive() || runFirst())
         return;
-    while (m_flights.size() < m_mostFlights) {
+    if (const LinkSpeed link = m_store.linkSpeed(); link.isRemote && !m_window && !fitsOneTransaction())
+        m_window = std::make_shared<UploadWindow>(link);
+    while (m_flights.size() < m_mostFlights && (!m_window || bytesInFlight() < m_window->bytes())) {
         auto batch = nextBatch();
         if (!batch)
             break;
@@ -187,6 +196,34 @@ void WriteRun::addWork(quint32 first, quint32 last)
         m_work.push_back({first, last});
 }
 
+bool WriteRun::fitsOneTransaction() const
+{
+    TransactionRoom room(m_store.features());
+    size_t groups = 0;
+    for (const Span &span : m_work) {
+        for (quint32 group = span.first; group < span.last; ++group) {
+            if (outcomeOf(group) == Outcome::Pending &&
+                (++groups > m_largestBatch || !room.add(m_writes->at(group))))
+                return false;
+        }
+    }
+    return true;
+}
+
+StoreFeatures WriteRun::batchLimits() const
+{
+    const StoreFeatures features = m_store.features();
+    return m_window ? TransactionRoom::narrowed(features, m_window->transactionBytes()) : features;
+}
+
+qint64 WriteRun::bytesInFlight() const
+{
+    qint64 bytes = 0;
+    for (const auto &flight : m_flights)
+        bytes += flight->bytes;
+    return bytes;
+}
+
 std::optional<WriteBatch> WriteRun::nextBatch()
 {
     if (!m_again.empty()) {
@@ -197,7 +234,7 @@ std::optional<WriteBatch> WriteRun::nextBatch()
     WriteBatch batch{.isSentOnce = m_persistence == Persistence::Once,
                      .hasValues = m_writes->hasValues(),
                      .isUnsure = m_isUnsure};
-    TransactionRoom room(m_store.features());
+    TransactionRoom room(batchLimits());
     if (!m_work.empty())
         batch.items.reserve(std::min<size_t>(m_outcomes.size(), m_store.features().transactionLimit));
     while (!m_work.empty() && batch.items.size() < m_largestBatch) {
@@ -227,6 +264,8 @@ void WriteRun::launch(WriteBatch batch)
         settle(flight);
         return;
     }
+    flight->bytes = flight->batch.bytes();
+    flight->bytesInFlight = bytesInFlight();
     flight->call = flight->batch.lacksValues() ? flight->batch.read(m_store) : flight->batch.send(m_store);
     flight->call.then(this,
                       [this, flight](const Result<TransactionResult> &result) { answered(flight, result); });
@@ -256,6 +295,8 @@ void WriteRun::answered(Flight *flight, const Result<TransactionResult> &result)
         conclude(flight, *result);
         return;
     }
+    if (m_window)
+        m_window->noteAnswer(flight->bytesInFlight, flight->batch.sent.elapsed());
     const WriteBatch batch = land(flight);
     for (const WriteBatch::Item &item : batch.items)
         done(item.group, item.writes, result->position, false);
@@ -340,7 +381,7 @@ void WriteRun::conclude(Flight *flight, const TransactionResult &read)
         return;
     }
     WriteBatch batch = land(flight);
-    TransactionRoom room(m_store.features());
+    TransactionRoom room(batchLimits());
     WriteBatch left = batch.next();
     bool isConflict = false;
     Position at = read.position;

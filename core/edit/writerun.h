@@ -19,10 +19,12 @@
 
 namespace etcdscope {
 
+class UploadWindow;
 struct WriteBatch;
 
 /// Commits any number of writes. All of them go in one transaction if it has room for them, otherwise in
-/// several transactions. A store without transactions gets one write at a time.
+/// several transactions. A store without transactions gets one write at a time. On a remote link, an
+/// UploadWindow limits the size of these several transactions and the bytes in flight.
 ///
 /// Every write compares the key with what the person saw, so that a change by somebody else is never
 /// overwritten. If the answer to a transaction is lost, the run reads the keys to find out what happened. The
@@ -69,10 +71,14 @@ public:
     void keepOrder() { m_mostFlights = 1; }
     /// Sends each group in a transaction of its own. Call it before start().
     void keepGroupsApart() { m_largestBatch = 1; }
+    /// Makes the run one part of a larger job, whose parts share `window`. Even writes that fit into one
+    /// transaction may then take several. Call it before start().
+    void shareWindow(std::shared_ptr<UploadWindow> window);
     /// Sends the first writes before it returns, unless the journal is kept on disk or checkWrites() takes
     /// longer. If the user declines its question, the run fails; resume() asks again.
     void start();
     /// Sends nothing more. The run comes to rest when all open transactions have ended, or after a second.
+    /// On a slow link it also waits for the bytes in flight.
     void stop() final;
     void resume() final;
     /// True in the states Stopped and Failed, except with Persistence::Once or after forgetHistory().
@@ -153,6 +159,9 @@ private:
     };
 
     void checkAndKeep();
+    [[nodiscard]] bool fitsOneTransaction() const;
+    [[nodiscard]] StoreFeatures batchLimits() const;
+    [[nodiscard]] qint64 bytesInFlight() const;
     [[nodiscard]] std::optional<WriteBatch> nextBatch();
     void launch(WriteBatch batch);
     void answered(Flight *flight, const Result<TransactionResult> &result);
@@ -178,7 +187,8 @@ private:
     std::deque<Span> m_work;
     std::list<WriteBatch> m_again; // to be sent again, or to be read if their answers were lost
     std::vector<std::unique_ptr<Flight>> m_flights;
-    Call<void> m_keeping; // the check of the guard, then the former values
+    std::shared_ptr<UploadWindow> m_window; // null unless the run takes several transactions on a remote link
+    Call<void> m_keeping;                   // the check of the guard, then the former values
     QTimer m_progress;
     QTimer m_retry;
     QTimer m_patience; // until a cancelled run stops waiting

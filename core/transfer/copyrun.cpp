@@ -9,6 +9,7 @@
 #include "core/base/wholefile.h"
 #include "core/edit/guard/writecheck.h"
 #include "core/edit/keyspace.h"
+#include "core/edit/uploadwindow.h"
 #include "core/store/leases.h"
 #include "core/store/readsteps.h"
 
@@ -326,6 +327,11 @@ void CopyRun::write(const std::vector<KeyPair> &pairs)
                                           std::make_unique<WriteList>(std::move(groups)),
                                           WriteRun::Persistence::UntilDone, nullptr, RunTag{m_job.run});
     connect(m_writes.get(), &Job::finished, this, &CopyRun::takeOutcomes, Qt::QueuedConnection);
+    // A copy that is a single part stays one transaction if it fits.
+    const bool hasSeveralParts = m_job.passed > 0 || m_afterPart.passed < m_job.total;
+    if (const LinkSpeed link = m_to.store().linkSpeed(); link.isRemote && hasSeveralParts && !m_window)
+        m_window = std::make_shared<UploadWindow>(link);
+    m_writes->shareWindow(m_window);
     m_hasRested = false;
     m_writes->start();
 }

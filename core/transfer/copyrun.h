@@ -105,6 +105,7 @@ private:
     std::unique_ptr<FileClaim> m_claim;
     std::unique_ptr<Pairing> m_pairing;
     std::unique_ptr<WriteRun> m_writes;
+    std::shared_ptr<UploadWindow> m_window; // of all parts, on a remote link
     std::shared_ptr<CopiedKeys> m_copied;
     std::vector<std::pair<QByteArray, CopiedKeys::Version>> m_originals; // of m_writes, if m_copied is set
     std::map<LeaseName, NewLease> m_leases;

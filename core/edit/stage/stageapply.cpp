@@ -11,6 +11,7 @@
 #include <QThreadPool>
 #include <QTimer>
 
+#include <bit>
 #include <functional>
 #include <map>
 #include <set>
@@ -94,6 +95,18 @@ QList<StagedChanges> partsOf(const StagedChanges &changes, const StoreFeatures &
     return parts + directories;
 }
 
+/// Changes that take several transactions anyway get smaller ones on a slow link, so that other calls pass
+/// between them. The size is rounded, because the sheet has told the number of parts.
+QList<StagedChanges> partsFor(const LinkSpeed &link, const StagedChanges &changes,
+                              const StoreFeatures &limits)
+{
+    QList<StagedChanges> parts = partsOf(changes, limits);
+    if (parts.size() < 2 || !link.isSlow())
+        return parts;
+    const auto bytes = qint64(std::bit_floor(quint64(link.expectedRate() * 3 / 4)));
+    return partsOf(changes, TransactionRoom::narrowed(limits, bytes));
+}
+
 /// A stage can mix undo with other changes, so this is finer than the check of a WriteRun.
 CheckedWrites checkedWritesOf(const StagedChanges &changes, const Journal &journal)
 {
@@ -139,7 +152,7 @@ StageApply::~StageApply() = default;
 
 qsizetype StageApply::parts() const
 {
-    return partsOf(m_keys.stage().changes(), m_check.limits()).size();
+    return partsFor(m_keys.store().linkSpeed(), m_keys.stage().changes(), m_check.limits()).size();
 }
 
 qint64 StageApply::progress() const
@@ -225,7 +238,8 @@ void StageApply::write()
         return end(Report::Kind::Stopped);
     const StoreFeatures unlimited{.transactionLimit = std::numeric_limits<int>::max(),
                                   .requestLimit = std::numeric_limits<qint64>::max()};
-    m_parts = partsOf(changes, m_manner == Manner::AtOnce ? unlimited : m_check.limits());
+    m_parts = m_manner == Manner::AtOnce ? partsOf(changes, unlimited)
+                                         : partsFor(m_keys.store().linkSpeed(), changes, m_check.limits());
     quint64 undoes = changes.first()->undoes;
     bool hasDirectories = false;
     for (const SharedChange &change : changes) {

@@ -372,7 +372,8 @@ void RenameSheet::showFacts()
     const int steps = m_lookedUp ? m_targets->steps() : 0;
     m_skip->setText(tr("&Skip %Ln key(s) whose new name is taken", nullptr, int(occupied)));
     m_skip->setVisible(occupied > 0);
-    m_consent->setText(isReady() && m_preview->fitsJournal()
+    // On a remote link, the size of the steps follows its speed.
+    m_consent->setText(isReady() && m_preview->fitsJournal() && !m_store.linkSpeed().isRemote
                            ? tr("Run in %n step(s). &Other clients may see a partial result.", nullptr, steps)
                            : tr("Run in many steps. &Other clients may see a partial result."));
     m_consent->setVisible(steps > 1);

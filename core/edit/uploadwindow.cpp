@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/edit/uploadwindow.h"
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qint64 minWindowBytes = 16'000;
+constexpr qint64 maxWindowBytes = 16'000'000;
+constexpr int minQueueTime = 100; // milliseconds; a server's own time varies by as much
+
+} // namespace
+
+UploadWindow::UploadWindow(const LinkSpeed &link)
+    : m_queueTime(std::max(link.roundTrip, minQueueTime))
+{
+    const qint64 rate = std::min(link.expectedRate(), LinkSpeed().expectedRate());
+    m_bytes = std::max(rate * (link.roundTrip + m_queueTime) / 1'000, minWindowBytes);
+}
+
+void UploadWindow::noteAnswer(qint64 bytesInFlight, qint64 milliseconds)
+{
+    milliseconds = std::max<qint64>(milliseconds, 1);
+    // The round trip would not do as the base: a slow disk would then look like a queue.
+    m_quickest = m_quickest == 0 ? milliseconds : std::min(m_quickest, milliseconds);
+    const qint64 wanted = m_quickest + m_queueTime;
+    const qint64 fitting = std::min(bytesInFlight * wanted / milliseconds, 2 * bytesInFlight);
+    // A quick answer with few bytes in flight does not show that the window is too large.
+    m_bytes = std::clamp(milliseconds <= wanted ? std::max(m_bytes, fitting) : std::min(m_bytes, fitting),
+                         minWindowBytes, maxWindowBytes);
+}
+
+} // namespace etcdscope
