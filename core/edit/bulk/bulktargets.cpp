@@ -4,11 +4,29 @@
 #include <QPointer>
 
 #include <algorithm>
+#include <numeric>
 
 namespace etcdscope {
 
 namespace {
+
 constexpr size_t mostReads = 4;
+constexpr size_t maxRemoteReads = 16;
+constexpr qint64 maxOtherNames = 1'000; // in a listing, beyond the number of new names
+
+bool hasName(const EntryBatch &sorted, QByteArrayView name)
+{
+    qsizetype low = 0;
+    for (qsizetype high = sorted.size(); low < high;) {
+        const qsizetype middle = std::midpoint(low, high);
+        if (sorted.key(middle) < name)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low < sorted.size() && sorted.key(low) == name;
+}
+
 } // namespace
 
 struct BulkTargets::Flight
@@ -32,13 +50,40 @@ BulkTargets::~BulkTargets() = default;
 
 void BulkTargets::start()
 {
-    QMetaObject::invokeMethod(this, &BulkTargets::pump, Qt::QueuedConnection);
+    if (!m_store.linkSpeed().isRemote || !m_store.features().pages || m_plan->size() == 0) {
+        QMetaObject::invokeMethod(this, &BulkTargets::pump, Qt::QueuedConnection);
+        return;
+    }
+    const qint64 limit = std::min<qint64>(m_plan->size() + maxOtherNames, m_store.pageLimit());
+    m_listing = listPage(m_store, {.range = rangeOfNames(), .limit = limit, .keysOnly = true}, this);
+    m_listing.then(this, [this](Result<ListedPage> page) {
+        if (!page && page.error().mayPass())
+            return end(page.error());
+        if (page && !page->more)
+            m_existing = std::move(page->entries);
+        pump();
+    });
+}
+
+/// Within a part of the scope, the new names have the order of the old ones.
+KeyRange BulkTargets::rangeOfNames() const
+{
+    QByteArray least = m_mapping.nameFor(*m_plan, 0);
+    QByteArray greatest = m_mapping.nameFor(*m_plan, m_plan->size() - 1);
+    for (quint32 key = 1; key < m_plan->size(); ++key) {
+        if (m_plan->at(key).part != m_plan->at(key - 1).part) {
+            least = std::min(least, m_mapping.nameFor(*m_plan, key));
+            greatest = std::max(greatest, m_mapping.nameFor(*m_plan, key - 1));
+        }
+    }
+    return KeyRange::span(least, successorOf(greatest));
 }
 
 void BulkTargets::pump()
 {
     const int most = m_store.features().transactionLimit;
-    while (m_flights.size() < mostReads && m_next < m_plan->size()) {
+    const size_t atOnce = m_store.linkSpeed().isRemote ? maxRemoteReads : mostReads;
+    while (m_flights.size() < atOnce && m_next < m_plan->size()) {
         auto flight = std::make_unique<Flight>();
         Transaction reading;
         for (int i = 0; i < most && m_next < m_plan->size(); ++i, ++m_next) {
@@ -52,13 +97,20 @@ void BulkTargets::pump()
                 m_occupied.push_back(m_next);
                 continue;
             }
-            reading.success.push_back(ReadStep{.range = KeyRange::single(name), .keysOnly = true});
-            flight->keys.push_back(m_next);
+            if (m_existing) {
+                ++m_checked;
+                if (hasName(*m_existing, name))
+                    m_occupied.push_back(m_next);
+            } else {
+                reading.success.push_back(ReadStep{.range = KeyRange::single(name), .keysOnly = true});
+                flight->keys.push_back(m_next);
+            }
             if (!m_step.add(m_writes.at(m_next)) || m_steps == 0)
                 ++m_steps;
         }
         if (flight->keys.empty()) {
-            start(); // a turn for others, however many there are
+            // A turn for others, however many there are.
+            QMetaObject::invokeMethod(this, &BulkTargets::pump, Qt::QueuedConnection);
             return;
         }
         Flight *const raw = m_flights.emplace_back(std::move(flight)).get();

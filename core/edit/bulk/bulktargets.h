@@ -6,6 +6,7 @@
 #include "core/edit/writebatch.h"
 #include "core/store/change.h"
 #include "core/store/keystore.h"
+#include "core/store/listedpage.h"
 
 #include <QObject>
 #include <QSet>
@@ -18,6 +19,9 @@ namespace etcdscope {
 
 /// Finds out which new names of the keys of a plan exist already, and how many transactions a copy or a
 /// renaming will take. The caller owns this object, and destroying it cancels the requests.
+///
+/// On a remote link it first lists the range that has all new names, which takes one round trip. If that
+/// range has too many other keys, or may not be read, the names are read one by one as on any other link.
 class BulkTargets final : public QObject
 {
     Q_OBJECT
@@ -47,6 +51,7 @@ signals:
 private:
     struct Flight;
 
+    [[nodiscard]] KeyRange rangeOfNames() const;
     void pump();
     void answered(Flight *flight, Result<TransactionResult> result);
     void end(const std::optional<Error> &error);
@@ -57,6 +62,8 @@ private:
     const CopyWrites m_writes;
     TransactionRoom m_step; // of the last transaction that is counted
     std::vector<std::unique_ptr<Flight>> m_flights;
+    Call<ListedPage> m_listing;
+    std::optional<EntryBatch> m_existing; // all keys of rangeOfNames(), if they were listed
     std::vector<quint32> m_occupied;
     QSet<QByteArray> m_names; // only if BulkMapping::canMeet()
     std::optional<Error> m_error;
