@@ -27,6 +27,13 @@ constexpr int sweepKeys = 2'000;
 constexpr int uncountedTime = 5'000; // milliseconds without a total; a count costs a sixth of the listing
 constexpr int streamDeadline = 600'000;
 
+/// Whether a few more round trips take longer than a server needs to count its keys.
+bool isDistant(const KeyStore &store)
+{
+    const LinkSpeed link = store.linkSpeed();
+    return link.isRemote && link.roundTrip >= 50;
+}
+
 } // namespace
 
 struct IndexLoader::Page
@@ -85,7 +92,7 @@ void IndexLoader::start(const KeyRanges &ranges, bool compare, Position notBefor
         m_index.beginComparison();
     m_streams = m_store.features().streams;
     const bool scouts = m_scout && !m_streams && m_index.rowCount(rootDirectory) == 0;
-    m_isLed = scouts && m_isLarge && ranges.size() == 1;
+    m_isLed = scouts && m_isLarge && ranges.size() == 1 && !isDistant(m_store);
     if (m_streams || m_isLed)
         m_countLater.start(uncountedTime);
     if (m_streams) {
@@ -102,11 +109,16 @@ void IndexLoader::start(const KeyRanges &ranges, bool compare, Position notBefor
 }
 
 /// A stream names its position only at its end. So the least key is read first, which tells the position.
+/// From a distant server, a first page tells it and brings rows with the same round trip.
 void IndexLoader::addStreams()
 {
     for (const KeyRange &range : m_ranges) {
         if (!m_waiting.empty()) {
             m_waiting.push_back({range});
+            continue;
+        }
+        if (isDistant(m_store)) {
+            m_waiting.push_back({range, firstPage});
             continue;
         }
         const QByteArray least = range.begin.isEmpty() ? successorOf({}) : range.begin;
@@ -211,7 +223,7 @@ void IndexLoader::pump()
     if (m_isLed && m_scout->isSearching())
         return;
     // Before the first page nothing is known: neither the position nor where to split.
-    const size_t allowed = m_position.isValid() ? inFlight : 1;
+    const size_t allowed = !m_position.isValid() ? 1 : isDistant(m_store) ? mostPages : inFlight;
     const auto underWay = [this] {
         return size_t(std::ranges::count_if(m_pages, [](const auto &page) { return !page->ended; }));
     };
@@ -502,8 +514,13 @@ void IndexLoader::settle(Page &page)
               .detail = QStringLiteral("the server says that there are more keys and sends none")});
         return;
     }
-    if (page.listing->more())
-        plan(page.lastKey, page.interval.range.startingAt(successorOf(page.lastKey)), total - page.received);
+    if (!page.listing->more())
+        return;
+    const KeyRange rest = page.interval.range.startingAt(successorOf(page.lastKey));
+    if (m_streams && page.interval.limit == firstPage)
+        m_waiting.push_front({rest});
+    else
+        plan(page.lastKey, rest, total - page.received);
 }
 
 void IndexLoader::plan(const QByteArray &lastKey, const KeyRange &rest, qint64 count)

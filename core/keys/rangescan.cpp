@@ -14,8 +14,9 @@ namespace etcdscope {
 namespace {
 
 constexpr size_t partsAtOnce = 4;
-constexpr size_t maxPartsAhead = 32; // whoever puts the parts in order has to hold them
-constexpr qint64 firstPart = 100;    // keys
+constexpr size_t remotePartsAtOnce = 12; // others fill the link while a part waits for its round trip
+constexpr size_t maxPartsAhead = 32;     // whoever puts the parts in order has to hold them
+constexpr qint64 firstPart = 100;        // keys
 // A server builds its whole answer before it sends the first byte. So large values are read a few at a time.
 constexpr qint64 largestPart = 2'000;
 constexpr qint64 largestGuessedPart = 5'000; // each cut that is guessed costs some empty requests
@@ -39,6 +40,8 @@ RangeScan::RangeScan(KeyStore &store, const KeyIndex &index, Consistency consist
     , m_index(index)
     , m_wantsOnePosition(consistency == Consistency::OnePosition)
 {
+    m_pause.setSingleShot(true);
+    connect(&m_pause, &QTimer::timeout, this, &RangeScan::pump);
 }
 
 RangeScan::~RangeScan() = default;
@@ -50,12 +53,21 @@ void RangeScan::start(const KeyRanges &ranges, Position at)
     m_at = at;
     m_isPaused = false;
     m_partSize = firstPart;
+    m_knowsSizes = false;
+    m_retry = {};
     m_ranges.assign(ranges.begin(), ranges.end());
     std::ranges::reverse(m_ranges);
     resume();
 }
 
 void RangeScan::stop()
+{
+    requeueParts();
+    m_pause.stop();
+    m_isActive = false;
+}
+
+void RangeScan::requeueParts()
 {
     for (const auto &part : m_parts) {
         m_ranges.push_back(part->lastKey.isEmpty() ? part->range
@@ -64,12 +76,12 @@ void RangeScan::stop()
     }
     m_parts.clear();
     std::ranges::sort(m_ranges, std::greater(), &KeyRange::begin);
-    m_isActive = false;
 }
 
 void RangeScan::resume()
 {
     m_isActive = true;
+    m_pause.stop();
     pump();
 }
 
@@ -94,12 +106,15 @@ std::optional<QByteArray> RangeScan::firstMissing() const
 
 void RangeScan::pump()
 {
+    if (m_pause.isActive())
+        return;
     if (m_ahead.size() > maxPartsAhead) {
         const std::optional<QByteArray> missing = firstMissing();
         std::erase_if(m_ahead, [&missing](const QByteArray &key) { return !missing || key < *missing; });
     }
     const bool isSerial = m_wantsOnePosition && (!m_at.isValid() || m_ahead.size() > maxPartsAhead);
-    const size_t most = isSerial ? 1 : partsAtOnce;
+    const bool isWide = m_knowsSizes && m_store.linkSpeed().isRemote;
+    const size_t most = isSerial ? 1 : isWide ? remotePartsAtOnce : partsAtOnce;
     while (m_isActive && !m_isPaused && m_parts.size() < most) {
         const std::optional<KeyRange> range = nextRange();
         if (!range)
@@ -107,7 +122,7 @@ void RangeScan::pump()
         ListQuery query{.range = *range, .at = m_at, .keysOnly = m_keysOnly};
         if (m_store.features().pages) // the range has more only where the index lacks keys
             query.limit =
-                std::min<qint64>(m_index.keyCount() == 0 ? m_partSize : largestPart, m_store.pageLimit());
+                std::min<qint64>(m_index.keyCount() == 0 ? m_partSize : maxPartSize(), m_store.pageLimit());
         Part *const part = m_parts.emplace_back(std::make_unique<Part>()).get();
         part->range = *range;
         part->listing = m_store.list(query);
@@ -117,6 +132,11 @@ void RangeScan::pump()
     }
     if (m_parts.empty() && m_ranges.empty() && std::exchange(m_isActive, false))
         emit finished(std::nullopt);
+}
+
+qint64 RangeScan::maxPartSize() const
+{
+    return m_index.keyCount() == 0 || m_store.linkSpeed().isRemote ? largestGuessedPart : largestPart;
 }
 
 /// Cuts the next part from the ranges, after as many keys of the index as a part shall have.
@@ -168,6 +188,7 @@ void RangeScan::take(Part &part, qsizetype leastBytes)
     part.keys += pending.size();
     part.bytes += pending.byteSize();
     part.lastKey = pending.key(pending.size() - 1).toByteArray();
+    m_retry.noteProgress(m_store.linkSpeed());
     emit received(pending);
     pending.clear();
 }
@@ -175,22 +196,34 @@ void RangeScan::take(Part &part, qsizetype leastBytes)
 void RangeScan::partFinished(Part *part, const std::optional<Error> &error)
 {
     take(*part, 0);
+    // The rest of a broken part has to be of the same position as its first keys.
+    if (m_wantsOnePosition && !m_at.isValid() && (!error || part->keys > 0))
+        m_at = part->listing->position();
     if (error) {
+        const bool hasArrived =
+            std::ranges::any_of(m_parts, [](const auto &one) { return !one->listing->pending().isEmpty(); });
+        if (hasArrived)
+            m_retry.noteProgress(m_store.linkSpeed());
+        if (const std::optional<int> pause = m_retry.pauseAfter(*error)) {
+            m_pause.start(*pause); // first, so that no slot starts a part
+            for (const auto &other : m_parts)
+                take(*other, 0);
+            requeueParts();
+            return;
+        }
         m_failedAt = part->range.begin;
         stop();
         emit finished(error);
         return;
     }
-    if (m_wantsOnePosition && !m_at.isValid())
-        m_at = part->listing->position();
     if (part->listing->more() && part->keys > 0)
         queueRest(*part);
     if (part->keys > 0) {
         if (m_wantsOnePosition)
             m_ahead.push_back(part->lastKey);
         const qint64 keySize = std::max<qint64>(part->bytes / part->keys, 1);
-        const qint64 largest = m_index.keyCount() == 0 ? largestGuessedPart : largestPart;
-        m_partSize = std::clamp<qint64>(partBytes / keySize, 4, std::min(2 * m_partSize, largest));
+        m_partSize = std::clamp<qint64>(partBytes / keySize, 4, std::min(2 * m_partSize, maxPartSize()));
+        m_knowsSizes = true;
     }
     drop(*part);
     std::erase_if(m_parts, [part](const auto &one) { return one.get() == part; });

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/keys/readretry.h"
 #include "core/store/keyranges.h"
 #include "core/store/keystore.h"
 
 #include <QObject>
+#include <QTimer>
 
 #include <memory>
 #include <optional>
@@ -15,7 +17,7 @@ namespace etcdscope {
 class KeyIndex;
 
 /// Reads all keys of some ranges with their values, in bounded parts, a few at a time. The parts arrive in
-/// any order.
+/// any order. When a remote link breaks, each part goes on after its last key, see ReadRetry.
 class RangeScan final : public QObject
 {
     Q_OBJECT
@@ -60,10 +62,12 @@ private:
     struct Part;
 
     void pump();
+    [[nodiscard]] qint64 maxPartSize() const;
     [[nodiscard]] std::optional<KeyRange> nextRange();
     void queueRest(const Part &part);
     void take(Part &part, qsizetype leastBytes);
     void drop(Part &part);
+    void requeueParts();
     void partFinished(Part *part, const std::optional<Error> &error);
 
     KeyStore &m_store;
@@ -75,6 +79,9 @@ private:
     std::vector<std::unique_ptr<Part>> m_parts; // being read
     std::vector<QByteArray> m_ahead;            // the last keys of parts that came before earlier keys
     qint64 m_partSize = 0;                      // keys
+    ReadRetry m_retry;
+    QTimer m_pause;            // until the next attempt
+    bool m_knowsSizes = false; // a part with keys has ended
     bool m_isActive = false;
     bool m_isPaused = false;
     bool m_keysOnly = false;

@@ -22,6 +22,7 @@ using Parts = std::deque<std::shared_ptr<SourcePart>>;
 
 constexpr size_t mostReady = 8; // parts; then the server is held back
 constexpr size_t leasesAtOnce = 16;
+constexpr size_t remoteLeasesAtOnce = 128;
 
 /// Orders the entries of whole listings, and hands the times to live of directories down to their keys.
 Parts partsOfListings(const std::vector<EntryBatch> &listings)
@@ -225,7 +226,8 @@ void StoreSource::answer()
 
 void StoreSource::askLeases(const std::vector<qint64> &leases)
 {
-    m_work = forEachCall(leases.size(), leasesAtOnce, this, [this, leases](size_t i) {
+    const size_t atOnce = m_keys->store().linkSpeed().isRemote ? remoteLeasesAtOnce : leasesAtOnce;
+    m_work = forEachCall(leases.size(), atOnce, this, [this, leases](size_t i) {
         return withoutValue(m_keys->leases()->state(leases[i], false),
                             [this, id = leases[i]](const LeaseState &lease) {
                                 if (lease.exists())

@@ -2,6 +2,7 @@
 #include "core/edit/bulk/rangereader.h"
 
 #include <QPointer>
+#include <QTimer>
 
 #include <algorithm>
 #include <utility>
@@ -50,7 +51,7 @@ void RangeReader::nextPage()
     }
     const KeyRange &range = m_ranges[m_part];
     ListQuery query;
-    query.range = m_firstPage ? range : range.startingAt(m_last + '\0');
+    query.range = m_last.isEmpty() ? range : range.startingAt(successorOf(m_last));
     const StoreFeatures features = m_store.features();
     if (features.history)
         query.at = m_at;
@@ -61,9 +62,17 @@ void RangeReader::nextPage()
                   : m_keys == 0
                       ? std::min(firstPage, most)
                       : std::clamp<qint64>(pageBytes * m_keys / std::max<qint64>(m_bytes, 1), 16, most);
+    m_keysBefore = m_keys;
     m_listing = m_store.list(query);
     connect(m_listing.get(), &Listing::received, this, &RangeReader::take);
     connect(m_listing.get(), &Listing::finished, this, &RangeReader::pageEnded);
+}
+
+void RangeReader::nextRange()
+{
+    ++m_part;
+    m_last.clear();
+    m_isCounted = false;
 }
 
 void RangeReader::take()
@@ -74,6 +83,7 @@ void RangeReader::take()
     m_last = batch.key(batch.size() - 1).toByteArray();
     m_keys += batch.size();
     m_bytes += batch.byteSize();
+    m_retry.noteProgress(m_store.linkSpeed());
     const QPointer<RangeReader> alive(this);
     emit received(m_part, batch);
     if (alive)
@@ -86,18 +96,26 @@ void RangeReader::pageEnded(const std::optional<Error> &error)
     take();
     if (!alive)
         return;
-    if (error) {
-        emit finished(error);
-        return;
-    }
     if (!m_at.isValid())
         m_at = m_listing->position();
-    if (m_firstPage)
+    if (error) {
+        const bool canGoOn = m_store.features().history && m_at.isValid();
+        const std::optional<int> pause = canGoOn ? m_retry.pauseAfter(*error) : std::nullopt;
+        if (!pause) {
+            emit finished(error);
+            return;
+        }
+        if (!m_isCounted) // the next page counts only what is left
+            m_total += m_keys - m_keysBefore;
+        if (!m_last.isEmpty() && m_ranges[m_part].startingAt(successorOf(m_last)).isEmpty())
+            nextRange();
+        QTimer::singleShot(*pause, this, &RangeReader::nextPage);
+        return;
+    }
+    if (!std::exchange(m_isCounted, true))
         m_total += m_listing->total();
-    const bool more = m_listing->more() && !m_last.isEmpty();
-    m_firstPage = !more;
-    if (!more)
-        ++m_part;
+    if (!m_listing->more() || m_last.isEmpty())
+        nextRange();
     // The listing speaks here: it goes when it is done.
     QMetaObject::invokeMethod(this, &RangeReader::nextPage, Qt::QueuedConnection);
 }

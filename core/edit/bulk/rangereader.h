@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/keys/readretry.h"
 #include "core/store/keystore.h"
 
 #include <QObject>
@@ -14,6 +15,7 @@ namespace etcdscope {
 /// Reads ranges one after the other, in pages of a few MiB. If the store keeps its history, all pages are of
 /// the same position. Otherwise each page shows the keys as they are at that moment, and position() belongs
 /// to the first page. The caller owns the reader, and destroying it cancels the reading.
+/// With history, it goes on after its last key when a remote link breaks, see ReadRetry.
 class RangeReader final : public QObject
 {
     Q_OBJECT
@@ -44,6 +46,7 @@ signals:
 
 private:
     void nextPage();
+    void nextRange();
     void take();
     void pageEnded(const std::optional<Error> &error);
 
@@ -53,8 +56,10 @@ private:
     bool m_keysOnly;
     quint32 m_part = 0;
     std::unique_ptr<Listing> m_listing;
-    QByteArray m_last; // the last key that was read
-    bool m_firstPage = true;
+    QByteArray m_last;       // the last key that was read of this range
+    qint64 m_keysBefore = 0; // m_keys when this page was begun
+    ReadRetry m_retry;
+    bool m_isCounted = false; // m_total has the keys of this range
     bool m_isPaused = false;
     bool m_owesPage = false;
     qint64 m_total = 0;
