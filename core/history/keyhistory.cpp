@@ -69,13 +69,14 @@ void KeyHistory::read(const std::set<qint64> &revisions)
         batches.back().success.emplace_back(
             ReadStep{.range = KeyRange::single(m_key), .keysOnly = true, .at = {revision}});
     }
-    m_reading = forEachCall(batches.size(), 4, this, [this, batches](size_t i) {
-        return withoutValue(m_store.commit(batches[i]),
-                            [this, steps = batches[i].success](const TransactionResult &result) {
-                                for (size_t step = 0; step < steps.size(); ++step)
-                                    note(std::get<ReadStep>(steps[step]).at.value, result.steps[step]);
-                            });
-    });
+    m_reading =
+        forEachCall(batches.size(), m_store.linkSpeed().isRemote ? 16 : 4, this, [this, batches](size_t i) {
+            return withoutValue(m_store.commit(batches[i]),
+                                [this, steps = batches[i].success](const TransactionResult &result) {
+                                    for (size_t step = 0; step < steps.size(); ++step)
+                                        note(std::get<ReadStep>(steps[step]).at.value, result.steps[step]);
+                                });
+        });
     m_reading.then(this, [this, revisions](const Result<void> &result) {
         if (result) {
             read(nextProbes());
@@ -101,8 +102,27 @@ void KeyHistory::note(qint64 revision, const StepResult &result)
         m_samples.try_emplace(sample.createRevision - 1);
 }
 
+/// One probe for each missing version finds only some of them, because writes are not evenly spaced. On a
+/// remote link, more probes cost less than more rounds.
+qint64 KeyHistory::probesPerVersion() const
+{
+    if (!m_store.linkSpeed().isRemote)
+        return 1;
+    qint64 missing = 0;
+    Sample before;
+    for (auto sample = m_samples.begin(); sample != m_samples.end(); before = sample++->second) {
+        const Sample &after = sample->second;
+        const qint64 known = before.createRevision == after.createRevision ? before.version : 0;
+        if (sample != m_samples.begin())
+            missing += std::max<qint64>(after.version - known - 1, 0);
+    }
+    return std::clamp<qint64>(probesInRound * 7 / 8 / std::max<qint64>(missing, 1), 1, 64);
+}
+
 std::set<qint64> KeyHistory::nextProbes()
 {
+    const qint64 factor = probesPerVersion();
+    bool seeksDeletion = false;
     std::set<qint64> probes;
     std::vector<std::pair<qint64, qint64>> blind;
     qint64 blindRoom = 0;
@@ -119,16 +139,19 @@ std::set<qint64> KeyHistory::nextProbes()
         if (after.version > 0) {
             const qint64 written =
                 after.version - (before.createRevision == after.createRevision ? before.version : 0);
-            spread(probes, below, above, written - 1);
+            spread(probes, below, above, std::min(written - 1, probesInRound) * factor);
             versions += written;
         } else if (before.version > 0) {
             spread(probes, below, above, probesForDeletion);
+            seeksDeletion = seeksDeletion || above - below > 1;
         } else if (above - below > 1) {
             blind.emplace_back(below, above);
             blindRoom += above - below - 1;
         }
     }
-    if (probes.empty() || blindRoom <= m_blindProbes) {
+    // Until the deletions are found, the times without a key are not known. After that they need no own
+    // round.
+    if (probes.empty() || (factor > 1 && !seeksDeletion) || blindRoom <= m_blindProbes) {
         for (const auto &[below, above] : blind)
             spread(probes, below, above,
                    qint64(std::ceil(double(m_blindProbes) * double(above - below - 1) / double(blindRoom))));

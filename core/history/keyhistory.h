@@ -55,6 +55,7 @@ private:
     };
 
     [[nodiscard]] qint64 floor() const { return std::max(m_cut, m_span.oldest); }
+    [[nodiscard]] qint64 probesPerVersion() const;
     [[nodiscard]] std::set<qint64> nextProbes();
     void read(const std::set<qint64> &revisions);
     void note(qint64 revision, const StepResult &result);
