@@ -118,7 +118,8 @@ Call<void> readRole(Channel &channel, const SharedAccounts &accounts, const QByt
 Call<void> readEach(Channel &channel, const SharedAccounts &accounts, const QByteArrayList &names,
                     decltype(&readUser) readOne)
 {
-    const size_t atOnce = channel.isIncremental() ? 48 : 4; // HTTP/1.1 has few connections
+    const size_t streams = channel.linkSpeed().isRemote ? 256 : 48;
+    const size_t atOnce = channel.isIncremental() ? streams : 4; // HTTP/1.1 has few connections
     return forEachCall(size_t(names.size()), atOnce, &channel, [=, &channel](size_t index) {
         return readOne(channel, accounts, names[qsizetype(index)]).transform([](const Result<void> &read) {
             return !read && read.error().kind == ErrorKind::NotFound ? Result<void>() : read;
@@ -163,21 +164,33 @@ Call<void> readWhetherEnabled(Channel &channel, const SharedAccounts &accounts)
     });
 }
 
+/// Only a remote link gets the calls of a round at once, because a refusal then wastes the others.
+Call<void> inOneRound(Channel &channel, const std::vector<std::function<Call<void>()>> &steps)
+{
+    return forEachCall(steps.size(), channel.linkSpeed().isRemote ? steps.size() : 1, &channel,
+                       [steps](size_t index) { return steps[index](); });
+}
+
 Call<void> readAllAccounts(Channel &channel, const SharedAccounts &accounts)
 {
-    const auto names = std::make_shared<QByteArrayList>();
-    const auto list = [&channel, names](const Method &method) { // both lists have the same messages
+    const auto users = std::make_shared<QByteArrayList>();
+    const auto roles = std::make_shared<QByteArrayList>();
+    // Both lists have the same messages.
+    const auto list = [&channel](const Method &method, const std::shared_ptr<QByteArrayList> &names) {
         return withoutValue(
             askAuth<etcdserverpb::AuthUserListResponse>(channel, method, etcdserverpb::AuthUserListRequest()),
             [names](const auto &listed) { *names = sortedNames(listed.users()); });
     };
-    return inSequence(&channel, {
-                                    [list] { return list(methods::userList); },
-                                    [=, &channel] { return readEach(channel, accounts, *names, readUser); },
-                                    [list] { return list(methods::roleList); },
-                                    [=, &channel] { return readEach(channel, accounts, *names, readRole); },
-                                    [=, &channel] { return readWhetherEnabled(channel, accounts); },
-                                });
+    const auto readNames = [=, &channel] {
+        return inOneRound(channel, {[=] { return list(methods::userList, users); },
+                                    [=] { return list(methods::roleList, roles); }});
+    };
+    const auto readDetails = [=, &channel] {
+        return inOneRound(channel, {[=, &channel] { return readEach(channel, accounts, *users, readUser); },
+                                    [=, &channel] { return readEach(channel, accounts, *roles, readRole); },
+                                    [=, &channel] { return readWhetherEnabled(channel, accounts); }});
+    };
+    return inSequence(&channel, {readNames, readDetails});
 }
 
 // --- changing ---
