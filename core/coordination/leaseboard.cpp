@@ -22,6 +22,8 @@ constexpr int burstSpan = 40 * questionInterval;
 constexpr int turnInterval = 200; // between two questions for leases that are not on screen
 
 constexpr size_t mostOpenQuestions = 24;
+constexpr size_t maxOpenFirstQuestions = 192;
+constexpr size_t maxFirstQuestions = 5'000;
 constexpr qint64 mostKeysAskedAgain = 2'000;
 
 /// Returns whether the key is the lease's first key now.
@@ -35,6 +37,11 @@ bool noteKey(KnownLease &lease, QByteArrayView key)
     };
     keepLeast(hasShapeOf(LockRecipe::Etcd, key, lease.id) ? lease.lockKey : lease.otherKey);
     return keepLeast(lease.firstKey);
+}
+
+bool isUntimed(const KnownLease &lease)
+{
+    return !lease.hasEnded() && lease.clock.phase(steadyNow()) == LeaseClock::Phase::Unknown;
 }
 
 template<class Test> void forgetKeysIf(KnownLease &lease, const Test &test)
@@ -237,6 +244,8 @@ void LeaseBoard::clearEnded()
 
 void LeaseBoard::setListing(bool listing)
 {
+    m_untimed.clear();
+    m_awaitsFirstList = listing;
     if (!listing)
         return m_listTimer.stop();
     m_listTimer.start();
@@ -285,6 +294,19 @@ void LeaseBoard::listed(std::vector<qint64> ids, qint64 sent)
         if (const auto found = m_known.find(id); found != m_known.end())
             noteGone(found->second);
     }
+    const LinkSpeed link = m_store.linkSpeed();
+    if (std::exchange(m_awaitsFirstList, false) && link.isRemote) {
+        for (const qint64 id : ids) {
+            const KnownLease *const lease = find(id);
+            if (lease && isUntimed(*lease) && m_untimed.size() < maxFirstQuestions)
+                m_untimed.push_back(id);
+        }
+    }
+    // The lists take at most a quarter of a slow link.
+    constexpr qint64 bytesPerId = 12;
+    const int interval = std::max(listInterval, int(4 * link.millisecondsFor(bytesPerId * std::ssize(ids))));
+    if (interval != m_listTimer.interval())
+        m_listTimer.setInterval(interval);
 }
 
 // --- how much time they have ---
@@ -317,10 +339,28 @@ void LeaseBoard::askSome()
         if (!lease)
             lease = mostUrgent();
         if (!lease)
-            return;
+            break;
         m_spentUntil += questionInterval;
         ask(*lease);
     }
+    askUntimed();
+}
+
+/// Leases on screen go first. Their keys are left out, because those can be far more bytes than the times.
+void LeaseBoard::askUntimed()
+{
+    if (m_untimed.empty())
+        return;
+    const auto askIfUntimed = [this](qint64 id) {
+        const auto found = m_known.find(id);
+        if (found != m_known.end() && isUntimed(found->second) && !m_asking.contains(id) &&
+            found->second.askAt < steadyNow())
+            ask(found->second, false);
+    };
+    for (const auto &[viewer, ids] : m_followed)
+        std::ranges::for_each(ids, askIfUntimed);
+    for (; !m_untimed.empty() && m_asking.size() < maxOpenFirstQuestions; m_untimed.pop_front())
+        askIfUntimed(m_untimed.front());
 }
 
 void LeaseBoard::saveLastValues()
@@ -383,9 +423,9 @@ KnownLease *LeaseBoard::nextInTurn()
     return nullptr;
 }
 
-void LeaseBoard::ask(KnownLease &lease)
+void LeaseBoard::ask(KnownLease &lease, bool wantsKeys)
 {
-    const bool withKeys = !lease.keysAreHidden && lease.keyCount <= mostKeysAskedAgain;
+    const bool withKeys = wantsKeys && !lease.keysAreHidden && lease.keyCount <= mostKeysAskedAgain;
     m_asking[lease.id] =
         m_leases.state(lease.id, withKeys)
             .then(this, [this, id = lease.id, withKeys, sent = steadyNow()](const Result<LeaseState> &state) {

@@ -57,7 +57,7 @@ struct KnownLease
 ///
 /// etcd tells the time of one lease in each call. So the board asks often for the leases on screen, and
 /// slowly in turn for the others: 20 times a second at most, after a burst of 40. It asks nothing while
-/// nobody looks.
+/// nobody looks. On a remote link, it asks once for the time of up to 5,000 listed leases without that limit.
 class LeaseBoard final : public QObject, private KeyListener
 {
     Q_OBJECT
@@ -126,10 +126,11 @@ private:
     void list();
     void listed(std::vector<qint64> ids, qint64 sent);
     void askSome();
+    void askUntimed();
     void saveLastValues();
     [[nodiscard]] KnownLease *mostUrgent();
     [[nodiscard]] KnownLease *nextInTurn();
-    void ask(KnownLease &lease);
+    void ask(KnownLease &lease, bool wantsKeys = true);
     void take(KnownLease &lease, const LeaseState &state, bool hasKeys, qint64 sent);
     void announce(bool isReordered);
 
@@ -143,11 +144,13 @@ private:
     std::map<const QObject *, std::set<qint64>> m_followed;
     std::map<qint64, std::unique_ptr<LeaseKeepAlive>> m_held;
     std::map<qint64, Call<LeaseState>> m_asking;
+    std::deque<qint64> m_untimed; // of the first list since setListing(), still to be asked
     Call<std::vector<qint64>> m_listing;
     Call<std::vector<Entry>> m_saving;
     std::optional<Error> m_listError;
     std::optional<Error> m_timeError;
     bool m_isListed = false;
+    bool m_awaitsFirstList = false;
     bool m_isReordered = false;
     qint64 m_turn = 0; // the lease that was last asked in turn
     qint64 m_turnAt = 0;

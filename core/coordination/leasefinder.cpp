@@ -19,6 +19,7 @@ constexpr size_t firstQuestions = 2'000;
 constexpr size_t laterQuestions = 500;
 constexpr int questionPause = 250;
 constexpr size_t questionsAtOnce = 16;
+constexpr size_t remoteQuestionsAtOnce = 128;
 constexpr size_t maxLockKeys = 2'000;
 
 /// The ids that etcd hands out have a time stamp in them, so they have at least ten hexadecimal digits.
@@ -126,7 +127,8 @@ void LeaseFinder::start()
 void LeaseFinder::askSome(size_t count)
 {
     count = std::min(count, m_toAsk.size());
-    m_call = forEachCall(count, questionsAtOnce, this, [this](size_t) {
+    const size_t atOnce = m_store.linkSpeed().isRemote ? remoteQuestionsAtOnce : questionsAtOnce;
+    m_call = forEachCall(count, atOnce, this, [this](size_t) {
         const qint64 id = m_toAsk.back();
         m_toAsk.pop_back();
         return withoutValue(m_leases->state(id, true), [this, id](const LeaseState &state) {
