@@ -33,6 +33,7 @@ constexpr qsizetype namesInPage = 64;
 constexpr int maxStorePages = 48;
 constexpr int maxIndexPages = 2'000;
 constexpr int maxVainChecks = 32;
+constexpr qint64 maxVainTime = 5'000; // milliseconds that their values may take on a slow link
 constexpr int maxChecksOfPrefix = 3;
 constexpr int maxScannedLevels = 5;
 constexpr qsizetype maxFoundPrefixes = 2'000;
@@ -235,6 +236,8 @@ private:
                 page && !page->entries.isEmpty()
                     ? prefixShownBy(page->entries.key(0), page->entries.value(0).toByteArray(), candidate)
                     : QByteArray();
+            if (prefix.isEmpty() && page)
+                m_vainBytes += page->entries.byteSize();
             if (prefix.isEmpty() && !nextKey.isEmpty())
                 return checkFirstIn(KeyRange::single(nextKey), candidate, {});
             const bool overlaps =
@@ -242,7 +245,8 @@ private:
                     return one.startsWith(prefix) || prefix.startsWith(one);
                 });
             if (prefix.isEmpty() || overlaps) {
-                --m_checksLeft;
+                m_checksLeft =
+                    m_store.linkSpeed().millisecondsFor(m_vainBytes) > maxVainTime ? 0 : m_checksLeft - 1;
             } else {
                 m_found += prefix;
                 ++m_pagesLeft;
@@ -257,6 +261,7 @@ private:
     std::deque<Part> m_parts;
     int m_pagesLeft;
     int m_checksLeft = maxVainChecks;
+    qint64 m_vainBytes = 0;
     QHash<QByteArray, int> m_checks; // by candidate
     QSet<QByteArray> m_checkedFolders;
     QByteArrayList m_found;

@@ -17,7 +17,14 @@ constexpr size_t mostChanged = 2'000;
 constexpr size_t mostSingleKeys = 128; // in one part
 constexpr size_t mostRereadKeys = 24;  // at a time, because their sizes are unknown
 constexpr qint64 mostPartRows = 1'000;
-constexpr qint64 partBytes = 1024 * 1024;
+
+/// On a slow link, a part takes about three seconds.
+qint64 partBytesOf(const KeyStore &store)
+{
+    constexpr qint64 usual = qint64(1024) * 1024;
+    const LinkSpeed link = store.linkSpeed();
+    return link.isSlow() ? std::min(usual, 3 * link.expectedRate()) : usual;
+}
 
 } // namespace
 
@@ -185,7 +192,7 @@ void FolderReader::list(const KeyRange &range)
                                      .oneLevel = features.explicitDirectories && !m_scope.isDeep});
     connect(m_listing.get(), &Listing::received, this, [this, pages = features.pages] {
         takeListed();
-        if (!pages ? isFull() : m_read.bytes >= m_limit.bytes + partBytes)
+        if (!pages ? isFull() : m_read.bytes >= m_limit.bytes + partBytesOf(m_keys.store()))
             endRequest({}, 0);
     });
     connect(m_listing.get(), &Listing::finished, this, [this, range](const std::optional<Error> &error) {
@@ -229,6 +236,7 @@ void FolderReader::advance(std::vector<Entry> entries, const QByteArray &end)
         bytes += entry.key.size() + entry.value.size();
     const auto count = qint64(entries.size());
     m_read = {m_read.rows + count, m_read.bytes + bytes};
+    const qint64 partBytes = partBytesOf(m_keys.store());
     if (count > 0)
         m_partRows = std::clamp<qint64>(std::min(partBytes * count / bytes, std::max(8 * count, m_partRows)),
                                         2, mostPartRows);

@@ -80,7 +80,11 @@ void FolderTable::open(const TableScope &scope)
 void FolderTable::readFirst()
 {
     constexpr qint64 smallTable = 10'000;
-    readUpTo({total() > smallTable ? smallTable / 10 : smallTable, most.bytes / 8});
+    constexpr qint64 slowSeconds = 5; // the last part can add three more
+    const LinkSpeed link = m_keys.store().linkSpeed();
+    const qint64 bytes =
+        link.isSlow() ? std::min(most.bytes / 8, slowSeconds * link.expectedRate()) : most.bytes / 8;
+    readUpTo({total() > smallTable ? smallTable / 10 : smallTable, bytes});
 }
 
 void FolderTable::readUpTo(const FolderReader::Limit &limit)

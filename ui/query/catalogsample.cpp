@@ -96,7 +96,9 @@ std::vector<KeyRange> CatalogSample::rangesToRead() const
 
 void CatalogSample::readNext()
 {
-    if (m_ranges.empty() || m_bytes > maxBytes)
+    constexpr qint64 maxSlowTime = 2'000; // milliseconds that the values may take on a slow link
+    if (m_ranges.empty() || m_bytes > maxBytes ||
+        m_keys.store().linkSpeed().millisecondsFor(m_bytes) > maxSlowTime)
         return;
     m_listing = m_keys.store().list({.range = m_ranges.back(), .limit = keysOfFolder});
     m_ranges.pop_back();
