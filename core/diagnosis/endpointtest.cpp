@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/diagnosis/endpointtest.h"
 
+#include "core/base/chained.h"
 #include "core/diagnosis/connectioncause.h"
 #include "core/net/callpolicy.h"
 #include "core/net/systemproxies.h"
@@ -9,6 +10,7 @@
 #include "core/rpc/gatewaychannel.h"
 #include "core/rpc/grpcchannel.h"
 #include "core/session/sessionnetwork.h"
+#include "core/v3/kineservices.h"
 
 #include <QHostInfo>
 #include <QJsonArray>
@@ -326,7 +328,16 @@ void EndpointTest::authenticated()
 void EndpointTest::readOne()
 {
     begin(Stage::Read);
-    m_store = std::make_unique<V3KeyStore>(m_cluster);
+    letFinish(isKine(*m_channel), this, [this](const Result<bool> &kine) {
+        if (!kine)
+            return readFailed(kine.error());
+        m_store = *kine ? kineServices(m_cluster).keys : std::make_unique<V3KeyStore>(m_cluster);
+        listOne();
+    });
+}
+
+void EndpointTest::listOne()
+{
     ListQuery query;
     query.range = KeyRange::prefix(m_settings.prefixes.value(0));
     query.limit = 1;

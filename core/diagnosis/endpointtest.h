@@ -61,6 +61,7 @@ private:
     void authenticateByV2();
     void readOneByV2();
     void readOne();
+    void listOne();
     void readFailed(const Error &error);
     void watchOne();
 

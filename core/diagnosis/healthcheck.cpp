@@ -73,9 +73,14 @@ void HealthCheck::followSession()
 
 void HealthCheck::examine()
 {
-    const Link &link = *m_session->firstLink();
-    if (!link.members() || !link.maintenance())
-        return fail(Error{.kind = ErrorKind::Unsupported});
+    Link &link = *m_session->firstLink();
+    if (!link.members()) { // kine, whose status call is a read
+        connect(&link.pulse(), &StorePulse::changed, this, [this] {
+            const std::optional<Error> &error = m_session->lastError();
+            error ? fail(Error(*error)) : finish();
+        });
+        return;
+    }
     m_monitor = std::make_unique<ClusterMonitor>(clusterSourcesOf(*m_session));
     connect(m_monitor.get(), &ClusterMonitor::changed, this, [this] {
         if (isComplete())
@@ -103,6 +108,8 @@ void HealthCheck::finish()
     if (std::exchange(m_isFinished, true))
         return;
     m_deadline.stop();
+    if (!m_monitor)
+        return emit examined({});
     m_monitor->setActive(false);
     emit examined(m_monitor->state());
 }

@@ -32,7 +32,7 @@ public:
     [[nodiscard]] const Session &session() const { return *m_session; }
 
 signals:
-    /// If the time ran out, some members may still count as being asked.
+    /// If the time ran out, some members may still count as being asked. For kine, the state is empty.
     void examined(const etcdscope::ClusterState &state);
     void failed(const etcdscope::Error &error);
 

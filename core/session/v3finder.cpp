@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/session/v3finder.h"
 
+#include "core/base/chained.h"
 #include "core/rpc/channelprobe.h"
 #include "core/rpc/clusterchannel.h"
 #include "core/rpc/gatewaychannel.h"
 #include "core/rpc/grpcchannel.h"
 #include "core/session/sessionsettings.h"
 #include "core/session/v3link.h"
+#include "core/v3/kineservices.h"
+#include "core/v3/v3services.h"
 
 #include <utility>
 
@@ -35,14 +38,20 @@ void V3Finder::look(const SessionSettings &settings)
         askInTurn<Answer>(size_t(urls.size()), [this, urls, takesAbsence, transport = settings.transport,
                                                 timeout = settings.callTimeout,
                                                 basePath = settings.basePath.toUtf8()](size_t index) {
-            return openChannel(m_network, urls[qsizetype(index)], transport, nullptr, timeout, basePath)
-                .transform([takesAbsence](Result<std::shared_ptr<Channel>> channel) -> Result<Answer> {
-                    if (channel)
-                        return Answer{.channel = std::move(*channel), .absence = {}};
-                    if (takesAbsence && isAbsence(channel.error()))
-                        return Answer{.channel = nullptr, .absence = channel.error()};
-                    return channel.error();
+            const auto identify = [takesAbsence](const Result<std::shared_ptr<Channel>> &channel) {
+                if (!channel && takesAbsence && isAbsence(channel.error()))
+                    return answered<Answer>(Answer{.channel = nullptr, .absence = channel.error()});
+                if (!channel)
+                    return answered<Answer>(channel.error());
+                return isKine(**channel).transform([channel](const Result<bool> &kine) -> Result<Answer> {
+                    if (!kine)
+                        return kine.error();
+                    return Answer{.channel = *channel, .absence = {}, .isKine = *kine};
                 });
+            };
+            return chained<Answer>(
+                openChannel(m_network, urls[qsizetype(index)], transport, nullptr, timeout, basePath), this,
+                identify);
         });
     m_inquiry.then(this, [this, urls](Result<FirstAnswer<Answer>> answer) {
         if (!answer) {
@@ -51,6 +60,7 @@ void V3Finder::look(const SessionSettings &settings)
         }
         const QUrl endpoint = urls[qsizetype(answer->index)];
         m_channel = std::move(answer->value.channel);
+        m_isKine = answer->value.isKine;
         if (m_channel)
             emit found(endpoint);
         else
@@ -90,7 +100,8 @@ std::unique_ptr<Link> V3Finder::makeLink(const SessionSettings &settings, const 
     channel->setProbedVersion(m_channel->probedVersion());
     channel->setCallTimeout(settings.callTimeout);
     channel->authenticator().setLogin(settings.login);
-    return std::make_unique<V3Link>(std::move(channel), scope);
+    Services services = m_isKine ? kineServices(channel) : v3Services(channel);
+    return std::make_unique<V3Link>(std::move(channel), std::move(services), scope);
 }
 
 } // namespace etcdscope

@@ -16,8 +16,8 @@ class Channel;
 class NetworkAccess;
 struct SessionSettings;
 
-/// Finds out whether a cluster serves the v3 API, and whether over gRPC or through the JSON gateway. Owned by
-/// the session.
+/// Finds out whether a cluster serves the v3 API, and whether over gRPC or through the JSON gateway. It
+/// also tells kine from etcd. Owned by the session.
 class V3Finder final : public QObject
 {
     Q_OBJECT
@@ -54,10 +54,12 @@ private:
     {
         std::shared_ptr<Channel> channel; ///< null where there is no v3 API
         Error absence;                    ///< the error that says so
+        bool isKine = false;
     };
 
     NetworkAccess &m_network;
     std::shared_ptr<Channel> m_channel; // to the endpoint that was found
+    bool m_isKine = false;
     Call<FirstAnswer<Answer>> m_inquiry;
 };
 

@@ -3,7 +3,6 @@
 
 #include "core/net/token.h"
 #include "core/rpc/clusterchannel.h"
-#include "core/v3/v3services.h"
 
 #include <QDateTime>
 
@@ -11,8 +10,9 @@
 
 namespace etcdscope {
 
-V3Link::V3Link(std::shared_ptr<ClusterChannel> channel, const Scope &scope, QObject *parent)
-    : Link(v3Services(channel), scope, parent)
+V3Link::V3Link(std::shared_ptr<ClusterChannel> channel, Services services, const Scope &scope,
+               QObject *parent)
+    : Link(std::move(services), scope, parent)
     , m_channel(std::move(channel))
 {
     m_channel->setIdentity(scope.identity);

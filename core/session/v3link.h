@@ -14,7 +14,9 @@ class V3Link final : public Link
     Q_DISABLE_COPY_MOVE(V3Link)
 
 public:
-    V3Link(std::shared_ptr<ClusterChannel> channel, const Scope &scope, QObject *parent = nullptr);
+    /// `services` use `channel`.
+    V3Link(std::shared_ptr<ClusterChannel> channel, Services services, const Scope &scope,
+           QObject *parent = nullptr);
     ~V3Link() override;
 
     [[nodiscard]] QUrl endpoint() const override;

@@ -16,7 +16,8 @@ SessionObservers::~SessionObservers() = default;
 
 SessionUsage *SessionObservers::usage()
 {
-    if (!m_usage && m_session.firstLink()->api() == Api::V3)
+    Link &link = *m_session.firstLink();
+    if (!m_usage && link.api() == Api::V3 && link.keys().store().features().raft)
         m_usage = std::make_unique<SessionUsage>(m_session);
     return m_usage.get();
 }

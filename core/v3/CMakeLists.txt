@@ -1,6 +1,8 @@
 etcdscope_room(
   v3
   SOURCES
+  kineservices.cpp
+  kineservices.h
   kv.cpp
   kv.h
   maintenance.cpp

@@ -116,7 +116,8 @@ etcdserverpb::WatchRequest toMessage(const WatchQuery &query, bool fragment)
     WatchCreateRequest &create = *message.mutable_create_request();
     create.set_key(query.range.key.toStdString());
     create.set_range_end(query.range.end.toStdString());
-    create.set_start_revision(startOnTheWire(query.startRevision));
+    create.set_start_revision(query.startsExactly ? query.startRevision
+                                                  : startOnTheWire(query.startRevision));
     create.set_progress_notify(query.progressNotify);
     create.set_prev_kv(query.previous);
     create.set_fragment(fragment);

@@ -24,6 +24,8 @@ struct WatchQuery
     bool withoutDeletes = false;
     bool once = false;           ///< end after the first response with an event
     int createdTimeout = 10'000; ///< milliseconds to wait until the server accepts the watch; 0 = no limit
+    /// The request names `startRevision` itself, and not the one before it, which works around a bug of etcd.
+    bool startsExactly = false;
 };
 
 /// Receives the events of a watch while they are decoded. It must not destroy the watch in these functions; a
