@@ -17,6 +17,8 @@ etcdscope_room(
   knownmanagers.h
   pastversions.cpp
   pastversions.h
+  proxynamespace.cpp
+  proxynamespace.h
   sessionusage.cpp
   sessionusage.h
   usagecollector.cpp

@@ -11,6 +11,7 @@
 #include "core/usage/deletedsearch.h"
 #include "core/usage/historyestimate.h"
 #include "core/usage/pastversions.h"
+#include "core/usage/proxynamespace.h"
 
 #include <QObject>
 #include <QString>
@@ -190,8 +191,23 @@ private:
                                      estimate->addHotKeys();
                                      return Result<void>();
                                  }),
-                  [this] { findDeleted(); });
+                  [this] { checkNamespace(); });
         });
+    }
+
+    /// Other namespaces look like deleted keys: they take bytes and revisions that no key explains.
+    void checkNamespace()
+    {
+        if (!m_choice.members) {
+            findDeleted();
+            return;
+        }
+        await(withoutValue(mayBeNamespaced(m_keys.store(), *m_choice.members),
+                           [this](bool isNamespaced) {
+                               if (isNamespaced)
+                                   m_estimate->markNamespaced();
+                           }),
+              [this] { findDeleted(); });
     }
 
     void findDeleted()

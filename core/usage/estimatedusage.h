@@ -15,6 +15,7 @@
 namespace etcdscope {
 
 class KeySpace;
+class Members;
 
 /// Reads the current values of a store, and estimates its history from the versions of each key now and at
 /// the oldest revision. It needs no more than the right to read keys, and opens no watch.
@@ -40,6 +41,7 @@ public:
         /// The oldest revision as the caller knows it; 0 = not known. After a compaction beyond it, `deleted`
         /// is ignored.
         qint64 assumedOldest = 0;
+        Members *members = nullptr; ///< borrowed; tells whether a proxy is in the way. Null = none is.
     };
 
     /// `keys` is borrowed. Its index may be empty.

@@ -300,6 +300,7 @@ UsageReport HistoryEstimate::finish(std::vector<DeletedFolder> found)
         addDeleted(folder);
 
     UsageReport report{.isPartial = m_isPartial,
+                       .isNamespaced = m_isNamespaced,
                        .ranges = m_ranges,
                        .at = {m_span.newest},
                        .oldest = {m_span.oldest},

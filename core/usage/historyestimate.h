@@ -39,6 +39,8 @@ public:
     /// Call this once. Afterwards survivors() is finished.
     void addHotKeys();
     [[nodiscard]] const SurvivorCounts &survivors() const { return m_survivors; }
+    /// The file has other keys than the store shows. Call this before lacksMuch() and finish().
+    void markNamespaced() { m_isPartial = m_isNamespaced = true; }
     /// Whether more than a fifth of the used file is unexplained, with all keys counted.
     [[nodiscard]] bool lacksMuch() const;
     [[nodiscard]] UsageReport finish(std::vector<DeletedFolder> found);
@@ -61,7 +63,8 @@ private:
 
     const HistorySpan m_span;
     const KeyRanges m_ranges;
-    const bool m_isPartial;
+    bool m_isPartial;
+    bool m_isNamespaced = false;
     const MemberStatus m_member;
     const qint64 m_usedBytes; // 0 = not known
     const std::shared_ptr<std::atomic<bool>> m_isCancelled;

@@ -202,6 +202,9 @@ QString partialUsageSentence(const UsageReport &report, const QString &user)
 {
     if (!report.isPartial)
         return {};
+    if (report.isNamespaced && report.ranges.covers(KeyRange::all()))
+        return UsageSentences::tr(
+            "Only keys that the gRPC proxy shows are counted. The file may hold other namespaces too.");
     if (user.isEmpty())
         return UsageSentences::tr("Only keys with the chosen prefixes are counted.");
     return UsageSentences::tr("Only keys that %1 may read are counted.").arg(printable(user.toUtf8()));
