@@ -18,6 +18,7 @@
 #include "ui/text/cluster/healthtext.h"
 #include "ui/text/connections/tunneltext.h"
 #include "ui/text/errortext.h"
+#include "ui/text/kinetext.h"
 #include "ui/window/sessionview.h"
 
 #include <QDateTime>
@@ -59,6 +60,19 @@ KnownHealth healthOfError(const Error &error, const Session &session)
     return health;
 }
 
+KnownHealth healthOfKine(const Session &session)
+{
+    if (session.lastError())
+        return healthOfError(*session.lastError(), session);
+    if (!session.firstLink()->pulse().status())
+        return {};
+    KnownHealth health;
+    health.verdict = KnownHealth::Verdict::Partial;
+    health.seen = health.answered = QDateTime::currentDateTimeUtc();
+    health.words = kineHealthText();
+    return health;
+}
+
 /// The monitor of a hidden workspace asks only every few seconds, so the pulse has to agree with good news.
 KnownHealth healthOfTab(SessionView &view)
 {
@@ -73,6 +87,8 @@ KnownHealth healthOfTab(SessionView &view)
         health.words = HealthChecks::tr("Signed out");
         return health;
     }
+    if (showsKine(session) && session.state() == Session::State::Open)
+        return healthOfKine(session);
     const auto *const cluster = qobject_cast<ClusterWorkspace *>(view.workspace("cluster"));
     if (!cluster || session.state() != Session::State::Open)
         return {};
@@ -249,8 +265,9 @@ void HealthChecks::run(const QString &place, const SessionSettings &settings)
         m_running.remove(id);
         m_store.note(id, {.health = health, .place = place, .connection = {}});
     };
-    connect(check, &HealthCheck::examined, this, [finish](const ClusterState &state) {
-        KnownHealth health = healthOfState(state);
+    connect(check, &HealthCheck::examined, this, [finish, check](const ClusterState &state) {
+        const Session &session = check->session();
+        KnownHealth health = showsKine(session) ? healthOfKine(session) : healthOfState(state);
         if (health.verdict == KnownHealth::Verdict::Unknown)
             health.verdict = KnownHealth::Verdict::Partial; // the missing answers will not come any more
         finish(health);

@@ -26,6 +26,7 @@
 #include "core/usage/usagesurvey.h"
 #include "ui/text/connections/tunneltext.h"
 #include "ui/text/format.h"
+#include "ui/text/kinetext.h"
 #include "ui/text/snapshotfaultsentence.h"
 #include "ui/text/usage/usagesentences.h"
 
@@ -69,6 +70,8 @@ public:
         connect(&m_source, &VerbSource::opened, this, [this] {
             if (const SnapshotInfo *snapshot = m_source.link().snapshot())
                 follow(std::make_unique<ExactUsage>(ExactUsage::contentsOf(*snapshot), exactChoice()));
+            else if (showsKine(m_source.session()))
+                m_console.fail(kineLacksText());
             else
                 askStatus();
         });
@@ -128,6 +131,7 @@ private:
         EstimatedUsage::Choice choice{.ranges = m_source.ranges(), .rules = keys.preferences().rules()};
         if (m_member.memberId != 0)
             choice.member = m_member;
+        choice.members = m_source.link().members();
         choice.askMember = [this] { return m_source.link().maintenance()->status(); };
         follow(std::make_unique<EstimatedUsage>(keys, std::move(choice)));
     }

@@ -43,6 +43,8 @@ etcdscope_room(
   format.h
   keytext.cpp
   keytext.h
+  kinetext.cpp
+  kinetext.h
   listcontent.h
   marks.h
   objects/manifestsentences.cpp

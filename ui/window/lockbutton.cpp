@@ -3,7 +3,7 @@
 
 #include "core/session/session.h"
 #include "ui/text/format.h"
-#include "ui/text/storetext.h"
+#include "ui/text/kinetext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
@@ -92,9 +92,10 @@ void LockButton::update()
             .arg(readOnly ? tr("This session is read-only. Click to allow writing.")
                           : tr("You can change the cluster. Click to make the session read-only."),
                  m_view->readOnly().action()->shortcut().toString(QKeySequence::NativeText))));
-    setEnabled(!m_view->session().snapshot());
-    if (!isEnabled())
-        setToolTip(plainToolTip(unchangeableText()));
+    const QString never = unwritableText(m_view->session());
+    setEnabled(never.isEmpty());
+    if (!never.isEmpty())
+        setToolTip(plainToolTip(never));
     setIcon(readOnly  ? glyphIcon(Glyph::Locked)
             : warns() ? glyphIcon(Glyph::Unlocked, Tone::Warning)
                       : glyphIcon(Glyph::Unlocked));

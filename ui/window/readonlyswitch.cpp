@@ -3,7 +3,7 @@
 
 #include "core/session/session.h"
 #include "ui/text/format.h"
-#include "ui/text/storetext.h"
+#include "ui/text/kinetext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/window/messagestack.h"
@@ -120,8 +120,8 @@ void ReadOnlySwitch::requestUnlock()
 {
     if (!m_session.isReadOnly())
         return;
-    if (m_session.snapshot())
-        m_messages.show(lockedTopic, {.text = unchangeableText()});
+    if (const QString never = unwritableText(m_session); !never.isEmpty())
+        m_messages.show(lockedTopic, {.text = never});
     else if (m_session.settings().environment.isProduction())
         ask();
     else
@@ -166,9 +166,9 @@ void ReadOnlySwitch::update()
     const bool readOnly = m_session.isReadOnly();
     m_toggle->setChecked(readOnly);
     m_toggle->setIcon(glyphIcon(readOnly ? Glyph::Locked : Glyph::Unlocked));
-    if (m_session.snapshot()) {
-        ActionRegistry::setUnavailable(m_toggle, unchangeableText());
-        return m_actions.refuseWrites(&m_view, unchangeableText());
+    if (const QString never = unwritableText(m_session); !never.isEmpty()) {
+        ActionRegistry::setUnavailable(m_toggle, never);
+        return m_actions.refuseWrites(&m_view, never);
     }
     m_actions.refuseWrites(&m_view, readOnly ? tr("This session is read-only.") : QString(), m_unlock);
     if (!readOnly)

@@ -3,7 +3,7 @@
 
 #include "core/session/session.h"
 #include "ui/text/connections/tunneltext.h"
-#include "ui/text/storetext.h"
+#include "ui/text/kinetext.h"
 #include "ui/workspace/environmentlook.h"
 
 #include <QStringList>
@@ -72,13 +72,13 @@ bool WriteTarget::asksToType(qint64 keys) const
 
 bool WriteTarget::canUnlock() const
 {
-    return !m_session.snapshot();
+    return unwritableText(m_session).isEmpty();
 }
 
 QString WriteTarget::refusal() const
 {
     if (!canUnlock())
-        return unchangeableText();
+        return unwritableText(m_session);
     return m_session.isReadOnly() ? tr("This session is read-only.") : QString();
 }
 

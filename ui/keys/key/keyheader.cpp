@@ -112,10 +112,12 @@ void KeyHeader::setFacts(const std::optional<Entry> &entry, const QString &words
     const QString created = formatNumber(e.createRevision);
     const QString modified = formatNumber(e.modRevision);
     if (m_features.history) {
-        facts += {Fact{tr("version %1"), formatNumber(e.version)},
-                  Fact{tr("created r %1"), created, e.createRevision},
+        if (m_features.versions) {
+            facts += Fact{tr("version %1"), formatNumber(e.version)};
+            whole += tr("Version %1: number of writes since it was created").arg(formatNumber(e.version));
+        }
+        facts += {Fact{tr("created r %1"), created, e.createRevision},
                   Fact{tr("modified r %1"), modified, e.modRevision}};
-        whole += tr("Version %1: number of writes since it was created").arg(formatNumber(e.version));
     } else {
         facts += {Fact{tr("created at index %1"), created}, Fact{tr("modified at index %1"), modified}};
     }

@@ -79,7 +79,7 @@ QList<QuerySubject> factsOfStore(const StoreFeatures &features)
 {
     using Kind = QuerySubject::Kind;
     QList<QuerySubject> facts{{Kind::Value}, {Kind::Size}, {Kind::Format}, {Kind::Created}, {Kind::Modified}};
-    if (features.history)
+    if (features.history && features.versions)
         facts.append({Kind::Version});
     if (features.leases)
         facts.append({Kind::Lease});

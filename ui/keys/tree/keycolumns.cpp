@@ -66,7 +66,7 @@ void sizeColumns(const QAbstractItemView &view, QHeaderView *header, const Store
     for (const int column :
          {KeyTreeModel::ValueColumn, KeyTreeModel::SizeColumn, KeyTreeModel::ExpiresColumn})
         header->setSectionHidden(column, true);
-    header->setSectionHidden(KeyTreeModel::VersionColumn, !features.history);
+    header->setSectionHidden(KeyTreeModel::VersionColumn, !features.history || !features.versions);
     header->setSectionHidden(KeyTreeModel::LeaseColumn, !features.leases);
 }
 
@@ -76,7 +76,7 @@ KeyColumns::KeyColumns(KeyTreeView &tree, const StoreFeatures &features, QAction
     , m_header(*tree.header())
     , m_values(values)
     , m_fitNames(fitNames ? *fitNames : *new QAction(tr("Fit the Key Column"), this))
-    , m_hasVersions(features.history)
+    , m_hasVersions(features.history && features.versions)
     , m_hasLeases(features.leases)
     , m_hasTimes(features.changes)
 {

@@ -13,6 +13,7 @@
 #include "core/timeline/logset.h"
 #include "core/usage/sessionusage.h"
 #include "core/usage/usagesurvey.h"
+#include "ui/text/kinetext.h"
 #include "ui/text/usage/usagesentences.h"
 
 #include <QCoreApplication>
@@ -62,6 +63,7 @@ void ReportFacts::takeSession(Session &session)
     name = session.settings().name;
     keyLevel.separator = session.firstLink()->keys().index().separator();
     isV3 = session.firstLink()->api() == Api::V3;
+    isKine = showsKine(session);
     if (const SnapshotInfo *file = session.snapshot())
         snapshot = Snapshot{file->facts(),         file->checksum(),          memberFilesOf(file),
                             hasCutChecksum(*file), bytesAfterChecksum(*file), storedKeyCount(*file)};

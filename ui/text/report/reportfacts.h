@@ -67,6 +67,7 @@ struct ReportFacts
     QString endpoint = {};
     bool hasTunnel = false;
     bool isV3 = true;                ///< the v2 API tells neither alarms nor usage
+    bool isKine = false;             ///< it has answered a read; there is no `cluster`
     QSet<quint64> withoutLogin = {}; ///< the members to which the session's login was not sent
     std::optional<DifferingKeys> differingKeys = {};
 

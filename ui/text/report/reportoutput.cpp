@@ -3,6 +3,7 @@
 
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/format.h"
+#include "ui/text/kinetext.h"
 #include "ui/text/report/reportcharts.h"
 #include "ui/text/report/reportchecks.h"
 #include "ui/text/report/reportfacts.h"
@@ -36,6 +37,8 @@ public:
                 tr("A member's files tell neither the health of its cluster nor when something happened.")};
         if (facts.snapshot)
             return {tr("A snapshot tells neither the health of its cluster nor when something happened.")};
+        if (facts.isKine)
+            return {kineLacksText()};
         if (!facts.cluster)
             return {facts.isOfVerb
                         ? tr("Only logs were read. To ask a cluster too, give --endpoint or --profile.")
@@ -73,6 +76,8 @@ public:
             return tr("%n thing(s) need attention", nullptr, serious);
         if (facts.snapshot)
             return facts.snapshot->member ? tr("No fault was found that stops the member") : tr("A snapshot");
+        if (facts.isKine)
+            return kineHealthText();
         if (!facts.cluster)
             return tr("No cluster was asked, so its health is unknown");
         return unknowns(facts).isEmpty() ? tr("All is well") : tr("Not all members can be checked");
@@ -194,6 +199,10 @@ QByteArray reportAsJson(const ReportFacts &facts, const std::vector<ReportFindin
                        {u"findings"_s, list}};
     if (facts.cluster)
         addChecksToJson(report, reportHealth(facts), *facts.cluster);
+    if (facts.isKine) {
+        report.insert(u"health"_s, u"incomplete"_s);
+        report.insert(u"checks"_s, QJsonArray());
+    }
     if (facts.snapshot)
         report.insert(u"snapshot"_s, snapshotAsJson(*facts.snapshot));
     return QJsonDocument(report).toJson();
