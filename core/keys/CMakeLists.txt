@@ -13,6 +13,8 @@ etcdscope_room(
   byterange.h
   decodedkey.cpp
   decodedkey.h
+  feedlag.cpp
+  feedlag.h
   fuzzypattern.cpp
   fuzzypattern.h
   historycheck.cpp
@@ -52,6 +54,7 @@ etcdscope_room(
   leasetimes.h
   livefeed.cpp
   livefeedcache.cpp
+  livefeedlag.cpp
   livefeed.h
   loadmode.h
   prefixsearch.cpp
@@ -60,6 +63,7 @@ etcdscope_room(
   rangescan.h
   rangewatches.cpp
   rangewatches.h
+  readretry.h
   revisionclock.cpp
   revisionclock.h
   rowdetails.cpp
@@ -73,6 +77,8 @@ etcdscope_room(
   valuepreviews.cpp
   valuepreviews.h
   watchedchanges.h
+  watchlag.cpp
+  watchlag.h
   wordsearch.cpp
   wordsearch.h
   USES

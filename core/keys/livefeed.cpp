@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keys/livefeed.h"
 
+#include "core/keys/feedlag.h"
 #include "core/keys/indexcache.h"
 #include "core/keys/keyindex.h"
 
@@ -14,7 +15,8 @@ namespace {
 
 constexpr int fadeInterval = 750;
 constexpr int rereadInterval = 4'000; // milliseconds that a watch which may be held back has to say something
-constexpr qint64 healthy = 5'000;     // milliseconds a watch must have stood for its loss to be a first one
+constexpr qint64 shortestPollPause = 2'000; // milliseconds
+constexpr qint64 healthy = 5'000; // milliseconds a watch must have stood for its loss to be a first one
 
 /// Trying again is of no use before the user, a right or the session has changed. This is less strict than
 /// Error::mayPass(): a feed runs unattended, so it also waits for somebody to mend a certificate or a proxy.
@@ -42,6 +44,7 @@ LiveFeed::LiveFeed(KeyStore &store, KeyIndex &index, QObject *parent)
     , m_watches(store)
     , m_expiry(store, index)
     , m_history(store, index, m_watches)
+    , m_lag(std::make_unique<FeedLag>(store, m_watches))
 {
     for (KeyLoader *loader : std::initializer_list<KeyLoader *>{&m_wholeLoader, &m_demandLoader}) {
         connect(loader, &KeyLoader::firstRows, this, &LiveFeed::firstRows);
@@ -58,6 +61,8 @@ LiveFeed::LiveFeed(KeyStore &store, KeyIndex &index, QObject *parent)
     connect(&m_watches, &RangeWatches::changesTaken, this, &LiveFeed::changesTaken);
     connect(&m_watches, &RangeWatches::progressed, this, &LiveFeed::advance);
     connect(&m_watches, &RangeWatches::finished, this, &LiveFeed::watchFinished);
+    connect(m_lag.get(), &FeedLag::changed, this, &LiveFeed::followLag);
+    connect(m_lag.get(), &FeedLag::stalled, this, [this] { reconnect(m_lag->milliseconds()); });
     connect(&m_pacer, &BatchPacer::wake, this, &LiveFeed::applyPending);
     connect(&m_history, &HistoryCheck::finished, this, &LiveFeed::verified);
     connect(&m_history, &HistoryCheck::undecided, this, [this] {
@@ -219,17 +224,19 @@ void LiveFeed::becomeStale(qint64 silence)
     if (m_stale.isValid())
         return;
     m_stale.start();
-    m_silence = silence;
+    m_silence = std::max(silence, m_lag->milliseconds());
 }
 
 void LiveFeed::setState(State state)
 {
     if (state == State::Live) {
+        m_lag->start(staleFor());
         m_stale.invalidate();
         m_silence = 0;
         m_expiry.start();
     } else {
         m_expiry.stop();
+        m_lag->stop();
     }
     m_state = state;
     emit stateChanged();
@@ -269,12 +276,18 @@ void LiveFeed::loaderFinished(const std::optional<Error> &error)
     if (bridged)
         m_gap = {before, m_position};
     m_isReturn = false;
-    if (m_isPolling)
+    m_listingTime = m_listed.elapsed();
+    if (m_isPolling) {
         m_stale.start();
+        m_silence = m_listingTime;
+    }
     // Reading many keys again and again must not load the cluster.
     if (m_store.features().watchesMayBeHeldBack)
-        m_watches.setOpenDeadline(std::max(rereadInterval, m_isPolling ? int(4 * m_listed.elapsed()) : 0));
-    m_watches.open();
+        m_watches.setOpenDeadline(std::max(rereadInterval, m_isPolling ? int(4 * m_listingTime) : 0));
+    if (isOverloaded() && !mayWatchAgain(before))
+        m_retry.start(int(std::max(shortestPollPause, 2 * m_listingTime)));
+    else
+        m_watches.open();
     if (compared) // the listing is done: what is still missing is the watch
         setState(State::Reconnecting);
     emit positionChanged();
@@ -311,6 +324,8 @@ void LiveFeed::verified(const std::optional<Error> &error, bool isSame)
 {
     if (!error || isFinal(error->kind))
         m_heard = m_history.asked();
+    if (!error && isSame)
+        noteStorePosition(m_history.answeredAt());
     if (m_state == State::CatchingUp) {
         catchUp(error, isSame);
     } else if (!error && !isSame) {
@@ -375,6 +390,7 @@ void LiveFeed::loadAnew()
     m_complete = false;
     m_position = {};
     m_watches.reset(m_ranges, {});
+    m_lag->forgetHistory();
     m_gap = {};
     m_bridging = false;
     m_recentSince = {};
@@ -449,6 +465,7 @@ void LiveFeed::pollInstead(const Error &error)
             return;
         }
         m_isPolling = true;
+        m_isOverloaded = false;
         listAgain();
     });
 }
@@ -501,6 +518,8 @@ void LiveFeed::retry()
         m_loader->resume();
     } else if (m_isFromCache) {
         checkCached();
+    } else if (isOverloaded()) {
+        listAgain();
     } else {
         m_isReturn = true;
         m_watches.open();

@@ -15,15 +15,18 @@
 #include "core/keys/revisionclock.h"
 #include "core/store/keystore.h"
 
+#include <QDeadlineTimer>
 #include <QElapsedTimer>
 #include <QObject>
 #include <QTimer>
 
+#include <memory>
 #include <optional>
 #include <utility>
 
 namespace etcdscope {
 
+class FeedLag;
 class IndexCache;
 
 /// Keeps a KeyIndex equal to the store. The feed loads ranges of keys at one position and watches each range
@@ -47,6 +50,8 @@ class IndexCache;
 ///   and watches from their position. If that lies too far back, the feed lists the ranges and compares.
 /// - **Proxies** may hold back the changes that a watch reports. Then the feed reads the ranges every few
 ///   seconds instead, see isPolling().
+/// - **Backlogs:** changes may be written faster than they arrive, see lag(). On a remote link the feed polls
+///   when listing the names is quicker than catching up, see isOverloaded().
 class LiveFeed final : public QObject
 {
     Q_OBJECT
@@ -97,6 +102,8 @@ public:
     /// Empties the index and loads anew. For whoever has found out that the store has another history than
     /// the index, for instance because a key has another value at the same revision.
     void replaceHistory();
+    /// Says that the store has just reported `position`. This is how the feed learns that it is behind.
+    void noteStorePosition(Position position);
 
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] Position position() const { return m_position; } ///< up to which the index is true
@@ -119,9 +126,15 @@ public:
     {
         return m_complete && m_index.unlistedCount() == 0 && m_index.unreadCount() == 0;
     }
-    /// Something on the way lets reads through and holds watches back. So the feed reads the ranges again
-    /// every few seconds and compares. The state alternates between Comparing and Reconnecting.
+    /// The feed reads the ranges again every few seconds and compares, because a proxy holds watches back or
+    /// because it isOverloaded(). The state alternates between Comparing and Reconnecting.
     [[nodiscard]] bool isPolling() const { return m_isPolling; }
+    /// The feed polls because the link cannot carry all changes. It watches again when the writes calm down.
+    [[nodiscard]] bool isOverloaded() const { return m_isPolling && m_isOverloaded; }
+    /// How far the watches are behind the store while Live.
+    [[nodiscard]] const FeedLag &lag() const { return *m_lag; }
+    /// Live, and neither behind nor possibly behind.
+    [[nodiscard]] bool isCurrent() const;
     /// The keys are those of an earlier session, and have not been up to date since.
     [[nodiscard]] bool isFromCache() const { return m_isFromCache; }
     [[nodiscard]] qint64 loadedKeys() const { return m_index.keyCount() - m_index.unlistedCount(); }
@@ -161,6 +174,8 @@ signals:
     /// only a listing has found. The slot must be quick, and must not call the feed.
     void changesTaken(const etcdscope::WatchedChanges &changes);
     void positionChanged();
+    /// While Live: isCurrent() or the lag has changed.
+    void lagChanged();
     /// recentSince() moved on. Rows that were highlighted before may fade.
     void recentChanged();
     /// The feed missed the changes between two positions, and has listed the keys again. See lastGap().
@@ -190,6 +205,11 @@ private:
     void pollInstead(const Error &error);
     void fade();
     void loadAnew();
+
+    // livefeedlag.cpp
+    void followLag();
+    [[nodiscard]] qint64 listingTime() const;
+    [[nodiscard]] bool mayWatchAgain(Position before);
 
     // livefeedcache.cpp
     [[nodiscard]] bool mayRestore() const;
@@ -235,6 +255,14 @@ private:
     bool m_bridging = false; // listing again because history was compacted
     bool m_partlyCompared = false;
     bool m_isPolling = false;
+
+    std::unique_ptr<FeedLag> m_lag; // uses m_watches
+    qint64 m_listingTime = 0;       // milliseconds that the last listing took
+    double m_watchPace = 0;         // revisions a second that the overloaded watches delivered
+    QElapsedTimer m_polled;         // since the listing before the present one began
+    QDeadlineTimer m_trial;         // then the watches are tried again, whatever is written
+    Backoff m_trials{60'000, 600'000};
+    bool m_isOverloaded = false;
 
     IndexCache *m_cache = nullptr;
     KeySample m_sample;    // of the keys from the cache, until the store has confirmed it

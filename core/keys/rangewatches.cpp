@@ -3,6 +3,7 @@
 
 #include "core/keys/batchpacer.h"
 #include "core/keys/valuepreviews.h"
+#include "core/keys/watchlag.h"
 
 #include <algorithm>
 #include <utility>
@@ -224,6 +225,17 @@ bool RangeWatches::hasPending() const
 {
     return std::ranges::any_of(
         m_watches, [](const Watch &watch) { return watch.stream && !watch.stream->pending().isEmpty(); });
+}
+
+ChangeSpan RangeWatches::waiting() const
+{
+    ChangeSpan oldest;
+    for (const Watch &watch : m_watches) {
+        const ChangeSpan span = watch.stream ? waitingIn(*watch.stream, watch.taken.next) : ChangeSpan();
+        if (span.first.isValid() && (!oldest.first.isValid() || span.first < oldest.first))
+            oldest = span;
+    }
+    return oldest;
 }
 
 RangeWatches::Watch *RangeWatches::nextPending()

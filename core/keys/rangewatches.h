@@ -74,6 +74,8 @@ public:
     [[nodiscard]] bool isOtherThan(quint64 clusterId) const;
 
     [[nodiscard]] bool hasPending() const;
+    /// The changes that have arrived and are not applied yet, of the watch that has the oldest of them.
+    [[nodiscard]] ChangeSpan waiting() const;
     /// Applies changes for as long as one batch may take. Returns how many were applied.
     qint64 take(KeyIndex &index, const BatchPacer &pacer);
     /// Pauses the watches with many waiting changes, and resumes the others.

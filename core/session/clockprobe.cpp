@@ -62,6 +62,7 @@ void ClockProbe::askIfDue()
                           read.error().kind == ErrorKind::Unauthenticated;
             return;
         }
+        m_feed.noteStorePosition(read->position);
         // The computer's clock may have been set back meanwhile.
         const qint64 now = m_feed.clock().now();
         m_feed.clock().note({.revision = read->position.value,

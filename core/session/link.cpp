@@ -52,6 +52,10 @@ Link::Link(Services services, const Scope &scope, QObject *parent)
     })
 {
     m_keys.useLeases(leases());
+    connect(&m_pulse, &StorePulse::changed, this, [this] {
+        if (!m_pulse.error() && m_pulse.status())
+            m_keys.feed().noteStorePosition(m_pulse.status()->position);
+    });
     if (maintenance())
         m_clockProbe = std::make_unique<ClockProbe>(m_keys.store(), m_keys.feed(), m_pulse);
     auto *const timer = new QTimer(this);

@@ -141,6 +141,13 @@ struct WatchQuery
     int openDeadline = 10'000; ///< milliseconds until the server must have confirmed the watch
 };
 
+/// The positions of the oldest and the newest of some changes. Both are invalid if there are none.
+struct ChangeSpan
+{
+    Position first = {};
+    Position last = {};
+};
+
 /// Reports all changes of a range after a position, in order and without gaps. A batch always ends with a
 /// complete revision. The caller owns the stream, and destroying it ends the watch. The stream does not
 /// reconnect: its owner makes a new one that starts after resumePosition().
@@ -159,6 +166,9 @@ public:
     /// The position after all changes that were added to pending() so far. A new watch with this position as
     /// `since` misses nothing.
     [[nodiscard]] virtual Position resumePosition() const = 0;
+    /// The changes that have arrived but are not in pending() yet, for instance because the rest of their
+    /// response is still on its way.
+    [[nodiscard]] virtual ChangeSpan arriving() const { return {}; }
     /// The id of the cluster that answers; 0 = unknown so far.
     [[nodiscard]] virtual quint64 clusterId() const { return 0; }
     /// The highest raft term that the store reported, see ReadResult::term.

@@ -77,6 +77,16 @@ V3ChangeStream::V3ChangeStream(Channel &channel, const WatchQuery &query, std::f
 
 V3ChangeStream::~V3ChangeStream() = default;
 
+ChangeSpan V3ChangeStream::arriving() const
+{
+    if (m_whole.empty() && m_incoming.isEmpty())
+        return {};
+    const EntryBatch &oldest = m_whole.empty() ? m_incoming : m_whole.front();
+    const EntryBatch &newest = m_incoming.isEmpty() ? m_whole.back() : m_incoming;
+    return {{oldest.at(oldest.at(0).isPrevious ? 1 : 0).modRevision},
+            {newest.at(newest.size() - 1).modRevision}};
+}
+
 void V3ChangeStream::setPaused(bool paused)
 {
     m_paused = paused;

@@ -67,6 +67,7 @@ public:
     ~V3ChangeStream() override;
 
     [[nodiscard]] Position resumePosition() const override { return m_resume; }
+    [[nodiscard]] ChangeSpan arriving() const override;
     [[nodiscard]] quint64 clusterId() const override { return m_watch->clusterId(); }
     [[nodiscard]] quint64 term() const override { return m_watch->raftTerm(); }
     void setPaused(bool paused) override;

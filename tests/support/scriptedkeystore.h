@@ -62,6 +62,7 @@ public:
     }
 
     [[nodiscard]] Position resumePosition() const override { return resume; }
+    [[nodiscard]] ChangeSpan arriving() const override { return underWay; }
     [[nodiscard]] quint64 clusterId() const override { return cluster; }
     [[nodiscard]] quint64 term() const override { return leaderTerm; }
     void setPaused(bool value) override { paused = value; }
@@ -75,6 +76,7 @@ public:
 
     const WatchQuery query;
     Position resume;
+    ChangeSpan underWay;
     quint64 cluster = 0;
     quint64 leaderTerm = 0;
     bool paused = false;
@@ -96,6 +98,7 @@ public:
     [[nodiscard]] Call<Entry> createInOrder(const QByteArray &directory, const QByteArray &value,
                                             const TimeToLive &timeToLive) override;
     [[nodiscard]] int pageLimit() const override { return limit; }
+    [[nodiscard]] LinkSpeed linkSpeed() const override { return link; }
 
     /// The newest; null when there was none or it was dropped.
     [[nodiscard]] ScriptedListing *listing() const;
@@ -110,6 +113,7 @@ public:
     std::vector<Promise<Entry>> creations; ///< in order
     int limit = 100'000;
     StoreFeatures can;
+    LinkSpeed link;
 };
 
 } // namespace etcdscope

@@ -14,6 +14,7 @@ etcdscope_test_classes(
   rowdetails
   unlistedkeys
   valuepreviews
+  watchlag
   wordsearch
   LABELS
   unit)

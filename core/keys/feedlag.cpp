@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/keys/feedlag.h"
+
+#include "core/base/steadytime.h"
+#include "core/keys/rangewatches.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+// In milliseconds.
+constexpr int lagLookInterval = 250;
+constexpr int maxUnreportedTime = 8'000;
+constexpr qint64 longOutage = 4'000;
+constexpr qint64 witnessTime = 5'000;
+constexpr qint64 stalledAge = 15'000;
+
+} // namespace
+
+FeedLag::FeedLag(KeyStore &store, const RangeWatches &watches)
+    : m_store(store)
+    , m_watches(watches)
+{
+    m_look.setInterval(lagLookInterval);
+    connect(&m_look, &QTimer::timeout, this, &FeedLag::look);
+    m_unreported.setSingleShot(true);
+    m_unreported.setInterval(maxUnreportedTime);
+    connect(&m_unreported, &QTimer::timeout, this, [this] {
+        m_isUnknown = m_store.linkSpeed().isRemote;
+        if (m_isUnknown)
+            emit changed();
+    });
+    connect(&watches, &RangeWatches::changesTaken, this, [this](const WatchedChanges &changes) {
+        if (!m_isStarted)
+            return;
+        m_silent.start();
+        const Position last{changes.batch->at(changes.end - 1).modRevision};
+        m_lag.note(ageOf(last), last, steadyNow());
+        if (m_lag.isLate())
+            wake();
+    });
+}
+
+FeedLag::~FeedLag() = default;
+
+void FeedLag::start(qint64 staleFor)
+{
+    m_isStarted = true;
+    m_silent.start();
+    if (staleFor > longOutage && m_watches.position() < storePosition())
+        m_backlogEnd = storePosition();
+    if (storePosition().isValid()) { // otherwise nobody reports to this feed, or not yet
+        m_unreported.start();
+        wake();
+    }
+}
+
+void FeedLag::stop()
+{
+    m_isStarted = false;
+    m_look.stop();
+    m_unreported.stop();
+    m_lag.clear();
+    m_shown = 0;
+    m_isUnknown = false;
+    m_backlogEnd = {};
+    dropWitness();
+}
+
+void FeedLag::noteStorePosition(Position position)
+{
+    if (!position.isValid())
+        return;
+    m_ages.note(position, steadyNow());
+    if (!m_isStarted)
+        return;
+    m_unreported.start();
+    if (position > m_watches.position())
+        wake();
+    if (std::exchange(m_isUnknown, false))
+        emit changed();
+}
+
+qint64 FeedLag::ageOf(Position position) const
+{
+    return m_ages.ageOf(position, steadyNow());
+}
+
+void FeedLag::wake()
+{
+    if (!m_look.isActive())
+        m_look.start();
+}
+
+void FeedLag::look()
+{
+    const qint64 now = steadyNow();
+    const Position position = m_watches.position();
+    const ChangeSpan waiting = m_watches.waiting();
+    const bool isWaiting = waiting.first.isValid();
+    if (std::exchange(m_position, position) != position || isWaiting) {
+        m_silent.start();
+        dropWitness();
+    }
+    const bool isMissing = !isWaiting && position < storePosition() && expectsEveryRevision();
+    // A progress notification may overtake changes, so only an applied change proves that none is left.
+    if (!isWaiting && std::min(position, m_watches.applied()) >= storePosition())
+        m_lag.clear();
+    else if (isWaiting)
+        m_lag.note(ageOf(waiting.first), waiting.last, now);
+    else if (isMissing)
+        m_lag.note(missingAge(), position, now);
+    m_lag.expire(now, isLinkBusy() && !expectsEveryRevision());
+
+    bool hasChanged = std::exchange(m_shown, m_lag.milliseconds()) != m_lag.milliseconds();
+    if (isCatchingUp() && isBacklogOver()) {
+        m_backlogEnd = {};
+        hasChanged = true;
+    }
+    if (!isWaiting && !isMissing && !m_lag.isLate() && !isCatchingUp())
+        m_look.stop();
+    if (m_isProven && m_shown > stalledAge && !isLinkBusy())
+        emit stalled();
+    else if (hasChanged)
+        emit changed();
+}
+
+/// On a busy link, a silent watch may be receiving a large value.
+bool FeedLag::isLinkBusy() const
+{
+    const LinkSpeed link = m_store.linkSpeed();
+    return link.isRemote && link.isBusy;
+}
+
+bool FeedLag::expectsEveryRevision() const
+{
+    return !m_skipsRevisions && m_store.features().history && m_watches.areOf(KeyRanges(KeyRange::all()));
+}
+
+bool FeedLag::isBacklogOver() const
+{
+    if (m_position >= std::min(m_backlogEnd, storePosition()))
+        return true;
+    const qint64 silence = isLinkBusy() ? stalledAge : 500 + m_store.linkSpeed().roundTrip;
+    return !expectsEveryRevision() && m_silent.elapsed() > silence;
+}
+
+/// Returns the age of the first revision that has not arrived, or 0 while it seems to be of other keys.
+qint64 FeedLag::missingAge()
+{
+    const qint64 age = ageOf({m_position.value + 1});
+    if (!m_witness && !m_isProven && std::min(age, m_silent.elapsed()) > WatchLag::lateAge && !isLinkBusy()) {
+        m_witness = m_store.watch({.since = m_position, .valueBytes = 0});
+        connect(m_witness.get(), &ChangeStream::opened, this, [this] { m_witnessOpen.start(); });
+        // After a compaction, for instance, only a new watch of the feed can find out what was missed.
+        connect(m_witness.get(), &ChangeStream::finished, this, [this] { m_isProven = true; });
+    }
+    if (m_witness && (m_isProven || waitingIn(*m_witness).first.isValid())) {
+        dropWitness();
+        m_isProven = true;
+    }
+    if (!m_witnessOpen.isValid() || isLinkBusy())
+        return age;
+    if (m_witnessOpen.elapsed() > witnessTime) {
+        m_skipsRevisions = true;
+        dropWitness();
+    }
+    return 0;
+}
+
+void FeedLag::dropWitness()
+{
+    m_witness.reset();
+    m_witnessOpen.invalidate();
+    m_isProven = false;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// When a LiveFeed gives up watches that are behind, and when it returns to them.
+#include "core/keys/feedlag.h"
+#include "core/keys/livefeed.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace etcdscope {
+
+void LiveFeed::noteStorePosition(Position position)
+{
+    m_lag->noteStorePosition(position);
+}
+
+bool LiveFeed::isCurrent() const
+{
+    return m_state == State::Live && !m_lag->isBehind() && !m_lag->isUnknown() && !m_lag->isCatchingUp();
+}
+
+void LiveFeed::followLag()
+{
+    // In milliseconds.
+    constexpr qint64 shortBacklog = 3'000; // not worth losing the changes for
+    constexpr qint64 calmTime = 120'000;
+    if (!m_lag->isBehind() || !m_store.linkSpeed().isRemote || !m_store.features().history || isReading() ||
+        m_lag->timeToCatchUp() <= std::max(listingTime(), shortBacklog)) {
+        emit lagChanged();
+        return;
+    }
+    if (m_opened.isValid() && m_opened.elapsed() > calmTime)
+        m_trials.reset();
+    m_trial.setRemainingTime(m_trials.next());
+    m_watchPace = m_lag->pace();
+    m_polled.invalidate();
+    halt();
+    m_isPolling = true;
+    m_isOverloaded = true;
+    listAgain();
+}
+
+/// In milliseconds. The last listing may have waited through an outage, and cached names had none.
+qint64 LiveFeed::listingTime() const
+{
+    constexpr qint64 keyBytes = 80;
+    constexpr qint64 roundTrips = 4;
+    const LinkSpeed link = m_store.linkSpeed();
+    const qint64 estimate =
+        roundTrips * link.roundTrip + loadedKeys() * keyBytes * 1'000 / link.expectedRate();
+    return m_listingTime > 0 ? std::min(m_listingTime, estimate) : estimate;
+}
+
+/// Called after each listing of an overloaded feed; the one before it was at `before`. A listing does not
+/// tell how large the values are. So the watches are also tried now and then while the revision grows as
+/// fast.
+bool LiveFeed::mayWatchAgain(Position before)
+{
+    const QElapsedTimer previous = std::exchange(m_polled, m_listed);
+    if (!previous.isValid())
+        return false;
+    const double seconds = double(previous.msecsTo(m_listed)) / 1'000;
+    const bool isCalm = double(m_position.value - before.value) <= m_watchPace * seconds / 2;
+    const bool isElsewhere = m_mode == LoadMode::Everything && m_ranges != KeyRanges(KeyRange::all()) &&
+                             m_index.newestChange().modRevision <= before.value;
+    return isCalm || isElsewhere || m_trial.hasExpired();
+}
+
+} // namespace etcdscope

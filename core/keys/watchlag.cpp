@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/keys/watchlag.h"
+
+#include <algorithm>
+
+namespace etcdscope {
+
+ChangeSpan waitingIn(ChangeStream &stream, qsizetype taken)
+{
+    const EntryBatch &pending = stream.pending();
+    const ChangeSpan arriving = stream.arriving();
+    if (taken >= pending.size())
+        return arriving;
+    return {{pending.at(taken + (pending.at(taken).isPrevious ? 1 : 0)).modRevision},
+            std::max(arriving.last, Position{pending.at(pending.size() - 1).modRevision})};
+}
+
+void PositionAges::note(Position position, qint64 now)
+{
+    constexpr size_t maxReports = 4'096; // over an hour
+    // Higher positions may be of a former history, and no watch would ever reach them.
+    while (newest() > position && !m_reports.empty())
+        m_reports.pop_back();
+    if (position > newest())
+        m_reports.push_back({position, now});
+    if (m_reports.size() > maxReports)
+        m_reports.pop_front();
+}
+
+qint64 PositionAges::ageOf(Position position, qint64 now) const
+{
+    const auto first = std::ranges::lower_bound(m_reports, position, {}, &Report::position);
+    return first == m_reports.end() ? 0 : now - first->time;
+}
+
+void WatchLag::note(qint64 age, Position reached, qint64 now)
+{
+    // The store reports its position every 2 to 4 s, so these two keep the real lag below 10 s.
+    constexpr qint64 behindAge = 4'000;
+    constexpr qint64 confirmationTime = 1'000;
+    if (age <= lateAge)
+        return;
+    if (!isLate()) {
+        m_firstLateAt = now;
+        m_firstReached = reached;
+    }
+    m_age = age;
+    m_lastLateAt = now;
+    m_reached = std::max(m_reached, reached);
+    if (age <= behindAge)
+        return;
+    m_tooOldSince = m_tooOldSince.value_or(now);
+    m_isBehind = m_isBehind || now - *m_tooOldSince >= confirmationTime;
+}
+
+void WatchLag::expire(qint64 now, bool isLinkBusy)
+{
+    // The largest value that etcd accepts by default takes 6 s at 2 Mbit/s.
+    if (now - m_lastLateAt > (isLinkBusy ? 15'000 : 2'000))
+        clear();
+}
+
+double WatchLag::pace() const
+{
+    const qint64 time = m_lastLateAt - m_firstLateAt;
+    return time > 0 ? double(m_reached.value - m_firstReached.value) * 1'000 / double(time) : 0;
+}
+
+qint64 WatchLag::timeToReach(Position newest) const
+{
+    constexpr double maxTime = 1e12;
+    // Without progress, the revision that is arriving is taken to need as long again.
+    const double perRevision = pace() > 0 ? 1'000 / pace() : double(m_age);
+    const double revisions = std::max(1.0, double(newest.value) - double(m_reached.value));
+    return qint64(std::min(revisions * perRevision, maxTime));
+}
+
+} // namespace etcdscope

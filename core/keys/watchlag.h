@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/store/keystore.h"
+
+#include <deque>
+#include <optional>
+
+namespace etcdscope {
+
+/// Returns the changes that have arrived on `stream` and were not taken yet. The first `taken` entries of its
+/// pending() do not count.
+[[nodiscard]] ChangeSpan waitingIn(ChangeStream &stream, qsizetype taken = 0);
+
+/// Remembers when a store first reported each of its latest positions. Times are as steadyNow().
+class PositionAges final
+{
+public:
+    void note(Position position, qint64 now);
+    /// For how many milliseconds the store is known to have had `position`. 0 = it has not reported it.
+    [[nodiscard]] qint64 ageOf(Position position, qint64 now) const;
+    [[nodiscard]] Position newest() const
+    {
+        return m_reports.empty() ? Position() : m_reports.back().position;
+    }
+
+private:
+    struct Report
+    {
+        Position position;
+        qint64 time = 0;
+    };
+
+    std::deque<Report> m_reports; // ascending
+};
+
+/// Decides whether a watch is behind, from the ages of its changes. The revision of the store alone cannot
+/// decide that, because it also grows through keys that are not watched. Times are as steadyNow().
+///
+/// A watch falls behind when its changes are over 4 s old for at least a second, so one stall of this program
+/// does not count. It has caught up when no change has been over 2 s old for a while.
+class WatchLag final
+{
+public:
+    static constexpr qint64 lateAge = 2'000; ///< milliseconds
+
+    /// A change that is `age` milliseconds old has just arrived, or is still awaited. The watch has received
+    /// changes up to `reached`.
+    void note(qint64 age, Position reached, qint64 now);
+    /// Call this regularly. On a busy link the next late change may take longer to arrive.
+    void expire(qint64 now, bool isLinkBusy);
+    void clear() { *this = {}; }
+
+    /// Whether late changes were noted and have not expired.
+    [[nodiscard]] bool isLate() const { return m_age > 0; }
+    /// The age of the last late change; 0 unless the watch is behind.
+    [[nodiscard]] qint64 milliseconds() const { return m_isBehind ? m_age : 0; }
+    /// The revisions a second that the watch has advanced while it was late.
+    [[nodiscard]] double pace() const;
+    /// Estimates the milliseconds that the watch needs to reach `newest`.
+    [[nodiscard]] qint64 timeToReach(Position newest) const;
+
+private:
+    qint64 m_age = 0;
+    qint64 m_firstLateAt = 0;
+    qint64 m_lastLateAt = 0;
+    std::optional<qint64> m_tooOldSince;
+    Position m_firstReached;
+    Position m_reached;
+    bool m_isBehind = false;
+};
+
+} // namespace etcdscope
