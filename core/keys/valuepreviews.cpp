@@ -12,7 +12,8 @@ namespace {
 
 constexpr size_t firstAtOnce = 4;
 constexpr size_t growth = 4;
-constexpr qint64 answerSize = 64 * 1024; // bytes of values that one answer should have at most
+constexpr qint64 answerSize = 64 * 1024;       // bytes of values that one answer should have at most
+constexpr qsizetype wholeValueSize = 8 * 1024; // so that all previews take at most 32 MiB
 
 bool holds(const std::vector<QByteArray> &sorted, QByteArrayView key)
 {
@@ -64,7 +65,9 @@ void ValuePreviews::setLineMaker(LineMaker maker)
 
 void ValuePreviews::stop()
 {
-    dropListing();
+    ++m_stops;
+    for (Run &run : m_runs)
+        dropListing(run);
     m_runs.clear();
 }
 
@@ -73,8 +76,7 @@ void ValuePreviews::read(const std::vector<RowSpan> &rows)
     stop();
     ++m_reads;
     m_runs = m_store.features().pages ? runsIn(rows) : directoriesIn(rows);
-    m_atOnce = firstAtOnce;
-    readNext();
+    startRuns();
 }
 
 /// Whether the newest value is known. Notes that the key is on screen.
@@ -87,7 +89,7 @@ bool ValuePreviews::isKnown(const QByteArray &key, qint64 modRevision)
     return kept->preview.modRevision >= modRevision && !kept->needsReading;
 }
 
-std::deque<ValuePreviews::Run> ValuePreviews::runsIn(const std::vector<RowSpan> &rows)
+std::list<ValuePreviews::Run> ValuePreviews::runsIn(const std::vector<RowSpan> &rows)
 {
     struct Line
     {
@@ -114,7 +116,7 @@ std::deque<ValuePreviews::Run> ValuePreviews::runsIn(const std::vector<RowSpan> 
         }
     }
     std::ranges::sort(lines, {}, &Line::key);
-    std::deque<Run> runs;
+    std::list<Run> runs;
     bool isNeighbour = false;
     for (Line &line : lines) {
         if (line.isWanted && !isNeighbour)
@@ -127,9 +129,9 @@ std::deque<ValuePreviews::Run> ValuePreviews::runsIn(const std::vector<RowSpan> 
 }
 
 /// Returns the runs for a store without pages.
-std::deque<ValuePreviews::Run> ValuePreviews::directoriesIn(const std::vector<RowSpan> &rows)
+std::list<ValuePreviews::Run> ValuePreviews::directoriesIn(const std::vector<RowSpan> &rows)
 {
-    std::deque<Run> runs;
+    std::list<Run> runs;
     for (const RowSpan &span : rows) {
         const int count = m_index.rowCount(span.directory);
         Run run;
@@ -191,6 +193,10 @@ void ValuePreviews::keep(const EntryBatch &entries, qsizetype i)
                     .modRevision = item.modRevision,
                     .lease = item.lease,
                     .line = kept.preview.line};
+    // The remaining TTL of a v2 key goes out of date without a new revision.
+    if (item.cutBytes == 0 && value.size() <= wholeValueSize && item.expires == 0 &&
+        m_store.linkSpeed().isRemote)
+        kept.preview.entry = entries.entry(i);
     if (m_makeLine)
         makeLine(kept, key, value);
 }
@@ -219,45 +225,56 @@ void ValuePreviews::makeLine(Kept &kept, const QByteArray &key, QByteArrayView v
         });
 }
 
-void ValuePreviews::readNext()
+void ValuePreviews::startRuns()
 {
-    if (m_runs.empty())
-        return;
-    const Run &run = m_runs.front();
+    const bool isRemote = m_store.linkSpeed().isRemote;
+    // Over HTTP/1.1, each request takes one of a few connections.
+    size_t left = !isRemote ? 1 : m_store.features().watchesMayBeHeldBack ? 3 : 64;
+    for (auto run = m_runs.begin(); run != m_runs.end() && left > 0; ++run, --left) {
+        if (run->atOnce == 0)
+            run->atOnce = isRemote ? run->keys.size() : firstAtOnce;
+        if (!run->listing)
+            readNext(*run);
+    }
+}
+
+void ValuePreviews::readNext(Run &run)
+{
     ListQuery query;
-    m_atOnce = run.directory.isEmpty() ? std::min(m_atOnce, run.keys.size()) : run.keys.size();
+    run.atOnce = run.directory.isEmpty() ? std::min(run.atOnce, run.keys.size()) : run.keys.size();
     if (!run.directory.isEmpty()) {
         query.range = KeyRange::prefix(run.directory);
         query.oneLevel = true;
-    } else if (m_atOnce == 1) {
+    } else if (run.atOnce == 1) {
         query.range = KeyRange::single(run.keys.front());
     } else {
-        query.range = KeyRange::span(run.keys.front(), successorOf(run.keys[m_atOnce - 1]));
-        query.limit = qint64(m_atOnce); // the range may have more keys than the index knows
+        query.range = KeyRange::span(run.keys.front(), successorOf(run.keys[run.atOnce - 1]));
+        query.limit = qint64(run.atOnce); // the range may have more keys than the index knows
     }
-    m_came = 0;
-    m_cameBytes = 0;
-    m_lastKey.clear();
-    m_listing = m_store.list(query);
-    connect(m_listing.get(), &Listing::received, this, &ValuePreviews::takePending);
-    connect(m_listing.get(), &Listing::finished, this, &ValuePreviews::finished);
+    run.came = 0;
+    run.cameBytes = 0;
+    run.lastKey.clear();
+    run.listing = m_store.list(query);
+    // A run is removed only after its listing was disconnected.
+    connect(run.listing.get(), &Listing::received, this, [this, &run] { takePending(run); });
+    connect(run.listing.get(), &Listing::finished, this,
+            [this, &run](const std::optional<Error> &error) { finished(run, error); });
 }
 
-void ValuePreviews::takePending()
+void ValuePreviews::takePending(Run &run)
 {
-    EntryBatch &pending = m_listing->pending();
-    const std::vector<QByteArray> &wanted = m_runs.front().keys;
+    EntryBatch &pending = run.listing->pending();
     QByteArrayList keys;
     for (qsizetype i = 0; i < pending.size(); ++i) {
-        ++m_came;
-        m_cameBytes += pending.value(i).size();
-        if (!holds(wanted, pending.key(i)))
+        ++run.came;
+        run.cameBytes += pending.value(i).size();
+        if (!holds(run.keys, pending.key(i)))
             continue;
         keep(pending, i);
         keys += pending.key(i).toByteArray();
     }
     if (!pending.isEmpty())
-        m_lastKey = pending.key(pending.size() - 1).toByteArray();
+        run.lastKey = pending.key(pending.size() - 1).toByteArray();
     pending.clear();
     if (m_kept.size() > mostKept)
         forgetOldest();
@@ -265,40 +282,34 @@ void ValuePreviews::takePending()
         emit arrived(keys);
 }
 
-void ValuePreviews::finished(const std::optional<Error> &error)
+void ValuePreviews::finished(Run &run, const std::optional<Error> &error)
 {
-    const Listing *const ended = m_listing.get();
-    takePending();
-    if (m_listing.get() != ended)
+    const quint64 stops = m_stops;
+    takePending(run);
+    if (m_stops != stops)
         return; // a slot has called read() or stop()
-    dropListing();
+    dropListing(run);
     // A user may read some keys and not others.
-    if (error && error->kind != ErrorKind::PermissionDenied) {
-        m_runs.clear();
-        return;
+    if (error && error->kind != ErrorKind::PermissionDenied)
+        return stop();
+    if (error && run.atOnce > 1 && run.directory.isEmpty()) { // denied keys may lie between the rows
+        run.atOnce /= 2;
+        return readNext(run);
     }
-    if (error && m_atOnce > 1 && m_runs.front().directory.isEmpty()) { // denied keys may lie between the rows
-        m_atOnce /= 2;
-        return readNext();
-    }
-    std::vector<QByteArray> &keys = m_runs.front().keys;
-    auto next = keys.begin() + qsizetype(m_atOnce);
-    if (m_came == qsizetype(m_atOnce) && m_lastKey >= keys.front() && m_runs.front().directory.isEmpty())
-        next = std::min(next, std::ranges::upper_bound(keys, m_lastKey));
+    std::vector<QByteArray> &keys = run.keys;
+    auto next = keys.begin() + qsizetype(run.atOnce);
+    if (run.came == qsizetype(run.atOnce) && run.lastKey >= keys.front() && run.directory.isEmpty())
+        next = std::min(next, std::ranges::upper_bound(keys, run.lastKey));
     keys.erase(keys.begin(), next);
-    if (keys.empty()) {
-        m_runs.pop_front();
-        m_atOnce = firstAtOnce;
-    } else {
-        m_atOnce = nextAtOnce(m_atOnce, m_came, m_cameBytes);
-    }
-    readNext();
+    run.atOnce = nextAtOnce(run.atOnce, run.came, run.cameBytes);
+    m_runs.remove_if([](const Run &one) { return one.keys.empty(); });
+    startRuns();
 }
 
-void ValuePreviews::dropListing()
+void ValuePreviews::dropListing(Run &run)
 {
     // The listing may be the sender of the signal that is being handled, so it is deleted later.
-    if (auto *const listing = m_listing.release()) {
+    if (auto *const listing = run.listing.release()) {
         listing->disconnect(this);
         listing->setParent(this); // it must not outlive the store
         listing->deleteLater();

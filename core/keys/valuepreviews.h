@@ -9,10 +9,11 @@
 #include <QObject>
 #include <QVariant>
 
-#include <deque>
 #include <functional>
+#include <list>
 #include <map>
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace etcdscope {
@@ -23,6 +24,7 @@ namespace etcdscope {
 /// - Neighbouring keys are read with one request. The first request asks for 4 values, because a server
 ///   builds its whole answer before it sends the first byte. While values are small, the next requests ask
 ///   for more.
+/// - On a remote link, round trips cost more than that. So all rows are asked for at once.
 /// - A store without pages is asked for each key by itself. If all keys of a directory are among the rows, it
 ///   is asked for the directory instead.
 class ValuePreviews final : public QObject
@@ -38,6 +40,9 @@ public:
         qint64 modRevision = 0;
         KeyLease lease = {};
         QVariant line = {}; ///< see setLineMaker(); that of the former value until the new one is made
+        /// The whole key, so that it can be opened without a request. Only on a remote link, and only if the
+        /// value is small.
+        std::optional<Entry> entry = {};
     };
     /// Makes what a list shows of a value. `begin` is all of the value, or the beginning of its `size` bytes.
     /// With `mustBeQuick` it may return an invalid QVariant. Then it is called again on a worker, with the
@@ -62,7 +67,7 @@ public:
     void take(const EntryBatch &changes, qsizetype first, qsizetype last, const std::vector<RowSpan> &rows);
     /// Cancels read().
     void stop();
-    [[nodiscard]] bool isReading() const { return m_listing != nullptr; }
+    [[nodiscard]] bool isReading() const { return !m_runs.empty(); }
 
     /// Null while the value is unknown. The pointer is valid until the event loop runs. The key may have a
     /// newer value by now; the next read() gets it.
@@ -80,6 +85,11 @@ private:
     {
         std::vector<QByteArray> keys;
         QByteArray directory = {}; ///< not empty: the keys are all of this directory, which is read instead
+        std::unique_ptr<Listing> listing = {}; ///< null while the run waits
+        size_t atOnce = 0;                     ///< how many keys `listing` asks for; 0 = not decided yet
+        qsizetype came = 0;                    ///< entries that `listing` has brought
+        qint64 cameBytes = 0;
+        QByteArray lastKey = {};
     };
     struct Kept
     {
@@ -89,14 +99,15 @@ private:
     };
 
     [[nodiscard]] bool isKnown(const QByteArray &key, qint64 modRevision);
-    [[nodiscard]] std::deque<Run> runsIn(const std::vector<RowSpan> &rows);
-    [[nodiscard]] std::deque<Run> directoriesIn(const std::vector<RowSpan> &rows);
+    [[nodiscard]] std::list<Run> runsIn(const std::vector<RowSpan> &rows);
+    [[nodiscard]] std::list<Run> directoriesIn(const std::vector<RowSpan> &rows);
     void keep(const EntryBatch &entries, qsizetype i);
     void makeLine(Kept &kept, const QByteArray &key, QByteArrayView value);
-    void readNext();
-    void takePending();
-    void finished(const std::optional<Error> &error);
-    void dropListing();
+    void startRuns();
+    void readNext(Run &run);
+    void takePending(Run &run);
+    void finished(Run &run, const std::optional<Error> &error);
+    void dropListing(Run &run);
     void forgetOldest();
 
     KeyStore &m_store;
@@ -105,12 +116,8 @@ private:
     LineMaker m_makeLine;
     std::map<QByteArray, Call<void>> m_makingLines; // by key
     quint64 m_reads = 0;
-    std::deque<Run> m_runs; // the first one is being read now
-    std::unique_ptr<Listing> m_listing;
-    size_t m_atOnce = 0;  // how many keys of the run m_listing asks for
-    qsizetype m_came = 0; // entries that m_listing has brought
-    qint64 m_cameBytes = 0;
-    QByteArray m_lastKey;
+    quint64 m_stops = 0;
+    std::list<Run> m_runs; // the first ones are being read now
 };
 
 } // namespace etcdscope

@@ -370,7 +370,9 @@ void KeySpaceView::openKey(const QByteArray &key)
     m_shown = {.kind = KeyTarget::Kind::Key, .bytes = key};
     m_actions->setTarget(currentTarget());
     m_panel->page().flush();
-    m_tabs->open(key);
+    const RowDetails *const details = tree().keys().details();
+    const ValuePreviews::Preview *const preview = details ? details->value(key) : nullptr;
+    m_tabs->open(key, preview ? preview->entry : std::nullopt);
     m_panel->showKey();
 }
 

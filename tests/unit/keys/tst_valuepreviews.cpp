@@ -54,6 +54,29 @@ private slots:
         QVERIFY(!previews->find("/a/2/x"));
     }
 
+    void aRemoteLinkAsksForAllRowsAtOnce()
+    {
+        store->link.isRemote = true;
+        addList(50);
+        Batch().put(numbered(29) + "/x", 5).list(*index);
+        previews->read({rows("/list/")});
+        QCOMPARE(store->openListings(), 2);
+        QCOMPARE(store->listings.front()->query.limit, 30);
+
+        QByteArrayList keys;
+        for (int i = 0; i < 50; ++i)
+            keys += numbered(i);
+        answer(keys.sliced(30), QByteArray(9'000, 'x')); // the later request ends first
+        QVERIFY(previews->isReading());
+        for (const QByteArray &key : keys.first(30))
+            store->listings.front()->giveEntry({.key = key, .value = QByteArray(999, 'x'), .modRevision = 5});
+        store->listings.front()->end(30);
+        QVERIFY(!previews->isReading());
+        QCOMPARE(store->listings.size(), size_t(2));
+        QCOMPARE(previews->find(numbered(0))->entry.value_or(Entry()).value, QByteArray(999, 'x'));
+        QVERIFY(!previews->find(numbered(49))->entry);
+    }
+
     void anOpenDirectoryIsNoGap()
     {
         Batch().put("/a", 5).put("/b/1", 5).put("/b/2", 5).put("/c", 5).list(*index);

@@ -129,12 +129,12 @@ void KeyTabs::updateActions()
     ActionRegistry::setUnavailableIf(m_undoDiscard, {{m_discarded.isEmpty(), tr("No edit was discarded.")}});
 }
 
-void KeyTabs::open(const QByteArray &key)
+void KeyTabs::open(const QByteArray &key, const std::optional<Entry> &listed)
 {
     if (!key.isEmpty())
         m_bar.select(key);
     const std::optional<Entry> known = m_entries[key];
-    m_key.open(key, known);
+    m_key.open(key, known && (!listed || known->modRevision >= listed->modRevision) ? known : listed);
 }
 
 void KeyTabs::step(int offset)

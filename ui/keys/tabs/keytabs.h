@@ -30,8 +30,9 @@ public:
     /// All are borrowed.
     KeyTabs(KeySpaceView &view, OpenKey &key, ActionRegistry &registry);
 
-    /// Opens the key in its tab, or in the preview tab.
-    void open(const QByteArray &key);
+    /// Opens the key in its tab, or in the preview tab. `listed` is the key as its row has it, see
+    /// OpenKey::open().
+    void open(const QByteArray &key, const std::optional<Entry> &listed = {});
 
 signals:
     /// The view shall show this key, and call open() for it.
