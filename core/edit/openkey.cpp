@@ -35,7 +35,16 @@ OpenKey::OpenKey(KeySpace &keys, QObject *parent)
     m_again.setInterval(readingPause);
     connect(&m_again, &QTimer::timeout, this, &OpenKey::startReading);
 
+    m_poll.setSingleShot(true);
+    connect(&m_poll, &QTimer::timeout, this, [this] {
+        if (m_isShown && m_state != State::Nothing && !m_reading.isActive() && !isWriting())
+            startReading();
+        pollIfBehind();
+    });
+
     const LiveFeed &feed = keys.feed();
+    connect(&feed, &LiveFeed::lagChanged, this, &OpenKey::pollIfBehind);
+    connect(&feed, &LiveFeed::stateChanged, this, &OpenKey::pollIfBehind);
     connect(&feed, &LiveFeed::applied, this, &OpenKey::compareWithIndex);
     connect(&feed, &LiveFeed::progressed, this, &OpenKey::compareWithIndex);
     connect(&feed, &LiveFeed::stateChanged, this, &OpenKey::feedChanged);
@@ -123,8 +132,8 @@ bool OpenKey::isCurrent(const Entry &entry) const
 {
     const std::optional<RowRef> ref = m_keys.index().find(entry.key);
     // A remaining TTL of v2 goes out of date without a new revision.
-    return ref && !entry.timeToLive && m_keys.feed().state() == LiveFeed::State::Live &&
-           !m_keys.index().row(*ref).isGoing && m_keys.index().row(*ref).modRevision == entry.modRevision;
+    return ref && !entry.timeToLive && m_keys.feed().isCurrent() && !m_keys.index().row(*ref).isGoing &&
+           m_keys.index().row(*ref).modRevision == entry.modRevision;
 }
 
 void OpenKey::close()
@@ -313,6 +322,19 @@ void OpenKey::feedChanged()
     } else {
         m_isInDoubt = m_isInDoubt || !isLive;
         compareWithIndex();
+    }
+}
+
+void OpenKey::pollIfBehind()
+{
+    constexpr qint64 shortestPause = 2'000; // milliseconds
+    const LiveFeed &feed = m_keys.feed();
+    if (!feed.isOverloaded() && (feed.state() != LiveFeed::State::Live || feed.isCurrent())) {
+        m_poll.stop();
+    } else if (!m_poll.isActive()) { // a large value may take a third of the link
+        const qint64 readTime =
+            m_keys.store().linkSpeed().millisecondsFor(m_current ? m_current->value.size() : 0);
+        m_poll.start(int(std::max(shortestPause, 3 * readTime)));
     }
 }
 

@@ -25,6 +25,9 @@ class KeySpace;
 /// Each edit becomes a draft of the key space at once. The draft stays until save() succeeds, discard() is
 /// called, or the person types the former value again. A write continues when another key is opened. If the
 /// write does not succeed, trouble() says so as soon as its key is open again.
+///
+/// While the feed is behind or overloaded, the index learns of changes late. Then the key is read every few
+/// seconds.
 class OpenKey final : public QObject
 {
     Q_OBJECT
@@ -148,6 +151,7 @@ private:
     void followSameValue();
     void compareWithIndex();
     void feedChanged();
+    void pollIfBehind();
     void setState(State state);
     quint64 write(const Write &write);
     void writeFinished(const WriteOutcome &outcome);
@@ -171,6 +175,7 @@ private:
     Call<ReadResult> m_reading;
     QTimer m_settle; // until no other key is opened any more
     QTimer m_again;  // between two reads of a key that changes all the time
+    QTimer m_poll;   // until the next read while the index is behind
     QElapsedTimer m_sinceChoice;
     std::map<QByteArray, Writing> m_writing; // by key
     QHash<QByteArray, WriteOutcome> m_troubles;

@@ -2,6 +2,7 @@
 #include "core/query/querysearch.h"
 
 #include "core/keys/batchpacer.h"
+#include "core/keys/feedlag.h"
 #include "core/keys/keyindex.h"
 #include "core/keys/livefeed.h"
 #include "core/query/hitlist.h"
@@ -121,6 +122,7 @@ QuerySearch::Private::Private(QuerySearch &search, KeyStore &store, KeyIndex &in
     connect(&follower, &QueryFollower::fellBehind, &q, report);
     connect(&cells, &RowCells::changed, &q, report);
     connect(&feed, &LiveFeed::positionChanged, &q, report);
+    connect(&feed, &LiveFeed::lagChanged, &q, report);
     connect(&feed, &QObject::destroyed, &q, [this] { // and with it the index and the store
         forget();
         state = State::Idle;
@@ -447,7 +449,8 @@ Position QuerySearch::searchedAt() const
 bool QuerySearch::isLive() const
 {
     return (d->state == State::Reading || d->state == State::Complete) && !d->hasFailed &&
-           !d->follower.isBehind() && d->sources.feed.state() == LiveFeed::State::Live;
+           !d->follower.isBehind() && d->sources.feed.state() == LiveFeed::State::Live &&
+           !d->sources.feed.lag().isBehind();
 }
 
 qint64 QuerySearch::rowCount() const

@@ -2,8 +2,10 @@
 #include "ui/text/storetext.h"
 
 #include "core/base/steadytime.h"
+#include "core/keys/feedlag.h"
 #include "core/session/link.h"
 #include "core/values/textconversion.h"
+#include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 
@@ -76,6 +78,31 @@ QString salvagedFileName(const QString &name, Completeness completeness)
         QLatin1String(completeness == Completeness::Incomplete ? "-incomplete" : "-uncertain"));
 }
 
+QString lagText(const LiveFeed &feed)
+{
+    const FeedLag &lag = feed.lag();
+    if (lag.isBehind())
+        return StoreWords::tr("%1 behind", "a duration")
+            .arg(formatDuration(std::chrono::milliseconds(lag.milliseconds())));
+    if (lag.isUnknown())
+        return StoreWords::tr("lag unknown");
+    return lag.isCatchingUp() ? StoreWords::tr("catching up") : QString();
+}
+
+QString lagReason(const LiveFeed &feed)
+{
+    if (feed.isOverloaded())
+        return StoreWords::tr(
+            "More is being written than the connection can carry. Until that calms down, the "
+            "key names and the open key are reloaded regularly.");
+    if (feed.isPolling())
+        return heldBackText();
+    if (feed.lag().isUnknown())
+        return StoreWords::tr("The server has not reported its revision lately, so changes may arrive late.");
+    return StoreWords::tr("Changes are arriving late. The cluster is at revision %1.")
+        .arg(formatNumber(feed.lag().storePosition().value));
+}
+
 QString spaceState(Link &link)
 {
     KeySpace &keys = link.keys();
@@ -86,6 +113,8 @@ QString spaceState(Link &link)
             ? StoreWords::tr("%1 loaded", "keys, of nobody knows how many").arg(keysText(total))
             : keysText(total);
     const QString at = positionText(keys.store().features(), feed.position().value);
+    if (feed.isOverloaded())
+        return StoreWords::tr("%1 · polling at %2").arg(count, at);
     if (feed.isPolling())
         return StoreWords::tr("%1 · reloaded every few seconds").arg(count);
     switch (feed.state()) {
@@ -101,6 +130,8 @@ QString spaceState(Link &link)
             return StoreWords::tr("%1 · snapshot at %2").arg(count, at);
         if (link.silence() > StorePulse::longestSilence)
             return StoreWords::tr("%1 · no answer since %2").arg(count, at);
+        if (!feed.isCurrent())
+            return StoreWords::tr("%1 · %2, %3", "keys, a revision, the lag").arg(count, at, lagText(feed));
         return StoreWords::tr("%1 · live at %2").arg(count, at);
     case LiveFeed::State::Reconnecting:
         return StoreWords::tr("%1 · reconnecting").arg(count);

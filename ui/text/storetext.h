@@ -10,6 +10,7 @@ namespace etcdscope {
 
 class Link;
 class KeyStore;
+class LiveFeed;
 struct StoreFeatures;
 
 /// "revision 48,201"; "index 97" if the store cannot read older data.
@@ -19,6 +20,10 @@ struct StoreFeatures;
 [[nodiscard]] QString spaceName(const KeyStore &store);
 /// "48,213 keys · live at revision 812": the heading of a key space, for sessions with several.
 [[nodiscard]] QString spaceState(Link &link);
+/// "12 s behind", "catching up" or "lag unknown"; empty unless the feed is live but not current.
+[[nodiscard]] QString lagText(const LiveFeed &feed);
+/// Explains lagText(), or why the feed is polling, in sentences.
+[[nodiscard]] QString lagReason(const LiveFeed &feed);
 /// Why a store without StoreFeatures::changes offers no editing.
 [[nodiscard]] QString unchangeableText();
 

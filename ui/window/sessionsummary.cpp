@@ -2,6 +2,7 @@
 #include "ui/window/sessionsummary.h"
 
 #include "core/datadir/memberfiles.h"
+#include "core/keys/feedlag.h"
 #include "core/session/session.h"
 #include "core/session/signedout.h"
 #include "core/tunnel/tunnel.h"
@@ -116,7 +117,8 @@ QString memberFilesLine(const MemberFiles &member)
 void describeLive(SpaceWords &words, Link &link)
 {
     const StorePulse &pulse = link.pulse();
-    const Position position = link.keys().feed().position();
+    const LiveFeed &feed = link.keys().feed();
+    const Position position = feed.position();
     const QString state = liveText(words.api, position);
     words.level = Level::Live;
     words.state = state;
@@ -126,6 +128,12 @@ void describeLive(SpaceWords &words, Link &link)
         words.state = silentText(words.api, position, silence);
         words.detail =
             pulse.error() ? errorText(*pulse.error()) : SessionWords::tr("The server has stopped answering.");
+    } else if (!feed.isCurrent()) {
+        words.level = feed.lag().isBehind() || feed.lag().isUnknown() ? Level::Warning : Level::Busy;
+        words.state = (words.api == Api::V2 ? SessionWords::tr("index %1, %2", "an index, the lag")
+                                            : SessionWords::tr("r %1, %2", "a revision, the lag"))
+                          .arg(formatNumber(position.value), lagText(feed));
+        words.detail = lagReason(feed);
     } else if (pulse.error()) {
         words.detail = SessionWords::tr("Keys can be read, but the server's status is unknown. %1")
                            .arg(errorText(*pulse.error()));
@@ -195,7 +203,15 @@ SpaceWords describe(Link &link)
     SpaceWords words;
     words.api = link.api();
     const LiveFeed &feed = link.keys().feed();
-    if (feed.isPolling()) {
+    if (feed.isOverloaded()) {
+        words.level = Level::Warning;
+        words.state =
+            SessionWords::tr("polling at r %1, %2 old", "a revision, a duration")
+                .arg(formatNumber(feed.position().value),
+                     formatDuration(std::chrono::milliseconds(std::max<qint64>(feed.staleFor(), 1'000))));
+        words.detail = lagReason(feed);
+        words.ages = true;
+    } else if (feed.isPolling()) {
         words.level = Level::Warning;
         words.state = SessionWords::tr("reloading every few seconds", "the keys, instead of being live");
         words.detail = heldBackText();

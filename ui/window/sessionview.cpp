@@ -515,6 +515,7 @@ void SessionView::followKeys(KeySpace &space)
     connect(&feed, &LiveFeed::progressed, this, &SessionView::scheduleUpdate);
     connect(&feed, &LiveFeed::applied, this, &SessionView::scheduleUpdate);
     connect(&feed, &LiveFeed::positionChanged, this, &SessionView::scheduleUpdate);
+    connect(&feed, &LiveFeed::lagChanged, this, &SessionView::scheduleUpdate);
     connect(&feed, &LiveFeed::gapBridged, this,
             [this, api = space.store().api()](Position from, Position to) { showGap(api, from, to); });
     connect(&feed, &LiveFeed::historyReplaced, this, &SessionView::showReplacedHistory);

@@ -43,6 +43,7 @@ KeySpaceHead::KeySpaceHead(Link &link, Place place, QWidget *parent)
     connect(feed, &LiveFeed::progressed, this, schedule);
     connect(feed, &LiveFeed::applied, this, schedule);
     connect(feed, &LiveFeed::positionChanged, this, schedule);
+    connect(feed, &LiveFeed::lagChanged, this, schedule);
     connect(&link.pulse(), &StorePulse::changed, this, schedule);
     connect(&link.pulse(), &StorePulse::fellSilent, this, schedule);
     updateNow();

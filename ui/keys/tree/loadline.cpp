@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
+#include "core/keys/feedlag.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
@@ -98,6 +99,7 @@ LoadLine::LoadLine(KeySpace &keys, QWidget *parent)
     connect(feed, &LiveFeed::progressed, this, &LoadLine::scheduleUpdate);
     connect(feed, &LiveFeed::applied, this, &LoadLine::scheduleUpdate);
     connect(feed, &LiveFeed::positionChanged, this, &LoadLine::scheduleUpdate);
+    connect(feed, &LiveFeed::lagChanged, this, &LoadLine::scheduleUpdate);
     updateNow();
 }
 
@@ -109,7 +111,7 @@ QString LoadLine::text() const
 LoadLine::Need LoadLine::need() const
 {
     const LiveFeed &feed = m_keys.feed();
-    if (feed.isPolling()) // for as long as a proxy holds changes back
+    if (feed.isPolling() || feed.lag().isBehind())
         return Need::Lasting;
     if (feed.state() != LiveFeed::State::Live)
         return Need::Passing;
@@ -190,13 +192,19 @@ void LoadLine::updateNow()
             text = tr("%1 keys loaded at %2, folders load when opened").arg(loaded, revision);
         else
             text = tr("%1 of %2 keys loaded at %3").arg(loaded, total, revision);
+        if (feed.lag().isBehind()) {
+            text = tr("%1, %2", "the keys at a revision, the lag").arg(text, lagText(feed));
+            why = lagReason(feed);
+        }
         if (onDemand)
             button = describeReading(text, why);
         break;
     case LiveFeed::State::Reconnecting:
         if (feed.isPolling()) {
-            text = tr("%1 at %2, reloaded every few seconds").arg(count, revision);
-            why = heldBackText();
+            text =
+                (feed.isOverloaded() ? tr("%1 at %2, polling") : tr("%1 at %2, reloaded every few seconds"))
+                    .arg(count, revision);
+            why = lagReason(feed);
             break;
         }
         text = tr("%1 at %2, %3 old, reconnecting")
