@@ -24,6 +24,7 @@ etcdscope_room(
   values
   preferences
   store
+  keys
   query
   edit
   history)

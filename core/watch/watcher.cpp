@@ -3,6 +3,8 @@
 
 #include "core/base/foreachcall.h"
 #include "core/base/steadytime.h"
+#include "core/edit/keyspace.h"
+#include "core/keys/feedlag.h"
 #include "core/watch/changejudge.h"
 
 #include <QDateTime>
@@ -17,6 +19,7 @@ namespace {
 // writes.
 constexpr qint64 longestRenewal = 50'000;
 constexpr qint64 floodEvents = 2'000; // between two probes
+constexpr int lagCheckInterval = 500; // milliseconds
 
 } // namespace
 
@@ -30,6 +33,7 @@ Watcher::Watcher(KeyStore &store, EventLog &log, int id, const Options &options)
     m_timeout.setTimerType(Qt::PreciseTimer);
     connect(&m_retry, &QTimer::timeout, this, &Watcher::open);
     connect(&m_probe, &QTimer::timeout, this, &Watcher::probe);
+    connect(&m_lagCheck, &QTimer::timeout, this, &Watcher::checkLag);
     connect(&m_timeout, &QTimer::timeout, this, [this] { rest(State::TimedOut); });
     connect(&m_slicer, &Slicer::finished, this, &Watcher::take);
     if (!options.query.isEmpty())
@@ -100,6 +104,7 @@ void Watcher::open()
         m_wasDenied = false;
         m_openedAt = now;
         m_probe.start(m_options.probeInterval);
+        m_lagCheck.start(lagCheckInterval);
         setState(State::Running);
     });
     connect(m_stream.get(), &ChangeStream::progressed, this, &Watcher::hear);
@@ -113,6 +118,8 @@ void Watcher::close()
 {
     m_retry.stop();
     m_probe.stop();
+    m_lagCheck.stop();
+    m_lag.clear();
     m_call.cancel();
     if (ChangeStream *const stream = m_stream.release()) {
         stream->disconnect(this);
@@ -142,6 +149,7 @@ void Watcher::take()
     m_end = m_batch->size();
     m_isLastBatch = false;
     m_position = m_stream->resumePosition();
+    noteLag({m_position, m_position});
     if (m_judge)
         return m_judge->start(m_batch);
     if (m_options.once) {
@@ -285,12 +293,35 @@ void Watcher::hear(Position now)
     if (!m_stream->pending().isEmpty())
         return;
     m_position = std::max(m_position, m_stream->resumePosition());
+    if (mayBeReceiving())
+        return m_heard.clear();
     m_heard.push_back(now);
     if (m_heard.size() > 2) {
         if (m_store.features().history)
             m_position = std::max(m_position, m_heard.front());
         m_heard.pop_front();
     }
+}
+
+/// On a slow link, one response can take longer than many probes.
+bool Watcher::mayBeReceiving() const
+{
+    const LinkSpeed link = m_store.linkSpeed();
+    return link.isRemote && (link.isBusy || m_stream->arriving().first.isValid());
+}
+
+void Watcher::noteLag(ChangeSpan changes)
+{
+    if (m_options.keys && changes.first.isValid())
+        m_lag.note(m_options.keys->feed().lag().ageOf(changes.first), changes.last, steadyNow());
+}
+
+void Watcher::checkLag()
+{
+    noteLag(waitingIn(*m_stream));
+    if (m_options.keys && m_position >= m_options.keys->feed().lag().storePosition())
+        m_lag.clear();
+    m_lag.expire(steadyNow(), mayBeReceiving());
 }
 
 void Watcher::probe()
@@ -300,6 +331,10 @@ void Watcher::probe()
         return; // long polls renew themselves
     if (count() - std::exchange(m_countAtProbe, count()) < floodEvents && std::exchange(m_isFlooded, false))
         return open();
+    if (mayBeReceiving()) { // a new stream would have to send the same response from its start
+        m_isSilent = false;
+        return;
+    }
     if (!std::exchange(m_isSilent, true))
         return m_stream->requestProgress();
     if (m_call.isActive())
@@ -311,7 +346,8 @@ void Watcher::probe()
     m_call.then(this, [this, now](const Result<void> &read) {
         if (m_isSilent && !read)
             lose(read.error());
-        else if (m_isSilent && *now > m_position && now->value - m_position.value <= longestRenewal)
+        else if (m_isSilent && !mayBeReceiving() && *now > m_position &&
+                 now->value - m_position.value <= longestRenewal)
             open();
     });
 }

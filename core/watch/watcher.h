@@ -4,6 +4,7 @@
 #include "core/base/backoff.h"
 #include "core/base/slicer.h"
 #include "core/history/historyspan.h"
+#include "core/keys/watchlag.h"
 #include "core/query/querytext.h"
 #include "core/watch/eventsource.h"
 
@@ -24,6 +25,8 @@ class KeySpace;
 ///
 /// A proxy can keep a stream open that is dead. So a silent watch is asked for its progress. If that brings
 /// no answer while the store moves on, the stream is opened anew.
+///
+/// A watch that is behind never skips events to catch up. It reports its lag().
 ///
 /// etcd 3.4 reads the value before each event so slowly that a watch falls behind a flood. Such a watch stops
 /// asking for these values until the flood is over, and takes them from its own recent events where it has
@@ -48,7 +51,8 @@ public:
         std::function<Position()> delivered = [] { return Position(); };
         /// Only changes of keys that match before or after count, also for `once`. Empty = all.
         QueryText query = {};
-        KeySpace *keys = nullptr; ///< borrowed; it has the formats and the leases for `query`
+        KeySpace *keys =
+            nullptr; ///< borrowed; it has the formats and leases for `query`, and the ages for lag()
     };
 
     /// `store` and `log` are borrowed.
@@ -59,6 +63,8 @@ public:
     [[nodiscard]] KeyStore &store() const { return m_store; }
     /// How many changes the query could not judge. They are no events.
     [[nodiscard]] qint64 skipped() const { return m_skipped; }
+    /// By how many milliseconds the events arrive late, at least; 0 unless the watch is behind. See WatchLag.
+    [[nodiscard]] qint64 lag() const { return m_lag.milliseconds(); }
     void pause() override { rest(State::Paused); }
     void resume() override;
     /// Call this when the store has another history. The watch goes on from now.
@@ -79,6 +85,9 @@ private:
     void lose(const Error &error);
     void bridge();
     void probe();
+    [[nodiscard]] bool mayBeReceiving() const;
+    void noteLag(ChangeSpan changes);
+    void checkLag();
     void hear(Position now);
 
     KeyStore &m_store;
@@ -106,6 +115,8 @@ private:
     QTimer m_retry;
     QTimer m_probe;
     QTimer m_timeout;
+    QTimer m_lagCheck;
+    WatchLag m_lag;
     Backoff m_backoff{100, 5'000};
     Call<void> m_call;
 };

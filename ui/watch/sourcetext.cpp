@@ -43,6 +43,10 @@ ListCell SourceText::cell(const EventSource &source, bool notifies)
                              tr("timed out"),
                              tr("failed")};
     QStringList parts{states[int(source.state())], tr("%Ln event(s)", nullptr, int(source.count()))};
+    const bool isBehind = watcher && watcher->lag() > 0;
+    if (isBehind)
+        parts.front() =
+            tr("%1 behind", "a duration").arg(formatDuration(std::chrono::milliseconds(watcher->lag())));
     if (source.markers() > 0)
         parts += tr("%Ln gap(s)", nullptr, int(source.markers()));
     if (watcher) {
@@ -60,7 +64,8 @@ ListCell SourceText::cell(const EventSource &source, bool notifies)
                 parts += words;
         }
     }
-    const bool warns = source.error() || source.markers() > 0 || (watcher && watcher->skipped() > 0);
+    const bool warns =
+        source.error() || isBehind || source.markers() > 0 || (watcher && watcher->skipped() > 0);
     return {.text = name(source),
             .second = parts.join(QStringLiteral(" · ")),
             .glyph = warns      ? Glyph::Warning
@@ -86,6 +91,9 @@ QString SourceText::problem(const EventSource &source)
         return tr("%1: %Ln change(s) could not be judged. A value was encrypted, damaged or not known.",
                   nullptr, int(watcher->skipped()))
             .arg(name(source));
+    if (!source.error() && watcher && watcher->lag() > 0)
+        return tr("%1: Events arrive %2 late. None are skipped.")
+            .arg(name(source), formatDuration(std::chrono::milliseconds(watcher->lag())));
     return source.error() ? tr("%1: %2").arg(name(source), errorText(*source.error())) : QString();
 }
 

@@ -231,7 +231,9 @@ void WatchWorkspace::askForFile(bool records)
 
 Watcher &WatchWorkspace::watch(Link &link, Watcher::Options options)
 {
-    options.delivered = [&link] { return link.keys().feed().position(); };
+    options.delivered = [&feed = link.keys().feed()] {
+        return feed.isOverloaded() ? Position() : feed.position();
+    };
     options.keys = &link.keys();
     auto owned = std::make_unique<Watcher>(link.keys().store(), *m_log, ++m_lastId, options);
     Watcher &watcher = *owned;
