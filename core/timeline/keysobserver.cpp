@@ -65,6 +65,7 @@ KeysObserver::KeysObserver(KeySpace &keys, Timeline &timeline, bool isMain)
     connect(&feed, &LiveFeed::historyReplaced, this, &KeysObserver::forgetHistory);
     connect(&feed, &LiveFeed::stateChanged, this,
             [this] { m_wasWatched = m_wasWatched && m_keys.feed().state() == LiveFeed::State::Live; });
+    connect(&feed, &LiveFeed::stateChanged, this, &KeysObserver::noteMissed);
 
     const auto skipEarlierRuns = [this] {
         for (const auto &[id, run] : m_keys.journal().runs())
@@ -97,6 +98,34 @@ void KeysObserver::takeWatched(const WatchedChanges &changes)
     m_queue.add(changes, QDateTime::currentMSecsSinceEpoch(), isLate);
     while (m_queue.pending().size() > maxWaiting)
         judgeOldest();
+}
+
+void KeysObserver::noteMissed()
+{
+    using enum LiveFeed::State;
+    const LiveFeed &feed = m_keys.feed();
+    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    if (!m_missed && !feed.isOverloaded())
+        return;
+    if (!m_missed) {
+        constexpr qint64 reportInterval = 4'000; // the lag counts from the store's next report
+        m_missed = TimelineEvent{.kind = TimelineEvent::Kind::ChangesMissed,
+                                 .source = TimelineEvent::Source::Watch,
+                                 .earliest = now - feed.staleFor() - reportInterval,
+                                 .latest = now - feed.staleFor(),
+                                 .end = now,
+                                 .firstRevision = feed.position().value + 1};
+    }
+    m_missed->isOngoing = feed.state() == Comparing || feed.state() == Reconnecting;
+    // Only listings skip changes. After another history, the feed has no position.
+    if (m_missed->isOngoing && feed.position().value > m_missed->lastRevision) {
+        m_missed->end = now;
+        m_missed->lastRevision = std::max(feed.position().value, m_missed->firstRevision);
+        m_missed->count = m_missed->lastRevision - m_missed->firstRevision + 1;
+    }
+    publish(*m_missed);
+    if (!m_missed->isOngoing)
+        m_missed.reset();
 }
 
 void KeysObserver::judgeOldest()

@@ -12,6 +12,7 @@
 
 #include <cstddef>
 #include <deque>
+#include <optional>
 #include <set>
 #include <vector>
 
@@ -63,6 +64,7 @@ private:
     };
 
     void takeWatched(const WatchedChanges &changes);
+    void noteMissed();
     void judgeOldest();
     void countBytesAnew();
     void noteCut();
@@ -89,6 +91,7 @@ private:
     std::vector<Deletions> m_deletions; // that go on, or whose leases are still to be checked
     Call<std::vector<qint64>> m_leaseCheck;
     qint64 m_leasesAskedAt = 0;
+    std::optional<TimelineEvent> m_missed; // until the feed watches again
 
     qint64 m_tickedAt = 0;  // as steadyNow()
     qint64 m_lateUntil = 0; // likewise; this program has stood still

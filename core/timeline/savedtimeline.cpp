@@ -16,8 +16,9 @@ namespace etcdscope {
 namespace {
 
 constexpr QByteArrayView timelineFormat = "etcdscope timeline ";
-constexpr QByteArrayView timelineHead = "etcdscope timeline 3\n";
-constexpr QByteArrayView secondTimelineHead = "etcdscope timeline 2\n"; // without NamespaceDeleted
+constexpr QByteArrayView timelineHead = "etcdscope timeline 4\n";
+constexpr QByteArrayView thirdTimelineHead = "etcdscope timeline 3\n";  // without ChangesMissed
+constexpr QByteArrayView secondTimelineHead = "etcdscope timeline 2\n"; // also without NamespaceDeleted
 constexpr QByteArrayView firstTimelineHead = "etcdscope timeline 1\n";  // also without CheckFailed
 constexpr qsizetype timelineChecksumSize = 32;
 
@@ -93,7 +94,7 @@ template<class Io, class Saved> void transfer(Io &io, Saved &saved)
     io.counts(contents.droppedEvents);
     io.reals(contents.quota);
     io.list(contents.events, Timeline::maxEvents, [&io](auto &event) {
-        io.choice(event.kind, TimelineEvent::Kind::NamespaceDeleted);
+        io.choice(event.kind, TimelineEvent::Kind::ChangesMissed);
         io.choice(event.source, TimelineEvent::Source::Log);
         io.times(event.earliest, event.latest, event.end);
         io.counts(event.firstRevision, event.lastRevision, event.term, event.count, event.bytes);
@@ -166,10 +167,10 @@ QByteArray SavedTimeline::toBytes() const
 
 Result<SavedTimeline> SavedTimeline::fromBytes(const QByteArray &bytes)
 {
-    if (!bytes.startsWith(timelineHead) && !bytes.startsWith(secondTimelineHead) &&
-        !bytes.startsWith(firstTimelineHead)) {
+    if (!bytes.startsWith(timelineHead) && !bytes.startsWith(thirdTimelineHead) &&
+        !bytes.startsWith(secondTimelineHead) && !bytes.startsWith(firstTimelineHead)) {
         const QByteArray line = bytes.left(64).split('\n').front();
-        if (line.startsWith(timelineFormat) && line.sliced(timelineFormat.size()).toInt() > 3)
+        if (line.startsWith(timelineFormat) && line.sliced(timelineFormat.size()).toInt() > 4)
             return Error{.kind = ErrorKind::Unsupported, .detail = QString::fromLatin1(line)};
         return Error::local(QStringLiteral("this is no file of a timeline"));
     }

@@ -41,6 +41,7 @@ struct TimelineEvent
         Panic,            ///< of `member`, with the message `words`
         CheckFailed,      ///< on `member`, which may be an endpoint; `words` is as Health::idOf(); lasts
         NamespaceDeleted, ///< `key` was that of a Kubernetes Namespace
+        ChangesMissed, ///< the keys were polled through `count` revisions, which have no other events; lasts
     };
     /// How it became known. An event of the cluster that this tab has caused is there once, with You.
     enum class Source { Cluster, Watch, You, Log };

@@ -226,6 +226,8 @@ WriteRate WriteRates::Private::rateOf(const WriteCounter &counter, bool isFolder
     const WriteCount lastMinute = counter.minute.sum(time);
     const qint64 minuteWatched = watchedIn(watchedInMinute, time);
     rate.now = rate.current = perSecond(lastMinute, minuteWatched);
+    rate.missed = time - MinuteSums<qint64>::firstAt(time) * MinuteSums<qint64>::length - minuteWatched;
+    rate.isUnknown = !isWatching && minuteWatched == 0;
     rate.hour = perSecond(counter.hour.sum(time), watchedIn(watchedInHour, time));
     if (lastMinute.changes() > 0) {
         rate.since = *began + facts.since;

@@ -39,6 +39,9 @@ struct WriteRate
     /// Up to this many more writes of the last hour may have been to it, before it got a counter of its own.
     qint64 uncertainWrites = 0;
     qint64 lease = 0; ///< of the last write of a key
+    /// Milliseconds of the last minute in which changes were not counted, although counting had begun.
+    qint64 missed = 0;
+    bool isUnknown = false; ///< all of the last minute was missed, so `now` and `current` mean nothing
 };
 
 /// Counts the changes of a watch by key and folder, in bounded memory. Times are as steadyNow().

@@ -68,6 +68,7 @@ Glyph eventGlyph(const TimelineEvent &event, Severity severity)
     case Stopping:
     case Panic:
     case CheckFailed:
+    case ChangesMissed:
         break;
     }
     return severity == Severity::Critical  ? Glyph::Error

@@ -144,6 +144,8 @@ QString UsageCells::text(const UsageNode &node, const Rate &rate, UsageColumn co
         return usageRowName(*node.row, node.prefix());
     if (column == UsageColumn::Current && node.unlisted)
         return QStringLiteral("?");
+    if (column >= UsageColumn::Writes && column != UsageColumn::Trend && rate && rate->isUnknown)
+        return QStringLiteral("?");
     const double value = number(node.row->figures, rate, column);
     const bool isEmptyValue = column == UsageColumn::Current && node.row->figures.keys > 0;
     if ((value <= 0 && !isEmptyValue) || column == UsageColumn::Trend)
@@ -207,7 +209,8 @@ QString UsageCells::rateDetails(const WriteRate &rate)
                          byteRateText(rates.bytes));
     };
     QStringList lines{
-        line(tr("Now: %1 writes, %2 deletes and %3 per second"), rate.now),
+        rate.isUnknown ? tr("Now: unknown, because the keys are not live")
+                       : line(tr("Now: %1 writes, %2 deletes and %3 per second"), rate.now),
         line(tr("Last hour, as far as watched: %1 writes, %2 deletes and %3 per second"), rate.hour)};
     if (rate.uncertainWrites > 0)
         lines += tr("Up to %Ln more write(s) may not be counted.", nullptr, cellCount(rate.uncertainWrites));

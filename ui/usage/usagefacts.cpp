@@ -47,6 +47,8 @@ QList<Fact> writeFacts(SessionUsage &usage, const WriteRates &rates)
     QList<Fact> facts;
     if (rates.watchedFor(now) < 1'000) // a shorter time gives no rate worth the name
         facts += Fact{UsageFacts::tr("writes are not counted yet"), {}};
+    else if (rate.isUnknown)
+        facts += Fact{UsageFacts::tr("write rate unknown"), {}};
     else if (isKey && rate.now.writes == 0)
         facts += Fact{UsageFacts::tr("not being written"), {}};
     else if (isKey)
@@ -55,6 +57,9 @@ QList<Fact> writeFacts(SessionUsage &usage, const WriteRates &rates)
         facts += Fact{culprit.name.isEmpty() ? UsageFacts::tr("%1 writes a second in all")
                                              : UsageFacts::tr("%1 writes a second in this folder"),
                       factRate(rate.now.writes)};
+    if (!rate.isUnknown && rate.missed >= 3'000)
+        facts += Fact{UsageFacts::tr("%1 of the last minute not counted"),
+                      formatDuration(std::chrono::milliseconds(rate.missed))};
     // Writes in the first minute of counting may have begun long before.
     if (rate.now.writes > 0 && rate.since > 0)
         facts += Fact{rate.since - rates.began() < 60'000 ? UsageFacts::tr("since %1 or earlier")

@@ -363,10 +363,11 @@ private slots:
         QVERIFY(saved->cluster.leaderId == member.id && member.isNearQuota && member.raftIndex == 950);
         QVERIFY(saved->witness.change.key == "/shop/a" && saved->witness.change.modRevision == 899);
         QCOMPARE(saved->marks.at(1).revision, 900);
-        QCOMPARE(saved->toBytes(), QByteArray(bytes).replace("timeline 1\n", "timeline 3\n"));
-        const auto second =
-            SavedTimeline::fromBytes(QByteArray(bytes).replace("timeline 1\n", "timeline 2\n"));
-        QVERIFY(second && second->toBytes() == saved->toBytes());
+        QCOMPARE(saved->toBytes(), QByteArray(bytes).replace("timeline 1\n", "timeline 4\n"));
+        for (const char *const head : {"timeline 2\n", "timeline 3\n"}) {
+            const auto later = SavedTimeline::fromBytes(QByteArray(bytes).replace("timeline 1\n", head));
+            QVERIFY(later && later->toBytes() == saved->toBytes());
+        }
     }
 };
 

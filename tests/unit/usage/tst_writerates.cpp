@@ -72,6 +72,7 @@ private slots:
         run(60, 100, [this] { put("/k", 100); });
         m_rates->setWatching(false, m_now);
         run(120, 100, [this] { put("/k", 9'000); });
+        QVERIFY(key("/k").isUnknown);
         m_rates->setWatching(true, m_now);
         EntryBatch old;
         old.append("/k", "old", {.modRevision = m_revision});
@@ -80,6 +81,7 @@ private slots:
         run(10, 100, [this] { put("/k", 100); });
         const WriteRate rate = key("/k");
         QCOMPARE(m_rates->watchedFor(m_now), 70'000);
+        QVERIFY(!rate.isUnknown && rate.missed >= 40'000 && rate.missed <= 50'000);
         QCOMPARE(rate.now.bytes, 1'000.0);
         QCOMPARE(rate.hour.writes, 10.0);
         QCOMPARE(rate.history.size(), size_t(4));

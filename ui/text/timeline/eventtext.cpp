@@ -130,6 +130,12 @@ public:
                     m_event.isFolder ? place() : shortName(m_event.key.mid(m_event.key.lastIndexOf('/') + 1)),
                     tr("Its objects can be restored from the history until that is compacted, by default "
                        "within ten minutes. After that, you need a snapshot.")};
+        case ChangesMissed:
+            return {.title = tr("Changes not recorded"),
+                    .detail = tr("%1 revision(s)", nullptr, plural()).arg(formatNumber(m_event.count)),
+                    .sentence =
+                        tr("More was written than the connection could carry. Bursts and deletions of "
+                           "this time are missing from the timeline.")};
         case LeasesEnded:
             return leasesEnded();
         case OwnWrites:
