@@ -185,8 +185,10 @@ private:
                    std::ranges::all_of(state.members, &MemberState::answers);
         // Without a leader nobody can sign in, so the list may never come.
         const bool isListSettled = state.isListed || state.listError || state.isProxy || state.isLeaderless();
+        // A remote link has to be ruled out before a silent member counts as down.
+        const qint64 allowance = state.link.isRemote ? 5'000 + 20 * qint64(state.link.roundTrip) : 0;
         return (!isWaiting && isListSettled && hasAnswer(state)) ||
-               m_asking.elapsed() >= m_source->session().settings().callTimeout;
+               m_asking.elapsed() >= m_source->session().settings().callTimeout + allowance;
     }
 
     [[nodiscard]] static bool hasAnswer(const ClusterState &state)

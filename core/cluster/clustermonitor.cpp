@@ -103,7 +103,9 @@ bool ClusterMonitor::isInDoubt() const
     return std::ranges::any_of(m_state.members,
                                [](const MemberState &one) { return one.evidence.isInDoubt(); }) ||
            std::ranges::any_of(m_probes, [](const auto &one) {
-               return one.second.unlisted.isSuspected() || one.second.twin.isSuspected();
+               const Probe &probe = one.second;
+               return probe.unlisted.isSuspected() || probe.twin.isSuspected() ||
+                      (probe.excuse && !probe.error);
            });
 }
 
@@ -259,8 +261,10 @@ void ClusterMonitor::ask(const QUrl &address)
                                        : wasIdle || !probe.error || probe.error->kind != status.error().kind;
             probe.error = status ? std::nullopt : std::optional(status.error());
             if (status || probe.isRefused()) {
+                probe.askedAt = probe.sentAt;
                 probe.answeredAt = steadyNow();
-                probe.isRetried = false;
+                probe.isRetried = probe.isBlamed = false;
+                probe.excuse.reset();
             } else {
                 probe.unansweredAt = probe.sentAt;
                 // A connection without a watch is never pinged, so nothing else would replace it.

@@ -47,8 +47,10 @@ struct ClusterSources
     QSet<QUrl> &splitOff;
     /// Gives up a silent connection, so that the next request opens a new one.
     std::function<void(const QUrl &address)> reconnect;
-    /// Bulk data is arriving from this address, so a late answer says nothing about its member.
+    /// Bulk data is under way to or from this address, so a late answer says nothing about its member.
     std::function<bool(const QUrl &address)> isBusy;
+    /// The link to the endpoint in use. It is busy while isBusy() holds for any address.
+    std::function<LinkSpeed()> link;
     std::function<bool()> hasLogin;
     /// See ClusterState::endpoint and ClusterState::showsCertificate.
     std::function<QString()> endpointText;
@@ -64,6 +66,8 @@ struct ClusterSources
 /// While somebody looks, or a symptom has to be confirmed, the status is polled each second, and otherwise
 /// every five seconds. Each voter gets a linearizable read every five seconds. Metrics are large, so see
 /// metricsInterval(). With the v3 API, none of this adds to the raft log.
+///
+/// On a remote link, a silent member counts as being asked until the link is ruled out as the cause.
 class ClusterMonitor final : public QObject
 {
     Q_OBJECT
@@ -131,6 +135,7 @@ private:
     {
         Call<MemberStatus> call;
         qint64 sentAt = 0;
+        qint64 askedAt = 0; ///< when the question was sent that was answered last
         qint64 answeredAt = 0;
         qint64 unansweredAt = 0;
         double roundTrip = 0;
@@ -139,6 +144,10 @@ private:
         std::optional<MemberStatus> status; ///< the last one
         std::optional<Error> error;
         bool isRetried = false; ///< on a new connection, since its last answer
+        /// Why it has not answered, while a remote link may be the cause.
+        std::optional<Error> excuse;
+        qint64 excusedSince = 0; ///< other members have to answer questions that were sent after this
+        bool isBlamed = false;   ///< the link was ruled out, since its last answer
 
         Call<void> read;
         qint64 readAt = 0;
@@ -156,6 +165,7 @@ private:
         bool isForeign = false;
 
         [[nodiscard]] bool answers() const { return status && !error && !isIdle; }
+        [[nodiscard]] bool isHeard() const { return answers() || (isRefused() && !isIdle); }
         [[nodiscard]] bool isSilent() const { return error && !isRefused(); }
         [[nodiscard]] EndpointView view() const
         {
@@ -217,7 +227,11 @@ private:
     // clustermonitorchecks.cpp
     void checkReads(const QUrl &address, Probe &probe);
     void checkList(const QUrl &address, Probe &probe);
+    void findSilent();
+    [[nodiscard]] qint64 linkAllowance() const;
     void retrySilent();
+    void excuseSilent();
+    void testExcuse(const QUrl &address, Probe &probe);
     void findTwins();
     void findForeign();
     void findStrays();

@@ -25,7 +25,8 @@ void ClusterMonitor::checkReads(const QUrl &address, Probe &probe)
     }
     if (probe.failingReads.since == 0 && probe.sentAt - probe.readAt < readingInterval - tickInterval / 2)
         return;
-    probe.failingReads.note(true, probe.sentAt);
+    // The status may have been long on its way, and the first read leaves only now.
+    probe.failingReads.note(true, probe.failingReads.since == 0 ? steadyNow() : probe.sentAt);
     if (probe.read.isActive())
         return;
     probe.readAt = probe.sentAt;
@@ -69,6 +70,104 @@ void ClusterMonitor::checkList(const QUrl &address, Probe &probe)
         });
 }
 
+void ClusterMonitor::findSilent()
+{
+    const LinkSpeed link = m_sources.link();
+    // While the link is down, the session can fail over to an endpoint that was never measured.
+    const auto inUse = m_probes.find(m_sources.endpoints().value(0));
+    if (link.roundTrip > 0 || (inUse != m_probes.end() && inUse->second.isHeard()))
+        m_state.link = link;
+    m_state.link.isBusy = link.isBusy;
+
+    const qint64 overdue =
+        steadyNow() - (m_isWatched ? longestSilence : longestUnwatchedSilence) - linkAllowance();
+    for (auto &[address, probe] : m_probes) {
+        if (probe.call.isActive() && probe.sentAt < overdue) {
+            probe.error = Error{.kind = ErrorKind::Timeout, .fate = RequestFate::MaybeSent};
+            probe.unansweredAt = probe.sentAt;
+        }
+        if (!m_state.link.isRemote && probe.error && probe.error->kind == ErrorKind::Timeout &&
+            m_sources.isBusy(address)) {
+            probe.error.reset();
+            probe.isIdle = true;
+        }
+    }
+    m_state.link.isRemote ? excuseSilent() : retrySilent();
+}
+
+/// How long a remote link may delay the first answer on a new connection, in milliseconds. The fastest member
+/// shows how long its queues are now.
+qint64 ClusterMonitor::linkAllowance() const
+{
+    constexpr qint64 roundTrips = 4; // TCP, TLS 1.2 and the call
+    if (!m_state.link.isRemote)
+        return 0;
+    double fastest = 0;
+    for (const auto &[address, probe] : m_probes) {
+        if (probe.answers() && (fastest == 0 || probe.roundTrip < fastest))
+            fastest = probe.roundTrip;
+    }
+    return roundTrips * std::max<qint64>(m_state.link.roundTrip, qint64(fastest * 1'000));
+}
+
+/// A remote link that is full, down or new silences the members one after the other. So a silence is shown
+/// only when all are silent, which blames none of them, or when testExcuse() has ruled out the link.
+void ClusterMonitor::excuseSilent()
+{
+    bool isCutOff = !m_state.link.isBusy;
+    for (auto &[address, probe] : m_probes) {
+        if (probe.error && probe.error->kind != ErrorKind::Timeout &&
+            probe.error->kind != ErrorKind::Network) {
+            probe.excuse.reset();
+        } else if (probe.error && !probe.isBlamed) {
+            if (!probe.excuse)
+                probe.excusedSince = probe.unansweredAt;
+            checkReads(address, probe);
+            probe.excuse = std::exchange(probe.error, std::nullopt);
+            probe.isIdle = true;
+        }
+        const bool isAwaited = probe.call.isActive() && !probe.error && !probe.excuse;
+        isCutOff &= !probe.isHeard() && !isAwaited;
+    }
+    for (auto &[address, probe] : m_probes) {
+        if (!probe.excuse)
+            continue;
+        if (isCutOff || m_sources.isBusy(address)) {
+            probe.excusedSince = steadyNow();
+            probe.isRetried = false;
+        }
+        if (isCutOff) {
+            probe.error = probe.excuse;
+            probe.isIdle = false;
+        } else {
+            testExcuse(address, probe);
+        }
+    }
+}
+
+/// When another address answers a later question, this one gets a new connection. If that is overtaken too,
+/// the member is at fault. A queue cannot cause that, because it keeps the order.
+void ClusterMonitor::testExcuse(const QUrl &address, Probe &probe)
+{
+    const qint64 lead = probe.isRetried ? longestSilence + linkAllowance() : tickInterval / 2;
+    const auto witness = std::ranges::find_if(m_probes, [&probe, lead](const auto &other) {
+        return other.second.isHeard() && other.second.askedAt > probe.excusedSince + lead;
+    });
+    if (witness == m_probes.end())
+        return;
+    if (probe.isRetried && witness->second.unansweredAt < probe.excusedSince) {
+        probe.error = std::exchange(probe.excuse, std::nullopt);
+        probe.isIdle = false;
+        probe.isBlamed = true;
+        return;
+    }
+    m_sources.reconnect(address);
+    probe.call.cancel();
+    probe.isRetried = true;
+    probe.excusedSince = steadyNow();
+    ask(address);
+}
+
 /// When several members fall silent together, this computer's connections are the likelier cause. So they
 /// count as down only if a new connection fails too, while another member answers.
 void ClusterMonitor::retrySilent()
@@ -76,7 +175,7 @@ void ClusterMonitor::retrySilent()
     QList<QUrl> silent;
     bool doesAnyAnswer = false;
     for (const auto &[address, probe] : m_probes) {
-        doesAnyAnswer |= probe.answers() || (probe.isRefused() && !probe.isIdle);
+        doesAnyAnswer |= probe.isHeard();
         if (probe.isSilent() && probe.memberId != 0)
             silent += address;
     }

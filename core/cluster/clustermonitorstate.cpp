@@ -35,18 +35,7 @@ void ClusterMonitor::conclude()
     const qint64 now = steadyNow();
     m_state.hasLogin = m_sources.hasLogin();
     m_state.isEndpointRefusing = false;
-    for (auto &[address, probe] : m_probes) {
-        if (probe.call.isActive() &&
-            now - probe.sentAt > (m_isWatched ? longestSilence : longestUnwatchedSilence)) {
-            probe.error = Error{.kind = ErrorKind::Timeout, .fate = RequestFate::MaybeSent};
-            probe.unansweredAt = probe.sentAt;
-        }
-        if (probe.error && probe.error->kind == ErrorKind::Timeout && m_sources.isBusy(address)) {
-            probe.error.reset();
-            probe.isIdle = true;
-        }
-    }
-    retrySilent();
+    findSilent();
     findTwins();
     findForeign();
     // The list may never come. One member that is cut off must not stand for all then.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/linkspeed.h"
 #include "core/cluster/evidence.h"
 #include "core/cluster/metrics.h"
 #include "core/store/maintenance.h"
@@ -205,6 +206,7 @@ struct ClusterState
     HashCheck hashes;
     std::vector<CertificateDate> clientCertificates; ///< this program's chain, its own first
     QString endpoint;                                ///< the one in use, as users write it
+    LinkSpeed link;                                  ///< see ClusterSources::link
     bool showsCertificate = false; ///< the session has a client certificate for that endpoint
     AuthenticationState authentication = AuthenticationState::Unknown; ///< asked only if a finding needs it
     std::optional<QuotaForecast> quotaWarning; ///< the forecast, while it is worth a warning

@@ -3,7 +3,6 @@
 
 #include "core/base/background.h"
 #include "core/net/clusteridentity.h"
-#include "core/net/http2session.h"
 #include "core/net/tlschain.h"
 #include "core/net/transporterror.h"
 #include "core/net/unixendpoint.h"
@@ -14,10 +13,13 @@
 #include <QJsonObject>
 #include <QNetworkReply>
 #include <QPointer>
+#include <QSet>
 #include <QSslCertificate>
 #include <QSslConfiguration>
 #include <QUrl>
 
+#include <functional>
+#include <memory>
 #include <optional>
 
 namespace etcdscope {
@@ -126,6 +128,23 @@ Call<T> fetchPage(NetworkAccess &network, const QUrl &url, const QByteArray &met
     return promise.call();
 }
 
+/// Returns a function that tells whether a write awaits its answer on a remote link. Later requests
+/// wait behind a large one. The network's own estimate ends too early where uploads are slower than
+/// downloads.
+std::function<bool()> followUploads(NetworkAccess &network, const Link &link)
+{
+    const auto running = std::make_shared<QSet<quint64>>();
+    QObject::connect(&network, &NetworkAccess::operationStarted, &link, [running](const Operation &call) {
+        if (call.mutates)
+            running->insert(call.id);
+    });
+    QObject::connect(&network, &NetworkAccess::operationFinished, &link,
+                     [running](const Operation &call) { running->remove(call.id); });
+    return [&network, &link, running] {
+        return !running->isEmpty() && network.linkSpeed(link.endpoint()).isRemote;
+    };
+}
+
 } // namespace
 
 ClusterSources clusterSourcesOf(Session &session)
@@ -136,6 +155,7 @@ ClusterSources clusterSourcesOf(Session &session)
         return link.endpoint().scheme() == u"https" &&
                !(tls.certificateFile.isEmpty() && tls.keyFile.isEmpty());
     };
+    const std::function<bool()> isUploading = followUploads(session.network(), link);
     return {
         .members = *link.members(),
         .maintenance = *link.maintenance(),
@@ -161,7 +181,16 @@ ClusterSources clusterSourcesOf(Session &session)
         .splitOff = session.identity().splitOff(),
         .reconnect = [&session](const QUrl &address) { session.network().dropSilentConnection(address); },
         .isBusy =
-            [&session](const QUrl &address) { return Http2Session::isBusy(session.network(), address); },
+            [&session, &link, isUploading](const QUrl &address) {
+                return session.network().linkSpeed(address).isBusy ||
+                       (address == link.endpoint() && isUploading());
+            },
+        .link =
+            [&session, &link, isUploading] {
+                LinkSpeed speed = session.network().linkSpeed(link.endpoint());
+                speed.isBusy = session.network().isBusy() || isUploading();
+                return speed;
+            },
         .hasLogin = [&session, &link] { return link.api() == Api::V3 && session.settings().login.isSet(); },
         .endpointText = [&link] { return endpointText(link.endpoint()); },
         .showsCertificate = showsCertificate,

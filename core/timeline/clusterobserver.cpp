@@ -76,7 +76,7 @@ void ClusterObserver::look(const ClusterState &state, Moment now, Connection con
     if (answeredAt == 0) {
         doubt(m_answersSince);
         if (std::ranges::none_of(state.members, &MemberState::isKnownToRun))
-            followSilence(state, connection.answers);
+            followSilence(state, connection.answers || (state.link.isRemote && state.link.isBusy));
         return;
     }
     m_silentSince = 0;

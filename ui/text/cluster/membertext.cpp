@@ -68,7 +68,7 @@ QString MemberText::title(Figure figure)
     using enum Figure;
     switch (figure) {
     case RoundTrip:
-        return tr("Round trip");
+        return tr("Round trip from here");
     case Behind:
         return tr("Entries behind the leader");
     case DatabaseSize:
@@ -210,8 +210,16 @@ ListCell MemberText::status(const ClusterState &state, const Health &health, con
                 .toolTip = cell.toolTip,
                 .tone = Tone::Muted};
     }
-    if (one.answers())
-        cell.second = tr("answers in %1").arg(figure(Figure::RoundTrip, one.now[Figure::RoundTrip]));
+    if (!one.answers())
+        return cell;
+    const QString roundTrip = figure(Figure::RoundTrip, one.now[Figure::RoundTrip]);
+    if (state.link.isRemote) {
+        cell.second = tr("%1 from here").arg(roundTrip);
+        cell.toolTip = tr("This time includes your connection to the cluster, which takes at least %1.")
+                           .arg(figure(Figure::RoundTrip, state.link.roundTrip / 1'000.0));
+    } else {
+        cell.second = tr("answers in %1").arg(roundTrip);
+    }
     return cell;
 }
 
