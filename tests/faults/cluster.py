@@ -9,6 +9,7 @@ import subprocess
 import tempfile
 from pathlib import Path
 
+from link import Link
 from peers import PeerProxy
 from processes import SetupError, start, wait_until
 
@@ -46,10 +47,14 @@ def make_certificates(folder):
 
 
 class Member:
-    def __init__(self, cluster, name):
+    """The tests talk to `endpoint`. The product gets `address`, which the member also advertises."""
+
+    def __init__(self, cluster, name, behind_link=False):
         self.cluster, self.name = cluster, name
         self.port = reserve_port(cluster.cleanup)
-        self.endpoint = f"{'https' if cluster.tls else 'http'}://127.0.0.1:{self.port}"
+        self.advertised_port = reserve_port(cluster.cleanup) if behind_link else self.port
+        self.endpoint, self.address = (f"{'https' if cluster.tls else 'http'}://127.0.0.1:{port}"
+                                       for port in (self.port, self.advertised_port))
         self.proxy = PeerProxy(reserve_port(cluster.cleanup), cluster.cut)
         cluster.cleanup.callback(self.proxy.close)
         self.peer_url = f"http://127.0.0.1:{self.proxy.port}"
@@ -66,7 +71,7 @@ class Member:
     def start(self, members, *flags):
         # Without pre-vote, which is off by default in 3.4, a one-way partition never settles.
         command = ["etcd", *self.bootstrap_flags(members), f"--listen-peer-urls=http://127.0.0.1:{self.proxy.target}",
-                   f"--listen-client-urls={self.endpoint}", f"--advertise-client-urls={self.endpoint}",
+                   f"--listen-client-urls={self.endpoint}", f"--advertise-client-urls={self.address}",
                    "--heartbeat-interval=200", "--election-timeout=2000", "--pre-vote", "--strict-reconfig-check=false",
                    f"--quota-backend-bytes={QUOTA}", "--bcrypt-cost=4", *flags]
         if self.cluster.tls:
@@ -104,7 +109,8 @@ class Member:
         self.kill()
 
     def etcdctl(self, *words, seconds=15, stdin=""):
-        command = ["etcdctl", *self.cluster.options([self]), f"--dial-timeout={seconds}s", f"--command-timeout={seconds}s"]
+        command = ["etcdctl", *self.cluster.options(self.endpoint), f"--dial-timeout={seconds}s",
+                   f"--command-timeout={seconds}s"]
         return subprocess.run([*command, *words], env={"PATH": os.environ["PATH"], "ETCDCTL_API": "3"}, input=stdin,
                               text=True, capture_output=True, check=True, timeout=seconds + 2).stdout
 
@@ -122,11 +128,13 @@ class Member:
 class Cluster:
     """It lasts until the ExitStack `cleanup` closes."""
 
-    def __init__(self, cleanup, tls, authentication):
+    def __init__(self, cleanup, tls, authentication, link=None):
         self.cleanup, self.tls, self.authentication = cleanup, tls, authentication
         self.folder = Path(cleanup.enter_context(tempfile.TemporaryDirectory(prefix="faults-", dir=memory_folder())))
         self.cut = set()
-        self.members = [Member(self, name) for name in ("m1", "m2", "m3")]
+        self.members = [Member(self, name, bool(link)) for name in ("m1", "m2", "m3")]
+        routes = {member.advertised_port: member.port for member in self.members}
+        self.link = link and Link(cleanup, link, reserve_port(cleanup), routes)
         self.learners = []
         if tls:
             make_certificates(self.folder)
@@ -140,9 +148,9 @@ class Cluster:
             self.members[0].etcdctl("put", key, SAMPLE_VALUE)
         self.id = self.members[0].status()["header"]["cluster_id"]
 
-    def options(self, members=None):
-        """The connection options, which are the same for etcdctl and the product."""
-        options = ["--endpoints=" + ",".join(member.endpoint for member in members or self.members)]
+    def options(self, endpoint=None):
+        """The connection options, which are the same for etcdctl and the product. The default is the product's."""
+        options = ["--endpoints=" + (endpoint or ",".join(member.address for member in self.members))]
         if self.tls:
             options += [f"--cacert={self.folder}/ca.crt", f"--cert={self.folder}/valid.crt", f"--key={self.folder}/leaf.key"]
         if self.authentication:

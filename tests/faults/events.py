@@ -6,10 +6,13 @@ import signal
 import subprocess
 
 from cluster import QUOTA, SAMPLE_VALUE, Member
+from link import LINKS
 from load import write_keys
-from processes import SetupError, start, wait_until
+from processes import SetupError, pause, start, wait_until
 
 HARMLESS = ["nothing", "leader-transfer", "compaction", "defragmentation", "write-burst", "learner"]
+# These happen to the user's link, and harm no member.
+LINK_EVENTS = ["black-hole", "network-change"]
 # These need no working cluster to set them up, so they can follow another fault.
 EXTERNAL_FAULTS = ["kill", "freeze", "partition", "partition-inbound", "partition-outbound", "slow-disk-one",
                    "hung-disk-follower"]
@@ -82,6 +85,17 @@ class Events:
         learner.start([*self.cluster.members, learner], "--initial-cluster-state=existing")
         learner.wait_until_ready()
         self.cluster.learners.append(learner)
+
+    def black_hole(self, _):
+        """It outlasts a poll and the deadline of a status request."""
+        self.cluster.link.tell("hole on")
+        pause(12)
+        self.cluster.link.tell("hole off")
+
+    def network_change(self, _):
+        """The open connections stay silent for ever, and new ones take link B."""
+        self.cluster.link.tell("forget")
+        self.cluster.link.tell("set {} {}".format(*LINKS["B"]))
 
     def kill(self, member):
         member.kill()

@@ -11,14 +11,18 @@ The right member:
   whole cluster. Then a check may fail without a member, and there may be no report at all, since nobody can sign in. But a
   verdict must still blame each member that no client can talk to, and must not blame only untouched members.
 - The oracle cannot write through a learner. It counts as sound while there is a majority.
+
+Behind a slow link, the watcher may not blame an untouched member even for a moment. It may say that no member answers.
 """
 from observers import WARNINGS
 
 MISMATCHES = ["false Healthy", "false warning", "wrong member", "wrongly incomplete", "invalid output"]
+# A busy machine can slow a disk, but no link can.
+LINK_CHECKS = ("reachable", "oneCluster", "leader", "reads", "replication", "revisions")
 
 
 def endpoints(members):
-    return {member.endpoint for member in members}
+    return {member.address for member in members}
 
 
 def mismatch(observation, oracle, events, load, hashes):
@@ -46,3 +50,8 @@ def mismatch(observation, oracle, events, load, hashes):
         allowed.update(events.cluster.learners)
     only_untouched = blamed and not blamed & endpoints(events.touched)
     return None if endpoints(required) <= blamed <= endpoints(allowed) and not only_untouched else "wrong member"
+
+
+def false_alarm(observations, events):
+    """Returns the first observation that blames a member for the link, or None."""
+    return next((seen for seen in observations if seen.blamed(LINK_CHECKS) - endpoints(events.touched)), None)

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The two views of the product: `etcdscope report`, and health_watch, which stands for a background tab."""
 import json
+import os
 import subprocess
 import tempfile
 import threading
@@ -9,6 +10,7 @@ import time
 from processes import start
 
 DISK_WINDOW = 6
+REMOTE_RTT = "ETCDSCOPE_REMOTE_RTT"
 WARNINGS = ("degraded", "unhealthy")
 
 
@@ -23,8 +25,10 @@ class Observation:
         except (ValueError, KeyError):
             self.health, self.checks, self.findings = otherwise, [], [text.strip()]
 
-    def blamed(self):
-        return {member["endpoint"] for check in self.checks for member in check["members"] if member["status"] == "failed"}
+    def blamed(self, names=None):
+        """The addresses that fail one of these checks. The default is all."""
+        return {member["endpoint"] for check in self.checks if not names or check["name"] in names
+                for member in check["members"] if member["status"] == "failed"}
 
     def details(self):
         for check in self.checks:
@@ -41,6 +45,9 @@ def start_product(cluster, command, stderr):
     home = tempfile.mkdtemp(dir=cluster.folder)
     environment = {"HOME": home, "TMPDIR": home, "LANG": "C.UTF-8", "QT_QPA_PLATFORM": "offscreen",
                    "DBUS_SESSION_BUS_ADDRESS": f"unix:path={home}/no-bus", "ETCDSCOPE_DISK_WINDOW": str(DISK_WINDOW)}
+    # The suite sets this, so that a busy machine does not look like a remote link.
+    if not cluster.link and REMOTE_RTT in os.environ:
+        environment[REMOTE_RTT] = os.environ[REMOTE_RTT]
     return start(cluster.cleanup, [*command, *cluster.options()], environment, stdout=subprocess.PIPE, stderr=stderr)
 
 

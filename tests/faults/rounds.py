@@ -7,7 +7,7 @@ import time
 
 from cluster import Cluster
 from events import Events
-from judge import mismatch
+from judge import endpoints, false_alarm, mismatch
 from load import start_load
 from observers import DISK_WINDOW, WARNINGS, Watcher, report
 from oracle import Oracle
@@ -17,10 +17,13 @@ from processes import SetupError, pause
 TWO_POLLS = 11
 # How long a verdict may stay wrong after things have settled. The time that a failure takes to show is reported separately.
 PATIENCE = 20
+# Behind a link, the watcher needs longer to notice a silence, and has to replace its connections afterwards.
+LINK_POLLS = 15
+LINK_PATIENCE = 60
 
 
 def start_cluster(cleanup, plan):
-    cluster = Cluster(cleanup, plan.tls, plan.authentication)
+    cluster = Cluster(cleanup, plan.tls, plan.authentication, plan.link)
     if plan.load:
         start_load(cluster)
     return cluster
@@ -81,6 +84,8 @@ class Round:
         self.summary.append(f"{time.monotonic() - began:.0f} s")
 
     def play(self, etcdscope, watcher):
+        polls, patience = (LINK_POLLS, LINK_PATIENCE) if self.plan.link else (TWO_POLLS, PATIENCE)
+        term = self.plan.link and self.cluster.members[0].status()["raftTerm"]
         if watcher:
             first = watch(watcher, lambda seen: seen.health == "healthy", time.monotonic() + 2 * PATIENCE)
             if first.health != "healthy":
@@ -98,8 +103,8 @@ class Round:
         if etcdscope:
             self.record("report", report(etcdscope, self.cluster, self.plan.hashes), self.plan.hashes)
         if watcher:
-            pause(first_write + TWO_POLLS - time.monotonic())
-            last = watch(watcher, lambda seen: not self.mismatch(seen, hashes=False), settled + PATIENCE)
+            pause(first_write + polls - time.monotonic())
+            last = watch(watcher, lambda seen: not self.mismatch(seen, hashes=False), settled + patience)
             self.record("watcher", last, hashes=False)
             if any(reasons) and (since := watcher.warning_since()):
                 delay = max(since - first_write, 0)
@@ -109,6 +114,18 @@ class Round:
             if warned and not any(reasons) and last.health == "healthy":
                 self.counts["transient warnings"] += 1
                 self.summary[-1] += " after a transient warning"
+            if self.plan.link and (alarm := false_alarm(watcher.seen, self.events)):
+                self.record_false_alarm(alarm, term)
+
+    def record_false_alarm(self, observation, term):
+        """An election has the symptoms that the watcher saw. Only those of a killed or frozen leader are intended."""
+        member = next(member for member in self.cluster.members if member not in self.events.touched)
+        if member.status()["raftTerm"] != term and not observation.blamed(["reachable"]) - endpoints(self.events.touched):
+            if not self.events.touched:
+                raise SetupError("the cluster has held an election")
+            return
+        self.counts["watcher", "false warning"] += 1
+        self.problems += ["watcher: blamed a member for the link", *(f"  {line}" for line in observation.details())]
 
     def mismatch(self, observation, hashes):
         return mismatch(observation, self.oracle, self.events, self.plan.load, hashes)
@@ -118,6 +135,6 @@ class Round:
         self.counts[observer, observation.health] += 1
         if problem := self.mismatch(observation, hashes):
             self.counts[observer, problem] += 1
-            members = ", ".join(f"{member.name} {member.endpoint}{' (touched)' if member in self.events.touched else ''}"
+            members = ", ".join(f"{member.name} {member.address}{' (touched)' if member in self.events.touched else ''}"
                                 for member in self.cluster.members)
             self.problems += [f"{observer}: {problem}; {members}", *(f"  {line}" for line in observation.details())]

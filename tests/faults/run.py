@@ -14,8 +14,9 @@ import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from events import FAULTS, HARMLESS
+from events import FAULTS, HARMLESS, LINK_EVENTS
 from judge import MISMATCHES
+from link import LINKS
 from plans import DECK_SIZE, draw, plan_for
 from processes import INTERRUPTED, SetupError, pause
 from rounds import Round, cause_events, settle, start_cluster
@@ -32,10 +33,11 @@ def parse_options():
     add("--round", metavar="N", type=int, action="append", help="replays this round; can be repeated")
     add("--seconds", type=float, help="starts no round after this time; with --hold, how long to stay (default: 300)")
     add("--jobs", type=int, default=1, help="how many rounds run at once")
-    add("--hold", metavar="FAULT", choices=FAULTS + HARMLESS, help="sets up one of these and stays: %(choices)s")
+    add("--hold", metavar="FAULT", choices=FAULTS + HARMLESS + LINK_EVENTS, help="sets up one of these and stays: %(choices)s")
     add("--after", metavar="SECONDS", type=float, default=0, help="with --hold, time to connect before the fault")
     for flag in ("--load", "--tls", "--authentication"):
         add(flag, action="store_true", help="for the cluster of --hold")
+    add("--link", choices=LINKS, help="puts the cluster of --hold behind this slow link")
     options = parser.parse_args()
     if options.etcd and not shutil.which("etcd", path=options.etcd):
         parser.error(f"{options.etcd} has no etcd")
@@ -43,7 +45,7 @@ def parse_options():
 
 
 def hold(options):
-    plan = plan_for([options.hold], [1], options.load, options.tls, options.authentication, hashes=False)
+    plan = plan_for([options.hold], [1], options.load, options.tls, options.authentication, hashes=False, link=options.link)
     with contextlib.ExitStack() as cleanup:
         cluster = start_cluster(cleanup, plan)
         print(*cluster.options())
