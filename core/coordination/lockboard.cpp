@@ -4,6 +4,7 @@
 #include <QPointer>
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
@@ -37,9 +38,15 @@ void LockBoard::start()
     refresh();
 }
 
+void LockBoard::setPaused(bool isPaused)
+{
+    if (std::exchange(m_isPaused, isPaused) && !isPaused && isStarted())
+        refresh();
+}
+
 void LockBoard::schedule()
 {
-    if (m_soon.isActive())
+    if (m_soon.isActive() || (m_isPaused && m_claims.empty()))
         return;
     const qint64 pause = std::max(leastPause, qint64(m_queues.size()) / locksPerMillisecond);
     m_soon.start(int(std::max<qint64>(m_isRead && !m_error ? pause - m_sinceRead.elapsed() : pause, 0)));

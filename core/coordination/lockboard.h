@@ -30,6 +30,8 @@ public:
 
     void start();
     [[nodiscard]] bool isStarted() const { return bool(m_watch); }
+    /// A paused board reads only for refresh() and for its claims. It catches up when the pause ends.
+    void setPaused(bool isPaused);
     /// Reads the locks now.
     void refresh();
 
@@ -72,6 +74,7 @@ private:
     std::optional<Error> m_error;
     bool m_isRead = false;
     bool m_readsAgain = false;
+    bool m_isPaused = false;
 };
 
 } // namespace etcdscope

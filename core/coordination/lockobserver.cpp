@@ -94,6 +94,17 @@ void LockObserver::refresh()
         m_furtherFeed->refresh();
 }
 
+void LockObserver::setPaused(bool isPaused)
+{
+    for (Source &source : m_sources) {
+        const LockRecipe recipe = source.board->locks().recipe();
+        const bool isReadOften = !m_keys || recipe == LockRecipe::Kubernetes || isLeaderKey(recipe);
+        source.isPaused = isPaused && isReadOften && source.board->claims().empty();
+        source.hasGap |= source.isPaused;
+        source.board->setPaused(source.isPaused);
+    }
+}
+
 void LockObserver::reconnect()
 {
     for (const Source &source : m_sources)
@@ -250,28 +261,34 @@ void LockObserver::merge(Source &source)
     LockBoard &board = *source.board;
     if (!board.error()) {
         for (const LockQueue &queue : board.queues())
-            update(lockAt(board, queue.name), queue.contenders, source.wasRead);
+            update(lockAt(board, queue.name), queue.contenders, source);
         for (auto &[id, lock] : m_locks) {
             if (lock.board == &board && !lock.queue.empty() &&
                 !std::ranges::binary_search(board.queues(), lock.name, {}, &LockQueue::name))
-                update(lock, {}, true);
+                update(lock, {}, source);
         }
         source.wasRead = true;
+        source.hasGap = source.isPaused;
         forgetOldest();
     }
     emit changed();
 }
 
-void LockObserver::update(ObservedLock &lock, const std::vector<Contender> &contenders, bool wasRead)
+void LockObserver::update(ObservedLock &lock, const std::vector<Contender> &contenders, const Source &source)
 {
     const qint64 now = steadyNow();
-    lock.update(contenders, now, [this, wasRead, &lock](const Contender &contender) {
+    const bool wasRead = source.wasRead;
+    lock.update(contenders, now, [this, wasRead, &source, &lock](const Contender &contender) {
+        if (source.hasGap)
+            return true;
         if (lock.recipe() == LockRecipe::TtlLeaderKey) // its key may be loaded after the first reading
             return !wasRead || !m_since.isValid() || contender.createRevision <= m_since.value;
         return m_keys ? !m_since.isValid() || contender.modRevision <= m_since.value : !wasRead;
     });
     if (lock.former.empty() || lock.former.back().leftAt != now)
         return;
+    if (source.hasGap)
+        return lock.former.clear();
     // An expiry looks like any other deletion, except that the time was up.
     LockTurn &last = lock.former.back();
     if (!m_leases)

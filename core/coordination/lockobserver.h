@@ -36,6 +36,9 @@ public:
 
     void start();
     void refresh();
+    /// Stops reading the locks that are polled or rewritten all the time, unless this session has a claim
+    /// among them. A lock that changes hands meanwhile loses its former holders, whose times are unknown.
+    void setPaused(bool isPaused);
     /// See Locks::reconnect().
     void reconnect();
 
@@ -69,11 +72,13 @@ private:
         std::unique_ptr<Locks> locks; ///< null if they are borrowed
         std::unique_ptr<LockBoard> board;
         bool wasRead = false;
+        bool isPaused = false;
+        bool hasGap = false; ///< it was paused before the next reading
     };
 
     Source &add(Locks &locks);
     void merge(Source &source);
-    void update(ObservedLock &lock, const std::vector<Contender> &contenders, bool wasRead);
+    void update(ObservedLock &lock, const std::vector<Contender> &contenders, const Source &source);
     void claimChanged(LockBoard &board, LockClaim &claim);
     ObservedLock &lockAt(LockBoard &board, const QByteArray &name);
     void forgetOldest();

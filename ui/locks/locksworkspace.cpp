@@ -42,6 +42,7 @@ LocksWorkspace::LocksWorkspace(Session &session, ActionRegistry &registry, QWidg
                                  {tr("Held for"), 13, true, true},
                                  {tr("Waiting"), 13, false, true}}},
                     session, registry, parent)
+    , m_network(session.network())
     , m_leases(session.firstLink()->leaseBoard())
     , m_prefixes(new PrefixRow(this))
 {
@@ -122,6 +123,21 @@ QJsonObject LocksWorkspace::saveState() const
 void LocksWorkspace::restoreState(const QJsonObject &state)
 {
     m_prefixes->setText(state[u"prefixes"].toString());
+}
+
+void LocksWorkspace::showEvent(QShowEvent *event)
+{
+    for (const Link *link : m_links)
+        link->lockObserver()->setPaused(false);
+    ListWorkspace::showEvent(event);
+}
+
+/// On a fast link, the history of the holders is worth more than the traffic.
+void LocksWorkspace::hideEvent(QHideEvent *event)
+{
+    for (const Link *link : m_links)
+        link->lockObserver()->setPaused(m_network.linkSpeed(link->endpoint()).isRemote);
+    ListWorkspace::hideEvent(event);
 }
 
 // --- finding ---

@@ -15,6 +15,7 @@ class QAction;
 namespace etcdscope {
 
 class Link;
+class NetworkAccess;
 class PrefixRow;
 
 /// The locks and elections of all links of a session, in one list. It reads nothing until it is shown. The id
@@ -37,6 +38,8 @@ protected:
     [[nodiscard]] ListCell cell(const QByteArray &id, int column) const override;
     void updateRows() override;
     void updateCells() override;
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
 
 private:
     void buildActions();
@@ -61,7 +64,8 @@ private:
     void sayEnded(const ObservedLock &lock, const LockClaim &claim);
 
     std::vector<Link *> m_links; // those with locks
-    LeaseBoard *const m_leases;  // null without v3
+    const NetworkAccess &m_network;
+    LeaseBoard *const m_leases; // null without v3
     PrefixRow *m_prefixes;
     LockActions m_actions;
     QAction *m_acquire = nullptr;

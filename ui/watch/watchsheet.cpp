@@ -41,7 +41,7 @@ WatchSheet::WatchSheet(WriteTarget &target, Session &session)
     setWords(tr("New watch"), tr("Watch"));
     showEffect([this] { return effect(); });
     m_again.setSingleShot(true);
-    connect(&m_again, &QTimer::timeout, this, &WatchSheet::readSpan);
+    connect(&m_again, &QTimer::timeout, this, [this] { isVisible() ? readSpan() : m_again.start(); });
     connect(m_api, &ApiSwitch::currentIndexChanged, this, [this] {
         m_span = {};
         readSpan();
