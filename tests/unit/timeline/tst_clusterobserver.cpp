@@ -199,6 +199,17 @@ private slots:
         QVERIFY(c->timeline->seen()[1].begin - c->timeline->seen()[0].end > 95'000);
     }
 
+    void aFullRemoteLinkIsNoLostConnection()
+    {
+        c->state.link = {.isRemote = true, .isBusy = true};
+        setAnswering(false);
+        c->run(5);
+        QCOMPARE(told(), u""_s);
+        c->state.link.isBusy = false;
+        c->run(2);
+        QCOMPARE(told(), u"lost…"_s);
+    }
+
     void membersJoinArePromotedAndLeave()
     {
         SimulatedCluster::Server &added = c->add();
