@@ -13,6 +13,7 @@ namespace {
 constexpr qint64 probesInRound = 1'024;
 constexpr qint64 blindProbes = 512;
 constexpr qint64 probesForDeletion = 16;
+constexpr qint64 probesWithoutVersions = 4; // kine does not tell how many versions lie between two reads
 
 /// Adds at most `count` revisions between the two, at even steps. The last one is `above` - 1.
 void spread(std::set<qint64> &probes, qint64 below, qint64 above, qint64 count)
@@ -96,7 +97,7 @@ void KeyHistory::note(qint64 revision, const StepResult &result)
     const Entry entry = result.entries.empty() ? Entry() : result.entries.front();
     const Sample sample{entry.version, entry.modRevision, entry.createRevision, entry.lease.stored()};
     m_samples[revision] = sample;
-    if (sample.version > 0)
+    if (sample.exists())
         m_samples[std::max(sample.modRevision, floor())] = sample;
     if (sample.createRevision > floor())
         m_samples.try_emplace(sample.createRevision - 1);
@@ -141,7 +142,11 @@ std::set<qint64> KeyHistory::nextProbes()
                 after.version - (before.createRevision == after.createRevision ? before.version : 0);
             spread(probes, below, above, std::min(written - 1, probesInRound) * factor);
             versions += written;
-        } else if (before.version > 0) {
+        } else if (after.exists()) {
+            const qint64 written = after.modRevision != before.modRevision ? 1 : 0; // at least
+            spread(probes, below, above, written * probesWithoutVersions);
+            versions += written;
+        } else if (before.exists()) {
             spread(probes, below, above, probesForDeletion);
             seeksDeletion = seeksDeletion || above - below > 1;
         } else if (above - below > 1) {
@@ -168,7 +173,7 @@ std::vector<Entry> KeyHistory::versions() const
         if (std::exchange(last, sample.modRevision) != sample.modRevision)
             all.push_back({.key = m_key,
                            .createRevision = sample.createRevision,
-                           .modRevision = sample.version > 0 ? sample.modRevision : revision,
+                           .modRevision = sample.exists() ? sample.modRevision : revision,
                            .version = sample.version,
                            .lease = sample.lease});
     }
@@ -178,7 +183,7 @@ std::vector<Entry> KeyHistory::versions() const
 bool KeyHistory::mayMissLives() const
 {
     return std::ranges::adjacent_find(m_samples, [](const auto &older, const auto &newer) {
-               return older.second.version == 0 && newer.second.version == 0 && newer.first - older.first > 1;
+               return !older.second.exists() && !newer.second.exists() && newer.first - older.first > 1;
            }) != m_samples.end();
 }
 

@@ -35,7 +35,7 @@ public:
     void start(const std::vector<qint64> &hints = {});
     [[nodiscard]] bool isActive() const { return m_spanning.isActive() || m_reading.isActive(); }
     [[nodiscard]] HistorySpan span() const { return m_span; }
-    /// Oldest first. A deletion has the version 0, and its revision as modRevision.
+    /// Oldest first. A deletion has the createRevision 0, and its revision as modRevision.
     [[nodiscard]] std::vector<Entry> versions() const;
     /// The key may have had a short life that was not found.
     [[nodiscard]] bool mayMissLives() const;
@@ -48,10 +48,12 @@ signals:
 private:
     struct Sample
     {
-        qint64 version = 0; ///< 0 = the key did not exist
+        qint64 version = 0; ///< also 0 without StoreFeatures::versions
         qint64 modRevision = 0;
         qint64 createRevision = 0;
         qint64 lease = 0;
+
+        [[nodiscard]] bool exists() const { return modRevision > 0; }
     };
 
     [[nodiscard]] qint64 floor() const { return std::max(m_cut, m_span.oldest); }

@@ -324,7 +324,9 @@ void InsertWalk::takeFromUnlisted(const EntryBatch::Item &item)
     const UnlistedKeys *const keys = unlisted();
     if (!keys || keys->count == 0)
         return;
-    if (m_kind == Kind::Listed || item.version > 1 || item.modRevision <= keys->revision)
+    const bool isOlder = item.version > 1 || (item.version == 0 && item.createRevision > 0 &&
+                                              item.createRevision <= keys->revision);
+    if (m_kind == Kind::Listed || isOlder || item.modRevision <= keys->revision)
         addUnlisted(-1);
 }
 
