@@ -8,6 +8,7 @@
 #include "core/base/call.h"
 #include "core/base/error.h"
 #include "core/base/filepaths.h"
+#include "core/base/foreachcall.h"
 #include "core/base/onworker.h"
 #include "core/base/printable.h"
 #include "core/base/result.h"
@@ -21,6 +22,7 @@
 #include "core/usage/usagesurvey.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
+#include "ui/text/kinetext.h"
 #include "ui/text/report/reportfacts.h"
 #include "ui/text/report/reportmarkdown.h"
 #include "ui/text/report/reportoutput.h"
@@ -131,6 +133,8 @@ private:
 
     void askMembers()
     {
+        if (showsKine(m_source->session()))
+            return askKine();
         m_monitor = m_source->session().monitor();
         if (!m_monitor)
             return m_console.fail(m_source->failureText({.kind = ErrorKind::Unsupported}));
@@ -145,6 +149,19 @@ private:
         m_asking.start();
         m_monitor->setActive(true);
         m_monitor->setWatched(true);
+    }
+
+    void askKine()
+    {
+        if (m_choice.comparesHashes)
+            return m_console.fail(kineLacksText());
+        m_reading = withoutValue(m_source->link().maintenance()->status());
+        m_reading.then(this, [this](const Result<void> &read) {
+            if (!read)
+                return m_console.fail(m_source->failureText(read.error()));
+            m_facts.takeSession(m_source->session());
+            print();
+        });
     }
 
     /// Slow fsyncs are being seen, but not yet for long enough. A single one does not delay the report of an

@@ -10,6 +10,7 @@
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/kinetext.h"
 #include "ui/text/storetext.h"
 
 #include <QCoreApplication>
@@ -140,7 +141,7 @@ void describeLive(SpaceWords &words, Link &link)
     } else if (pulse.refusal()) {
         words.detail = SessionWords::tr(
             "The leader is unknown because this user may not read the member status (Maintenance.Status).");
-    } else if (pulse.status() && pulse.status()->leaderId == 0) {
+    } else if (pulse.status() && pulse.status()->leaderId == 0 && link.keys().store().features().raft) {
         words.level = Level::Warning;
         words.state = SessionWords::tr("%1, no leader", "live at a revision").arg(state);
         words.detail = SessionWords::tr("The cluster has no leader. You can read keys but not change them.");
@@ -337,6 +338,8 @@ QString transportText(const Session &session)
     const std::vector<Link *> links = session.links();
     if (links.empty())
         return {};
+    if (showsKine(session))
+        return QStringLiteral("kine");
     if (links.back()->api() != Api::V2)
         return links.front()->transportName();
     return links.size() == 1 ? SessionWords::tr("v2 API")

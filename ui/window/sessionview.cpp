@@ -8,6 +8,7 @@
 #include "ui/log/logpanel.h"
 #include "ui/log/logworkspace.h"
 #include "ui/log/operationtext.h"
+#include "ui/text/kinetext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
@@ -495,7 +496,9 @@ void SessionView::makeEntry(int index)
     Entry &entry = m_entries[size_t(index)];
     if (entry.workspace || !m_session->firstLink())
         return;
-    const QString reason = entry.spec.whyNot ? entry.spec.whyNot(*m_session) : QString();
+    QString reason = entry.spec.whyNot ? entry.spec.whyNot(*m_session) : QString();
+    if (!reason.isEmpty() && showsKine(*m_session))
+        reason = kineLacksText();
     m_rail->setUnavailable(index, reason);
     ActionRegistry::setUnavailable(entry.action, reason);
     if (reason.isEmpty())
