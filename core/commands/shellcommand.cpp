@@ -46,7 +46,7 @@ std::array<std::pair<QLatin1String, QString>, 4> loginOptions(const EtcdctlAcces
     };
     const auto file = [&](const QString &path, bool isReadable, const char *variable,
                           const char *what) -> QString {
-        if (path.isEmpty() || isReadable)
+        if (path.isEmpty() || (isReadable && !access.tls.isOnSshHost))
             return optionWord(path);
         if (isForPowerShell(access))
             return u'"' + powerShellVariable(QLatin1String(variable), what) + u'"';

@@ -31,8 +31,8 @@ struct EtcdctlAccess
     bool needsApiVariable = false;
     /// The login is a given token. Commands take it from ETCD_TOKEN, and do not run while that is not set.
     bool usesToken = false;
-    /// etcdctl and curl need PEM. For a file in another form, commands take a path from CA_PEM,
-    /// CLIENT_CERT_PEM or CLIENT_KEY_PEM, and say so instead of running while that is not set.
+    /// etcdctl and curl need PEM. For a file in another form or on the SSH host, commands take a path from
+    /// CA_PEM, CLIENT_CERT_PEM or CLIENT_KEY_PEM, and say so instead of running while that is not set.
     TlsFileForms tlsForms = {};
     Shell shell = Shell::Posix;
 };

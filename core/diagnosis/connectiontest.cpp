@@ -67,18 +67,9 @@ void ConnectionTest::start()
     Q_ASSERT(!m_running && m_tests.empty());
     m_running = true;
     m_identity = std::make_unique<TlsIdentity>();
-    const bool isSecure = m_settings.endpoints.current().scheme() == QLatin1String("https");
-    if (isSecure) {
-        Result<TlsIdentity> identity = loadTlsIdentity(m_settings.tls, m_settings.keyPassphrase);
-        if (!identity) {
-            m_settingsError = identity.error();
-            cancel();
-            return;
-        }
-        *m_identity = std::move(*identity);
-        for (const TlsIdentity::Warning &warning : m_identity->warnings)
-            m_warnings.push_back({warning.cause, warning.detail});
-    }
+    const bool waitsForFiles = m_settings.tls.isOnSshHost && m_settings.tunnel.isSet();
+    if (!waitsForFiles && !loadIdentity({}))
+        return cancel();
     if (m_settings.tunnel.isSet())
         startTunnel();
     else
@@ -86,10 +77,24 @@ void ConnectionTest::start()
     m_report.start(0);
 }
 
+bool ConnectionTest::loadIdentity(const RemoteFileContents &remote)
+{
+    if (m_settings.endpoints.current().scheme() != QLatin1String("https"))
+        return true;
+    Result<TlsIdentity> identity = loadTlsIdentity(m_settings.tls, m_settings.keyPassphrase, remote);
+    if (!identity) {
+        m_settingsError = identity.error();
+        return false;
+    }
+    *m_identity = std::move(*identity);
+    for (const TlsIdentity::Warning &warning : m_identity->warnings)
+        m_warnings.push_back({warning.cause, warning.detail});
+    return true;
+}
+
 void ConnectionTest::startTunnel()
 {
-    m_tunnel = std::make_unique<Tunnel>(m_settings.tunnel, m_settings.endpoints.urls().value(0),
-                                        m_settings.connectTimeout);
+    m_tunnel = makeTunnel(m_settings);
     const QNetworkProxy gate = m_tunnel->proxy();
     m_settings.proxy = {.kind = ProxySettings::Kind::Socks5,
                         .host = gate.hostName(),
@@ -122,8 +127,13 @@ void ConnectionTest::followTunnel()
         if (!isUp)
             blameTunnel(result);
     }
-    if (isUp)
-        startTests(false);
+    if (!isUp)
+        return;
+    if (!m_settings.tls.isOnSshHost || loadIdentity(m_tunnel->files()))
+        return startTests(false);
+    m_tunnel->stop();
+    m_tunnel.release()->deleteLater(); // its signal is still running
+    cancel();
 }
 
 /// A tunnel starts before it knows where it shall lead. So some of its failures show only in a later stage,

@@ -194,6 +194,8 @@ signals:
     void finished();
 
 private:
+    /// False, with settingsError(), if a file cannot be used.
+    [[nodiscard]] bool loadIdentity(const RemoteFileContents &remote);
     void startTunnel();
     void followTunnel();
     void blameTunnel(EndpointResult &result) const;

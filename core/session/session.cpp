@@ -22,6 +22,13 @@ namespace {
 constexpr int longestRenewalWait = 500; // milliseconds; a random wait, so that many sessions do not reconnect
                                         // at once
 
+/// Whether the files on the SSH host may have been replaced since the tunnel has read them.
+bool needsRemoteFilesAgain(const TlsSettings &tls, const std::optional<Error> &error)
+{
+    return tls.isOnSshHost && error && (error->kind == ErrorKind::Tls || error->tlsCause != TlsCause::None) &&
+           error->tlsCause != TlsCause::KeyNeedsPassphrase && error->tlsCause != TlsCause::WrongPassphrase;
+}
+
 } // namespace
 
 Session::Session(SessionSettings settings, QObject *parent)
@@ -33,8 +40,7 @@ Session::Session(SessionSettings settings, QObject *parent)
 {
     m_policy.setReadOnly(m_settings.readOnly);
     if (m_settings.tunnel.isSet()) {
-        m_tunnel = std::make_unique<Tunnel>(m_settings.tunnel, m_settings.endpoints.urls().value(0),
-                                            m_settings.connectTimeout);
+        m_tunnel = makeTunnel(m_settings);
         m_network.confineTo(m_tunnel->proxy());
         connect(m_tunnel.get(), &Tunnel::stateChanged, this, &Session::followTunnel);
         connect(m_tunnel.get(), &Tunnel::failureChanged, this, &Session::statusChanged);
@@ -175,6 +181,9 @@ ClusterMonitor *Session::monitor()
 
 void Session::refresh()
 {
+    if (m_tunnel && m_tunnel->state() == Tunnel::State::Up && m_state != State::Connecting &&
+        needsRemoteFilesAgain(m_settings.tls, lastError()))
+        m_tunnel->stop();
     switch (m_state) {
     case State::Closed:
         open();

@@ -77,6 +77,8 @@ void Session::connectNow()
 void Session::followTunnel()
 {
     const Tunnel::State state = m_tunnel->state();
+    if (state == Tunnel::State::Up)
+        m_network.setRemoteFiles(m_tunnel->files());
     if (m_state == State::Open) {
         if (state == Tunnel::State::Up)
             renewConnections();

@@ -6,6 +6,8 @@ etcdscope_room(
   askpasswindows.cpp
   kubectlquery.cpp
   kubectlquery.h
+  remotefilereader.cpp
+  remotefilereader.h
   sshanswerer.h
   sshcaller.cpp
   sshcaller.h

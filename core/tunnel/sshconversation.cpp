@@ -35,6 +35,8 @@ constexpr qint64 maxPromptSize = 65'536; // bytes
 QStringList wayIn(QStringList arguments, const QString &folder)
 {
     const bool isOurs = arguments.contains(u"-oControlPath=none");
+    if (const qsizetype shell = arguments.indexOf(sshShellOption); shell >= 0)
+        arguments[shell] = QStringLiteral("-N");
     arguments.removeIf([&](const QString &word) {
         const bool isExit = word.size() > 2 && (word.startsWith(u"-D") || word.startsWith(u"-W"));
         return word.startsWith(u"-o") || (isOurs && isExit) || (!folder.isEmpty() && word.startsWith(folder));

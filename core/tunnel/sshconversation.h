@@ -20,6 +20,9 @@ namespace etcdscope {
 
 class TunnelProcess;
 
+/// Stands in the place of -N for the ssh that reads files. The questions of both have the same ids.
+constexpr QLatin1String sshShellOption("-oRemoteCommand=sh");
+
 /// Carries the questions of one ssh, and of the ssh that it starts for each jump host, to an SshAnswerer.
 /// They come through runAsAskpass(): on Linux to a socket in a private folder, and on Windows to a pipe that
 /// only this user can open. Only processes that descend from that ssh are served, see argumentsBehind().

@@ -40,6 +40,17 @@ Tunnel::Tunnel(TunnelSettings settings, QUrl endpoint, int timeout, QObject *par
     });
 }
 
+void Tunnel::setFilesToRead(const QStringList &paths, bool usesSudo)
+{
+    m_filePaths = paths;
+    m_usesSudo = usesSudo;
+}
+
+QHash<QString, QByteArray> Tunnel::files() const
+{
+    return m_reader && m_state == State::Up ? m_reader->contents() : QHash<QString, QByteArray>();
+}
+
 void Tunnel::start()
 {
     if (m_state == State::Starting || m_state == State::Up)
@@ -55,7 +66,8 @@ void Tunnel::launch(bool mayAskUser)
     m_restart.stop();
     m_state = State::Starting;
     const bool isSsh = m_settings.kind == TunnelSettings::Kind::Ssh;
-    const bool isWrong = m_settings.wrongField() != TunnelSettings::Field::None;
+    const bool isWrong =
+        m_settings.wrongField() != TunnelSettings::Field::None || m_filePaths.join(u' ').contains(QChar(0));
     if (isWrong || !m_gate.isListening() || (isSsh && !chooseExitOfSsh())) {
         m_causeAtLimit = isWrong ? Cause::BadSettings : Cause::Ended;
         m_limit.start(0);
@@ -67,13 +79,17 @@ void Tunnel::launch(bool mayAskUser)
     if (m_answerer && isSsh)
         m_conversation =
             SshConversation::open(m_folder ? m_folder->path() : QString(), m_answerer, mayAskUser);
+    if (isSsh && !m_filePaths.isEmpty())
+        m_reader.emplace(m_filePaths, m_usesSudo);
     m_process = isSsh ? runSsh() : TunnelProcess::run(m_settings.kind, kubectlArguments());
     if (m_conversation)
         followQuestions();
-    connect(m_process.get(), &TunnelProcess::ended, this, [this] { goDown(m_process->failure()); });
+    connect(m_process.get(), &TunnelProcess::ended, this, &Tunnel::takeEnd);
     connect(m_process.get(), &TunnelProcess::complained, this, &Tunnel::takeComplaint);
+    if (m_reader)
+        connect(m_process.get(), &QProcess::readyReadStandardOutput, this, &Tunnel::readFiles);
     if (m_process->log())
-        connect(m_process.get(), &TunnelProcess::ready, this, &Tunnel::goUp);
+        connect(m_process.get(), &TunnelProcess::ready, this, &Tunnel::takeLogin);
     else if (isSsh)
         m_look.start();
     else
@@ -143,13 +159,15 @@ QString Tunnel::askpassPath() const
 
 TunnelProcess::Pointer Tunnel::runSsh()
 {
+    const bool runsShell = m_reader.has_value();
     if (!m_exit.socketPath.isEmpty())
-        return TunnelProcess::run(m_settings.kind, sshArguments({QStringLiteral("-D"), m_exit.socketPath}),
-                                  askpassPath());
+        return TunnelProcess::run(m_settings.kind,
+                                  sshArguments({QStringLiteral("-D"), m_exit.socketPath}, runsShell),
+                                  askpassPath(), TunnelProcess::Mode::Plain, runsShell);
     const QString exit = m_exit.carrierTo ? QStringLiteral("-oClearAllForwardings=yes")
                                           : QStringLiteral("-D127.0.0.1:%1").arg(m_exit.port);
-    return TunnelProcess::run(m_settings.kind, sshArguments({exit}), askpassPath(),
-                              TunnelProcess::Mode::Logged);
+    return TunnelProcess::run(m_settings.kind, sshArguments({exit}, runsShell), askpassPath(),
+                              TunnelProcess::Mode::Logged, runsShell);
 }
 
 TunnelProcess::Pointer Tunnel::runCarrier(const QString &host, quint16 port)
@@ -184,10 +202,21 @@ void Tunnel::takeEndOfCarrier(TunnelProcess &carrier)
         emit failureChanged();
 }
 
-QStringList Tunnel::sshArguments(const QStringList &exit) const
+QStringList Tunnel::sshArguments(const QStringList &exit, bool runsShell) const
 {
     const bool isSocket = !m_exit.socketPath.isEmpty();
-    QStringList arguments = QStringList{QStringLiteral("-N")} + exit;
+    QStringList arguments = QStringList{runsShell ? sshShellOption : QLatin1String("-N")} + exit;
+    if (runsShell) {
+        // A terminal would alter the bytes. The host must not get the agent or the display, as with -N.
+        for (const char *option : {"RequestTTY=no", "ForwardAgent=no", "ForwardX11=no",
+#ifdef Q_OS_UNIX // ssh knows these from 8.7 on, and Windows 10 has 8.1
+                                   "SessionType=default", "StdinNull=no"
+#endif
+             })
+            arguments << QLatin1String("-o") + QLatin1String(option);
+    }
+    if (m_compresses)
+        arguments << QStringLiteral("-oCompression=yes");
     // The ConnectTimeout of ssh would run on while a jump host asks. m_limit waits for the answer.
     if (!isSocket) // with any other value, Microsoft's ssh up to 8.1 waits that long before each login
         arguments << QStringLiteral("-oConnectTimeout=0");
@@ -232,7 +261,7 @@ QStringList Tunnel::kubectlArguments() const
 void Tunnel::lookForSsh()
 {
     if (QFile::exists(m_exit.socketPath))
-        goUp();
+        takeLogin();
 }
 
 /// kubectl names the port that it has chosen, and then writes a line for each connection.
@@ -277,16 +306,49 @@ void Tunnel::takeComplaint()
     }
 }
 
+void Tunnel::takeEnd()
+{
+    TunnelFailure failure = m_process->failure();
+    // ssh ends with 255 for its own errors, and otherwise with the status of the remote command.
+    if (m_reader && m_state == State::Starting && failure.cause == TunnelFailure::Cause::Ended &&
+        m_process->exitStatus() == QProcess::NormalExit && m_process->exitCode() >= 0 &&
+        m_process->exitCode() < 255)
+        failure.cause = TunnelFailure::Cause::NoShell;
+    goDown(failure);
+}
+
+/// The script is sent only now, so that a host whose key has changed never gets it.
+void Tunnel::takeLogin()
+{
+    if (m_state != State::Starting)
+        return;
+    m_look.stop();
+    m_restartMayAsk = false;
+    if (m_conversation)
+        m_conversation->finishLogin();
+    if (!m_reader)
+        return goUp();
+    m_limit.start();
+    m_process->write(m_reader->script());
+}
+
+void Tunnel::readFiles()
+{
+    if (!m_reader)
+        return;
+    m_reader->take(m_process->readAllStandardOutput());
+    if (const std::optional<TunnelFailure> failure = m_reader->failure())
+        goDown(*failure);
+    else if (m_reader->isComplete())
+        goUp();
+}
+
 void Tunnel::goUp()
 {
     if (m_state != State::Starting)
         return;
     m_limit.stop();
-    m_look.stop();
     m_process->forgetComplaints();
-    m_restartMayAsk = false;
-    if (m_conversation)
-        m_conversation->finishLogin();
     m_gate.open(m_exit);
     m_upFor.start();
     m_failure.reset();
@@ -312,6 +374,7 @@ void Tunnel::endProgram()
     m_look.stop();
     m_gate.shut();
     m_process.reset();
+    m_reader.reset();
     m_conversation.reset();
     m_folder.reset();
 }

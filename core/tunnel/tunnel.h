@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/backoff.h"
+#include "core/tunnel/remotefilereader.h"
 #include "core/tunnel/sshconversation.h"
 #include "core/tunnel/tunnelgate.h"
 #include "core/tunnel/tunnelprocess.h"
@@ -42,6 +43,11 @@ public:
     void setAnswerer(std::shared_ptr<SshAnswerer> answerer) { m_answerer = std::move(answerer); }
     /// Replaces sshCanUseSockets from the next start on, so that tests can try the way of Windows anywhere.
     void setCanUseSockets(bool canUseSockets) { m_canUseSockets = canUseSockets; }
+    /// Lets ssh compress from its next start on. Otherwise the user's ssh configuration decides.
+    void setCompression(bool compresses) { m_compresses = compresses; }
+    /// From its next start on, ssh reads these files on its host after each login, see RemoteFileReader. The
+    /// tunnel is Up only when it has all of them. kubectl reads none.
+    void setFilesToRead(const QStringList &paths, bool usesSudo);
     /// Starts the program now, unless it is running. Emits nothing before it returns.
     void start();
     /// Ends the program and all connections. Emits nothing.
@@ -55,6 +61,8 @@ public:
     [[nodiscard]] bool hasGivenUp() const { return m_state == State::Down && !m_failure->mayPass(); }
     /// Never changes, and never leads anywhere but through the tunnel.
     [[nodiscard]] QNetworkProxy proxy() const { return m_gate.proxy(); }
+    /// The contents of those files by path, while the tunnel is Up.
+    [[nodiscard]] QHash<QString, QByteArray> files() const;
     /// 0 while no program runs.
     [[nodiscard]] qint64 processId() const { return m_process ? m_process->processId() : 0; }
 
@@ -68,7 +76,7 @@ private:
     void launch(bool mayAskUser);
     void followQuestions();
     [[nodiscard]] bool chooseExitOfSsh();
-    [[nodiscard]] QStringList sshArguments(const QStringList &exit) const;
+    [[nodiscard]] QStringList sshArguments(const QStringList &exit, bool runsShell = false) const;
     [[nodiscard]] TunnelProcess::Pointer runSsh();
     [[nodiscard]] TunnelProcess::Pointer runCarrier(const QString &host, quint16 port);
     void takeEndOfCarrier(TunnelProcess &carrier);
@@ -77,6 +85,9 @@ private:
     void lookForSsh();
     void readKubectl();
     void takeComplaint();
+    void takeEnd();
+    void takeLogin();
+    void readFiles();
     void goUp();
     void goDown(const TunnelFailure &failure);
     void endProgram();
@@ -85,6 +96,10 @@ private:
     const QUrl m_endpoint;
     const int m_timeout;
     bool m_canUseSockets = sshCanUseSockets;
+    bool m_compresses = false;
+    QStringList m_filePaths;
+    bool m_usesSudo = false;
+    std::optional<RemoteFileReader> m_reader; // of the ssh that runs
     TunnelGate m_gate;
     TunnelGate::Exit m_exit;
     std::optional<QTemporaryDir> m_folder; // of the socket of ssh

@@ -29,6 +29,14 @@ struct TunnelFailure
         NotForwarded,  ///< kubectl leads to the first endpoint alone, and another one was asked for
         ForwardBroken, ///< kubectl has reached the node, which could not carry a connection; `words` say why
         AsksEachTime, ///< each connection needs a login, and the login needs the user, as for a one-time code
+
+        // Reading files on the SSH host. `words` name the file.
+        FileMissing,
+        FileDenied, ///< the user may not read it, and has not agreed to sudo
+        FileTooLarge,
+        FileUnreadable, ///< `words` say why
+        SudoRefused,    ///< sudo is missing, wants a password, or does not allow it
+        NoShell,        ///< the host does not run `sh` for this user
     };
 
     TunnelSettings::Kind kind = TunnelSettings::Kind::None;

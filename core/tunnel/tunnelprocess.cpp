@@ -25,8 +25,6 @@ TunnelProcess::TunnelProcess(TunnelSettings::Kind kind, const QString &askpass, 
     prepareQuestions(askpass);
     if (mode != Mode::Plain)
         m_log.emplace();
-    if (mode != Mode::Carrier)
-        setStandardInputFile(nullDevice());
 #ifdef Q_OS_UNIX
     setChildProcessModifier([] { ::setsid(); });
 #endif
@@ -115,9 +113,11 @@ TunnelProcess::~TunnelProcess()
 }
 
 TunnelProcess::Pointer TunnelProcess::run(TunnelSettings::Kind kind, const QStringList &arguments,
-                                          const QString &askpass, Mode mode)
+                                          const QString &askpass, Mode mode, bool hasInput)
 {
     Pointer process(new TunnelProcess(kind, askpass, mode));
+    if (mode != Mode::Carrier && !hasInput)
+        process->setStandardInputFile(nullDevice());
     // Not by its bare name: some systems look for that in the current folder first.
     const QString program = findTunnelProgram(kind);
     if (program.isEmpty())

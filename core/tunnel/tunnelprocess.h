@@ -27,14 +27,16 @@ public:
     using Pointer = std::unique_ptr<TunnelProcess, End>;
 
     enum class Mode {
-        Plain,   ///< gets no input
-        Logged,  ///< also, and it is an ssh whose arguments have LogLevel=DEBUG2: see log()
+        Plain,
+        Logged,  ///< an ssh whose arguments have LogLevel=DEBUG2: see log()
         Carrier, ///< such an ssh with -W, whose input and output are one connection
     };
 
-    /// With `askpass`, the socket of an SshConversation, ssh asks its questions there.
+    /// With `askpass`, the socket of an SshConversation, ssh asks its questions there. Only a Carrier and a
+    /// process that `hasInput` can be written to.
     [[nodiscard]] static Pointer run(TunnelSettings::Kind kind, const QStringList &arguments,
-                                     const QString &askpass = {}, Mode mode = Mode::Plain);
+                                     const QString &askpass = {}, Mode mode = Mode::Plain,
+                                     bool hasInput = false);
     ~TunnelProcess() override;
 
     /// What the standard error has told so far.

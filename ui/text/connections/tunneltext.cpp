@@ -3,6 +3,7 @@
 
 #include "core/net/unixendpoint.h"
 #include "core/session/session.h"
+#include "core/tunnel/remotefilereader.h"
 #include "core/tunnel/tunnel.h"
 #include "ui/text/errortext.h"
 
@@ -86,6 +87,25 @@ std::pair<QString, QString> TunnelText::of(const TunnelFailure &failure)
                 tr("If this happens again, check the pod and its node.")};
     case NotForwarded:
         return {tr("kubectl forwards only the first endpoint."), tr("Remove the other endpoints.")};
+    case FileMissing:
+        return {tr("A certificate or key file does not exist on the SSH server."),
+                tr("Check its path under TLS.")};
+    case FileDenied:
+        return {tr("Your user may not read a certificate or key file on the SSH server."),
+                tr("Check \"Read them with sudo\" under TLS, or log in as another user.")};
+    case FileTooLarge:
+        static_assert(RemoteFileReader::maxFileSize == 1 << 20);
+        return {tr("A certificate or key file on the SSH server is larger than 1 MiB."),
+                tr("Check its path under TLS.")};
+    case FileUnreadable:
+        return {tr("A certificate or key file on the SSH server cannot be read."),
+                tr("Check its path under TLS.")};
+    case SudoRefused:
+        return {tr("sudo did not read a certificate or key file on the SSH server."),
+                tr("sudo must allow cat without a password. Otherwise copy the files to this computer.")};
+    case NoShell:
+        return {tr("The SSH server does not run commands for your user, so its files cannot be read."),
+                tr("Copy the certificate files to this computer, or log in as another user.")};
     }
     return {tr("%1 has ended.", "a program").arg(program), {}};
 }
