@@ -40,6 +40,8 @@ etcdscope_room(
   shellwords.h
   sshanswerstore.cpp
   sshanswerstore.h
+  sshcommand.cpp
+  sshcommand.h
   unusedwords.cpp
   unusedwords.h
   USES

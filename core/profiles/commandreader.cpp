@@ -3,6 +3,7 @@
 
 #include "core/profiles/givenoptions.h"
 #include "core/profiles/pastedscript.h"
+#include "core/profiles/sshcommand.h"
 #include "core/profiles/unusedwords.h"
 
 #include <QDir>
@@ -78,6 +79,17 @@ bool runsElsewhere(const CommandWords &words)
         hasTool = hasTool || word.text.contains(containers);
     }
     return false;
+}
+
+/// The word after "<<"; empty if there is none.
+QString endOfHereDocument(const CommandWords &words)
+{
+    static const QRegularExpression start(uR"(^<<-?(\w*)$)"_s);
+    for (qsizetype at = 0; at < words.size(); ++at) {
+        if (const auto match = start.match(words[at].text); match.hasMatch())
+            return match.capturedLength(1) > 0 ? match.captured(1) : words.value(at + 1).text;
+    }
+    return {};
 }
 
 /// Adds the words that a blank has split off a list of addresses: "a:1, b:2" and "[a:1 b:2]".
@@ -229,7 +241,67 @@ private:
         return found;
     }
 
+    /// Follows the text to other hosts and back.
     void readCommand(const CommandWords &words)
+    {
+        static const QRegularExpression wrapper(
+            uR"(^(do|env|exec|sshpass|sudo|then|time|timeout|watch)$|^\w+=)"_s);
+        const qsizetype program = findEtcdctl(words);
+        const CommandWords head = program < 0 ? words : words.first(program);
+        const qsizetype ssh =
+            std::ranges::find_if(head, SshCommand::isProgram, &ShellWord::text) - head.begin();
+        const QString &first = words.first().text;
+        const SshRoute outer = m_given.route();
+        if (ssh < head.size() && (ssh == 0 || (first.contains(wrapper) && !runsElsewhere(head.first(ssh)))) &&
+            readSsh(words, ssh))
+            return;
+        SshRoute route = outer;
+        if (ssh < head.size()) // as in "gcloud compute ssh"
+            route = {.isUnknown = true};
+        else if (program == 0 && m_aliases.contains(first) && m_given.routeOfLastCommand().isRemote())
+            route = m_given.routeOfLastCommand();
+        route.usesSudo = route.usesSudo || std::ranges::count(head, u"sudo"_s, &ShellWord::text) > 0;
+        m_given.setRoute(route);
+        readPlainCommand(words);
+        if (first == u"exit" || first == u"logout" || (first == m_endOfRemoteLines && !first.isEmpty()))
+            m_given.setRoute({});
+        else if (first != u"sudo" || program >= 0) // "sudo -i" holds for the next lines
+            m_given.setRoute(outer);
+        else
+            m_given.setRoute({.tunnel = outer.tunnel, .isUnknown = outer.isUnknown, .usesSudo = true});
+    }
+
+    /// `words` have ssh at `start`.
+    [[nodiscard]] bool readSsh(const CommandWords &words, qsizetype start)
+    {
+        const SshRoute outer = m_given.route();
+        const auto ssh =
+            m_depth < maxScriptDepth ? SshCommand::read(words.sliced(start), outer) : std::nullopt;
+        if (!ssh)
+            return false;
+        if (ssh->route.isUnknown) {
+            readOtherWords(words.first(start + ssh->end), false, false);
+        } else {
+            readOtherWords(words.first(start), true, false);
+            m_given.addUnused(u"ssh "_s + ssh->route.tunnel.host); // until it becomes the tunnel
+            m_given.addUnused(ssh->ignored.join(u' '));
+        }
+        m_given.setFolder({});
+        m_given.setRoute(ssh->route);
+        const CommandWords remote = words.sliced(start + ssh->end);
+        if (!remote.isEmpty()) {
+            ++m_depth;
+            readCommand(remote);
+            --m_depth;
+        }
+        if (const QString end = endOfHereDocument(remote); !end.isEmpty())
+            m_endOfRemoteLines = end;
+        else if (!remote.isEmpty() || !ssh->opensShell)
+            m_given.setRoute(outer);
+        return true;
+    }
+
+    void readPlainCommand(const CommandWords &words)
     {
         static const QRegularExpression server(uR"((^|/)(etcd|kube-apiserver)$)"_s);
         const bool readsFile = words.first().text == u"source" || words.first().text == u".";
@@ -458,9 +530,10 @@ private:
     const bool m_isOfServer; // then flags alone are a server's too
     ShellVariables m_variables;
     QStringList m_otherVariables;
-    QSet<QString> m_aliases; // and functions, of etcdctl
-    QString m_function;      // whose body is being read
-    QString m_lastOption;    // whose value was the last word, if it mayHaveAnySign()
+    QSet<QString> m_aliases;    // and functions, of etcdctl
+    QString m_function;         // whose body is being read
+    QString m_lastOption;       // whose value was the last word, if it mayHaveAnySign()
+    QString m_endOfRemoteLines; // "EOF" after "ssh node <<EOF"
     int m_depth = 0;
     int m_line = 1;
 };

@@ -147,9 +147,18 @@ void GivenOptions::completePaths(Options &options)
     }
 }
 
+void GivenOptions::setRoute(const SshRoute &route)
+{
+    m_route = route;
+    m_hasSsh = m_hasSsh || route.isRemote();
+}
+
 void GivenOptions::endCommand()
 {
+    const bool isOtherHost =
+        m_hasCommand && (m_route.tunnel != m_lastRoute.tunnel || m_route.isUnknown != m_lastRoute.isUnknown);
     m_hasCommand = true;
+    m_lastRoute = m_route;
     completePaths(from(Source::Command));
     completePaths(from(Source::Variable));
     const Options command = std::exchange(from(Source::Command), {});
@@ -159,7 +168,7 @@ void GivenOptions::endCommand()
                options.value(EtcdctlOption::DiscoverySrv).value.text;
     };
     const QString place = placeOf(placeOf(command).isEmpty() ? from(Source::Variable) : command);
-    if (!place.isEmpty() && !m_place.isEmpty() && place != m_place) {
+    if (isOtherHost || (!place.isEmpty() && !m_place.isEmpty() && place != m_place)) {
         note({NoteKind::SeveralClusters});
         drop(earlier);
     }
@@ -262,6 +271,13 @@ void GivenOptions::takeFile(EtcdctlOption option, QString &file)
         return;
     if (given->value.text.contains(u'\n') || given->value.text.contains(u"-----BEGIN")) // the key itself
         return note({NoteKind::BadValue, given->name});
+    if (m_lastRoute.tunnel.isSet()) { // the home folder and the rules of this computer do not apply
+        file = given->value.text;
+        m_result.profile.tls.isOnSshHost = true;
+        if (!file.startsWith(u'/') && !file.startsWith(u"~/"))
+            note({NoteKind::RelativeFile, file});
+        return;
+    }
     const bool isWindows = m_rules == PathRules::Windows;
     QString written = given->value.text;
     if (isWindows) // cmd keeps the quotes of `set NAME="…"` in the variable
@@ -371,12 +387,31 @@ void GivenOptions::takeEndpoints()
         note({NoteKind::ListenAddress, m_listenAddress});
 }
 
+void GivenOptions::takeRoute()
+{
+    Profile &profile = m_result.profile;
+    profile.tunnel = m_lastRoute.tunnel;
+    if (!profile.tunnel.isSet()) {
+        m_isElsewhere = m_isElsewhere || m_hasSsh;
+        return;
+    }
+    m_usedPhrases += u"ssh "_s + profile.tunnel.host;
+    if (m_lastRoute.usesSudo && profile.tls.isOnSshHost)
+        note({NoteKind::SudoWanted});
+    const bool hasPlace =
+        m_merged.contains(EtcdctlOption::Endpoints) || m_merged.contains(EtcdctlOption::DiscoverySrv);
+    if (!hasPlace && !m_isElsewhere && !m_isPartial) // etcdctl's default, as that host sees it
+        takeEndpoint(u"127.0.0.1:2379"_s, profile.tls.isSet() && profile.api != Profile::ApiChoice::V2);
+}
+
 void GivenOptions::noteThePlace()
 {
     static const QRegularExpression local(uR"(^(\w+://)?(127\.|localhost\b|\[::1\]|0\.0\.0\.0)|^unixs?:)"_s);
     const Profile &profile = m_result.profile;
     const bool isLocal = !profile.endpoints.filter(local).isEmpty();
-    if (m_isOfServer)
+    if (isLocal && m_lastRoute.isUnknown)
+        note({NoteKind::UnknownRoute});
+    else if (m_isOfServer)
         note({NoteKind::ServerSettings});
     else if (m_isElsewhere &&
              (isLocal || profile.tls != TlsSettings() || (m_hasCommand && profile.endpoints.isEmpty())))
@@ -384,7 +419,7 @@ void GivenOptions::noteThePlace()
     if (isSet(EtcdctlOption::ClientCertificates) && profile.tls.certificateFile.isEmpty())
         note({NoteKind::CertificateWanted});
     m_result.meansThisComputer =
-        !m_isOfServer && !m_isElsewhere && !m_isPartial && (m_hasCommand || !m_merged.isEmpty());
+        !m_isOfServer && !m_isElsewhere && !m_hasSsh && !m_isPartial && (m_hasCommand || !m_merged.isEmpty());
 }
 
 void GivenOptions::hideSecrets()
@@ -421,6 +456,7 @@ ProfileImport GivenOptions::finish()
     takeEndpoints();
     if (isSet(EtcdctlOption::InsecureSkipVerify))
         note({NoteKind::VerificationWanted});
+    takeRoute();
     noteThePlace();
     if (profile == Profile() && !m_result.password)
         note({NoteKind::NothingFound});

@@ -4,6 +4,7 @@
 #include "core/profiles/etcdctloptions.h"
 #include "core/profiles/profileimport.h"
 #include "core/profiles/shellwords.h"
+#include "core/profiles/sshcommand.h"
 
 #include <QMap>
 #include <QSet>
@@ -47,6 +48,10 @@ public:
     };
     [[nodiscard]] Folder folder() const { return m_folder; }
     void setFolder(const Folder &folder) { m_folder = folder; }
+    /// Where the next commands run. The profile gets the tunnel of the last one.
+    [[nodiscard]] const SshRoute &route() const { return m_route; }
+    void setRoute(const SshRoute &route);
+    [[nodiscard]] const SshRoute &routeOfLastCommand() const { return m_lastRoute; }
     /// Whether there was neither an option nor a command of etcdctl.
     [[nodiscard]] bool isEmpty() const;
     /// The text runs in a container or on another host.
@@ -87,6 +92,7 @@ private:
     void takeUser();
     void takeEndpoints();
     void takeEndpoint(const QString &typed, bool isSecure);
+    void takeRoute();
     void noteThePlace();
     void hideSecrets();
 
@@ -99,6 +105,9 @@ private:
     QString m_place; // the endpoints of the earlier commands
     QString m_listenAddress;
     Folder m_folder;
+    SshRoute m_route;
+    SshRoute m_lastRoute;
+    bool m_hasSsh = false;
     QSet<QString> m_usedPhrases;
     bool m_hasCommand = false;
     bool m_isElsewhere = false;

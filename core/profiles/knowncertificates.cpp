@@ -23,7 +23,7 @@ constexpr InstallerLayout installerLayouts[] = {
     {"RKE2", "var/lib/rancher/rke2/server", "var/lib/rancher/rke2/server/tls/etcd", "server-ca.crt",
      "client"}};
 
-KnownCertificates certificatesIn(const QDir &folder, const InstallerLayout &layout)
+KnownCertificates namesIn(const QDir &folder, const InstallerLayout &layout)
 {
     const QString client = folder.filePath(QLatin1String(layout.client));
     KnownCertificates known{
@@ -31,6 +31,12 @@ KnownCertificates certificatesIn(const QDir &folder, const InstallerLayout &layo
     known.files.authorityFile = folder.filePath(QLatin1String(layout.authority));
     known.files.certificateFile = client + QLatin1String(".crt");
     known.files.keyFile = client + QLatin1String(".key");
+    return known;
+}
+
+KnownCertificates certificatesIn(const QDir &folder, const InstallerLayout &layout)
+{
+    KnownCertificates known = namesIn(folder, layout);
     known.isReadable = QFileInfo(known.files.authorityFile).isReadable() &&
                        QFileInfo(known.files.certificateFile).isReadable() &&
                        QFileInfo(known.files.keyFile).isReadable();
@@ -63,6 +69,14 @@ QList<KnownCertificates> KnownCertificates::installed(const QString &root)
             found << known;
     }
     return found;
+}
+
+QList<KnownCertificates> KnownCertificates::onNodes()
+{
+    QList<KnownCertificates> all;
+    for (const InstallerLayout &layout : installerLayouts)
+        all << namesIn(QDir(u'/' + QString::fromLatin1(layout.folder)), layout);
+    return all;
 }
 
 QList<KnownCertificates> KnownCertificates::inFolder(const QString &folder)

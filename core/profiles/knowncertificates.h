@@ -18,6 +18,8 @@ struct KnownCertificates
     /// Looks where the installers keep the files, below `root`. A folder that this user may not enter counts
     /// as found, and is not readable.
     [[nodiscard]] static QList<KnownCertificates> installed(const QString &root = QStringLiteral("/"));
+    /// The files of each installer as they are named on a node. Looks at no disk.
+    [[nodiscard]] static QList<KnownCertificates> onNodes();
     /// Looks for the same names in a folder, for instance one that was copied from a node.
     [[nodiscard]] static QList<KnownCertificates> inFolder(const QString &folder);
 };

@@ -13,7 +13,7 @@ namespace etcdscope {
 
 /// A profile made from a text or from variables: addresses, an etcdctl command line (for either API),
 /// ETCDCTL_* variables, or a server's settings. Fields that are not mentioned have their defaults. The
-/// profile has no id.
+/// profile has no id. A command that runs through ssh gets that tunnel, and its files are on that host.
 struct ProfileImport
 {
     static constexpr qsizetype maxTextSize = 64 * 1024; ///< bytes
@@ -31,6 +31,7 @@ struct ProfileImport
             MixedSchemes,       ///< the endpoints mix http and https, but a cluster can have only one
             RelativeFile,       ///< `about` is the file; its path is relative to an unknown folder
             OpenQuote,          ///< a quote is not closed; it was taken to end with the text
+            UnknownRoute,       ///< a loopback address is that of a host to which no tunnel can be made
             TooLarge,           ///< `about` is the size in bytes; nothing was read
             NothingFound,       ///< nothing in the text says how to connect
             VerificationWanted, ///< the text turns verification off; here the certificate must be accepted
@@ -38,6 +39,7 @@ struct ProfileImport
             ServerSettings,     ///< the profile is made from the settings of a server
             CertificateWanted,  ///< that server asks for a client certificate, and the text has none
             Elsewhere,          ///< paths or loopback addresses are those of a container or another host
+            SudoWanted,         ///< the text uses sudo on the SSH host, whose files the profile names
         };
 
         Kind kind;

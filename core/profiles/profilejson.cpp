@@ -219,6 +219,22 @@ TunnelSettings tunnelIn(const QJsonValue &json, const Fields &fields)
     return tunnel;
 }
 
+QJsonObject tlsToJson(const TlsSettings &tls)
+{
+    const auto text = [](const char *characters) { return QLatin1String(characters); };
+    QJsonObject json{
+        {text("authorityFile"), tls.authorityFile},
+        {text("certificateFile"), tls.certificateFile},
+        {text("keyFile"), tls.keyFile},
+        {text("serverName"), tls.serverName},
+        {text("acceptedFingerprint"), hexTexts(tls.acceptedFingerprints).join(QLatin1Char(' '))}};
+    if (tls.isOnSshHost)
+        json.insert(text("onSshHost"), true);
+    if (tls.usesSudo)
+        json.insert(text("sudo"), true);
+    return json;
+}
+
 } // namespace
 
 QJsonObject tunnelToJson(const TunnelSettings &tunnel)
@@ -253,7 +269,7 @@ QJsonObject profileToJson(const Profile &profile)
     for (const QByteArray &prefix : profile.prefixes)
         prefixes << printable(prefix);
     const auto text = [](const char *characters) { return QLatin1String(characters); };
-    return {
+    QJsonObject json{
         {text("id"), profile.id.toString(QUuid::WithoutBraces)},
         {text("name"), profile.name},
         {text("folder"), QJsonArray::fromStringList(profile.folder)},
@@ -272,12 +288,7 @@ QJsonObject profileToJson(const Profile &profile)
         {text("user"), profile.user},
         {text("usesToken"), profile.usesToken},
         {text("secretKeeping"), wordOf(profile.secretKeeping, SecretWords)},
-        {text("tls"), QJsonObject{{text("authorityFile"), profile.tls.authorityFile},
-                                  {text("certificateFile"), profile.tls.certificateFile},
-                                  {text("keyFile"), profile.tls.keyFile},
-                                  {text("serverName"), profile.tls.serverName},
-                                  {text("acceptedFingerprint"),
-                                   hexTexts(profile.tls.acceptedFingerprints).join(QLatin1Char(' '))}}},
+        {text("tls"), tlsToJson(profile.tls)},
         {text("proxy"), QJsonObject{{text("kind"), wordOf(profile.proxy.kind, ProxyWords)},
                                     {text("host"), withoutUser(profile.proxy.host)},
                                     {text("port"), profile.proxy.port},
@@ -294,6 +305,9 @@ QJsonObject profileToJson(const Profile &profile)
         {text("keepSecrets"), profile.keepSecrets},
         {text("fromOthers"), profile.isFromOthers},
     };
+    if (!profile.compression)
+        json.insert(text("compression"), false);
+    return json;
 }
 
 Profile profileFromJson(const QJsonObject &json, QStringList *unreadable)
@@ -328,6 +342,8 @@ Profile profileFromJson(const QJsonObject &json, QStringList *unreadable)
     tls.read("keyFile", profile.tls.keyFile);
     tls.read("serverName", profile.tls.serverName);
     tls.readHex("acceptedFingerprint", profile.tls.acceptedFingerprints);
+    tls.read("onSshHost", profile.tls.isOnSshHost, false);
+    tls.read("sudo", profile.tls.usesSudo, false);
     const Fields proxy = fields.object("proxy");
     proxy.read("kind", profile.proxy.kind, ProxyWords, ProxySettings::Kind::System);
     proxy.read("host", profile.proxy.host);
@@ -343,6 +359,7 @@ Profile profileFromJson(const QJsonObject &json, QStringList *unreadable)
     fields.read("readOnly", profile.readOnly, true);
     fields.read("connectTimeout", profile.connectTimeout, 1, MostMilliseconds);
     fields.read("callTimeout", profile.callTimeout, 1, MostMilliseconds);
+    fields.read("compression", profile.compression, false);
     fields.read("autoOpen", profile.autoOpen, false);
     profile.keepWork = !profile.environment.isProduction(); // where nothing is said
     fields.read("keepWork", profile.keepWork, false);

@@ -332,6 +332,7 @@ Result<ProfileStore::Imported> ProfileStore::import(const QByteArray &bytes, con
         profile.autoOpen = false;
         profile.keepSecrets = false;       // nobody agrees to that for somebody else
         profile.tunnel.logsInOnce = false; // nor to a port that other users can reach
+        profile.tls.usesSudo = false;      // nor to sudo
         profile.isFromOthers = true;
         profile.name = inOneLine(profile.name);
         profile.folder = importedFolder(folder + profile.folder);
@@ -344,6 +345,7 @@ Result<ProfileStore::Imported> ProfileStore::import(const QByteArray &bytes, con
             known.autoOpen = false;
             known.keepSecrets = false;
             known.tunnel.logsInOnce = false;
+            known.tls.usesSudo = false;
             known.isFromOthers = true;
             known.tls.acceptedFingerprints.clear();
             if (known == profile) {

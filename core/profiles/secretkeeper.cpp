@@ -152,7 +152,7 @@ void SecretKeeper::moveNext(const Profile &profile, Profile::SecretKeeping forme
             next.error = error;
         moveNext(profile, former, kind + 1, next, promise);
     };
-    if (id.kind == SecretKind::SshAnswers) { // they have no other place than the keychain
+    if (id.kind == SecretKind::SshAnswers) { // never moved: the user has chosen the place of each
         if (profile.secretKeeping == Profile::SecretKeeping::Keychain)
             return proceed({});
         follow(this, forget(id.profile, id.kind), promise,

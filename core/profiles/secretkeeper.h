@@ -63,6 +63,7 @@ public:
     [[nodiscard]] QString environmentToken() const;
 
     [[nodiscard]] SecretStore &keychain() { return m_keychain; }
+    [[nodiscard]] SecretStore &thisRun() { return m_thisRun; }
 
     /// Stores a secret where the profile wants it. If the keychain refuses it, it is kept for this run.
     [[nodiscard]] Call<Kept> keep(const Profile &profile, SecretKind kind, const QString &secret);

@@ -29,16 +29,16 @@ QJsonObject sshAnswersIn(const std::optional<QString> &secret)
 
 } // namespace
 
-SshAnswerStore::SshAnswerStore(SecretStore &keychain, const QUuid &profile, QObject *parent)
+SshAnswerStore::SshAnswerStore(SecretStore &store, const QUuid &profile, QObject *parent)
     : QObject(parent)
-    , m_keychain(keychain)
+    , m_store(store)
     , m_id{.profile = profile, .kind = SecretKind::SshAnswers}
 {
 }
 
 Call<std::optional<QString>> SshAnswerStore::find(const QString &id)
 {
-    return m_keychain.read(m_id).transform([id](const SavedAnswers &saved) -> SavedAnswers {
+    return m_store.read(m_id).transform([id](const SavedAnswers &saved) -> SavedAnswers {
         if (!saved)
             return saved;
         const QJsonValue answer = sshAnswersIn(*saved).value(id);
@@ -48,7 +48,7 @@ Call<std::optional<QString>> SshAnswerStore::find(const QString &id)
 
 Call<std::monostate> SshAnswerStore::change(const Changes &changes)
 {
-    return chained<std::monostate>(m_keychain.read(m_id), this, [this, changes](const SavedAnswers &saved) {
+    return chained<std::monostate>(m_store.read(m_id), this, [this, changes](const SavedAnswers &saved) {
         if (!saved)
             return answered(Result<std::monostate>(saved.error()));
         QJsonObject answers = sshAnswersIn(*saved);
@@ -59,9 +59,8 @@ Call<std::monostate> SshAnswerStore::change(const Changes &changes)
                 answers.remove(id);
         }
         if (answers.isEmpty())
-            return m_keychain.remove(m_id);
-        return m_keychain.write(m_id,
-                                QString::fromUtf8(QJsonDocument(answers).toJson(QJsonDocument::Compact)));
+            return m_store.remove(m_id);
+        return m_store.write(m_id, QString::fromUtf8(QJsonDocument(answers).toJson(QJsonDocument::Compact)));
     });
 }
 

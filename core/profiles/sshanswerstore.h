@@ -15,7 +15,7 @@
 namespace etcdscope {
 
 /// The answers for ssh that the user wants saved with one profile, by SshQuestion::id. They are one secret in
-/// the keychain, so that they go with the profile. Nothing is cached. `keychain` must outlive this object.
+/// the store, so that they go with the profile. Nothing is cached. `store` must outlive this object.
 class SshAnswerStore final : public QObject
 {
     Q_OBJECT
@@ -24,14 +24,14 @@ class SshAnswerStore final : public QObject
 public:
     using Changes = QMap<QString, std::optional<QString>>; ///< std::nullopt removes the answer
 
-    SshAnswerStore(SecretStore &keychain, const QUuid &profile, QObject *parent = nullptr);
+    SshAnswerStore(SecretStore &store, const QUuid &profile, QObject *parent = nullptr);
 
     /// The errors of both are those of SecretStore.
     [[nodiscard]] Call<std::optional<QString>> find(const QString &id);
     [[nodiscard]] Call<std::monostate> change(const Changes &changes);
 
 private:
-    SecretStore &m_keychain;
+    SecretStore &m_store;
     const SecretId m_id;
 };
 

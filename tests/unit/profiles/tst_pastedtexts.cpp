@@ -34,14 +34,18 @@ namespace {
 QString pastedResult(const ProfileImport &read)
 {
     static const QStringList kinds =
-        u"missing bad unresolved cut word endpoint listen mixed relative quote large "
-        "nothing verification several server certificate elsewhere"_s.split(u' ');
+        u"missing bad unresolved cut word endpoint listen mixed relative quote route large "
+        "nothing verification several server certificate elsewhere sudo"_s.split(u' ');
     const Profile &profile = read.profile;
     QStringList parts = profile.endpoints;
     const auto add = [&parts](const QString &name, const QString &value) {
         if (!value.isEmpty())
             parts << name + u'=' + value;
     };
+    add(u"via"_s, QStringList(profile.tunnel.jumpHosts + QStringList{profile.tunnel.host}).join(u','));
+    add(u"identity"_s, profile.tunnel.identityFile);
+    if (profile.tls.isOnSshHost)
+        parts << (profile.tls.usesSudo ? u"remote-with-sudo"_s : u"remote"_s);
     add(u"ca"_s, profile.tls.authorityFile);
     add(u"cert"_s, profile.tls.certificateFile);
     add(u"key"_s, profile.tls.keyFile);
@@ -112,6 +116,8 @@ void TestPastedTexts::windowsHasItsOwnPaths_data()
     row("cd", "cd C:\\p\n", ".\\pki\\ca.crt", u"C:/p/pki/ca.crt"_s);
     row("cd to a drive", "C:\\>cd /d D:\\p\nD:\\p>", "ca.crt", u"D:/p/ca.crt"_s);
     row("of Linux", "", "/etc/ca.crt", u"/etc/ca.crt !elsewhere"_s);
+    QTest::newRow("on an SSH host") << u"ssh.exe n etcdctl --endpoints=https://a:1 --cacert=/etc/ca.crt"_s
+                                    << u"https://a:1 via=n remote ca=/etc/ca.crt"_s;
     row("relative", "", "pki\\ca.crt", u"pki\\ca.crt !relative(pki\\ca.crt)"_s);
 }
 

@@ -302,7 +302,7 @@ void TestProfileStore::exportHoldsNoSecretAndImportsAgain()
 {
     QVERIFY(put(m_path, R"({"format":"etcdscope-profiles","version":1,"profiles":[
         {"id":"11111111-2222-3333-4444-555555555555","name":"a","password":"geheim","folder":["f"],
-         "autoOpen":true,"keepSecrets":true,"tls":{"acceptedFingerprint":"a5a5","pass":"geheim"},
+         "autoOpen":true,"keepSecrets":true,"tls":{"acceptedFingerprint":"a5a5","pass":"geheim","sudo":true},
          "tunnel":{"kind":"ssh","host":"gate.example","logsInOnce":true}},
         {"id":"21111111-2222-3333-4444-555555555555","name":"b"}]})"));
     ProfileStore store(m_path);
@@ -331,6 +331,7 @@ void TestProfileStore::exportHoldsNoSecretAndImportsAgain()
     QCOMPARE(added.folder, QStringList({QStringLiteral("imported"), QStringLiteral("f")}));
     QVERIFY(!added.autoOpen && !added.keepSecrets);
     QVERIFY(changed.tunnel.logsInOnce && !added.tunnel.logsInOnce);
+    QVERIFY(changed.tls.usesSudo && !added.tls.usesSudo);
 
     ProfileStore fresh(m_folder->filePath(QStringLiteral("fresh.json")));
     const auto imported = fresh.import(contentOf(m_path));

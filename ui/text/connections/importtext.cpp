@@ -31,6 +31,8 @@ QString foundText(const ProfileImport &read)
         parts += ProfileImportText::tr("a client certificate");
     if (!read.profile.tls.authorityFile.isEmpty())
         parts += ProfileImportText::tr("a certificate authority");
+    if (read.profile.tls.isOnSshHost)
+        parts += ProfileImportText::tr("files on the SSH server");
     return parts.isEmpty() ? QString()
                            : ProfileImportText::tr("Found: %1").arg(parts.join(ProfileImportText::tr(", ")));
 }
@@ -121,6 +123,11 @@ QString importNoteText(const ProfileImport::Note &note)
         return ProfileImportText::tr(
             "The text is for a container or another host. Its paths and local addresses "
             "may not be this computer's.");
+    case Kind::UnknownRoute:
+        return ProfileImportText::tr("The address is local to another host, and this ssh command cannot be "
+                                     "used as a tunnel. Enter the SSH server under Tunnel in a connection.");
+    case Kind::SudoWanted:
+        return ProfileImportText::tr("The command uses sudo. Etcdscope uses it only if you agree.");
     case Kind::NothingFound:
         return ProfileImportText::tr("No connection settings found.");
     }
