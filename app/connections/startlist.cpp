@@ -31,6 +31,9 @@ namespace etcdscope {
 namespace {
 
 constexpr QLatin1String recentAddressesSetting("start/recentAddresses");
+// The ids of tunnelled addresses, whose settings are in the health store. Their addresses alone would lead to
+// this computer.
+constexpr QLatin1String recentTunnelsSetting("start/recentTunnels");
 constexpr QLatin1String closedFoldersSetting("connections/closedFolders");
 constexpr int maxRecentAddresses = 4;
 constexpr int listLookInterval = 2'000; // milliseconds
@@ -108,11 +111,13 @@ void StartList::rememberAddress(Session &session)
         QStringList urls = profileOf(session.settings()).endpoints;
         if (const QString used = endpointText(session.endpointInUse()); !urls.contains(used))
             urls = QStringList{used}; // the older port
-        const QString address = urls.join(u',');
-        QStringList recent = m_settings.value(recentAddressesSetting).toStringList();
+        const bool isTunnelled = session.settings().tunnel.isSet();
+        const QString address = isTunnelled ? shelfName(session.settings()) : urls.join(u',');
+        const QLatin1String setting = isTunnelled ? recentTunnelsSetting : recentAddressesSetting;
+        QStringList recent = m_settings.value(setting).toStringList();
         recent.removeAll(address);
         recent.prepend(address);
-        m_settings.setValue(recentAddressesSetting, recent.mid(0, maxRecentAddresses));
+        m_settings.setValue(setting, recent.mid(0, maxRecentAddresses));
         present();
     });
 }
@@ -154,6 +159,8 @@ void StartList::forgetUnlisted()
         listed += profile.id.toString(QUuid::WithoutBraces);
     for (const QString &address : m_settings.value(recentAddressesSetting).toStringList())
         listed += idOfAddress(address);
+    for (const QString &id : m_settings.value(recentTunnelsSetting).toStringList())
+        listed += id;
     for (const WaitingWork &work : std::as_const(m_work))
         listed += work.connection;
     m_health.keepOnly(listed);
@@ -203,6 +210,8 @@ QList<StartList::Address> StartList::addresses() const
     };
     for (const QString &address : m_settings.value(recentAddressesSetting).toStringList())
         add(idOfAddress(address), address, address);
+    for (const QString &id : m_settings.value(recentTunnelsSetting).toStringList())
+        add(id, {}, id);
     QStringList paths = m_work.keys();
     paths.sort();
     for (const QString &path : std::as_const(paths)) {
@@ -273,6 +282,9 @@ void StartList::removeRecent(const QString &id)
     QStringList recent = m_settings.value(recentAddressesSetting).toStringList();
     recent.removeIf([&id](const QString &address) { return idOfAddress(address) == id; });
     m_settings.setValue(recentAddressesSetting, recent);
+    if (QStringList tunnels = m_settings.value(recentTunnelsSetting).toStringList();
+        tunnels.removeAll(id) > 0)
+        m_settings.setValue(recentTunnelsSetting, tunnels);
     removeRecentFile(m_settings, id);
     present();
 }

@@ -421,8 +421,11 @@ void Application::fillStartPage(StartPage *page)
     m_startList->fill(*connections);
     page->setConnections(connections);
     connect(page, &StartPage::linkRequested, this, &Application::askLink);
-    connect(page, &StartPage::commandRequested, this,
-            [this](const ProfileImport &read) { openUnsaved(read.profile, read.password); });
+    connect(page, &StartPage::commandRequested, this, [this](const ProfileImport &read) {
+        Connections::askAboutSudo(read, m_window.get(), [this, password = read.password](const Profile &way) {
+            openUnsaved(way, password);
+        });
+    });
     // Said once; it stays until it is closed.
     const QString problem = std::exchange(m_loadProblem, QString());
     if (!problem.isEmpty())

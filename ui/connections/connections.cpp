@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/connections.h"
 
+#include "core/profiles/profileimport.h"
 #include "core/session/profilesettings.h"
+#include "core/tunnel/sshquestion.h"
 #include "ui/connections/importdialog.h"
 #include "ui/connections/profileform.h"
 #include "ui/connections/secretdialog.h"
@@ -11,7 +13,9 @@
 #include "ui/text/errortext.h"
 
 #include <QDir>
+#include <QMessageBox>
 #include <QPointer>
+#include <QPushButton>
 #include <QWidget>
 
 #include <array>
@@ -89,6 +93,37 @@ void Connections::prepareUnsaved(Profile profile, const ProfileSecrets &known, Q
             [this, proceed](const Profile &asked, const ProfileSecrets &secrets) {
                 resolve(asked, secrets, proceed);
             });
+}
+
+void Connections::askAboutSudo(const ProfileImport &read, QWidget *window,
+                               const std::function<void(const Profile &)> &proceed)
+{
+    const Profile &profile = read.profile;
+    if (!read.has(ProfileImport::Note::Kind::SudoWanted))
+        return proceed(profile);
+    QStringList paths = profile.tls.files();
+    for (QString &path : paths)
+        path = visibleText(path).left(200);
+    auto *box = new QMessageBox(
+        QMessageBox::Question, tr("Read Files with sudo"),
+        tr("May Etcdscope run “sudo -n cat” on %1 to read these files? They stay in memory.", "an SSH server")
+                .arg(profile.tunnel.host) +
+            QLatin1String("\n\n") + paths.join(u'\n'),
+        QMessageBox::Cancel, window);
+    box->setObjectName(QStringLiteral("sudo"));
+    box->setTextFormat(Qt::PlainText);
+    box->setAttribute(Qt::WA_DeleteOnClose);
+    const auto offer = [&](const QString &text, const char *name, QMessageBox::ButtonRole role,
+                           bool usesSudo) {
+        Profile chosen = profile;
+        chosen.tls.usesSudo = usesSudo;
+        connect(named(box->addButton(text, role), name, text), &QPushButton::clicked, box,
+                [chosen, proceed] { proceed(chosen); });
+    };
+    offer(tr("&Use sudo"), "sudo.use", QMessageBox::YesRole, true);
+    offer(tr("&Without sudo"), "sudo.without", QMessageBox::NoRole, false);
+    box->setDefaultButton(QMessageBox::Cancel); // a second Enter is no consent
+    box->open();
 }
 
 void Connections::prepareQuietly(const Profile &profile,

@@ -18,6 +18,7 @@ namespace etcdscope {
 
 class ImportDialog;
 class ProfileForm;
+struct ProfileImport;
 
 /// Everything that the user can do with saved connections: create, edit, remove, test and open them. Other
 /// parts of the program use it too, and pass the window over which forms and questions are shown. There is
@@ -46,6 +47,10 @@ public:
     /// Like prepare(), for a connection that is not saved. The secrets that the user types are not kept.
     void prepareUnsaved(Profile profile, const ProfileSecrets &known, QWidget *window,
                         const std::function<void(const SessionSettings &)> &proceed);
+    /// Calls `proceed` with the profile of a pasted command. If that command uses sudo for files on its SSH
+    /// host, first asks whether Etcdscope may do so too; `proceed` is never called if the user cancels.
+    static void askAboutSudo(const ProfileImport &read, QWidget *window,
+                             const std::function<void(const Profile &)> &proceed);
     /// Like prepare(), but nothing may ask the user: no dialog, no keychain, which may be locked, and no
     /// tunnel. Calls one of the two functions. `refuse` gets the reason, to follow "Not checked: ".
     void prepareQuietly(const Profile &profile, const std::function<void(const SessionSettings &)> &proceed,
@@ -64,8 +69,8 @@ public:
     /// The same for another secret that the session needs to reach the cluster.
     void askSecret(SecretKind kind, const SessionSettings &settings, QWidget *window,
                    const std::function<void(const QString &)> &entered);
-    /// Makes what answers the questions of ssh for one session or test, over `window`. Answers can be saved
-    /// if the connection is saved, and has its passwords in the keychain.
+    /// Makes what answers the questions of ssh for one session or test, over `window`. Answers can be kept
+    /// where the connection keeps its passwords, and in memory for a session without a saved connection.
     [[nodiscard]] std::shared_ptr<SshAnswerer> sshAnswerer(const SessionSettings &settings, QWidget *window);
     /// Lets the user import connections from addresses, flags, variables or a file.
     ImportDialog *import(QWidget *window);

@@ -202,21 +202,29 @@ void Connections::askSecret(SecretKind kind, const SessionSettings &settings, QW
 
 std::shared_ptr<SshAnswerer> Connections::sshAnswerer(const SessionSettings &settings, QWidget *window)
 {
+    using Keeping = Profile::SecretKeeping;
+    using Place = SshInquiry::Place;
     const QUuid id = settings.profile;
-    const auto savesInKeychain = [this, id] {
+    const auto currentKeeping = [this, id] {
         const auto saved = m_store.profile(id);
-        return saved && saved->secretKeeping == Profile::SecretKeeping::Keychain;
+        return saved ? saved->secretKeeping : id.isNull() ? Keeping::ThisRun : Keeping::AskEachTime;
     };
+    const Keeping keeping = currentKeeping();
+    const Place place = keeping == Keeping::Keychain ? Place::Keychain
+                        : id.isNull()                ? Place::Memory
+                                                     : Place::MemoryByDefault;
+    SecretStore *const secrets = place == Place::Keychain ? &m_secrets.keychain() : &m_secrets.thisRun();
     auto inquiry = std::make_shared<SshInquiry>(
         profileTitle(profileOf(settings)),
-        savesInKeychain() ? std::make_unique<SshAnswerStore>(m_secrets.keychain(), id) : nullptr, window);
+        keeping == Keeping::AskEachTime ? nullptr : std::make_unique<SshAnswerStore>(*secrets, id), place,
+        window);
     // The keychain may take longer than a connection test lives.
     connect(inquiry.get(), &SshInquiry::changesWanted, this,
-            [this, id, savesInKeychain](const SshAnswerStore::Changes &changes) {
-                if (!savesInKeychain())
+            [this, id, secrets, keeping, currentKeeping](const SshAnswerStore::Changes &changes) {
+                if (currentKeeping() != keeping)
                     return;
                 std::erase_if(m_keychainCalls, [](const auto &call) { return !call.isActive(); });
-                auto *const store = new SshAnswerStore(m_secrets.keychain(), id, this);
+                auto *const store = new SshAnswerStore(*secrets, id, this);
                 auto call = store->change(changes);
                 call.then(this, [this, store](const Result<std::monostate> &changed) {
                     store->deleteLater();

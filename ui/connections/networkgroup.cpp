@@ -4,6 +4,7 @@
 #include "ui/workspace/durationbox.h"
 
 #include <QBoxLayout>
+#include <QCheckBox>
 #include <QComboBox>
 #include <QLineEdit>
 #include <QSpinBox>
@@ -34,6 +35,8 @@ NetworkGroup::NetworkGroup(QWidget *parent)
     , m_proxyNote(new FieldNote(m_proxy))
     , m_connectTimeout(named(timeField(this), "form.connectTimeout", tr("Connection timeout")))
     , m_callTimeout(named(timeField(this), "form.callTimeout", tr("Request timeout")))
+    , m_compression(
+          named(new QCheckBox(tr("Use &compression"), this), "form.compression", tr("Use &compression")))
 {
     m_transport->addItem(tr("Detect automatically"), int(Transport::Auto));
     m_transport->addItem(tr("gRPC"), int(Transport::Grpc));
@@ -64,7 +67,12 @@ NetworkGroup::NetworkGroup(QWidget *parent)
     layout->addRow(QString(), m_proxyNote);
     layout->addRow(tr("Co&nnection timeout:"), m_connectTimeout);
     layout->addRow(tr("Re&quest timeout:"), m_callTimeout);
+    layout->addRow(QString(), m_compression);
+    auto *compressionNote = new FieldNote(m_compression);
+    compressionNote->explain(tr("Speeds up a slow link, but costs CPU time on the server."));
+    layout->addRow(QString(), compressionNote);
 
+    connect(m_compression, &QCheckBox::toggled, this, &NetworkGroup::edited);
     connect(m_transport, &QComboBox::currentIndexChanged, this, &NetworkGroup::edited);
     connect(m_proxy, &QComboBox::currentIndexChanged, this, &NetworkGroup::edited);
     for (const QLineEdit *field : {m_host, m_user, m_password})
@@ -89,6 +97,7 @@ void NetworkGroup::present(const Profile &profile)
     m_user->setText(profile.proxy.user);
     m_connectTimeout->setValue(profile.connectTimeout);
     m_callTimeout->setValue(profile.callTimeout);
+    m_compression->setChecked(profile.compression);
     check();
 }
 
@@ -103,6 +112,7 @@ void NetworkGroup::apply(Profile &profile) const
         profile.proxy = {.kind = profile.proxy.kind, .host = {}, .user = {}};
     profile.connectTimeout = m_connectTimeout->value();
     profile.callTimeout = m_callTimeout->value();
+    profile.compression = m_compression->isChecked();
 }
 
 void NetworkGroup::applySecrets(ProfileSecrets &secrets) const

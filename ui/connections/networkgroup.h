@@ -3,13 +3,14 @@
 
 #include "ui/connections/formgroup.h"
 
+class QCheckBox;
 class QComboBox;
 class QLineEdit;
 class QSpinBox;
 
 namespace etcdscope {
 
-/// Transport, proxy and timeouts.
+/// Transport, proxy, timeouts and compression.
 class NetworkGroup final : public FormGroup
 {
     Q_OBJECT
@@ -40,6 +41,7 @@ private:
     FieldNote *m_proxyNote;
     QSpinBox *m_connectTimeout;
     QSpinBox *m_callTimeout;
+    QCheckBox *m_compression;
 };
 
 } // namespace etcdscope

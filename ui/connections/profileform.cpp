@@ -54,9 +54,11 @@ ProfileForm::ProfileForm(const Profile &profile, Purpose purpose, const QList<QS
     m_pages->setObjectName(QStringLiteral("form.pages"));
     m_list->setSpacing(2);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    for (FormGroup *group : std::initializer_list<FormGroup *>{m_authentication, m_endpoints, m_general,
-                                                               new KeysGroup(this), new TlsGroup(this),
-                                                               new TunnelGroup(this), new NetworkGroup(this)})
+    auto *const keys = new KeysGroup(this);
+    m_tls = new TlsGroup(this);
+    for (FormGroup *group :
+         std::initializer_list<FormGroup *>{m_authentication, m_endpoints, m_general, keys, m_tls,
+                                            new TunnelGroup(this), new NetworkGroup(this)})
         addGroup(group);
     m_list->setFixedWidth(m_list->sizeHintForColumn(0) + 36);
 
@@ -174,6 +176,8 @@ void ProfileForm::take(const Profile &read, const std::optional<QString> &passwo
         now.usesToken = read.usesToken;
     put(&Profile::tls);
     put(&Profile::proxy);
+    if (read.tunnel.isSet() && read.tunnel != now.tunnel)
+        now.tls.usesSudo = false; // the user has agreed for another host
     put(&Profile::tunnel);
     put(&Profile::connectTimeout);
     put(&Profile::callTimeout);
@@ -252,6 +256,7 @@ void ProfileForm::groupChanged()
 {
     Profile unnamed = profile();
     unnamed.name.clear();
+    m_tls->setHasSshTunnel(unnamed.tunnel.kind == TunnelSettings::Kind::Ssh);
     m_general->setNamePlaceholder(profilePlace(unnamed));
     const QIcon sign = style()->standardIcon(QStyle::SP_MessageBoxWarning);
     QStringList problems(m_groups.size()); // by page

@@ -17,6 +17,7 @@ class AuthenticationGroup;
 class EndpointsGroup;
 class GeneralGroup;
 class MessageBar;
+class TlsGroup;
 
 /// The form for one connection: a list of groups on the left, the fields of the current group on the right.
 /// The first page has all that most connections need: name, address and user.
@@ -78,6 +79,7 @@ private:
     GeneralGroup *m_general;
     EndpointsGroup *m_endpoints;
     AuthenticationGroup *m_authentication;
+    TlsGroup *m_tls = nullptr;
     QList<FormGroup *> m_groups;
     QPushButton *m_save = nullptr;
     QPushButton *m_open = nullptr;

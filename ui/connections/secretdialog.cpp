@@ -46,7 +46,9 @@ QString labelOf(SecretKind kind, const Profile &profile)
         return SecretDialog::tr("Password for %1").arg(profile.user);
     case SecretKind::KeyPassphrase:
         return SecretDialog::tr("Passphrase for %1", "a file")
-            .arg(QFileInfo(TlsFiles(profile.tls, {}).lockedFile()).fileName());
+            .arg(QFileInfo(profile.tls.isOnSshHost ? profile.tls.files().value(profile.tls.files().size() - 1)
+                                                   : TlsFiles(profile.tls, {}).lockedFile())
+                     .fileName());
     case SecretKind::ProxyPassword:
         return SecretDialog::tr("Proxy password for %1", "a user").arg(profile.proxy.user);
     case SecretKind::Token:

@@ -22,7 +22,8 @@ SecretInquiry::SecretInquiry(SecretKeeper &keeper, const Profile &profile, const
     if (!profile.usesToken && !profile.user.isEmpty() && !typed.password)
         (mayUseSaved ? m_open : m_unknown) += SecretKind::Password;
     const QString given = typed.passphrase.value_or(QString());
-    if (!fits(SecretKind::KeyPassphrase, given))
+    // Whether a key on the SSH host is encrypted shows only later. The session then asks for its passphrase.
+    if (profile.tls.isOnSshHost ? !typed.passphrase : !fits(SecretKind::KeyPassphrase, given))
         m_open += SecretKind::KeyPassphrase;
     if (!profile.proxy.user.isEmpty() && !typed.proxyPassword && !profile.tunnel.isSet())
         m_open += SecretKind::ProxyPassword;
@@ -52,7 +53,7 @@ void SecretInquiry::findNext()
         const bool isFound = result && result->place != SecretKeeper::Place::Nowhere;
         if (isFound && fits(kind, result->secret)) {
             placeOf(m_secrets, kind) = result->secret;
-        } else {
+        } else if (kind != SecretKind::KeyPassphrase || !m_profile.tls.isOnSshHost) {
             m_unknown += kind;
             if (isFound)
                 m_remark = kind == SecretKind::Token ? tr("The saved token has expired.")

@@ -124,8 +124,9 @@ void SshDialog::addField(const QString &label, const Options &options)
         note->complain(options.refusal);
     if (!options.canSave)
         return;
-    const QString save =
-        hasCredentialManager ? tr("Sa&ve in the Credential Manager") : tr("Sa&ve in the keychain");
+    const QString save = options.isInMemory     ? tr("&Keep in memory until you quit")
+                         : hasCredentialManager ? tr("Sa&ve in the Credential Manager")
+                                                : tr("Sa&ve in the keychain");
     m_save = named(new QCheckBox(save, this), "ssh.save", save);
     m_save->setChecked(options.wantsSaving);
     m_layout->addWidget(m_save);

@@ -25,6 +25,7 @@ public:
         QString connection;       ///< its name
         bool canSave = false;     ///< offer to save the answer in the keychain
         bool wantsSaving = false; ///< the first state of that offer
+        bool isInMemory = false;  ///< the offer is to keep it until the program ends instead
         QString refusal = {};     ///< what was wrong with the last answer
     };
 

@@ -20,9 +20,11 @@
 
 namespace etcdscope {
 
-SshInquiry::SshInquiry(QString connection, std::unique_ptr<SshAnswerStore> saved, QWidget *window)
+SshInquiry::SshInquiry(QString connection, std::unique_ptr<SshAnswerStore> saved, Place place,
+                       QWidget *window)
     : m_connection(std::move(connection))
     , m_saved(std::move(saved))
+    , m_place(place)
     , m_window(window)
 {
 }
@@ -51,8 +53,10 @@ Call<QString> SshInquiry::ask(const SshQuestion &question, bool mayAskUser, bool
     const bool isSavedWrong = m_refused.contains(id);
     SshDialog::Options options{.connection = m_connection,
                                .canSave = canSave,
-                               .wantsSaving =
-                                   m_changes.contains(id) ? m_changes.value(id).has_value() : isSavedWrong};
+                               .wantsSaving = m_changes.contains(id)
+                                                  ? m_changes.value(id).has_value()
+                                                  : isSavedWrong || m_place == Place::MemoryByDefault,
+                               .isInMemory = m_place != Place::Keychain};
     if (isSavedWrong && !m_changes.contains(id))
         options.refusal = tr("The saved answer was refused.");
     else if (question.isRepeated)

@@ -14,7 +14,7 @@
 
 namespace etcdscope {
 
-/// Answers the questions of ssh from the keychain, or asks the user. A saved answer that ssh has refused is
+/// Answers the questions of ssh from saved answers, or asks the user. A saved answer that ssh has refused is
 /// not sent again. A typed answer is saved only on request, and only after ssh has logged in.
 class SshInquiry final : public QObject, public SshAnswerer
 {
@@ -22,14 +22,21 @@ class SshInquiry final : public QObject, public SshAnswerer
     Q_DISABLE_COPY_MOVE(SshInquiry)
 
 public:
+    /// Where `saved` keeps its answers.
+    enum class Place {
+        Keychain,
+        Memory,
+        MemoryByDefault, ///< the connection keeps its passwords there, so the offer is checked at first
+    };
+
     /// `connection` is the name to show. Without `saved`, nothing is looked up or saved.
-    SshInquiry(QString connection, std::unique_ptr<SshAnswerStore> saved, QWidget *window);
+    SshInquiry(QString connection, std::unique_ptr<SshAnswerStore> saved, Place place, QWidget *window);
 
     [[nodiscard]] Call<QString> answer(const SshQuestion &question, bool mayAskUser) override;
     void finish(bool isLoggedIn) override;
 
 signals:
-    /// The keychain should be changed like this.
+    /// The saved answers should be changed like this.
     void changesWanted(const etcdscope::SshAnswerStore::Changes &changes);
 
 private:
@@ -37,6 +44,7 @@ private:
 
     const QString m_connection;
     const std::unique_ptr<SshAnswerStore> m_saved;
+    const Place m_place;
     const QPointer<QWidget> m_window;
     QSet<QString> m_sent;              // ids whose saved answer this ssh has got last
     QSet<QString> m_refused;           // ids whose saved answer is wrong

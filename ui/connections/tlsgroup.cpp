@@ -8,10 +8,16 @@
 #include "ui/widgets/plaintext.h"
 
 #include <QBoxLayout>
+#include <QCheckBox>
+#include <QComboBox>
 #include <QDir>
 #include <QFileInfo>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QToolButton>
+
+#include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
@@ -21,6 +27,12 @@ constexpr int typingPause = 200; // milliseconds until files are looked at
 
 TlsGroup::TlsGroup(QWidget *parent)
     : FormGroup(parent)
+    , m_onSshHost(named(new QCheckBox(tr("&Files are on the SSH server"), this), "form.filesOnSshHost",
+                        tr("&Files are on the SSH server")))
+    , m_placeNote(new FieldNote(m_onSshHost))
+    , m_sudo(named(new QCheckBox(tr("Read them with su&do"), this), "form.sudo", tr("Read them with su&do")))
+    , m_sudoNote(new FieldNote(m_sudo))
+    , m_installer(named(new QComboBox(this), "form.installer", tr("Usual paths")))
     , m_useKnown(
           named(new QPushButton(tr("&Use These Files"), this), "form.useKnownFiles", tr("Use These Files")))
     , m_knownNote(new FieldNote(m_useKnown))
@@ -62,6 +74,15 @@ TlsGroup::TlsGroup(QWidget *parent)
     m_useKnown->setAutoDefault(false);
     m_useKnown->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     m_useKnown->hide();
+    m_onSshHost->hide();
+    m_installer->addItem(tr("Custom", "paths"));
+    for (const KnownCertificates &known : KnownCertificates::onNodes())
+        m_installer->addItem(known.installer);
+    layout->addRow(QString(), m_onSshHost);
+    layout->addRow(QString(), m_placeNote);
+    layout->addRow(QString(), m_sudo);
+    layout->addRow(QString(), m_sudoNote);
+    layout->addRow(tr("&Usual paths:"), m_installer);
     layout->addRow(QString(), m_knownNote);
     layout->addRow(QString(), m_useKnown);
     addFile(tr("Certificate &authority:"), m_authority, m_authorityNote);
@@ -82,6 +103,16 @@ TlsGroup::TlsGroup(QWidget *parent)
         connect(field, &FileField::changed, this, &TlsGroup::edited);
     for (const QLineEdit *field : {m_passphrase, m_serverName})
         connect(field, &QLineEdit::textChanged, this, &TlsGroup::edited);
+    connect(m_onSshHost, &QCheckBox::toggled, this, [this] {
+        m_sudo->setChecked(false);
+        showFacts();
+        emit changed();
+    });
+    connect(m_sudo, &QCheckBox::toggled, this, &TlsGroup::changed);
+    connect(m_installer, &QComboBox::activated, this, [this](int index) {
+        if (index > 0)
+            showPaths(KnownCertificates::onNodes().at(index - 1).files);
+    });
     connect(m_useKnown, &QPushButton::clicked, this, &TlsGroup::useKnownFiles);
     connect(m_unpin, &QPushButton::clicked, this, [this] {
         m_fingerprints.clear();
@@ -89,6 +120,7 @@ TlsGroup::TlsGroup(QWidget *parent)
         emit changed();
     });
     showPin();
+    showPlace();
 }
 
 QString TlsGroup::title() const
@@ -99,9 +131,9 @@ QString TlsGroup::title() const
 void TlsGroup::present(const Profile &profile)
 {
     const QSignalBlocker quiet(this);
-    m_authority->setPath(profile.tls.authorityFile);
-    m_certificate->setPath(profile.tls.certificateFile);
-    m_key->setPath(profile.tls.keyFile);
+    m_onSshHost->setChecked(profile.tls.isOnSshHost);
+    m_sudo->setChecked(profile.tls.usesSudo);
+    showPaths(profile.tls);
     m_serverName->setText(profile.tls.serverName);
     m_fingerprints = profile.tls.acceptedFingerprints;
     showPin();
@@ -110,11 +142,68 @@ void TlsGroup::present(const Profile &profile)
 
 void TlsGroup::apply(Profile &profile) const
 {
-    profile.tls = {.authorityFile = m_authority->path(),
-                   .certificateFile = m_certificate->path(),
-                   .keyFile = m_key->path(),
+    profile.tls = {.authorityFile = pathIn(m_authority),
+                   .certificateFile = pathIn(m_certificate),
+                   .keyFile = pathIn(m_key),
                    .serverName = m_serverName->text().trimmed(),
                    .acceptedFingerprints = m_fingerprints};
+    profile.tls.isOnSshHost = m_onSshHost->isChecked() && !profile.tls.files().isEmpty();
+    profile.tls.usesSudo = profile.tls.isOnSshHost && m_sudo->isChecked();
+}
+
+/// A path on the SSH server follows neither the home folder nor the separators of this computer.
+QString TlsGroup::pathIn(FileField *field) const
+{
+    return m_onSshHost->isChecked() ? field->line()->text().trimmed() : field->path();
+}
+
+void TlsGroup::showPaths(const TlsSettings &files)
+{
+    for (const auto &[field, path] : {std::pair{m_authority, files.authorityFile},
+                                      {m_certificate, files.certificateFile},
+                                      {m_key, files.keyFile}}) {
+        if (m_onSshHost->isChecked())
+            field->line()->setText(path);
+        else
+            field->setPath(path);
+    }
+}
+
+QString TlsGroup::problem() const
+{
+    return m_onSshHost->isChecked() && !m_hasSshTunnel
+               ? tr("Files on the SSH server need an SSH tunnel. Choose one under Tunnel.")
+               : QString();
+}
+
+void TlsGroup::setHasSshTunnel(bool hasTunnel)
+{
+    m_hasSshTunnel = hasTunnel;
+    showPlace();
+}
+
+void TlsGroup::showPlace()
+{
+    const bool isRemote = m_onSshHost->isChecked();
+    if (isRemote || m_hasSshTunnel)
+        m_onSshHost->show(); // and it stays, because it may have the focus
+    if (const QString wrong = problem(); !wrong.isEmpty())
+        m_placeNote->complain(wrong);
+    else
+        m_placeNote->explain(
+            isRemote ? tr("The tunnel reads them into memory. They are never saved on this computer.")
+                     : QString());
+    m_sudo->setVisible(isRemote);
+    m_sudoNote->explain(isRemote ? tr("Runs “sudo -n cat” there for each file that your user may not read.")
+                                 : QString());
+    m_installer->setVisible(isRemote);
+    const QList<KnownCertificates> usual = KnownCertificates::onNodes();
+    const QStringList paths{pathIn(m_authority), pathIn(m_certificate), pathIn(m_key)};
+    const auto same =
+        std::ranges::find(usual, paths, [](const KnownCertificates &known) { return known.files.files(); });
+    m_installer->setCurrentIndex(same == usual.end() ? 0 : int(same - usual.begin()) + 1);
+    for (FileField *field : {m_authority, m_certificate, m_key})
+        field->findChild<QToolButton *>(QString(), Qt::FindDirectChildrenOnly)->setEnabled(!isRemote);
 }
 
 void TlsGroup::applySecrets(ProfileSecrets &secrets) const
@@ -131,7 +220,10 @@ void TlsGroup::takeSecrets(const ProfileSecrets &secrets)
 
 void TlsGroup::focusFirst()
 {
-    m_authority->line()->setFocus();
+    if (problem().isEmpty())
+        m_authority->line()->setFocus();
+    else
+        m_onSshHost->setFocus();
 }
 
 void TlsGroup::showPin()
@@ -155,7 +247,7 @@ void TlsGroup::offerKnownFiles()
     const bool isComplete =
         !authority.isEmpty() && !m_certificate->path().isEmpty() && !m_key->path().isEmpty();
     QList<KnownCertificates> found;
-    if (!isComplete)
+    if (!isComplete && !m_onSshHost->isChecked())
         found = authority.isEmpty() ? KnownCertificates::installed()
                                     : KnownCertificates::inFolder(QFileInfo(authority).path());
     m_known = found.isEmpty() ? std::nullopt : std::optional(found.first());
@@ -176,10 +268,7 @@ void TlsGroup::offerKnownFiles()
 
 void TlsGroup::useKnownFiles()
 {
-    const TlsSettings files = m_known->files;
-    m_authority->setPath(files.authorityFile);
-    m_certificate->setPath(files.certificateFile);
-    m_key->setPath(files.keyFile);
+    showPaths(m_known->files);
     focusFirst(); // the button is about to go
     showFacts();
     emit changed();
@@ -194,6 +283,7 @@ void TlsGroup::edited()
 void TlsGroup::showFacts()
 {
     m_rest.stop();
+    showPlace();
     offerKnownFiles();
     Profile typed;
     apply(typed);

@@ -6,6 +6,8 @@
 
 #include <QTimer>
 
+class QCheckBox;
+class QComboBox;
 class QLineEdit;
 class QPushButton;
 
@@ -28,9 +30,15 @@ public:
     void apply(Profile &profile) const override;
     void applySecrets(ProfileSecrets &secrets) const override;
     void takeSecrets(const ProfileSecrets &secrets) override;
+    [[nodiscard]] QString problem() const override;
     void focusFirst() override;
+    /// Files can be on the SSH server only if the form has such a tunnel.
+    void setHasSshTunnel(bool hasTunnel);
 
 private:
+    [[nodiscard]] QString pathIn(FileField *field) const;
+    void showPaths(const TlsSettings &files);
+    void showPlace();
     void showPin();
     void offerKnownFiles();
     void useKnownFiles();
@@ -39,6 +47,12 @@ private:
     void showFacts();
     void showNotes(const TlsFacts &all);
 
+    QCheckBox *m_onSshHost;
+    FieldNote *m_placeNote;
+    QCheckBox *m_sudo;
+    FieldNote *m_sudoNote;
+    QComboBox *m_installer; // fills in the usual paths of a node
+    bool m_hasSshTunnel = false;
     QPushButton *m_useKnown;
     FieldNote *m_knownNote;
     std::optional<KnownCertificates> m_known;

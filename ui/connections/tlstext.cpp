@@ -210,6 +210,8 @@ FileFacts keyFacts(const TlsFile &file, const Result<TlsFiles::Client> &client, 
 
 TlsFacts tlsFacts(const TlsSettings &settings, const QString &passphrase)
 {
+    if (settings.isOnSshHost)
+        return {.mayNeedPassphrase = true};
     const TlsFiles files(settings, passphrase);
     TlsFacts facts{.mayNeedPassphrase = !files.key.path.isEmpty() || files.authority.isPkcs12};
     if (!settings.authorityFile.isEmpty())

@@ -24,6 +24,7 @@ struct TlsFacts
     bool mayNeedPassphrase = false;
 };
 
+/// Has no notes for files on the SSH host.
 [[nodiscard]] TlsFacts tlsFacts(const TlsSettings &settings, const QString &passphrase);
 
 /// "4F:0A:…".

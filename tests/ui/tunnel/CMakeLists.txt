@@ -26,9 +26,10 @@ etcdscope_tests(
   LIBRARIES
   Qt6::Network
   Qt6::Widgets)
-etcdscope_test_classes(tunnel CLASSES kubectltunnel sshquestions sshtunnel tokenlogin unixsockets LABELS integration)
+etcdscope_test_classes(tunnel CLASSES kubectltunnel remotefiles sshquestions sshtunnel tokenlogin unixsockets
+                       LABELS integration)
 etcdscope_test_classes(tunnel CLASSES foreignconnections tunnelform LABELS ui)
-foreach(class kubectltunnel sshquestions sshtunnel tunnelform)
+foreach(class kubectltunnel remotefiles sshquestions sshtunnel tunnelform)
   set_source_files_properties(tst_${class}.cpp PROPERTIES COMPILE_DEFINITIONS
                                                           ETCDSCOPE_KUBECTL_FOLDER="${CMAKE_CURRENT_SOURCE_DIR}")
 endforeach()

@@ -85,6 +85,8 @@ private slots:
     void aWrongSavedAnswerIsSentOnce();
     void aCodeIsNeverSaved();
     void aRestartAsksNothing();
+    void aPassphraseKeptUntilQuittingSurvivesAReconnect();
+    void anUnsavedConnectionKeepsAnAnswerOnRequest();
     void otherProcessesCannotAsk();
     void theConnectionTestAsks();
 
@@ -398,6 +400,49 @@ void TestSshQuestions::aRestartAsksNothing()
     QVERIFY(cut());
     (void)m_etcd.etcdctl({"put", "back", "1"});
     QTRY_VERIFY_WITH_TIMEOUT(seesKey(*m_session, "back"), 30'000);
+}
+
+void TestSshQuestions::aPassphraseKeptUntilQuittingSurvivesAReconnect()
+{
+    m_profile.secretKeeping = Profile::SecretKeeping::ThisRun;
+    m_saved->store.replace(m_profile);
+    open(m_server->at("locked"));
+    QVERIFY(answer(u"open sesame"_s));
+    QVERIFY(becomesLive());
+    const qint64 ssh = m_session->tunnel()->processId();
+    QVERIFY(ssh > 0);
+    ::kill(pid_t(ssh), SIGKILL);
+    (void)m_etcd.etcdctl({"put", "reconnected", "1"});
+    QTRY_VERIFY_WITH_TIMEOUT(seesKey(*m_session, "reconnected"), 30'000);
+    QCOMPARE(keychain(), QString());
+
+    // An ssh that also reads files goes the same way.
+    m_session.reset();
+    Tunnel reading(m_profile.tunnel, m_etcd.url(), 15'000);
+    reading.setAnswerer(m_saved->connections.sshAnswerer(*sessionSettings(m_profile), &m_saved->window));
+    reading.setFilesToRead({path("known")}, false);
+    reading.start();
+    QTRY_COMPARE_WITH_TIMEOUT(reading.state(), Tunnel::State::Up, 30'000);
+
+    m_profile.secretKeeping = Profile::SecretKeeping::AskEachTime;
+    m_saved->store.replace(m_profile);
+    open(m_server->at("locked"));
+    QVERIFY(awaitQuestion());
+    QVERIFY(!controlOf<QCheckBox>(question(), "ssh.save"));
+}
+
+void TestSshQuestions::anUnsavedConnectionKeepsAnAnswerOnRequest()
+{
+    m_profile.id = {};
+    open(m_server->at("locked"));
+    QVERIFY(awaitQuestion());
+    const auto *const keep = controlOf<QCheckBox>(question(), "ssh.save");
+    QVERIFY(keep && !keep->isChecked() && keep->text().contains(u"until you quit"));
+    QVERIFY(answer(u"open sesame"_s, true));
+    QVERIFY(becomesLive());
+    open(m_server->at("locked"));
+    QVERIFY(becomesLive());
+    QCOMPARE(keychain(), QString());
 }
 
 void TestSshQuestions::otherProcessesCannotAsk()

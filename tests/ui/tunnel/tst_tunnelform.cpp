@@ -9,6 +9,7 @@
 #include "ui/connections/profileform.h"
 
 #include <QApplication>
+#include <QCheckBox>
 #include <QComboBox>
 #include <QLabel>
 #include <QLineEdit>
@@ -26,6 +27,8 @@ class TestTunnelForm : public QObject
 private slots:
     void kubectlProposesOneFieldAfterTheOther();
     void certificatesOfInstallersAreOffered();
+    void filesOfANodeAreChosenAndSudoIsAskedAnew();
+    void compressionIsAnOptionalField();
     void aTunnelIsSavedAndNeverDropped();
     void loopbackBehindATunnelIsAnotherCluster();
     void copiedCommandsDoNotGoToThisComputer();
@@ -87,6 +90,49 @@ void TestTunnelForm::certificatesOfInstallersAreOffered()
     use->click();
     QCOMPARE(form.profile().tls, found[0].files);
     QVERIFY(use->isHidden());
+}
+
+void TestTunnelForm::filesOfANodeAreChosenAndSudoIsAskedAnew()
+{
+    ProfileForm form(behindSsh(), ProfileForm::Purpose::Edit, {}, nullptr);
+    auto *const onHost = form.findChild<QCheckBox *>(QStringLiteral("form.filesOnSshHost"));
+    auto *const sudo = form.findChild<QCheckBox *>(QStringLiteral("form.sudo"));
+    QVERIFY(!onHost->isHidden() && sudo->isHidden());
+    onHost->click();
+    QVERIFY(!form.profile().tls.isSet()); // or the endpoints would turn to https
+    QTest::keyClick(form.findChild<QComboBox *>(QStringLiteral("form.installer")), Qt::Key_Down);
+    QCOMPARE(form.profile().tls.keyFile, QStringLiteral("/etc/kubernetes/pki/etcd/healthcheck-client.key"));
+    QVERIFY(form.profile().tls.isOnSshHost && !form.profile().tls.usesSudo);
+    form.findChild<QLineEdit *>(QStringLiteral("form.key"))->setText(QStringLiteral("~/key"));
+    sudo->click();
+    const Profile agreed = form.profile();
+    QCOMPARE(agreed.tls.keyFile, QStringLiteral("~/key"));
+    QVERIFY(agreed.tls.usesSudo);
+    QCOMPARE(profileFromJson(profileToJson(agreed)), agreed);
+
+    ProfileForm again(agreed, ProfileForm::Purpose::Edit, {}, nullptr);
+    QCOMPARE(again.profile().tls, agreed.tls);
+    Profile pasted;
+    pasted.tunnel = {.kind = TunnelSettings::Kind::Ssh, .host = QStringLiteral("other")};
+    again.take(pasted, {});
+    QVERIFY(again.profile().tls.isOnSshHost && !again.profile().tls.usesSudo);
+
+    const QSignalSpy saved(&form, &ProfileForm::saved);
+    form.findChild<QComboBox *>(QStringLiteral("form.tunnel"))->setCurrentIndex(0);
+    form.findChild<QPushButton *>(QStringLiteral("form.save"))->click();
+    QVERIFY(saved.isEmpty());
+    QVERIFY(onHost->accessibleDescription().contains(u"need an SSH tunnel"));
+}
+
+void TestTunnelForm::compressionIsAnOptionalField()
+{
+    QVERIFY(!profileToJson(behindSsh()).contains(u"compression"));
+    QVERIFY(profileFromJson({}).compression);
+    ProfileForm form(behindSsh(), ProfileForm::Purpose::Edit, {}, nullptr);
+    QVERIFY(form.profile().compression);
+    form.findChild<QCheckBox *>(QStringLiteral("form.compression"))->click();
+    QVERIFY(form.isChanged());
+    QVERIFY(!sessionSettings(profileFromJson(profileToJson(form.profile())))->compression);
 }
 
 void TestTunnelForm::aTunnelIsSavedAndNeverDropped()
