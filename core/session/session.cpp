@@ -158,7 +158,8 @@ void Session::setLoadMode(LoadMode mode)
 
 void Session::setReadOnly(bool readOnly)
 {
-    if (readOnly == isReadOnly() || snapshot())
+    const bool isUnwritable = firstLink() && !firstLink()->keys().store().features().writes;
+    if (readOnly == isReadOnly() || snapshot() || (isUnwritable && !readOnly))
         return;
     m_policy.setReadOnly(readOnly);
     if (readOnly)

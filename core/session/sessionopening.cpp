@@ -102,9 +102,15 @@ void Session::v3Found(const QUrl &endpoint)
     m_settings.endpoints.use(endpoint);
     addLink(m_v3->makeLink(m_settings, scopeOf(Api::V3)));
     LiveFeed &feed = m_links.back()->keys().feed();
-    feed.useScout(m_v3->isLarge());
-    if (m_cache)
+    const StoreFeatures features = m_links.back()->keys().store().features();
+    if (features.raft) // each probe of a scout would be an SQL query for kine
+        feed.useScout(m_v3->isLarge());
+    if (m_cache && features.raft) // the cache tells clusters apart by their IDs
         feed.useCache(*m_cache);
+    if (!features.writes) {
+        m_policy.setReadOnly(true);
+        emit readOnlyChanged(); // also if it was read-only, because now it cannot be unlocked
+    }
     if (m_v2 && m_v2->isFound())
         addV2();
     enterOpen();

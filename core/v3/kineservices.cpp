@@ -54,7 +54,7 @@ KeyRange kineRequestRange(const KeyRange &range)
     return folder;
 }
 
-/// A name shortly before `key`, because kine before 0.14.10 leaves out the first key of a request. It adds no
+/// A name shortly before `key`, because kine before 0.14.4 leaves out the first key of a request. It adds no
 /// zero byte and no invalid UTF-8, which PostgreSQL refuses.
 QByteArray kineStartBefore(const QByteArray &key)
 {
