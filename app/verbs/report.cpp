@@ -225,7 +225,9 @@ private:
                 session.lastError().value_or(state.listError.value_or(Error{.kind = ErrorKind::Timeout}))));
         HashCheck &hashes = m_facts.cluster->hashes;
         hashes.isRequired = m_choice.comparesHashes;
-        if (hashes.error)
+        if (hashes.error && hashes.error->kind == ErrorKind::Unsupported)
+            m_console.say(tr("Comparing hashes needs etcd 3.3 or later."));
+        else if (hashes.error)
             m_console.say(tr("Not all hashes could be read. That needs the role root, and each member in "
                              "--endpoints. %1")
                               .arg(errorSentence(*hashes.error)));

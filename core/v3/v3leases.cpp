@@ -74,6 +74,12 @@ Call<LeaseState> V3Leases::state(qint64 id, bool withKeys)
     request.set_keys(withKeys);
     return m_channel->call<Response>(methods::leaseTimeToLive, request)
         .transform([id, leases = QPointer(this)](const Result<Response> &response) -> Result<LeaseState> {
+            if (!response && response.error().serverMessage.contains(u"lease not found")) { // etcd 3.1
+                const LeaseState gone{.id = id, .left = -1};
+                if (leases)
+                    emit leases->observed(gone);
+                return gone;
+            }
             if (!response)
                 return response.error();
             if (!response->has_header()) // an empty message would mean that the lease is gone

@@ -58,7 +58,7 @@ protected:
         raftTerm = std::max(raftTerm, response.raftTerm);
         if (response.revision != 0)
             revision = response.revision;
-        if (response.canceled) {
+        if (response.canceled || response.compactRevision > 0) { // before 3.3, a compaction sets no flag
             cancelled = true;
             compactRevision = response.compactRevision;
             cancelReason = QString::fromUtf8(response.cancelReason);

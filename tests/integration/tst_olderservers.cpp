@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/clustermonitor.h"
 #include "core/edit/journal.h"
 #include "core/edit/keywriter.h"
+#include "core/history/keyhistory.h"
 #include "core/net/networkaccess.h"
 #include "core/playground/loopbackports.h"
 #include "core/rpc/channel.h"
 #include "core/rpc/channelprobe.h"
+#include "core/session/session.h"
+#include "core/usage/sessionusage.h"
 #include "core/v3/olderservers.h"
 #include "core/v3/v3services.h"
 #include "tests/support/otherclient.h"
@@ -12,11 +16,12 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QScopeGuard>
 
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
 
-/// Writes to a real etcd 3.1, which silently ignores newer request fields. Its etcdctl is the judge.
+/// Works with a real etcd 3.1, which silently ignores newer request fields. Its etcdctl is the judge.
 class TestOlderServers : public QObject
 {
     Q_OBJECT
@@ -174,6 +179,80 @@ private slots:
         QVERIFY(valueAndLease(leader->key()).startsWith("me ") && valueAndLease(leader->key()) != "me 0");
         leader->release();
         QTRY_COMPARE(leader->state(), LockClaim::State::Released);
+    }
+
+    void aSessionFollowsKeysAndMeasuresTheDatabase()
+    {
+        SessionSettings settings;
+        settings.endpoints.add(QUrl(m_url));
+        settings.api = Profile::ApiChoice::V3;
+        Session session(settings);
+        session.open();
+        ETCDSCOPE_SOON(session.firstLink() &&
+                       session.firstLink()->keys().feed().state() == LiveFeed::State::Live);
+        KeySpace &keys = session.firstLink()->keys();
+        const qint64 count = keys.index().keyCount();
+        const QByteArray key = "/history/" + QByteArray::number(count);
+        for (const char *value : {" one", " two", " three"})
+            ctl("put " + key + value);
+        ETCDSCOPE_SOON(keys.index().keyCount() == count + 1);
+
+        KeyHistory history(keys.store(), key);
+        history.start();
+        ETCDSCOPE_SOON(!history.isActive());
+        QCOMPARE(history.versions().size(), 3U);
+
+        SessionUsage usage(session);
+        usage.measure();
+        ETCDSCOPE_SOON(usage.isMeasured());
+        QCOMPARE(usage.whole()->total.keys, count + 1);
+        const ClusterState &state = session.monitor()->state();
+        ETCDSCOPE_SOON(state.members.size() == 1 && state.members.front().answers() && state.leaderId != 0);
+    }
+
+    void aCompactedWatchEnds()
+    {
+        ctl("put /k later");
+        QVERIFY(awaited(m_services.maintenance->compact({present().modRevision}, false)));
+        const auto stream = m_services.keys->watch({.since = {1}});
+        std::optional<Error> end;
+        connect(stream.get(), &ChangeStream::finished, this,
+                [&](const std::optional<Error> &error) { end = error; });
+        ETCDSCOPE_SOON(end.has_value());
+        QCOMPARE(end->kind, ErrorKind::Compacted);
+    }
+
+    void anEndedLeaseIsNoError()
+    {
+        QVERIFY(awaited(m_services.leases->revoke(lease)));
+        const auto state = awaited(m_services.leases->state(lease, false));
+        QVERIFY(state && !state->exists());
+    }
+
+    void accessTellsWhetherAuthenticationIsOn()
+    {
+        const auto before = awaited(m_services.access->read({}));
+        QVERIFY(before && !before->isEnabled);
+
+        using enum AccountChange::Kind;
+        for (const auto kind : {AddUser, GrantRole, Enable})
+            QVERIFY(awaited(m_services.access->change(
+                {.kind = kind, .user = "root", .role = "root", .password = u"secret"_s})));
+        const auto turnOff = qScopeGuard([this] {
+            ctl("--user root:secret auth disable");
+            ctl("user delete root");
+        });
+        SessionSettings settings;
+        settings.endpoints.add(QUrl(m_url));
+        settings.api = Profile::ApiChoice::V3;
+        settings.login.user = u"root"_s;
+        settings.login.password = u"secret"_s;
+        Session session(settings);
+        session.open();
+        ETCDSCOPE_SOON(session.firstLink() &&
+                       session.firstLink()->keys().feed().state() == LiveFeed::State::Live);
+        const auto after = awaited(session.firstLink()->access()->read("root"));
+        QVERIFY(after && after->isEnabled && after->users.contains("root"));
     }
 
     void aNewerServerLosesNoFeature()
