@@ -5,6 +5,7 @@
 #include "core/base/steadytime.h"
 #include "core/cluster/clustermonitor.h"
 #include "core/history/historyspan.h"
+#include "core/keys/feedlag.h"
 #include "core/keys/livefeed.h"
 #include "core/preferences/preferences.h"
 #include "core/session/link.h"
@@ -63,6 +64,7 @@ public:
         connect(&feed, &LiveFeed::changesTaken, &q,
                 [this](const WatchedChanges &changes) { rates->add(changes, steadyNow()); });
         connect(&feed, &LiveFeed::stateChanged, &q, [this] { followFeed(); });
+        connect(&feed, &LiveFeed::lagChanged, &q, [this] { followWatching(); });
         connect(&feed, &LiveFeed::historyReplaced, &q, [this] {
             rates->clear();
             spanCheck.cancel();
@@ -81,10 +83,18 @@ public:
         timer.start(1'000);
     }
 
+    /// Late changes arrive at the rate of the link, which is not the rate of their writer.
+    void followWatching()
+    {
+        const LiveFeed &feed = keys.feed();
+        rates->setWatching(feed.state() == LiveFeed::State::Live && !feed.lag().isBehind(),
+                           steadyNow() - feed.staleFor());
+    }
+
     void followFeed()
     {
         const LiveFeed &feed = keys.feed();
-        rates->setWatching(feed.state() == LiveFeed::State::Live, steadyNow() - feed.staleFor());
+        followWatching();
         if (!checkedAt.isValid() && feed.state() == LiveFeed::State::Live)
             checkedAt = feed.position();
         if (followsCompactions && oldest == 0)
@@ -168,7 +178,7 @@ public:
             if (isHistoryConfirmed())
                 emit q.historySpanRead(span->oldest, span->newest, askedAt);
             if (refreshesIfMoved && !isSurveying() && isStale())
-                q.refresh();
+                q.refreshIfQuick();
         });
     }
 
@@ -380,12 +390,35 @@ void SessionUsage::refresh()
     d->start({});
 }
 
+qint64 SessionUsage::slowEstimateTime() const
+{
+    constexpr qint64 maxUnaskedTime = 10'000;
+    constexpr qint64 assumedKeyBytes = 1'024; // where no member tells its size
+    const MemberState *const member = fullestMember();
+    const std::optional<MemberStatus> &status = member ? member->status : d->link.pulse().status();
+    qint64 bytes = d->keys.feed().totalKeys() * assumedKeyBytes;
+    if (status && status->databaseSize > 0)
+        bytes = status->databaseInUse > 0 ? status->databaseInUse : status->databaseSize;
+    const qint64 time = d->keys.store().linkSpeed().millisecondsFor(bytes);
+    return time > maxUnaskedTime ? time : 0;
+}
+
+void SessionUsage::refreshIfQuick()
+{
+    // Just after opening, the size is not known yet.
+    const StorePulse &pulse = d->link.pulse();
+    const bool awaitsSize = d->keys.store().linkSpeed().isSlow() && !pulse.status() &&
+                            d->keys.feed().totalKeys() == 0 && !d->keys.feed().isComplete();
+    if (!awaitsSize && slowEstimateTime() == 0)
+        refresh();
+}
+
 void SessionUsage::refreshIfStale()
 {
     if (d->isSurveying())
         return;
     if (d->isStale())
-        refresh();
+        refreshIfQuick();
     else if (!isFile() && !d->spanCheck.isActive())
         d->checkSpan(true);
 }
@@ -413,7 +446,8 @@ void SessionUsage::setRequest(const UsageRequest &request)
         return;
     if (!request.isPlain()) {
         // After a survey of all keys, the one for the request follows by itself.
-        if (!d->isSurveying() || !d->surveyed.isPlain())
+        const bool waits = !d->whole && !d->isSurveying() && slowEstimateTime() > 0;
+        if (!waits && (!d->isSurveying() || !d->surveyed.isPlain()))
             d->start(request);
         return;
     }

@@ -40,12 +40,18 @@ public:
 
     /// Starts a survey of all keys. For a cluster it is an estimate, and a measured snapshot is dropped.
     void refresh();
-    /// refresh(), unless a survey runs, or there is a report that still fits the file and its compaction.
+    /// How long an estimate may take, in milliseconds, if the link makes that more than ten seconds; else 0.
+    /// Such an estimate starts only with refresh(). It counts all bytes in use, and no compression.
+    [[nodiscard]] qint64 slowEstimateTime() const;
+    /// refresh(), unless there is a slowEstimateTime(). For whatever the user has not asked for.
+    void refreshIfQuick();
+    /// refreshIfQuick(), unless a survey runs, or there is a report that still fits the file and its
+    /// compaction.
     void refreshIfStale();
     /// Starts to read a snapshot of the member in use. Needs root, and is listed among the session's jobs.
     void measure();
     /// Starts a survey for other rows, from the measured snapshot if there is one. The plain request needs
-    /// none.
+    /// none. With a slowEstimateTime() and no report yet, the request waits for refresh().
     void setRequest(const UsageRequest &request);
     [[nodiscard]] const UsageRequest &request() const;
 

@@ -208,7 +208,15 @@ void UsageSummary::showAge(const UsageReport *report)
         else if (m_usage.isCompactedSince())
             text = tr("These figures are from %1. The history was compacted since.").arg(time);
     }
-    m_age->setText(text, tr("Refresh"));
+    const qint64 slowTime = survey && survey->isActive() ? 0 : m_usage.slowEstimateTime();
+    if (slowTime > 0 && (!report || !text.isEmpty())) {
+        const qint64 step = slowTime < 60'000 ? 5'000 : 60'000; // the measured rate varies
+        const std::chrono::milliseconds rounded((slowTime + step / 2) / step * step);
+        if (!text.isEmpty())
+            text += u' ';
+        text += tr("Reading all values may take %1 on this connection.").arg(formatDuration(rounded));
+    }
+    m_age->setText(text, slowTime > 0 && !report ? tr("Read All Values") : tr("Refresh"));
 }
 
 void UsageSummary::showNotes()

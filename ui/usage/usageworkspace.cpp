@@ -155,7 +155,7 @@ void UsageWorkspace::focusFirst()
 void UsageWorkspace::showItem(const Destination &destination)
 {
     if (!m_usage->isMeasured() && m_usage->changedSizes() && !isSurveying())
-        refresh();
+        refreshIfQuick();
     selectRow(destination.item, destination.isFolder);
 }
 
@@ -210,11 +210,17 @@ void UsageWorkspace::refresh()
         m_usage->refresh();
 }
 
+void UsageWorkspace::refreshIfQuick()
+{
+    if (m_session.state() == Session::State::Open)
+        m_usage->refreshIfQuick();
+}
+
 /// A defragmentation shrinks the file. A compaction frees its pages only some time after it was ordered.
 void UsageWorkspace::refreshAfterMaintenance()
 {
     if (isVisible() && !m_usage->survey() && !m_usage->whole())
-        refresh(); // the cluster could not be reached when the page was shown
+        refreshIfQuick(); // the cluster could not be reached when the page was shown
     const MemberState *const member = m_usage->fullestMember();
     // What has failed or was stopped is not started again unasked.
     if (!isVisible() || m_usage->survey() || !m_usage->whole() || m_usage->isMeasured() || !member ||
@@ -230,7 +236,7 @@ void UsageWorkspace::refreshAfterMaintenance()
     const qint64 freed = std::max(m_peak.file - status.databaseSize, m_peak.inUse - status.databaseInUse);
     constexpr qint64 noise = 64 * 1'024; // a few pages come and go with each write
     if (isCompacted || freed > std::max(noise, m_peak.file / 10))
-        refresh();
+        refreshIfQuick();
 }
 
 void UsageWorkspace::measure()

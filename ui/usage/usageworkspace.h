@@ -57,6 +57,7 @@ private:
     void updateActions();
     void followSurvey();
     void refresh();
+    void refreshIfQuick();
     void refreshAfterMaintenance();
     void measure();
     void askToMeasure();

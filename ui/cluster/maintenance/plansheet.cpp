@@ -105,7 +105,7 @@ void PlanSheet::showEvent(QShowEvent *event)
         return;
     const std::shared_ptr<const UsageReport> report = m_usage.whole();
     if (report && !report->isExact && report->at.value < newestRevision(m_state))
-        m_usage.refresh();
+        m_usage.refreshIfQuick();
     else
         m_usage.refreshIfStale();
     follow();
