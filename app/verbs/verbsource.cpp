@@ -31,6 +31,7 @@
 
 #include <QDir>
 #include <QStandardPaths>
+#include <QTimer>
 
 #include <algorithm>
 #include <utility>
@@ -257,8 +258,12 @@ void VerbSource::connectToCluster()
     // A read of many keys has a long deadline, so the pulse is the first to notice a cluster that hangs.
     connect(m_session.get(), &Session::statusChanged, this, [this] {
         const std::optional<Error> &error = m_session->lastError();
-        if (m_request.readsKeys && m_session->firstLink() && error &&
-            link().pulse().silence() >= m_settings.callTimeout &&
+        if (!m_request.readsKeys || !m_session->firstLink() || !error)
+            return;
+        // A remote link gets the time for a second status call, which comes over a new connection.
+        const LinkSpeed speed = link().keys().store().linkSpeed();
+        const qint64 patience = qint64(m_settings.callTimeout) * (speed.isRemote ? 2 : 1);
+        if (!(speed.isRemote && speed.isBusy) && link().pulse().silence() >= patience &&
             (error->kind == ErrorKind::Timeout || error->kind == ErrorKind::Network))
             m_console.fail(failureText(*error));
     });
@@ -436,6 +441,20 @@ void VerbSource::whenVerified(const std::function<void()> &proceed)
     } else {
         proceed();
     }
+}
+
+void VerbSource::whenApisAreKnown(const std::function<void()> &proceed)
+{
+    if (!m_session->awaitsOtherApi())
+        return proceed();
+    auto *const timer = new QTimer(this);
+    timer->setSingleShot(true);
+    connect(timer, &QTimer::timeout, this, proceed);
+    connect(m_session.get(), &Session::statusChanged, timer, [this, timer] {
+        if (timer->isActive() && !m_session->awaitsOtherApi())
+            timer->start(0);
+    });
+    timer->start(3'000);
 }
 
 QString verbFaultSentence(const SnapshotFault &fault, const QString &path)
