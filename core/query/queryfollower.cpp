@@ -18,6 +18,7 @@ constexpr qsizetype maxChangedBytes = 8 * 1024 * 1024;
 constexpr qint64 shortestRoundPause = 50; // milliseconds
 constexpr qint64 shortestLongPause = 1'000;
 constexpr qint64 longestLiveRound = 2'000;
+constexpr qint64 longestUnaskedRound = 10'000;
 constexpr qint64 timerSlack = 20;
 
 } // namespace
@@ -103,8 +104,11 @@ void QueryFollower::endRound()
     // The time may be that of a stop or an outage, and not that of the work.
     const qint64 longPause = std::clamp<qint64>(4 * took, shortestLongPause, 60'000);
     m_nextRound = now + (m_isWhole ? 0 : std::clamp(took, shortestRoundPause, longestLiveRound));
-    if (m_isWhole)
+    if (m_isWhole) {
         m_nextWhole = now + longPause;
+        m_isWholeSlow = took > longestUnaskedRound && m_sources.store.linkSpeed().isSlow();
+        m_hasMissed = m_hasMissed || (m_isWholeSlow && m_hasMoreTimed);
+    }
     if (m_isTick)
         m_nextTick = now + (m_isWhole && !m_hasMoreTimed ? shortestLongPause : longPause);
     m_isBehind = m_hasMissed || (!m_isWhole && took > longestLiveRound && !m_changed.isEmpty());
@@ -122,6 +126,8 @@ void QueryFollower::schedule()
     const bool hasTimed = m_hasMoreTimed || !m_timed.isEmpty();
     if (m_roundBegan || (!hasChanges() && !hasTimed))
         return;
+    if (m_hasMissed && m_isWholeSlow)
+        return m_due.stop();
     const qint64 next = m_hasMissed ? m_nextWhole : m_changed.isEmpty() ? m_nextTick : m_nextRound;
     m_due.start(int(std::max<qint64>(next - steadyNow(), 0)));
 }
@@ -170,7 +176,8 @@ void QueryFollower::feedChanged()
         m_hadAllKeys = (m_hadAllKeys || !wasListing) && m_sources.hasWholeIndex();
     else if (wasListing && m_since && feed.position() > *m_since && !(m_hadAllKeys && feed.isComplete()))
         miss();
-    if (std::exchange(m_ranges, feed.ranges()) != feed.ranges())
+    const bool isReloaded = isListing && !wasListing && !feed.isPolling() && m_hasMissed && m_isWholeSlow;
+    if (std::exchange(m_ranges, feed.ranges()) != feed.ranges() || isReloaded)
         emit outdated();
 }
 

@@ -16,7 +16,8 @@ namespace etcdscope {
 
 /// Says which keys a search has to judge again, and when. It listens to the index, which hears of every
 /// change, also in folders that are not loaded. Each round is followed by a pause that grows with its time.
-/// If too many keys change, or changes were missed, all keys are judged again.
+/// If too many keys change, or changes were missed, all keys are judged again. If that took over ten seconds
+/// on a slow link, the search stays behind instead, until the keys are reloaded.
 class QueryFollower final : public QObject, private KeyListener
 {
     Q_OBJECT
@@ -49,7 +50,8 @@ signals:
     /// Never during a round.
     void due();
     void fellBehind();
-    /// The history or the ranges are others now. The slot must not use the index.
+    /// The history or the ranges are others now, or a search that stays behind is reloaded. The slot must
+    /// not use the index.
     void outdated();
 
 private:
@@ -73,7 +75,8 @@ private:
     bool m_hasMoreTimed = false;
     bool m_hasMissed = false;
     bool m_isBehind = false;
-    bool m_isWhole = false; // the round
+    bool m_isWhole = false;     // the round
+    bool m_isWholeSlow = false; // the last round over all keys
     bool m_isTick = false;
     // All as steadyNow().
     std::optional<qint64> m_roundBegan;
