@@ -2,6 +2,8 @@
 etcdscope_tests(
   slowlink
   SOURCES
+  fakekine.h
+  remotecluster.h
   slowlink.cpp
   slowlink.h
   USES
@@ -21,11 +23,14 @@ etcdscope_tests(
   session
   diagnosis
   usage
+  tables
   timeline
+  playground
   testsupport
   LIBRARIES
   etcdscope_proto
   PkgConfig::Nghttp2
   Qt6::Network)
 set_target_properties(test_slowlink PROPERTIES UNITY_BUILD OFF)
-etcdscope_test_classes(slowlink CLASSES slowtransport lagging roundtrips slowbulk LABELS integration TIMEOUT 300)
+etcdscope_test_classes(slowlink CLASSES slowtransport lagging pausedlocks roundtrips slowbulk LABELS integration TIMEOUT 300)
+etcdscope_test_classes(slowlink CLASSES kine proxynamespace LABELS integration TIMEOUT 300)
