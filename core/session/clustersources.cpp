@@ -135,7 +135,7 @@ std::function<bool()> followUploads(NetworkAccess &network, const Link &link)
 {
     const auto running = std::make_shared<QSet<quint64>>();
     QObject::connect(&network, &NetworkAccess::operationStarted, &link, [running](const Operation &call) {
-        if (call.mutates)
+        if (call.mutates && call.txn) // not the stream that keeps a lease alive, which never ends
             running->insert(call.id);
     });
     QObject::connect(&network, &NetworkAccess::operationFinished, &link,
