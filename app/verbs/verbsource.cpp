@@ -248,7 +248,7 @@ void VerbSource::connectToCluster()
     m_session = std::make_unique<Session>(m_settings);
     m_session->setSshAnswerer(m_secrets);
     connect(m_session.get(), &Session::opened, this, [this, began = steadyNow()] {
-        if (m_session->settings().endpoints.size() > 1)
+        if (m_session->settings().endpoints.size() > 1 && link().members())
             m_agreement = std::make_unique<EndpointAgreement>(link(), m_console, steadyNow() - began);
     });
     connect(m_session.get(), &Session::opened, this, &VerbSource::chooseRanges, Qt::QueuedConnection);

@@ -234,7 +234,8 @@ public:
                                       .rules = keys.preferences().rules(),
                                       .member = member ? member->status : link.pulse().status(),
                                       .deleted = rates->deletedAfter({oldest}),
-                                      .assumedOldest = oldest};
+                                      .assumedOldest = oldest,
+                                      .members = link.members()};
         if (Maintenance *const maintenance = link.maintenance()) {
             choice.askMember = [maintenance, address] {
                 return address.isEmpty() ? maintenance->status() : maintenance->probe(address);

@@ -6,6 +6,7 @@
 #include "core/timeline/sessionobservers.h"
 #include "core/usage/exactusage.h"
 #include "core/usage/sessionusage.h"
+#include "ui/text/kinetext.h"
 #include "ui/text/usage/usagesentences.h"
 #include "ui/usage/measuresheet.h"
 #include "ui/usage/usagebreakdown.h"
@@ -279,6 +280,8 @@ WorkspaceSpec usageWorkspace()
             },
             .whyNot =
                 [](Session &session) {
+                    if (showsKine(session))
+                        return kineLacksText();
                     return session.firstLink()->api() == Api::V3
                                ? QString()
                                : UsageWorkspace::tr("The v2 API keeps its keys in memory. It has no "
