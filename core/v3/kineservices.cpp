@@ -236,7 +236,7 @@ private:
     KeyRange m_request; // of the next page
     QByteArray m_from;  // keys before it were taken, or are not wanted
     qint64 m_wanted;
-    qint64 m_pageSize = 64;
+    qint64 m_pageSize = 16;
     qint64 m_total = 0;
     Position m_position;
     Call<ReadResult> m_pinning;
@@ -362,11 +362,12 @@ private:
     bool m_isSatisfied = false; // WatchQuery::once has its change
 };
 
-/// kine refuses serializable reads. For a name that ends with "/", older releases return another key.
+/// kine refuses serializable reads. For a name that ends with "/", older releases read the whole folder and
+/// return its first key.
 Call<ReadResult> KineStore::get(const QByteArray &key, const ReadOptions &options)
 {
     return m_plain
-        .get(key.startsWith('/') ? key : QByteArray(kineHealthKey),
+        .get(key.startsWith('/') && !options.positionOnly ? key : QByteArray(kineHealthKey),
              {.at = options.at, .deadline = options.deadline, .isAutomatic = options.isAutomatic})
         .transform([key](Result<ReadResult> read) {
             if (read && read->entry && read->entry->key != key)
