@@ -66,7 +66,7 @@ int AlertButton::indent() const
 
 QSize AlertButton::sizeHint() const
 {
-    return {indent() + fontMetrics().horizontalAdvance(text()) + 2, fontMetrics().height() + 2};
+    return {indent() + fontMetrics().size(0, text()).width() + 2, fontMetrics().height() + 2};
 }
 
 void AlertButton::paintEvent(QPaintEvent *)
