@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/draft.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -59,8 +60,27 @@ void DraftStore::remove(const QByteArray &removed)
 void DraftStore::replace(const Draft &draft)
 {
     const QByteArray key = draft.key;
+    if (const Draft *present = find(key); present && present->base.modRevision != draft.base.modRevision)
+        remember(*present);
     put(draft);
     emit replaced(key);
+}
+
+void DraftStore::remember(const Draft &draft)
+{
+    const Draft *const known = findDiscarded(draft.key, draft.value);
+    if (!known || known->base != draft.base)
+        m_discarded[draft.key].append(draft);
+}
+
+const Draft *DraftStore::findDiscarded(const QByteArray &key, const QByteArray &value) const
+{
+    const auto drafts = m_discarded.constFind(key);
+    if (drafts == m_discarded.cend())
+        return nullptr;
+    const auto found = std::find_if(drafts->crbegin(), drafts->crend(),
+                                    [&value](const Draft &draft) { return draft.value == value; });
+    return found == drafts->crend() ? nullptr : &*found;
 }
 
 void DraftStore::discard(const QByteArray &discardedKey)

@@ -70,6 +70,11 @@ public:
 
     /// Removes the draft, and remembers it in memory for undoDiscard().
     void discard(const QByteArray &key);
+    /// Remembers a draft that is about to be replaced, as if it had been discarded. replace() does that by
+    /// itself if the base changes.
+    void remember(const Draft &draft);
+    /// The latest discarded or remembered draft with this value, or null.
+    [[nodiscard]] const Draft *findDiscarded(const QByteArray &key, const QByteArray &value) const;
     [[nodiscard]] bool canUndoDiscard(const QByteArray &key) const { return m_discarded.contains(key); }
     /// Brings back the draft of this key that was discarded last. A present draft counts as discarded then.
     void undoDiscard(const QByteArray &key);

@@ -58,11 +58,14 @@ QByteArray Resolution::draftText() const
     QByteArray text;
     qsizetype copied = 0;
     for (const Conflict &conflict : m_conflicts) {
-        if (!conflict.isOpen)
+        const QByteArrayView mine = m_merge.mine.range(conflict.chunk.mine);
+        if (!conflict.isOpen && (conflict.isChosen || linesOf(conflict).contains(mine)))
             continue;
         text += m_text.sliced(copied, conflict.from - copied);
-        text += m_merge.mine.range(conflict.chunk.mine);
-        copied = conflict.to;
+        text += mine;
+        if (!conflict.isOpen && !mine.endsWith('\n'))
+            text += '\n';
+        copied = conflict.isOpen ? conflict.to : conflict.from;
     }
     return text + m_text.sliced(copied);
 }
@@ -71,6 +74,7 @@ void Resolution::accept(qsizetype index, Choice choice)
 {
     Conflict &conflict = m_conflicts[index];
     conflict.isOpen = false;
+    conflict.isChosen = true;
     if (choice == Choice::AsIs)
         return;
     QByteArray lines;

@@ -226,10 +226,12 @@ void ValueEditor::undoReplacement()
         return;
     const QByteArray earlier = m_earlier.empty() ? *m_saved : m_earlier.back();
     keepRedoOfViewer();
-    if (m_earlier.empty())
+    if (m_earlier.empty()) {
         emit undoingAll();
-    else
+    } else {
         m_earlier.pop_back();
+        emit restoring(earlier);
+    }
     m_later.push_back(m_value);
     unblock();
     present(earlier);
@@ -244,6 +246,7 @@ void ValueEditor::redoReplacement()
     keepForUndo();
     const QByteArray later = m_later.back();
     m_later.pop_back();
+    emit restoring(later);
     present(later);
     emit edited(m_value);
 }

@@ -142,6 +142,8 @@ signals:
     void holding();
     /// Undo is about to drop an edit as a whole, because its single steps are not known.
     void undoingAll();
+    /// Undo or redo is about to bring back an earlier edit as a whole.
+    void restoring(const QByteArray &value);
     /// The user dropped a file on the value. This comes only while the value is editable.
     void fileDropped(const QString &path);
     /// The user wants the value in a file.

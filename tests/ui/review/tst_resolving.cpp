@@ -79,7 +79,7 @@ private slots:
         typeText(u"typed "_s);
         press(Qt::Key_Escape);
         press(Qt::Key_Escape);
-        QCOMPARE(textOf("valueText"), "typed a\n-\nb1\n=\nc2\n");
+        QCOMPARE(textOf("valueText"), "a1\ntyped a\n-\nb1\n=\nc2\n");
         QVERIFY(draft().base == base); // a restart finds the conflict again
         QVERIFY(w->click("resolveButton"));
         typeText(u"more "_s);
@@ -93,6 +93,17 @@ private slots:
         ETCDSCOPE_SOON(textOf("resolveTheirRows").contains("+ b3"));
         QVERIFY(w->click("resolveBoth"));
         saveAs("typed more a\n-\nb1\nb3\n=\nc\n");
+    }
+
+    void undoAfterResolvingBringsTheConflictBack()
+    {
+        resolve("a\n-\nb\n", "mine\n-\nb\n", "theirs\n-\nalso theirs\n");
+        const Draft before = draft();
+        QVERIFY(w->click("resolveMine") && w->click("resolveSave") && w->click("saveCancel"));
+        QVERIFY(draft().base != before.base);
+        press(Qt::Key_Z, Qt::ControlModifier);
+        QCOMPARE(draft().value, before.value);
+        QVERIFY(draft().base == before.base);
     }
 
     void undoReopensAConflict()

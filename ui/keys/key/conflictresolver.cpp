@@ -73,6 +73,8 @@ ResolvePage &ConflictResolver::pageOf(const QByteArray &key)
     DraftStore &drafts = m_view.keys().drafts();
     connect(&drafts, &DraftStore::collecting, page, &ResolvePage::flush);
     connect(page, &ResolvePage::draftChanged, this, [this, page, &drafts] {
+        if (const Draft *const before = drafts.find(page->draft().key); before && m_edited != page)
+            drafts.remember(*before);
         drafts.put(page->draft());
         m_edited = page;
     });
