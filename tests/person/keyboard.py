@@ -31,8 +31,9 @@ class Keyboard:
         elif role == "menu item":
             self.desk.press("alt+" + name[0].lower())
         elif self.reaches(name, role).role in PRESSED | {"table"}:  # a table selects its current row
-            # Space does not press a Save button that has got the focus by itself.
-            self.desk.press("Return" if name.startswith(("Save to", "Save Anyway")) else "space")
+            # Space does not press a Save button that has got the focus by itself, and never overwrites.
+            writes = name.startswith(("Save to", "Save Anyway", "Overwrite Theirs", "Click Again to Overwrite"))
+            self.desk.press("Return" if writes else "space")
 
     def reaches(self, name, role=None):
         """Moves the focus to a control: with Tab, and with an arrow inside a group of buttons of which one is chosen.

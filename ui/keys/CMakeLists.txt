@@ -93,6 +93,8 @@ etcdscope_room(
   key/targetname.h
   key/timetolivepanel.cpp
   key/timetolivepanel.h
+  key/typingguard.cpp
+  key/typingguard.h
   keyactions.cpp
   keyactions.h
   keybrowser.cpp

@@ -34,6 +34,8 @@ private slots:
     void theFocusIsTakenOnce();
     void changesInDifferentLinesCanBothBeTaken();
     void overwriteNeedsASecondClick();
+    void typingOnOverwritesNothing();
+    void undoAndRedoKeepTheConflict();
     void anotherChangeWhileDecidingIsShownBeforeItIsOverwritten();
     void theSameValueWrittenAgainWhileDecidingChangesNothing();
     void aKeyDeletedMeanwhileCanBeCreatedAgain();
@@ -225,6 +227,34 @@ void TestKeyConflicts::changesInDifferentLinesCanBothBeTaken()
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("number one\ntwo\nthree\nfour, theirs\n"));
     f->saveByKeyboard();
     QTRY_COMPARE(f->store->entry("/k")->value, QByteArray("number one\ntwo\nthree\nfour, theirs\n"));
+}
+
+void TestKeyConflicts::typingOnOverwritesNothing()
+{
+    meetConflict();
+    const size_t commits = f->store->commits().size();
+    f->press(Qt::Key_Tab);
+    QVERIFY(f->find<QPushButton>("conflictOverwrite")->hasFocus());
+    for (const QChar letter : QStringLiteral("  a b c"))
+        f->type(letter);
+    QCOMPARE(f->text()->bytes().simplified(), "mine a b c");
+    QVERIFY(!f->workspace->current().isWriting() && f->store->commits().size() == commits);
+}
+
+void TestKeyConflicts::undoAndRedoKeepTheConflict()
+{
+    // As after a restart, the editor does not know the steps of this edit.
+    f->keys->drafts().put({.key = "/k", .base = *f->store->entry("/k"), .value = "mine"});
+    f->store->put("/k", "theirs");
+    f->select("/k");
+    const OpenKey &key = f->workspace->current();
+    QTRY_VERIFY(key.isOvertaken());
+    f->text()->setFocus();
+    f->press(Qt::Key_Z, Qt::ControlModifier);
+    QCOMPARE(key.value(), "theirs");
+    f->press(Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
+    QCOMPARE(key.value(), "mine");
+    QVERIFY(key.isOvertaken());
 }
 
 void TestKeyConflicts::overwriteNeedsASecondClick()

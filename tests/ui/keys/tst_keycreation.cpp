@@ -239,6 +239,9 @@ void TestKeyCreation::cancelAsksBeforeANewKeyIsLost()
     QCOMPARE(f->find<QLineEdit>("newKeyName")->text(), QStringLiteral("/app/"));
     f->click("newKeyCancel"); // nothing to lose
     QVERIFY(!f->isShown("newKeyPage"));
+    f->press(Qt::Key_N, Qt::ControlModifier);
+    f->click("newKeyUndoDiscard");
+    QCOMPARE(f->find<QLineEdit>("newKeyName")->text(), QStringLiteral("/half"));
 }
 
 void TestKeyCreation::tabLeadsFromTheNameToTheValue()

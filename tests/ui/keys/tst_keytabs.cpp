@@ -159,6 +159,46 @@ private slots:
         QVERIFY(!m_f->workspace->current().isWriting() && m_f->store->commits().empty());
     }
 
+    void tabAndBackspaceAfterCtrlSReachTheEditor()
+    {
+        edit("/a/db", u"two"_s);
+        for (const Qt::Key key : {Qt::Key_Backspace, Qt::Key_Tab}) {
+            m_f->press(Qt::Key_S, Qt::ControlModifier);
+            QTRY_VERIFY(m_f->find<QWidget>("saveConfirm")->hasFocus());
+            m_f->press(key);
+            m_f->type(u"x"_s);
+        }
+        QCOMPARE(m_f->text()->bytes().simplified(), "twx x");
+    }
+
+    void typingDuringASaveBecomesTheNextEdit()
+    {
+        edit("/a/db", u"two"_s);
+        m_f->press(Qt::Key_S, Qt::ControlModifier);
+        QTRY_VERIFY(m_f->find<QWidget>("saveConfirm")->hasFocus());
+        m_f->press(Qt::Key_Return);
+        const OpenKey &key = m_f->workspace->current();
+        QVERIFY(key.isWriting());
+        m_f->type(u"!"_s);
+        QTRY_VERIFY(!key.isWriting());
+        QCOMPARE(m_f->store->entry("/a/db")->value, "two");
+        QCOMPARE(m_f->text()->bytes(), "two!");
+        QVERIFY(key.draft() && !key.isOvertaken());
+    }
+
+    void stagingADeletionKeepsTheStagedText()
+    {
+        edit("/a/db", u"two"_s);
+        m_f->action("keys.stage")->trigger();
+        QVERIFY(!m_f->keys->drafts().contains("/a/db"));
+        m_f->action("keys.delete")->trigger();
+        QTRY_VERIFY(m_f->find<QWidget>("deleteStage")->isEnabled());
+        m_f->click("deleteStage");
+        QCOMPARE(m_f->keys->stage().counts().deletions, 1);
+        QVERIFY(m_f->keys->drafts().contains("/a/db"));
+        QCOMPARE(m_f->keys->drafts().find("/a/db")->value, "two");
+    }
+
     void escapeRightAfterTypingStillSelectsTheMatch()
     {
         m_f->select("/a/db");

@@ -9,6 +9,7 @@
 #include "ui/workspace/writetarget.h"
 
 #include <QHBoxLayout>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
 
@@ -135,6 +136,15 @@ void ConflictSheet::disarm()
     m_armed = false;
     confirmButton().setText(m_theirRevision == 0 ? tr("Create Again") : tr("Overwrite Theirs…"));
     setButtonRole(confirmButton(), m_theirRevision == 0 ? ButtonRole::Main : ButtonRole::Ordinary);
+}
+
+/// Tab and two spaces may be the indentation of a line that the user types on, so overwriting takes Enter.
+bool ConflictSheet::eventFilter(QObject *watched, QEvent *event)
+{
+    const bool isSpace =
+        event->type() == QEvent::KeyPress && static_cast<QKeyEvent *>(event)->key() == Qt::Key_Space;
+    return (isSpace && watched == &confirmButton() && m_theirRevision != 0) ||
+           Sheet::eventFilter(watched, event);
 }
 
 void ConflictSheet::hideEvent(QHideEvent *event)

@@ -50,6 +50,7 @@ signals:
 
 protected:
     void confirm() override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
     void hideEvent(QHideEvent *event) override;
 
 private:

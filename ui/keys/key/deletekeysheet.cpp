@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
+#include "core/edit/stage/unstage.h"
 #include "ui/keys/bulk/bulktext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
@@ -30,6 +31,9 @@ DeleteKeySheet::DeleteKeySheet(KeySpace &keys, WriteTarget &target, QWidget *par
     add(m_facts);
     add(m_undoNote);
     connect(m_stage, &QPushButton::clicked, this, [this] {
+        if (hasStagedEdit()) // the deletion would replace it
+            unstage(m_keys.stage(), m_keys.drafts(),
+                    [this](const StagedChange &one) { return one.write.key == m_key; });
         if (m_keys.stage().put({Write::remove(*m_entry)}) > 0)
             return m_facts->setText(tr("Not staged: a staged renaming gives this name to another key. "
                                        "Discard it in Changes, or delete this key now."));
@@ -62,6 +66,12 @@ void DeleteKeySheet::present(const QByteArray &key, const std::optional<Entry> &
     });
 }
 
+bool DeleteKeySheet::hasStagedEdit() const
+{
+    const SharedChange staged = m_keys.stage().find(m_key);
+    return staged && staged->write.isTyped && !staged->isNewName();
+}
+
 void DeleteKeySheet::showTitle()
 {
     QString name = printable(m_key);
@@ -80,7 +90,7 @@ void DeleteKeySheet::offer(const std::optional<Entry> &entry)
                     .arg(positionText(m_keys.store().features(), entry->modRevision),
                          formatSize(entry->value.size()))
               : unreadText()};
-    if (m_keys.drafts().contains(m_key))
+    if (m_keys.drafts().contains(m_key) || hasStagedEdit())
         facts += tr("Your unsaved edit is kept.");
     m_facts->setText(facts.join(QLatin1Char('\n')));
     m_undoNote->expect(entry ? Journal::bytesFor(m_key.size(), entry->value.size(), 0) : 0);

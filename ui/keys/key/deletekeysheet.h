@@ -34,6 +34,7 @@ protected:
     void confirm() override { emit confirmed(m_key, m_entry); }
 
 private:
+    [[nodiscard]] bool hasStagedEdit() const;
     void showTitle();
     void offer(const std::optional<Entry> &entry);
     void refuse(const QString &reason);

@@ -21,6 +21,7 @@
 #include "ui/keys/key/objectpanel.h"
 #include "ui/keys/key/savesheet.h"
 #include "ui/keys/key/timetolivepanel.h"
+#include "ui/keys/key/typingguard.h"
 #include "ui/keys/keyactions.h"
 #include "ui/text/errortext.h"
 #include "ui/text/storetext.h"
@@ -154,7 +155,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
             m_key.reload();
     });
     connect(m_save, &SaveSheet::cancelled, this, &KeyPage::backToEditor);
-    connect(m_save, &SaveSheet::textTyped, this, &KeyPage::resumeTyping);
+    connect(new TypingGuard(*m_save), &TypingGuard::typed, this, &KeyPage::resumeTyping);
     connect(m_save, &SaveSheet::staged, this, &KeyPage::stage);
     connect(m_save, &SaveSheet::confirmed, this, [this] { confirmSave(m_save->warnsOfApiServer()); });
     connect(&key.keys().preferences(), &Preferences::changed, this, &KeyPage::coverSecret);
@@ -336,7 +337,7 @@ void KeyPage::showFacts()
         m_editor->setSaved(m_key.current()->value);
     else if (const Draft *draft = m_key.draft(); draft && !draft->isNew)
         m_editor->setSaved(draft->base.value);
-    m_editor->setEditable(!m_key.isWriting() && m_key.features().changes);
+    m_editor->setEditable(m_key.features().changes); // typing may go on during a save
     const qint64 now = m_key.current() ? m_key.current()->modRevision : 0;
     if (m_body->currentIndex() == ConflictPage && m_conflict->theirRevision() != now)
         compare(); // nothing is decided on what is not there any more

@@ -4,6 +4,7 @@
 #include "core/edit/openkey.h"
 #include "ui/keys/key/conflictsheet.h"
 #include "ui/keys/key/keyformat.h"
+#include "ui/keys/key/typingguard.h"
 #include "ui/text/storetext.h"
 #include "ui/widgets/taborder.h"
 
@@ -21,6 +22,7 @@ void KeyPage::compare()
         m_conflict = new ConflictSheet(m_key.features(), m_target, this);
         m_body->addWidget(m_conflict);
         orderTabsByLayout(*m_body);
+        connect(new TypingGuard(*m_conflict), &TypingGuard::typed, this, &KeyPage::resumeTyping);
         connect(m_conflict, &ConflictSheet::cancelled, this, &KeyPage::backToEditor);
         connect(m_conflict, &ConflictSheet::reloadChosen, this, &KeyPage::putAside);
         connect(m_conflict, &ConflictSheet::mergeChosen, this, &KeyPage::merge);

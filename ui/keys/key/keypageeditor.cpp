@@ -43,6 +43,13 @@ void KeyPage::connectEditor()
         updateFooter(); // it can be saved at once
     });
     connect(m_editor, &ValueEditor::undoingAll, this, [this] { m_key.keys().drafts().discard(m_key.key()); });
+    // The editor's steps are only values. With today's base, an older one would hide its conflict.
+    connect(m_editor, &ValueEditor::restoring, this, [this](const QByteArray &value) {
+        DraftStore &drafts = m_key.keys().drafts();
+        const Draft *const former = drafts.findDiscarded(m_key.key(), value);
+        if (former && former->base.value != m_key.base().value)
+            drafts.put(*former);
+    });
     connect(m_editor, &ValueEditor::problemChanged, this, &KeyPage::updateFooter);
     connect(m_editor, &ValueEditor::viewerChosen, this,
             [this](const QByteArray &viewer) { m_viewers.insert(m_key.key(), viewer); });
@@ -72,9 +79,16 @@ void KeyPage::openEditor()
 void KeyPage::resumeTyping(const QString &text)
 {
     backToEditor();
-    QKeyEvent typed(QEvent::KeyPress, Qt::Key_unknown, Qt::NoModifier, text);
-    if (CodeEditor *const editor = m_editor->textEditor())
+    CodeEditor *const editor = m_editor->textEditor();
+    if (!editor)
+        return;
+    for (const char32_t character : text.toUcs4()) {
+        const int key = character == U'\t'   ? Qt::Key_Tab
+                        : character == U'\b' ? Qt::Key_Backspace
+                                             : Qt::Key_unknown;
+        QKeyEvent typed(QEvent::KeyPress, key, Qt::NoModifier, QString::fromUcs4(&character, 1));
         QCoreApplication::sendEvent(editor, &typed);
+    }
 }
 
 /// Brings the editor up to date. A draft that was changed elsewhere is one step of its undo.

@@ -33,6 +33,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
@@ -266,6 +267,7 @@ void NewKeyPage::suggest(const QByteArray &key, Make make)
     m_suggested = printable(key);
     m_key->setText(m_suggested);
     m_isNameUntouched = true;
+    offerDiscarded();
 }
 
 bool NewKeyPage::isEmpty()
@@ -402,6 +404,7 @@ void NewKeyPage::finished(const WriteOutcome &outcome)
     check();
     switch (outcome.kind) {
     case WriteOutcome::Kind::Done:
+        m_discarded = {};
         clear();
         emit created(outcome.key, outcome.position);
         return;
@@ -505,8 +508,25 @@ bool NewKeyPage::eventFilter(QObject *watched, QEvent *event)
 
 void NewKeyPage::cancel()
 {
+    if (!isEmpty())
+        m_discarded = m_drafts.newKey();
     clear();
     emit cancelled();
+}
+
+void NewKeyPage::offerDiscarded()
+{
+    if (m_discarded.isEmpty() || !isEmpty())
+        return;
+    m_message->showMessage(Severity::Note, tr("You discarded the new key “%1”.").arg(m_discarded.name));
+    connect(m_message->addButton(tr("Undo Discard"), QStringLiteral("newKeyUndoDiscard")),
+            &QPushButton::clicked, this, [this] {
+                m_message->dismiss();
+                flush();
+                m_drafts.setNewKey(std::exchange(m_discarded, m_drafts.newKey()));
+                showDraft();
+                resume();
+            });
 }
 
 void NewKeyPage::keyPressEvent(QKeyEvent *event)

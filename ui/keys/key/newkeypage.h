@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/edit/draft.h"
 #include "core/edit/keywriter.h"
 
 #include <QWidget>
@@ -15,7 +16,6 @@ class QPushButton;
 
 namespace etcdscope {
 
-class DraftStore;
 class KeySpace;
 class MessageBar;
 class Stage;
@@ -71,6 +71,7 @@ private:
     void check();
     void storeDraft();
     void showDraft();
+    void offerDiscarded();
     void followName(const QString &name);
     void clear();
     void cancel();
@@ -90,6 +91,7 @@ private:
     const StoreFeatures m_features;
     Call<WriteOutcome> m_creating;
     bool m_isUnread = false; // what is being written was not compared
+    NewKeyDraft m_discarded; // offered when the empty form opens again
     QString m_suggested;
     bool m_isNameUntouched = false; // since it was suggested
     const char m_separator;

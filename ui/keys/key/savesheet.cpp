@@ -24,7 +24,6 @@
 #include "ui/workspace/writetarget.h"
 
 #include <QHBoxLayout>
-#include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
 #include <QStackedWidget>
@@ -87,25 +86,6 @@ SaveSheet::SaveSheet(WriteTarget &target, Journal &journal, QWidget *parent)
     connect(addStageButton(QStringLiteral("save")), &QPushButton::clicked, this, &SaveSheet::staged);
     backButton().setText(tr("Back"));
     target.showText(this, [this](const QString &) { nameButton(); });
-    for (QWidget *const focused : QWidgetList{this, &backButton(), &confirmButton()})
-        focused->installEventFilter(this);
-}
-
-bool SaveSheet::eventFilter(QObject *watched, QEvent *event)
-{
-    if (event->type() == QEvent::FocusIn) {
-        const Qt::FocusReason reason = static_cast<QFocusEvent *>(event)->reason();
-        m_isTabbedTo = reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason;
-    }
-    const auto *const key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent *>(event) : nullptr;
-    if (!key || key->text().isEmpty() || !key->text().front().isPrint() || m_isTabbedTo ||
-        watched != focusWidget() || key->modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier))
-        return Sheet::eventFilter(watched, event);
-    if (key->key() == Qt::Key_Space) // alone, it may be meant for the button, and must not change the value
-        m_spaces += u' ';
-    else
-        emit textTyped(m_spaces + key->text());
-    return true;
 }
 
 void SaveSheet::nameButton()
@@ -130,7 +110,6 @@ void SaveSheet::present(const Entry &base, const QByteArray &value, const StoreF
     title().setText(tr("Changes: %1").arg(bytes));
     m_difference->setSides(isNew ? tr("nothing") : positionText(features, base.modRevision), tr("your edit"));
     m_isWarned = false;
-    m_spaces.clear();
     m_damage->dismiss();
     if (storedObject(value))
         m_apiServer->showMessage(Severity::Warning, ObjectText::bypassWarning());

@@ -18,9 +18,6 @@ class SecretButton;
 class UndoNote;
 
 /// What a save would change, before it is sent. Enter saves, Escape goes back to the editor.
-///
-/// People press Ctrl+S out of habit and type on. So Space presses a button only after Tab has led there, and
-/// other text goes back to the editor.
 class SaveSheet final : public Sheet
 {
     Q_OBJECT
@@ -42,11 +39,8 @@ public:
 signals:
     void confirmed();
     void staged();
-    /// The user has gone on typing.
-    void textTyped(const QString &text);
 
 protected:
-    bool eventFilter(QObject *watched, QEvent *event) override;
     void confirm() override;
     [[nodiscard]] QString objection() const override;
 
@@ -65,8 +59,6 @@ private:
     QByteArray m_edited;
     Encoding m_encoding;
     QString m_problem; // why the store cannot have the value
-    QString m_spaces;  // typed since present()
-    bool m_isTabbedTo = false;
     bool m_compared = false;
     bool m_isWarned = false; // the first of two clicks was made
     Call<void> m_comparing;
