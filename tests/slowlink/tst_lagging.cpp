@@ -43,7 +43,7 @@ class TestLagging final : public QObject
     [[nodiscard]] Call<TransactionResult> put(const QByteArray &key, const QByteArray &value)
     {
         return m_writer->firstLink()->keys().store().commit(
-            {.conditions = {}, .success = {PutStep{key, value}}, .failure = {}});
+            {.conditions = {}, .success = {PutStep{key, value, LeaseChoice::detach()}}, .failure = {}});
     }
 
     [[nodiscard]] std::unique_ptr<Session> openRemote(const QByteArrayList &prefixes = {}) const
