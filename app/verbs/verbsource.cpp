@@ -276,6 +276,19 @@ void VerbSource::followSession()
     if (m_session->state() != Session::State::Retrying)
         return;
     const Error error = m_session->lastError().value_or(Error());
+    // Only the tunnel finds out that a key on the SSH host is encrypted.
+    if (m_settings.tls.isOnSshHost && error.tlsCause == TlsCause::KeyNeedsPassphrase) {
+        if (m_secret.isActive())
+            return;
+        m_secret = m_secrets->find(SecretKind::KeyPassphrase);
+        m_secret.then(this, [this, error](const Result<QString> &secret) {
+            if (secret && !secret->isEmpty())
+                m_session->setKeyPassphrase(*secret);
+            else
+                m_console.fail(secret ? failureText(error) : secret.error().detail);
+        });
+        return;
+    }
     const qsizetype attempts = std::max(m_settings.endpoints.urls().size(),
                                         error.kind == ErrorKind::Timeout ? qsizetype(1) : attemptsForV2);
     if (++m_failedAttempts >= attempts || error.kind == ErrorKind::Local || tunnelFailure(*m_session))
