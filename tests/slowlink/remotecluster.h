@@ -76,7 +76,8 @@ public:
         return inParallel((count + batch - 1) / batch, [&](int number) {
             Transaction puts;
             for (int i = number * batch; i < std::min(count, (number + 1) * batch); ++i)
-                puts.success.emplace_back(PutStep{.key = name(prefix, i), .value = noise(valueBytes, i)});
+                puts.success.emplace_back(PutStep{
+                    .key = name(prefix, i), .value = noise(valueBytes, i), .lease = LeaseChoice::detach()});
             return withoutValue(local().keys().store().commit(puts));
         });
     }

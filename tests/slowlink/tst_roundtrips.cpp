@@ -44,7 +44,9 @@ bool TestRoundTrips::put(int count, const std::function<QByteArray(int)> &keyOf)
 {
     return m_cluster->inParallel(count, [&](int i) {
         return withoutValue(m_cluster->local().keys().store().commit(
-            {.conditions = {}, .success = {PutStep{.key = keyOf(i)}}, .failure = {}}));
+            {.conditions = {},
+             .success = {PutStep{.key = keyOf(i), .lease = LeaseChoice::detach()}},
+             .failure = {}}));
     });
 }
 
@@ -68,7 +70,8 @@ void TestRoundTrips::firstPageFollowsTheProbe()
     ETCDSCOPE_SOON(session.firstLink() && m_cluster->keys().index().keyCount() > 0);
     qInfo("first rows on B: %.1f round trips by the clock", double(clock.elapsed()) / 300);
     QVERIFY(beforePage);
-    QVERIFY2(beforePage->size() == 1 && beforePage->first().endsWith("Status"), beforePage->join(' ').constData());
+    QVERIFY2(beforePage->size() == 1 && beforePage->first().endsWith("Status"),
+             beforePage->join(' ').constData());
     ETCDSCOPE_SOON(m_cluster->keys().feed().state() == LiveFeed::State::Live);
     QCOMPARE(m_cluster->keys().index().keyCount(), 3'000);
 }
