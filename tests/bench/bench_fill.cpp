@@ -4,6 +4,7 @@
 #include "tests/bench/benchsupport.h"
 
 #include <QByteArrayList>
+#include <QRandomGenerator>
 
 #include <vector>
 
@@ -25,6 +26,24 @@ QByteArray jsonOf(qint64 i)
            R"(,"note":"leave it at the door of the house"})";
 }
 
+/// A JSON array of at least `size` bytes.
+QByteArray jsonArrayOf(qint64 i, int size)
+{
+    QByteArray array = '[' + jsonOf(i * size);
+    while (array.size() < size)
+        array += ',' + jsonOf(i * size + array.size());
+    return array + ']';
+}
+
+QByteArray randomOf(qint64 i, int size)
+{
+    QRandomGenerator generator{quint32(i)};
+    QByteArray bytes(size, Qt::Uninitialized);
+    for (char &byte : bytes)
+        byte = char(generator.generate());
+    return bytes;
+}
+
 struct Fill
 {
     KeyStore *store = nullptr;
@@ -33,11 +52,19 @@ struct Fill
     int valueSize = 90;
     bool flat = false;
     bool json = false;
+    bool isRandom = false;
     qint64 stride = 1; // a prime, so that every key has its turn
     QByteArray prefix;
     int underWay = 0;
     QElapsedTimer clock;
     std::vector<Call<TransactionResult>> calls = std::vector<Call<TransactionResult>>(32);
+
+    [[nodiscard]] QByteArray valueOf(qint64 i) const
+    {
+        if (json)
+            return valueSize > 110 ? jsonArrayOf(i, valueSize) : jsonOf(i);
+        return isRandom ? randomOf(i, valueSize) : QByteArray(valueSize, char('a' + i % 26));
+    }
 
     void pump(size_t slot)
     {
@@ -53,7 +80,7 @@ struct Fill
         Transaction transaction;
         for (int i = 0; i < 128 && next < keys; ++i, ++next) {
             const QByteArray key = keyOf(next * stride % keys, flat, prefix);
-            const QByteArray value = json ? jsonOf(next) : QByteArray(valueSize, char('a' + next % 26));
+            const QByteArray value = valueOf(next);
             transaction.success.push_back(PutStep{.key = key, .value = value, .isNew = true});
         }
         ++underWay;
@@ -84,7 +111,10 @@ int main(int argc, char **argv)
                               QStringLiteral("TEXT"), QStringLiteral("/app/")});
     bench.parser().addOption({QStringLiteral("flat"), QStringLiteral("All keys in one directory.")});
     bench.parser().addOption({QStringLiteral("scattered"), QStringLiteral("Writes the keys out of order.")});
-    bench.parser().addOption({QStringLiteral("json"), QStringLiteral("The values are JSON records.")});
+    bench.parser().addOption(
+        {QStringLiteral("json"),
+         QStringLiteral("The values are JSON records, or arrays of them above 110 bytes.")});
+    bench.parser().addOption({QStringLiteral("random"), QStringLiteral("The values are random bytes.")});
     Fill fill;
     return bench.run([&](KeyStore &store) {
         fill.store = &store;
@@ -93,6 +123,7 @@ int main(int argc, char **argv)
         fill.prefix = bench.parser().value(QStringLiteral("prefix")).toUtf8();
         fill.flat = bench.parser().isSet(QStringLiteral("flat"));
         fill.json = bench.parser().isSet(QStringLiteral("json"));
+        fill.isRandom = bench.parser().isSet(QStringLiteral("random"));
         fill.stride = bench.parser().isSet(QStringLiteral("scattered")) ? 611'953 : 1;
         fill.clock.start();
         for (size_t slot = 0; slot < fill.calls.size(); ++slot)

@@ -26,8 +26,8 @@ namespace etcdscope {
 class WorkspaceBench final
 {
 public:
-    explicit WorkspaceBench(const QStringList &endpoints)
-        : session(settingsOf(endpoints))
+    explicit WorkspaceBench(const QStringList &endpoints, const TunnelSettings &tunnel = {})
+        : session(settingsOf(endpoints, tunnel))
     {
         open();
     }
@@ -84,22 +84,29 @@ public:
 
     Session session;
     ActionRegistry actions;
+    qint64 firstRowsTime = 0; ///< milliseconds from opening the session until it had keys
 
 private:
     void open()
     {
         QApplication::setStyle(new FlatStyle);
+        QElapsedTimer clock;
+        clock.start();
         session.open();
-        waitFor(
-            [this] { return session.firstLink() && link().keys().feed().state() == LiveFeed::State::Live; });
+        waitFor([this, &clock] {
+            if (firstRowsTime == 0 && session.firstLink() && link().keys().index().keyCount() > 0)
+                firstRowsTime = clock.elapsed();
+            return session.firstLink() && link().keys().feed().state() == LiveFeed::State::Live;
+        });
         // In the program, the Keys workspace has loaded the fonts by now.
         QLabel(QStringLiteral("a <b>b <tt>c</tt></b> <tt>d</tt>")).grab();
     }
 
-    static SessionSettings settingsOf(const QStringList &endpoints)
+    static SessionSettings settingsOf(const QStringList &endpoints, const TunnelSettings &tunnel)
     {
         SessionSettings settings;
         settings.endpoints = *EndpointSet::parse(endpoints);
+        settings.tunnel = tunnel;
         return settings;
     }
 
