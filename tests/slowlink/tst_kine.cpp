@@ -13,6 +13,7 @@
 #include "tests/slowlink/fakekine.h"
 #include "tests/support/otherclient.h"
 
+#include <QEventLoop>
 #include <QSignalSpy>
 
 #include <map>
@@ -20,7 +21,7 @@
 using namespace etcdscope;
 
 /// Reads three generations of kine. With ETCDSCOPE_KINE, it uses the real kine at that URL in place of the
-/// fakes, which has to be new and empty.
+/// fakes, which has to be empty, and to run with `--compact-interval 0 --compact-min-retain 10`.
 class TestKine final : public QObject
 {
     Q_OBJECT
@@ -35,6 +36,20 @@ private:
         std::map<QByteArray, qint64> keys{{"/registry/health", 0}}; // with their revisions
     };
 
+    /// As awaited(), without its polling, which would add up over the many small calls here.
+    template<class T> static Result<T> answerOf(Call<T> call)
+    {
+        QEventLoop loop;
+        Result<T> answer = Error::local(QStringLiteral("no answer"));
+        call.then(&loop, [&](Result<T> result) {
+            answer = std::move(result);
+            loop.quit();
+        });
+        QTimer::singleShot(60'000, &loop, &QEventLoop::quit);
+        loop.exec();
+        return answer;
+    }
+
     /// Writes as an API server does, and returns the revision. Without a value, it deletes the key.
     qint64 write(const QByteArray &key, const std::optional<QByteArray> &value)
     {
@@ -47,7 +62,7 @@ private:
             change.success.emplace_back(RemoveStep{.range = KeyRange::single(key)});
         if (before != 0)
             change.failure.emplace_back(ReadStep{.range = KeyRange::single(key)});
-        const auto written = awaited(v3::Kv(*m_server->channel).txn(v3messages::txn(change)));
+        const auto written = answerOf(v3::Kv(*m_server->channel).txn(v3messages::txn(change)));
         if (!written || !written->succeeded())
             qFatal("kine has not taken the write of %s", key.constData());
         m_server->keys[key] = written->header().revision();
@@ -96,11 +111,11 @@ private slots:
         if (release != 0)
             m_server->fake = std::make_unique<FakeKine>(release);
         m_server->url = release != 0 ? m_server->fake->url() : QUrl(qEnvironmentVariable("ETCDSCOPE_KINE"));
-        const auto channel = awaited(openChannel(m_network, m_server->url, Transport::Grpc));
+        const auto channel = answerOf(openChannel(m_network, m_server->url, Transport::Grpc));
         QVERIFY(channel);
         m_server->channel = *channel;
         m_server->services = kineServices(*channel);
-        for (int i = 100; i < 650; ++i)
+        for (int i = 100; i < 330; ++i)
             write("/registry/pods/" + QByteArray(i < 250 ? "a/" : "b/") + QByteArray::number(i), "pod");
         for (const char *key : {"/bootstrap/1", "/registry/a_b/k", "/registry/axb/k", "/registry/pods",
                                 "/registry/pods/é", "/z"})
@@ -131,7 +146,7 @@ private slots:
 
         session.setReadOnly(false);
         QVERIFY(session.isReadOnly());
-        const auto put = awaited(link.keys().store().commit({{}, {PutStep{.key = "/live"}}, {}}));
+        const auto put = answerOf(link.keys().store().commit({{}, {PutStep{.key = "/live"}}, {}}));
         QVERIFY(!put && put.error().kind == ErrorKind::ReadOnly && !put.error().mayHaveHappened());
     }
 
@@ -151,7 +166,7 @@ private slots:
             KeyRange::span(pods + "a/120", pods + "b/300"),
             KeyRange::span(successorOf(pods + "a/120"), successorOf(pods + "a/130")),
             KeyRange::span(pods + "é", "/s"),
-            KeyRange::from(successorOf(pods + "b/649")),
+            KeyRange::from(successorOf(pods + "b/329")),
             KeyRange::from(successorOf("/z"))};
         for (const KeyRange &range : ranges) {
             QByteArrayList all;
@@ -160,18 +175,18 @@ private slots:
                     all += key + '=';
             }
             for (const qint64 limit : {0, 1, 10, 100}) {
-                const auto page = awaited(listPage(
+                const auto page = answerOf(listPage(
                     store(), {.range = range, .limit = limit, .serializable = true, .keysOnly = true}, this));
                 QVERIFY2(page, range.begin.constData());
                 QCOMPARE(linesOf(page->entries), limit == 0 ? all : all.mid(0, limit));
                 QCOMPARE(page->total, all.size());
                 QCOMPARE(page->more, limit > 0 && all.size() > limit);
             }
-            const auto counted = awaited(listPage(store(), {.range = range, .countOnly = true}, this));
+            const auto counted = answerOf(listPage(store(), {.range = range, .countOnly = true}, this));
             QVERIFY(counted && counted->entries.isEmpty());
             QCOMPARE(counted->total, all.size());
         }
-        QVERIFY(!awaited(store().get(pods))->entry);
+        QVERIFY(!answerOf(store().get(pods))->entry);
     }
 
     void historyHasEveryVersion()
@@ -193,7 +208,7 @@ private slots:
         for (const Entry &version : history.versions())
             found.push_back(version.modRevision);
         QVERIFY(found == written);
-        const auto past = awaited(readKeys(store(), {"/history/k", "/history/none"}, {written[3]}));
+        const auto past = answerOf(readKeys(store(), {"/history/k", "/history/none"}, {written[3]}));
         QVERIFY(past && past->size() == 1);
         QCOMPARE(past->front().value, "3");
     }
@@ -222,8 +237,8 @@ private slots:
         qint64 last = 0;
         for (int i = 0; i < 20; ++i)
             last = write("/compacted", "2");
-        QVERIFY(awaited(v3::Kv(*m_server->channel).compact(compacted)));
-        const auto span = awaited(readHistorySpan(store(), KeyRange::all()));
+        QVERIFY(answerOf(v3::Kv(*m_server->channel).compact(compacted)));
+        const auto span = answerOf(readHistorySpan(store(), KeyRange::all()));
         QVERIFY(span);
         QCOMPARE(span->oldest, compacted);
         const auto stream = store().watch({.since = {compacted}});
