@@ -108,6 +108,7 @@ void TestSlowBulk::renameTakesSmallTransactions()
     const int megabits = isFullSize() ? 2 : 8;
     QVERIFY(m_cluster->start());
     QVERIFY(m_cluster->fill("/old/", count, 8'192));
+    QVERIFY(m_cluster->fill("/small/", 1, 1)); // a new watch repeats the newest revision
     QVERIFY(m_cluster->connectRemote(roundTrip, megabits));
 
     QElapsedTimer clock;
@@ -219,6 +220,7 @@ void TestSlowBulk::valuesAreNotScannedUnasked()
 {
     QVERIFY(m_cluster->start());
     QVERIFY(m_cluster->fill("/data/", 750, 8'192));
+    QVERIFY(m_cluster->fill("/small/", 1, 1)); // a new watch repeats the newest revision
     ETCDSCOPE_SOON(m_cluster->local().pulse().status().value_or(MemberStatus()).databaseInUse > 6'000'000);
     QVERIFY(m_cluster->connectRemote(50, 2));
 
