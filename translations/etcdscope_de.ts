@@ -2953,6 +2953,21 @@ Hilfe: &apos;%1 --help&apos;
         <source>Its objects can be restored from the history until that is compacted, by default within ten minutes. After that, you need a snapshot.</source>
         <translation>Seine Objekte lassen sich aus dem Verlauf wiederherstellen, bis dieser kompaktiert wird, standardmäßig binnen zehn Minuten. Danach brauchen Sie einen Snapshot.</translation>
     </message>
+    <message>
+        <source>Changes not recorded</source>
+        <translation>Änderungen nicht aufgezeichnet</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 revision(s)</source>
+        <translation>
+            <numerusform>%1 Revision</numerusform>
+            <numerusform>%1 Revisionen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>More was written than the connection could carry. Bursts and deletions of this time are missing from the timeline.</source>
+        <translation>Es wurde mehr geschrieben, als die Verbindung übertragen konnte. Schreibspitzen und Löschungen dieser Zeit fehlen in der Zeitleiste.</translation>
+    </message>
 </context>
 <context>
     <name>FaultTopic</name>
@@ -5121,6 +5136,21 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     </message>
 </context>
 <context>
+    <name>KineText</name>
+    <message>
+        <source>kine is always read-only here. Change objects with kubectl.</source>
+        <translation>kine ist hier immer schreibgeschützt. Ändern Sie Objekte mit kubectl.</translation>
+    </message>
+    <message>
+        <source>This server is kine. It offers only keys, their history and watches.</source>
+        <translation>Dieser Server ist kine. Er bietet nur Schlüssel, ihren Verlauf und Watches.</translation>
+    </message>
+    <message>
+        <source>kine is reachable, but its health is unknown</source>
+        <translation>kine ist erreichbar, aber sein Zustand ist unbekannt</translation>
+    </message>
+</context>
+<context>
     <name>LeaseText</name>
     <message>
         <source>a lock or an election</source>
@@ -6326,10 +6356,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>%1 %</translation>
     </message>
     <message>
-        <source>Round trip</source>
-        <translation>Roundtrip</translation>
-    </message>
-    <message>
         <source>Entries behind the leader</source>
         <translation>Einträge hinter dem Leader</translation>
     </message>
@@ -6662,6 +6688,18 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>%1 behind</source>
         <translation>%1 zurück</translation>
+    </message>
+    <message>
+        <source>Round trip from here</source>
+        <translation>Roundtrip von hier</translation>
+    </message>
+    <message>
+        <source>%1 from here</source>
+        <translation>%1 von hier</translation>
+    </message>
+    <message>
+        <source>This time includes your connection to the cluster, which takes at least %1.</source>
+        <translation>Diese Zeit enthält Ihre Verbindung zum Cluster, die mindestens %1 braucht.</translation>
     </message>
 </context>
 <context>
@@ -8981,6 +9019,10 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <source>Prints one JSON object with the health checks and the findings.</source>
         <translation>Gibt ein JSON-Objekt mit den Prüfungen und Befunden aus.</translation>
     </message>
+    <message>
+        <source>Comparing hashes needs etcd 3.3 or later.</source>
+        <translation>Der Vergleich der Hashes erfordert etcd 3.3 oder neuer.</translation>
+    </message>
 </context>
 <context>
     <name>RequestPaneText</name>
@@ -10594,6 +10636,21 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <source>snapshot, revision unknown</source>
         <translation>Snapshot, Revision unbekannt</translation>
     </message>
+    <message>
+        <source>index %1, %2</source>
+        <comment>an index, the lag</comment>
+        <translation>Index %1, %2</translation>
+    </message>
+    <message>
+        <source>r %1, %2</source>
+        <comment>a revision, the lag</comment>
+        <translation>r %1, %2</translation>
+    </message>
+    <message>
+        <source>polling at r %1, %2 old</source>
+        <comment>a revision, a duration</comment>
+        <translation>Polling bei r %1, %2 alt</translation>
+    </message>
 </context>
 <context>
     <name>SessionTab</name>
@@ -10847,6 +10904,15 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
             <numerusform>%1: %Ln Änderungen ließen sich nicht prüfen. Ein Wert war verschlüsselt, beschädigt oder unbekannt.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 behind</source>
+        <comment>a duration</comment>
+        <translation>%1 im Rückstand</translation>
+    </message>
+    <message>
+        <source>%1: Events arrive %2 late. None are skipped.</source>
+        <translation>%1: Ereignisse kommen %2 verspätet an. Keines wird übersprungen.</translation>
+    </message>
 </context>
 <context>
     <name>StoreWords</name>
@@ -10971,6 +11037,40 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>The database is damaged or missing. A key that is not here may be among the uncertain keys, or lost.</source>
         <translation>Die Datenbank ist beschädigt oder fehlt. Ein Schlüssel, der hier fehlt, kann unter den unsicheren Schlüsseln oder verloren sein.</translation>
+    </message>
+    <message>
+        <source>%1 behind</source>
+        <comment>a duration</comment>
+        <translation>%1 im Rückstand</translation>
+    </message>
+    <message>
+        <source>lag unknown</source>
+        <translation>Rückstand unbekannt</translation>
+    </message>
+    <message>
+        <source>catching up</source>
+        <translation>holt auf</translation>
+    </message>
+    <message>
+        <source>More is being written than the connection can carry. Until that calms down, the key names and the open key are reloaded regularly.</source>
+        <translation>Es wird mehr geschrieben, als die Verbindung übertragen kann. Bis das nachlässt, werden die Schlüsselnamen und der geöffnete Schlüssel regelmäßig neu geladen.</translation>
+    </message>
+    <message>
+        <source>The server has not reported its revision lately, so changes may arrive late.</source>
+        <translation>Der Server hat seine Revision zuletzt nicht gemeldet. Änderungen können daher verspätet ankommen.</translation>
+    </message>
+    <message>
+        <source>Changes are arriving late. The cluster is at revision %1.</source>
+        <translation>Änderungen kommen verspätet an. Der Cluster ist bei Revision %1.</translation>
+    </message>
+    <message>
+        <source>%1 · polling at %2</source>
+        <translation>%1 · Polling bei %2</translation>
+    </message>
+    <message>
+        <source>%1 · %2, %3</source>
+        <comment>keys, a revision, the lag</comment>
+        <translation>%1 · %2, %3</translation>
     </message>
 </context>
 <context>
@@ -12237,6 +12337,46 @@ older versions.
         <source>Use a key in ssh-agent, or check &quot;Log in only once&quot; under Tunnel.</source>
         <translation>Verwenden Sie einen Schlüssel in ssh-agent, oder wählen Sie unter „Tunnel“ die Option „Nur einmal anmelden“.</translation>
     </message>
+    <message>
+        <source>A certificate or key file does not exist on the SSH server.</source>
+        <translation>Eine Zertifikats- oder Schlüsseldatei fehlt auf dem SSH-Server.</translation>
+    </message>
+    <message>
+        <source>Check its path under TLS.</source>
+        <translation>Prüfen Sie ihren Pfad unter TLS.</translation>
+    </message>
+    <message>
+        <source>Your user may not read a certificate or key file on the SSH server.</source>
+        <translation>Ihr Benutzer darf eine Zertifikats- oder Schlüsseldatei auf dem SSH-Server nicht lesen.</translation>
+    </message>
+    <message>
+        <source>Check &quot;Read them with sudo&quot; under TLS, or log in as another user.</source>
+        <translation>Wählen Sie unter TLS „Mit sudo lesen“, oder melden Sie sich als anderer Benutzer an.</translation>
+    </message>
+    <message>
+        <source>A certificate or key file on the SSH server is larger than 1 MiB.</source>
+        <translation>Eine Zertifikats- oder Schlüsseldatei auf dem SSH-Server ist größer als 1 MiB.</translation>
+    </message>
+    <message>
+        <source>A certificate or key file on the SSH server cannot be read.</source>
+        <translation>Eine Zertifikats- oder Schlüsseldatei auf dem SSH-Server kann nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>sudo did not read a certificate or key file on the SSH server.</source>
+        <translation>sudo hat eine Zertifikats- oder Schlüsseldatei auf dem SSH-Server nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>sudo must allow cat without a password. Otherwise copy the files to this computer.</source>
+        <translation>sudo muss cat ohne Passwort erlauben. Kopieren Sie die Dateien sonst auf diesen Rechner.</translation>
+    </message>
+    <message>
+        <source>The SSH server does not run commands for your user, so its files cannot be read.</source>
+        <translation>Der SSH-Server führt für Ihren Benutzer keine Befehle aus. Seine Dateien können daher nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Copy the certificate files to this computer, or log in as another user.</source>
+        <translation>Kopieren Sie die Zertifikatsdateien auf diesen Rechner, oder melden Sie sich als anderer Benutzer an.</translation>
+    </message>
 </context>
 <context>
     <name>TxnWords</name>
@@ -12715,6 +12855,10 @@ older versions.
         <source>Last written with the lease %1</source>
         <translation>Zuletzt mit der Lease %1 geschrieben</translation>
     </message>
+    <message>
+        <source>Now: unknown, because the keys are not live</source>
+        <translation>Jetzt: unbekannt, weil die Schlüssel nicht live sind</translation>
+    </message>
 </context>
 <context>
     <name>UsageFacts</name>
@@ -12773,6 +12917,14 @@ older versions.
     <message>
         <source>not being written</source>
         <translation>wird nicht geschrieben</translation>
+    </message>
+    <message>
+        <source>write rate unknown</source>
+        <translation>Schreibrate unbekannt</translation>
+    </message>
+    <message>
+        <source>%1 of the last minute not counted</source>
+        <translation>%1 der letzten Minute nicht gezählt</translation>
     </message>
 </context>
 <context>
@@ -13046,6 +13198,10 @@ older versions.
     <message>
         <source>A defragmentation shrinks the file by between %1 and %2.</source>
         <translation>Eine Defragmentierung verkleinert die Datei um etwa %1 bis %2.</translation>
+    </message>
+    <message>
+        <source>Only keys that the gRPC proxy shows are counted. The file may hold other namespaces too.</source>
+        <translation>Nur Schlüssel, die der gRPC-Proxy zeigt, werden gezählt. Die Datei kann auch andere Namespaces enthalten.</translation>
     </message>
 </context>
 <context>
@@ -16035,6 +16191,23 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The answer for ssh could not be saved in the Credential Manager.</source>
         <translation>Die Antwort für ssh konnte nicht in der Anmeldeinformationsverwaltung gespeichert werden.</translation>
+    </message>
+    <message>
+        <source>Read Files with sudo</source>
+        <translation>Dateien mit sudo lesen</translation>
+    </message>
+    <message>
+        <source>May Etcdscope run “sudo -n cat” on %1 to read these files? They stay in memory.</source>
+        <comment>an SSH server</comment>
+        <translation>Darf Etcdscope auf %1 „sudo -n cat“ ausführen, um diese Dateien zu lesen? Sie bleiben im RAM.</translation>
+    </message>
+    <message>
+        <source>&amp;Use sudo</source>
+        <translation>&amp;Mit sudo</translation>
+    </message>
+    <message>
+        <source>&amp;Without sudo</source>
+        <translation>&amp;Ohne sudo</translation>
     </message>
 </context>
 <context>
@@ -19406,6 +19579,18 @@ Nicht verfügbar: %2</translation>
         <source>No endpoint found. etcdctl&apos;s default is 127.0.0.1:2379.</source>
         <translation>Kein Endpunkt gefunden. Der Standard von etcdctl ist 127.0.0.1:2379.</translation>
     </message>
+    <message>
+        <source>files on the SSH server</source>
+        <translation>Dateien auf dem SSH-Server</translation>
+    </message>
+    <message>
+        <source>The address is local to another host, and this ssh command cannot be used as a tunnel. Enter the SSH server under Tunnel in a connection.</source>
+        <translation>Die Adresse gilt nur auf einem anderen Rechner, und dieser ssh-Befehl eignet sich nicht als Tunnel. Tragen Sie den SSH-Server in einer Verbindung unter Tunnel ein.</translation>
+    </message>
+    <message>
+        <source>The command uses sudo. Etcdscope uses it only if you agree.</source>
+        <translation>Der Befehl verwendet sudo. Etcdscope verwendet es nur mit Ihrer Zustimmung.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ImportOptions</name>
@@ -21851,6 +22036,15 @@ Nicht verfügbar: %2</translation>
         <source>%1 so far at %2</source>
         <translation>bisher %1 bei %2</translation>
     </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>the keys at a revision, the lag</comment>
+        <translation>%1, %2</translation>
+    </message>
+    <message>
+        <source>%1 at %2, polling</source>
+        <translation>%1 bei %2, Polling</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LockButton</name>
@@ -23987,6 +24181,14 @@ Nicht verfügbar: %2</translation>
         <source>Enter a host and port for the proxy.</source>
         <translation>Geben Sie Host und Port des Proxys ein.</translation>
     </message>
+    <message>
+        <source>Use &amp;compression</source>
+        <translation>&amp;Komprimierung verwenden</translation>
+    </message>
+    <message>
+        <source>Speeds up a slow link, but costs CPU time on the server.</source>
+        <translation>Beschleunigt eine langsame Leitung, kostet aber CPU-Zeit auf dem Server.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NewKeyPage</name>
@@ -24146,6 +24348,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>You began this key earlier and have not created it. Name it “%1” instead?</source>
         <translation>Sie haben diesen Schlüssel begonnen und nicht angelegt. Soll er stattdessen „%1“ heißen?</translation>
+    </message>
+    <message>
+        <source>You discarded the new key “%1”.</source>
+        <translation>Sie haben den neuen Schlüssel „%1“ verworfen.</translation>
+    </message>
+    <message>
+        <source>Undo Discard</source>
+        <translation>Verwerfen rückgängig machen</translation>
     </message>
 </context>
 <context>
@@ -29234,6 +29444,10 @@ Diese Schritte stellen sie wieder her:</translation>
         <source>Sa&amp;ve in the Credential Manager</source>
         <translation>In der Anmeldeinformationsverwaltung &amp;speichern</translation>
     </message>
+    <message>
+        <source>&amp;Keep in memory until you quit</source>
+        <translation>Bis zum Beenden im &amp;RAM behalten</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SshInquiry</name>
@@ -30870,6 +31084,39 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <comment>an installer, a folder, a file</comment>
         <translation>%1 legt seine Zertifikate in %2 ab, aber Sie dürfen sie nicht lesen. Kopieren Sie den Ordner als root und wählen Sie in der Kopie %3 als Zertifizierungsstelle.</translation>
     </message>
+    <message>
+        <source>&amp;Files are on the SSH server</source>
+        <translation>Dateien auf dem SS&amp;H-Server</translation>
+    </message>
+    <message>
+        <source>Read them with su&amp;do</source>
+        <translation>Mit su&amp;do lesen</translation>
+    </message>
+    <message>
+        <source>Usual paths</source>
+        <translation>Übliche Pfade</translation>
+    </message>
+    <message>
+        <source>Custom</source>
+        <comment>paths</comment>
+        <translation>Eigene</translation>
+    </message>
+    <message>
+        <source>&amp;Usual paths:</source>
+        <translation>Ü&amp;bliche Pfade:</translation>
+    </message>
+    <message>
+        <source>Files on the SSH server need an SSH tunnel. Choose one under Tunnel.</source>
+        <translation>Dateien auf dem SSH-Server brauchen einen SSH-Tunnel. Wählen Sie ihn unter Tunnel.</translation>
+    </message>
+    <message>
+        <source>The tunnel reads them into memory. They are never saved on this computer.</source>
+        <translation>Der Tunnel liest sie in den RAM. Sie werden nie auf diesem Rechner gespeichert.</translation>
+    </message>
+    <message>
+        <source>Runs “sudo -n cat” there for each file that your user may not read.</source>
+        <translation>Führt dort „sudo -n cat“ für jede Datei aus, die Ihr Benutzer nicht lesen darf.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TouchedKeys</name>
@@ -31987,6 +32234,14 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>These figures are from %1. The file has %2 now, of which %3 are in use.</source>
         <translation>Diese Zahlen sind von %1. Die Datei hat jetzt %2, davon sind %3 belegt.</translation>
+    </message>
+    <message>
+        <source>Reading all values may take %1 on this connection.</source>
+        <translation>Das Lesen aller Werte kann über diese Verbindung %1 dauern.</translation>
+    </message>
+    <message>
+        <source>Read All Values</source>
+        <translation>Alle Werte lesen</translation>
     </message>
 </context>
 <context>

@@ -121,6 +121,13 @@
             <numerusform>%1 writes</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 revision(s)</source>
+        <translation>
+            <numerusform>%1 revision</numerusform>
+            <numerusform>%1 revisions</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>FilterFacts</name>

@@ -2938,6 +2938,20 @@ Try &apos;%1 --help&apos;.
         <source>Its objects can be restored from the history until that is compacted, by default within ten minutes. After that, you need a snapshot.</source>
         <translation>在历史被压缩之前（默认在十分钟内），可以从历史中恢复其对象。之后则需要快照。</translation>
     </message>
+    <message>
+        <source>Changes not recorded</source>
+        <translation>更改未记录</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 revision(s)</source>
+        <translation>
+            <numerusform>%1 个修订版本</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>More was written than the connection could carry. Bursts and deletions of this time are missing from the timeline.</source>
+        <translation>写入量超出了连接的传输能力。时间线中缺少这段时间的突发写入和删除。</translation>
+    </message>
 </context>
 <context>
     <name>FaultTopic</name>
@@ -5097,6 +5111,21 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     </message>
 </context>
 <context>
+    <name>KineText</name>
+    <message>
+        <source>kine is always read-only here. Change objects with kubectl.</source>
+        <translation>kine 在此处始终为只读。请使用 kubectl 修改对象。</translation>
+    </message>
+    <message>
+        <source>This server is kine. It offers only keys, their history and watches.</source>
+        <translation>此服务器是 kine，仅提供键、键的历史和监听。</translation>
+    </message>
+    <message>
+        <source>kine is reachable, but its health is unknown</source>
+        <translation>kine 可访问，但健康状况未知</translation>
+    </message>
+</context>
+<context>
     <name>LeaseText</name>
     <message>
         <source>a lock or an election</source>
@@ -6281,10 +6310,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>%1%</translation>
     </message>
     <message>
-        <source>Round trip</source>
-        <translation>往返时间</translation>
-    </message>
-    <message>
         <source>Entries behind the leader</source>
         <translation>落后 Leader 的条目数</translation>
     </message>
@@ -6615,6 +6640,18 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>%1 behind</source>
         <translation>落后 %1</translation>
+    </message>
+    <message>
+        <source>Round trip from here</source>
+        <translation>本机往返时间</translation>
+    </message>
+    <message>
+        <source>%1 from here</source>
+        <translation>距本机 %1</translation>
+    </message>
+    <message>
+        <source>This time includes your connection to the cluster, which takes at least %1.</source>
+        <translation>此时间包含您到集群的连接耗时，至少为 %1。</translation>
     </message>
 </context>
 <context>
@@ -8924,6 +8961,10 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <source>Prints one JSON object with the health checks and the findings.</source>
         <translation>输出一个包含健康检查和检查结果的 JSON 对象。</translation>
     </message>
+    <message>
+        <source>Comparing hashes needs etcd 3.3 or later.</source>
+        <translation>比较哈希需要 etcd 3.3 或更高版本。</translation>
+    </message>
 </context>
 <context>
     <name>RequestPaneText</name>
@@ -10518,6 +10559,21 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <source>snapshot, revision unknown</source>
         <translation>快照，修订版本未知</translation>
     </message>
+    <message>
+        <source>index %1, %2</source>
+        <comment>an index, the lag</comment>
+        <translation>索引 %1，%2</translation>
+    </message>
+    <message>
+        <source>r %1, %2</source>
+        <comment>a revision, the lag</comment>
+        <translation>r %1，%2</translation>
+    </message>
+    <message>
+        <source>polling at r %1, %2 old</source>
+        <comment>a revision, a duration</comment>
+        <translation>轮询中，r %1，%2 前的数据</translation>
+    </message>
 </context>
 <context>
     <name>SessionTab</name>
@@ -10768,6 +10824,15 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
             <numerusform>%1：有 %Ln 个变更无法判断。值已加密、已损坏或未知。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 behind</source>
+        <comment>a duration</comment>
+        <translation>落后 %1</translation>
+    </message>
+    <message>
+        <source>%1: Events arrive %2 late. None are skipped.</source>
+        <translation>%1：事件延迟 %2 到达，不会跳过任何事件。</translation>
+    </message>
 </context>
 <context>
     <name>StoreWords</name>
@@ -10892,6 +10957,40 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>The database is damaged or missing. A key that is not here may be among the uncertain keys, or lost.</source>
         <translation>数据库已损坏或缺失。此处没有的键可能在不确定的键中，也可能已丢失。</translation>
+    </message>
+    <message>
+        <source>%1 behind</source>
+        <comment>a duration</comment>
+        <translation>落后 %1</translation>
+    </message>
+    <message>
+        <source>lag unknown</source>
+        <translation>延迟未知</translation>
+    </message>
+    <message>
+        <source>catching up</source>
+        <translation>正在同步</translation>
+    </message>
+    <message>
+        <source>More is being written than the connection can carry. Until that calms down, the key names and the open key are reloaded regularly.</source>
+        <translation>写入量超出了连接的传输能力。在写入减少之前，将定期重新加载键名和已打开的键。</translation>
+    </message>
+    <message>
+        <source>The server has not reported its revision lately, so changes may arrive late.</source>
+        <translation>服务器最近未报告其修订版本，因此更改可能会延迟到达。</translation>
+    </message>
+    <message>
+        <source>Changes are arriving late. The cluster is at revision %1.</source>
+        <translation>更改正在延迟到达。集群当前的修订版本为 %1。</translation>
+    </message>
+    <message>
+        <source>%1 · polling at %2</source>
+        <translation>%1 · 轮询中，%2</translation>
+    </message>
+    <message>
+        <source>%1 · %2, %3</source>
+        <comment>keys, a revision, the lag</comment>
+        <translation>%1 · %2，%3</translation>
     </message>
 </context>
 <context>
@@ -12125,6 +12224,46 @@ older versions.
         <source>Use a key in ssh-agent, or check &quot;Log in only once&quot; under Tunnel.</source>
         <translation>请使用 ssh-agent 中的密钥，或在“隧道”中勾选“仅登录一次”。</translation>
     </message>
+    <message>
+        <source>A certificate or key file does not exist on the SSH server.</source>
+        <translation>SSH 服务器上缺少某个证书或私钥文件。</translation>
+    </message>
+    <message>
+        <source>Check its path under TLS.</source>
+        <translation>请在“TLS”中检查其路径。</translation>
+    </message>
+    <message>
+        <source>Your user may not read a certificate or key file on the SSH server.</source>
+        <translation>你的用户无权读取 SSH 服务器上的某个证书或私钥文件。</translation>
+    </message>
+    <message>
+        <source>Check &quot;Read them with sudo&quot; under TLS, or log in as another user.</source>
+        <translation>请在“TLS”中勾选“用 sudo 读取”，或以其他用户登录。</translation>
+    </message>
+    <message>
+        <source>A certificate or key file on the SSH server is larger than 1 MiB.</source>
+        <translation>SSH 服务器上的某个证书或私钥文件超过 1 MiB。</translation>
+    </message>
+    <message>
+        <source>A certificate or key file on the SSH server cannot be read.</source>
+        <translation>无法读取 SSH 服务器上的某个证书或私钥文件。</translation>
+    </message>
+    <message>
+        <source>sudo did not read a certificate or key file on the SSH server.</source>
+        <translation>sudo 未能读取 SSH 服务器上的某个证书或私钥文件。</translation>
+    </message>
+    <message>
+        <source>sudo must allow cat without a password. Otherwise copy the files to this computer.</source>
+        <translation>sudo 必须允许免密码运行 cat。否则请把文件复制到本机。</translation>
+    </message>
+    <message>
+        <source>The SSH server does not run commands for your user, so its files cannot be read.</source>
+        <translation>SSH 服务器不为你的用户运行命令，因此无法读取其上的文件。</translation>
+    </message>
+    <message>
+        <source>Copy the certificate files to this computer, or log in as another user.</source>
+        <translation>请把证书文件复制到本机，或以其他用户登录。</translation>
+    </message>
 </context>
 <context>
     <name>TxnWords</name>
@@ -12600,6 +12739,10 @@ older versions.
         <source>Last written with the lease %1</source>
         <translation>上次写入使用租约 %1</translation>
     </message>
+    <message>
+        <source>Now: unknown, because the keys are not live</source>
+        <translation>当前：未知，因为键不是实时的</translation>
+    </message>
 </context>
 <context>
     <name>UsageFacts</name>
@@ -12658,6 +12801,14 @@ older versions.
     <message>
         <source>not being written</source>
         <translation>当前没有写入</translation>
+    </message>
+    <message>
+        <source>write rate unknown</source>
+        <translation>写入速率未知</translation>
+    </message>
+    <message>
+        <source>%1 of the last minute not counted</source>
+        <translation>最近一分钟内有 %1 未计入</translation>
     </message>
 </context>
 <context>
@@ -12928,6 +13079,10 @@ older versions.
     <message>
         <source>A defragmentation shrinks the file by between %1 and %2.</source>
         <translation>碎片整理可使文件缩小约 %1 至 %2。</translation>
+    </message>
+    <message>
+        <source>Only keys that the gRPC proxy shows are counted. The file may hold other namespaces too.</source>
+        <translation>仅统计 gRPC 代理显示的键。文件中可能还有其他命名空间。</translation>
     </message>
 </context>
 <context>
@@ -15889,6 +16044,23 @@ Not available: %2</source>
     <message>
         <source>The answer for ssh could not be saved in the Credential Manager.</source>
         <translation>无法将给 ssh 的回答保存到凭据管理器。</translation>
+    </message>
+    <message>
+        <source>Read Files with sudo</source>
+        <translation>用 sudo 读取文件</translation>
+    </message>
+    <message>
+        <source>May Etcdscope run “sudo -n cat” on %1 to read these files? They stay in memory.</source>
+        <comment>an SSH server</comment>
+        <translation>是否允许 Etcdscope 在 %1 上运行“sudo -n cat”来读取这些文件？它们只保留在内存中。</translation>
+    </message>
+    <message>
+        <source>&amp;Use sudo</source>
+        <translation>使用 sudo(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Without sudo</source>
+        <translation>不用 sudo(&amp;W)</translation>
     </message>
 </context>
 <context>
@@ -19233,6 +19405,18 @@ Not available: %2</source>
         <source>No endpoint found. etcdctl&apos;s default is 127.0.0.1:2379.</source>
         <translation>未找到端点。etcdctl 的默认值是 127.0.0.1:2379。</translation>
     </message>
+    <message>
+        <source>files on the SSH server</source>
+        <translation>SSH 服务器上的文件</translation>
+    </message>
+    <message>
+        <source>The address is local to another host, and this ssh command cannot be used as a tunnel. Enter the SSH server under Tunnel in a connection.</source>
+        <translation>该地址是另一台主机的本地地址，而这条 ssh 命令无法用作隧道。请在连接的“隧道”中填写 SSH 服务器。</translation>
+    </message>
+    <message>
+        <source>The command uses sudo. Etcdscope uses it only if you agree.</source>
+        <translation>该命令使用了 sudo。Etcdscope 只在你同意后才会使用它。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ImportOptions</name>
@@ -21665,6 +21849,15 @@ Not available: %2</source>
         <source>%1 so far at %2</source>
         <translation>目前已加载 %1（%2）</translation>
     </message>
+    <message>
+        <source>%1, %2</source>
+        <comment>the keys at a revision, the lag</comment>
+        <translation>%1，%2</translation>
+    </message>
+    <message>
+        <source>%1 at %2, polling</source>
+        <translation>%1，%2，轮询中</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LockButton</name>
@@ -23787,6 +23980,14 @@ Not available: %2</source>
         <source>Enter a host and port for the proxy.</source>
         <translation>请输入代理的主机和端口。</translation>
     </message>
+    <message>
+        <source>Use &amp;compression</source>
+        <translation>使用数据压缩(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Speeds up a slow link, but costs CPU time on the server.</source>
+        <translation>可加快慢速链路，但会占用服务器的 CPU 时间。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NewKeyPage</name>
@@ -23946,6 +24147,14 @@ Not available: %2</source>
     <message>
         <source>You began this key earlier and have not created it. Name it “%1” instead?</source>
         <translation>你之前开始编写此键，但尚未创建。要改名为“%1”吗？</translation>
+    </message>
+    <message>
+        <source>You discarded the new key “%1”.</source>
+        <translation>您已丢弃新键“%1”。</translation>
+    </message>
+    <message>
+        <source>Undo Discard</source>
+        <translation>撤销丢弃</translation>
     </message>
 </context>
 <context>
@@ -28999,6 +29208,10 @@ These steps restore it:</source>
         <source>Sa&amp;ve in the Credential Manager</source>
         <translation>保存到凭据管理器(&amp;V)</translation>
     </message>
+    <message>
+        <source>&amp;Keep in memory until you quit</source>
+        <translation>存于内存，退出即清除(&amp;K)</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SshInquiry</name>
@@ -30621,6 +30834,39 @@ The certificate claims, without proof: %3</source>
         <comment>an installer, a folder, a file</comment>
         <translation>%1 的证书位于 %2，但你没有读取权限。请以 root 身份复制该文件夹，并选择副本中的 %3 作为 CA 证书。</translation>
     </message>
+    <message>
+        <source>&amp;Files are on the SSH server</source>
+        <translation>文件位于 SSH 服务器上(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Read them with su&amp;do</source>
+        <translation>用 sudo 读取(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Usual paths</source>
+        <translation>常用路径</translation>
+    </message>
+    <message>
+        <source>Custom</source>
+        <comment>paths</comment>
+        <translation>自定义</translation>
+    </message>
+    <message>
+        <source>&amp;Usual paths:</source>
+        <translation>常用路径(&amp;U)：</translation>
+    </message>
+    <message>
+        <source>Files on the SSH server need an SSH tunnel. Choose one under Tunnel.</source>
+        <translation>读取 SSH 服务器上的文件需要 SSH 隧道。请在“隧道”中选择。</translation>
+    </message>
+    <message>
+        <source>The tunnel reads them into memory. They are never saved on this computer.</source>
+        <translation>隧道只把它们读入内存，绝不会保存到本机。</translation>
+    </message>
+    <message>
+        <source>Runs “sudo -n cat” there for each file that your user may not read.</source>
+        <translation>对你的用户无权读取的每个文件，在该服务器上运行“sudo -n cat”。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TouchedKeys</name>
@@ -31731,6 +31977,14 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>These figures are from %1. The file has %2 now, of which %3 are in use.</source>
         <translation>这些数据来自 %1。文件现在为 %2，其中 %3 在使用。</translation>
+    </message>
+    <message>
+        <source>Reading all values may take %1 on this connection.</source>
+        <translation>通过此连接读取所有值可能需要 %1。</translation>
+    </message>
+    <message>
+        <source>Read All Values</source>
+        <translation>读取所有值</translation>
     </message>
 </context>
 <context>
