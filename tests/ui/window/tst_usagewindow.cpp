@@ -105,16 +105,17 @@ private slots:
         ETCDSCOPE_SOON(isHotKeySelected());
         QCOMPARE(w->window.actions().conflicts().size(), 0);
 
-        writeHotKey(15);
+        // Pages that the server has yet to free can hide about 1 MB of the growth.
+        writeHotKey(20);
         ETCDSCOPE_SOON(w->says("usageAge", "The file has"));
         QVERIFY(w->click("usageAgeLink"));
-        ETCDSCOPE_SOON(legendHas(u"Old revisions "_s + formatSize(55 * valueSize)) && !w->part("usageAge"));
+        ETCDSCOPE_SOON(legendHas(u"Old revisions "_s + formatSize(60 * valueSize)) && !w->part("usageAge"));
 
         // A warning that leads here does not show the old culprit.
-        writeHotKey(15);
+        writeHotKey(25);
         ETCDSCOPE_SOON(w->says("usageAge", "The file has"));
         w->view->workspace("usage")->showItem({.workspace = "usage", .item = {}});
-        ETCDSCOPE_SOON(legendHas(u"Old revisions "_s + formatSize(70 * valueSize)));
+        ETCDSCOPE_SOON(legendHas(u"Old revisions "_s + formatSize(85 * valueSize)));
     }
 
     void leadsToACompactionAndFollowsIt()

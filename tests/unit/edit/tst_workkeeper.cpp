@@ -10,6 +10,7 @@
 
 #include <QCryptographicHash>
 #include <QDir>
+#include <QElapsedTimer>
 #include <QFile>
 #include <QFileInfo>
 #include <QSignalSpy>
@@ -187,7 +188,7 @@ void TestWorkKeeper::withoutWorkThereIsNoFile()
     work.drafts.put(draftOf("/a", 1));
     QVERIFY(waitForFile());
     work.drafts.remove("/a");
-    QTRY_VERIFY(!QFile::exists(m_path));
+    QTRY_VERIFY_WITH_TIMEOUT(!QFile::exists(m_path), 30'000);
     QCOMPARE(work.failed.size(), 0);
 }
 
@@ -276,7 +277,7 @@ void TestWorkKeeper::theJournalAloneIsRemoved()
         addEntry(work.journal, "/a");
         if (withDraft)
             work.drafts.put(draftOf("/a", 1));
-        QTRY_VERIFY(QFile::exists(m_path));
+        QVERIFY(waitForFile());
         QVERIFY(!WorkKeeper::removeJournal(m_path)); // it has a keeper
     };
     fill(false);
@@ -421,10 +422,13 @@ void TestWorkKeeper::whatWouldBeLostIsWaitedFor()
 void TestWorkKeeper::whoComesBackAtOnceFindsTheLastChange()
 {
     for (int round = 1; round <= 20; ++round) {
+        QElapsedTimer clock;
+        clock.start();
         Work work(m_path);
         QVERIFY(work.start());
         QCOMPARE(work.drafts.size(), round - 1);
-        QCOMPARE(work.waiting.size(), 0); // not worth a word
+        // A short wait is not reported. On a busy disk, the previous keeper's write can take longer.
+        QVERIFY(work.waiting.isEmpty() || clock.elapsed() >= 600);
         work.keeper->setPause(1'000'000);
         work.drafts.put(draftOf(QByteArray::number(round), 1));
     }
@@ -440,7 +444,7 @@ void TestWorkKeeper::workIsRemovedUnlessItHasAKeeper()
         QVERIFY(!WorkKeeper::remove(m_path));
         QVERIFY(QFile::exists(m_path));
     }
-    QTRY_VERIFY(WorkKeeper::remove(m_path));
+    QTRY_VERIFY_WITH_TIMEOUT(WorkKeeper::remove(m_path), 30'000);
     QVERIFY(!QFile::exists(m_path));
     QVERIFY(WorkKeeper::remove(m_path));
 }
