@@ -35,6 +35,7 @@ public:
     ~Authenticator() override;
 
     void setLogin(const Login &login);
+    [[nodiscard]] const Login &login() const { return m_login; }
     [[nodiscard]] bool hasLogin() const { return m_login.isSet(); }
     [[nodiscard]] bool hasGivenToken() const { return !m_login.token.isEmpty(); }
     /// Forgets a refusal, so that the same login is tried again.

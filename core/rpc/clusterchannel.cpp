@@ -15,18 +15,18 @@ ClusterChannel::ClusterChannel(EndpointSet endpoints, Connect connect, QObject *
     : Channel(parent)
     , m_endpoints(std::move(endpoints))
     , m_connect(std::move(connect))
-    , m_authenticator([this](const Login &login) { return authenticate(login); })
+    , m_authenticator([this](const Login &login) { return authenticate(*this, login); })
 {
 }
 
 ClusterChannel::~ClusterChannel() = default;
 
-Call<Authenticator::Token> ClusterChannel::authenticate(const Login &login)
+Call<Authenticator::Token> ClusterChannel::authenticate(Channel &channel, const Login &login)
 {
     etcdserverpb::AuthenticateRequest request;
     request.set_name(login.user.toStdString());
     request.set_password(login.password.toStdString());
-    auto answer = call<etcdserverpb::AuthenticateResponse>(methods::authenticate, request);
+    auto answer = channel.call<etcdserverpb::AuthenticateResponse>(methods::authenticate, request);
     std::fill(request.mutable_password()->begin(), request.mutable_password()->end(), '\0');
     return std::move(answer).transform(
         [](Result<etcdserverpb::AuthenticateResponse> response) -> Result<Authenticator::Token> {
@@ -111,6 +111,11 @@ bool ClusterChannel::leaveRefusing(const QUrl &endpoint, const Error &error)
 
 void ClusterChannel::forgive()
 {
+    for (auto &[address, own] : m_ownLogins) { // the login may change
+        own.call.cancel();
+        own.credentials.setToken({});
+        own.pause = {};
+    }
     const QList<QUrl> refusing = std::exchange(m_refusing, {});
     for (const QUrl &endpoint : refusing)
         m_endpoints.add(endpoint);
@@ -163,6 +168,9 @@ std::shared_ptr<CallPermit> ClusterChannel::permit() const
 
 Channel &ClusterChannel::at(const QUrl &address)
 {
+    const auto own = m_ownLogins.find(address);
+    if (own != m_ownLogins.end() && !own->second.credentials.token().isEmpty() && address != endpoint())
+        return *own->second.channel;
     if (m_trusted.contains(address) || member(address))
         return channelTo(address);
     std::shared_ptr<Channel> &channel = m_strangers[address];
@@ -175,11 +183,33 @@ void ClusterChannel::noteRefusal(const QUrl &address, const Error &error)
 {
     const QByteArray token = m_authenticator.credentials().token();
     const bool hadToken = !token.isEmpty() && (m_trusted.contains(address) || member(address));
-    if (!hadToken || m_authenticator.hasGivenToken() || !m_tokenPause.hasExpired() ||
-        !m_authenticator.mends(error, token))
+    if (!hadToken || m_authenticator.hasGivenToken())
+        return;
+    const bool isNewTokenRefused = error.kind == ErrorKind::Unauthenticated && !m_tokenPause.hasExpired();
+    if ((error.kind == ErrorKind::Timeout || isNewTokenRefused) && address != endpoint() && member(address))
+        return signInAt(address);
+    if (!m_tokenPause.hasExpired() || !m_authenticator.mends(error, token))
         return;
     m_tokenPause.setRemainingTime(30'000);
     m_authenticator.renew();
+}
+
+void ClusterChannel::signInAt(const QUrl &endpoint)
+{
+    OwnLogin &own = m_ownLogins[endpoint];
+    if (own.call.isActive() || !own.pause.hasExpired())
+        return;
+    own.pause.setRemainingTime(30'000);
+    own.credentials.setToken({});
+    if (!own.channel)
+        own.channel = m_connect(endpoint, &own.credentials);
+    own.call = authenticate(*own.channel, m_authenticator.login());
+    own.call.then(this, [&own](const Result<Authenticator::Token> &token) {
+        if (token)
+            own.credentials.setToken(token->text);
+        else if (token.error().kind == ErrorKind::Unauthenticated)
+            own.pause = QDeadlineTimer::Forever; // a wrong password is sent only once
+    });
 }
 
 } // namespace etcdscope

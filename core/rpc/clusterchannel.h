@@ -13,6 +13,7 @@
 #include <QSet>
 
 #include <functional>
+#include <map>
 #include <memory>
 
 namespace etcdscope {
@@ -30,6 +31,9 @@ namespace etcdscope {
 ///
 /// Tokens: a call that was refused because of its token is repeated with a new one, at most twice. An
 /// endpoint that refuses new tokens too is abandoned, unless it is the only one.
+///
+/// A member that has split off does not know the cluster's tokens, and lets calls with them wait. So after
+/// such a failure, at() signs in at that endpoint, which lets the monitor see what it has become.
 class ClusterChannel final : public Channel
 {
     Q_OBJECT
@@ -87,7 +91,16 @@ signals:
 private:
     friend class ClusterStream;
 
-    [[nodiscard]] Call<Authenticator::Token> authenticate(const Login &login);
+    struct OwnLogin
+    {
+        Credentials credentials;
+        std::shared_ptr<Channel> channel;
+        Call<Authenticator::Token> call;
+        QDeadlineTimer pause;
+    };
+
+    [[nodiscard]] static Call<Authenticator::Token> authenticate(Channel &channel, const Login &login);
+    void signInAt(const QUrl &endpoint);
     [[nodiscard]] Channel &channelTo(const QUrl &endpoint) const;
     void succeeded(const QUrl &endpoint) { m_endpoints.markWorking(endpoint); }
     /// Whether the endpoint in use still has to be checked, and there are others.
@@ -104,6 +117,7 @@ private:
     Authenticator m_authenticator;
     mutable QHash<QUrl, std::shared_ptr<Channel>> m_channels;
     QHash<QUrl, std::shared_ptr<Channel>> m_strangers; // without credentials
+    std::map<QUrl, OwnLogin> m_ownLogins;
     QSet<QUrl> m_trusted;
     QDeadlineTimer m_tokenPause; // a member that refuses every token must not cause a login each second
     Call<FirstAnswer<bool>> m_choice;

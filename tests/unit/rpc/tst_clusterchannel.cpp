@@ -93,6 +93,7 @@ private slots:
     void refusalOfTheServerStays();
     void streamThatBeganEnds();
     void oneLoginForManyCalls();
+    void aMemberThatIgnoresTheTokenGetsItsOwnLogin();
     void staleTokenIsRenewedAndWriteRepeated();
     void watchRefusedInItsFirstMessage();
     void memberThatRefusesEveryTokenIsLeft();
@@ -246,6 +247,30 @@ void TestClusterChannel::streamThatBeganEnds()
     QCOMPARE(sink.messages, 1);
     QCOMPARE(at(1).calls().size(), 0);
     QCOMPARE(m_cluster->endpoint().port(), 2); // where its owner resumes it
+}
+
+void TestClusterChannel::aMemberThatIgnoresTheTokenGetsItsOwnLogin()
+{
+    m_cluster->authenticator().setLogin({.user = QStringLiteral("u"), .password = QStringLiteral("p")});
+    serveTokens();
+    for (const int member : {0, 2})
+        at(member).always(methods::range,
+                          [](FakeCall &call) { answerWith(call, etcdserverpb::RangeResponse()); });
+    QVERIFY(answerOf(read()));
+    const QUrl third = m_cluster->endpoints().urls().last();
+    for (int probe = 0; probe < 3; ++probe)
+        m_cluster->noteRefusal(third, {.kind = ErrorKind::Timeout});
+    m_cluster->noteRefusal(QUrl(QStringLiteral("http://127.0.0.1:2/advertised")),
+                           {.kind = ErrorKind::Timeout});
+    const auto thirdGetsItsToken = [&] {
+        return answerOf(m_cluster->at(third).call<etcdserverpb::RangeResponse>(
+                   methods::range, etcdserverpb::RangeRequest())) &&
+               m_carried.last() == "t2";
+    };
+    QTRY_VERIFY(thirdGetsItsToken());
+    QVERIFY(answerOf(read()));
+    QCOMPARE(m_carried.last(), "t1");
+    QCOMPARE(m_tokens, 2);
 }
 
 void TestClusterChannel::oneLoginForManyCalls()
