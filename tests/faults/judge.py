@@ -10,7 +10,8 @@ The right member:
 - Without such a majority, the sound members fail too, or nothing tells which side is right. The same goes for a fault of the
   whole cluster. Then a check may fail without a member, and there may be no report at all, since nobody can sign in. But a
   verdict must still blame each member that no client can talk to, and must not blame only untouched members.
-- The oracle cannot write through a learner. It counts as sound while there is a majority.
+- The oracle cannot write through a learner. It counts as sound while there is a majority. A learner that wants a
+  login for its status may stay unchecked, because the login goes to no advertised address.
 
 Behind a slow link, the watcher may not blame an untouched member even for a moment. It may say that no member answers.
 """
@@ -33,6 +34,10 @@ def mismatch(observation, oracle, events, load, hashes):
     if observation.health == "healthy":
         return None if sound else "false Healthy"
     if observation.health == "incomplete":
+        unchecked = {member.get("name") for check in observation.checks for member in check["members"]
+                     if member["status"] != "passed"}
+        if sound and unchecked == {"learner"}:
+            return None
         return "wrongly incomplete" if sound or failed or provably_slow else None
     if observation.health not in (*WARNINGS, "no report"):
         return "invalid output"
