@@ -291,11 +291,11 @@ void TestRemoteFiles::aPastedCommandOpensAndLeavesNoKey()
     const ProgramRun next(state);
     next.window->showStartPage();
     const auto lists = [&](const QString &text) {
-        const QAbstractItemModel *const model = next.connections()->model();
-        return !model
-                    ->match(model->index(0, 0), Qt::DisplayRole, text, 1,
-                            Qt::MatchContains | Qt::MatchRecursive)
-                    .isEmpty();
+        const QAbstractItemModel *const model = next.connections() ? next.connections()->model() : nullptr;
+        return model && !model
+                             ->match(model->index(0, 0), Qt::DisplayRole, text, 1,
+                                     Qt::MatchContains | Qt::MatchRecursive)
+                             .isEmpty();
     };
     QTRY_VERIFY_WITH_TIMEOUT(lists(u" via "_s + host), 30'000);
 }
