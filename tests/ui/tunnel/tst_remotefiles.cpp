@@ -289,13 +289,13 @@ void TestRemoteFiles::aPastedCommandOpensAndLeavesNoKey()
     QVERIFY(!stored.contains(m_key.split('\n').at(1)));
 
     const ProgramRun next(state);
-    next.window->showStartPage();
-    const auto lists = [&](const QString &text) {
-        const QAbstractItemModel *const model = next.connections() ? next.connections()->model() : nullptr;
-        return model && !model
-                             ->match(model->index(0, 0), Qt::DisplayRole, text, 1,
-                                     Qt::MatchContains | Qt::MatchRecursive)
-                             .isEmpty();
+    const auto lists = [&next](const QString &text) {
+        next.window->showStartPage(); // again each time, because the restored tab closes it when it opens
+        const QAbstractItemModel *const model = next.connections()->model();
+        return !model
+                    ->match(model->index(0, 0), Qt::DisplayRole, text, 1,
+                            Qt::MatchContains | Qt::MatchRecursive)
+                    .isEmpty();
     };
     QTRY_VERIFY_WITH_TIMEOUT(lists(u" via "_s + host), 30'000);
 }
