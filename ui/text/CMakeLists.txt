@@ -103,6 +103,7 @@ etcdscope_room(
   commands
   datadir
   edit
+  keys
   kubernetes
   logs
   maintenance

@@ -75,6 +75,7 @@ etcdscope_room(
   net
   store
   datadir
+  keys
   edit
   tunnel
   profiles
