@@ -159,13 +159,14 @@ void TimelineCharts::rebuild()
         if (row.highest)
             m_rows.push_back(row);
     }
+    for (size_t row = 0; row < m_rows.size(); ++row) // first, because namesWidth() depends on all
+        m_names[row]->setWords(EventText::titleOf(m_rows[row].chart->kind));
     for (size_t row = 0; row < m_names.size(); ++row) {
         MenuButton &name = *m_names[row];
         if (row >= m_rows.size()) {
             name.hide();
             continue;
         }
-        name.setWords(EventText::titleOf(m_rows[row].chart->kind));
         name.setGeometry(10, int(row) * rowHeight() + 4, std::min(name.sizeHint().width(), namesWidth() - 10),
                          fontMetrics().height() + 6);
         name.show();

@@ -5,6 +5,7 @@
 #include "ui/timeline/timelinecharts.h"
 #include "ui/widgets/chartline.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/menubutton.h"
 #include "ui/widgets/palette.h"
 #include "ui/workspace/clocktext.h"
 
@@ -68,7 +69,10 @@ int TimelineCharts::rowHeight() const
 
 int TimelineCharts::namesWidth() const
 {
-    return std::min(23 * fontMetrics().horizontalAdvance(u'0'), width() / 4);
+    int needed = std::min(23 * fontMetrics().horizontalAdvance(u'0'), width() / 4);
+    for (size_t row = 0; row < m_rows.size(); ++row)
+        needed = std::max(needed, fontMetrics().horizontalAdvance(m_names[row]->text()) + 16);
+    return std::min(needed, width() / 3);
 }
 
 int TimelineCharts::markWidth() const
