@@ -95,9 +95,17 @@ private slots:
         saveAs("typed more a\n-\nb1\nb3\n=\nc\n");
     }
 
+    void undoAfterResolvingBringsTheConflictBack_data()
+    {
+        QTest::addColumn<QByteArray>("theirs");
+        QTest::newRow("the result is new") << QByteArray("theirs\n-\nalso theirs\n");
+        QTest::newRow("the result is my edit") << QByteArray("theirs\n-\nb\n");
+    }
+
     void undoAfterResolvingBringsTheConflictBack()
     {
-        resolve("a\n-\nb\n", "mine\n-\nb\n", "theirs\n-\nalso theirs\n");
+        QFETCH(const QByteArray, theirs);
+        resolve("a\n-\nb\n", "mine\n-\nb\n", theirs);
         const Draft before = draft();
         QVERIFY(w->click("resolveMine") && w->click("resolveSave") && w->click("saveCancel"));
         QVERIFY(draft().base != before.base);
@@ -180,7 +188,7 @@ private slots:
         QVERIFY(w->trigger("session.stageAll"));
         ETCDSCOPE_SOON(keys().stage().find("/other") != nullptr);
         QVERIFY(!keys().stage().find("/k"));
-        QCOMPARE(draft().value, "xa\n-\nb1");
+        QCOMPARE(draft().value, "a1\nxa\n-\nb1");
     }
 
     /// All lines are unique, so that there is only one shortest diff.

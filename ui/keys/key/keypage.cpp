@@ -165,6 +165,12 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
         if (m_body->currentIndex() == NoticePage)
             return;
         showDraft();
+        // If only the base is new, the editor's steps lead to texts of the old base.
+        const Draft *const former = m_key.keys().drafts().findDiscarded(m_key.key(), m_key.value());
+        if (former && former->base.value != m_key.base().value && !m_editor->isBlocked()) {
+            m_editor->openValue(m_key.value(), m_viewers.value(m_key.key()), m_format->encoding());
+            m_editor->addUndoStep(m_key.value());
+        }
         backToEditor(); // a sheet would still show the former draft
     });
     connect(&key.keys().drafts(), &DraftStore::collecting, this, &KeyPage::flush);

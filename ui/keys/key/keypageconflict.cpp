@@ -6,6 +6,7 @@
 #include "ui/keys/key/keyformat.h"
 #include "ui/keys/key/typingguard.h"
 #include "ui/text/storetext.h"
+#include "ui/values/valueeditor.h"
 #include "ui/widgets/taborder.h"
 
 #include <QStackedWidget>
@@ -43,7 +44,10 @@ void KeyPage::merge(const QByteArray &value)
 {
     m_key.rebase();
     m_key.edit(value);
+    if (m_editor->value() == m_key.value()) // undoing its steps would revert their change too
+        m_editor->openValue(m_key.value(), m_viewers.value(m_key.key()), m_format->encoding());
     m_editor->setValue(m_key.value());
+    showFacts();
     backToEditor();
 }
 
