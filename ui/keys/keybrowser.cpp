@@ -139,6 +139,7 @@ void KeyBrowser::buildLayout()
     m_tree->setFrameShape(QFrame::NoFrame);
     m_stack->addWidget(m_tree);
     m_stack->addWidget(m_results);
+    m_empty->setFocusPolicy(Qt::ClickFocus); // so that keys can be pasted into an empty cluster
     m_stack->addWidget(m_empty);
     m_stack->addWidget(m_queryPage);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
