@@ -26815,6 +26815,10 @@ Nicht verfügbar: %2</translation>
         <source>Only keys below %1 were searched. Clear that field to search all keys.</source>
         <translation>Nur Schlüssel unter %1 wurden durchsucht. Leeren Sie dieses Feld, um alle zu durchsuchen.</translation>
     </message>
+    <message>
+        <source>Searching takes long on this connection. Press Enter in a field to search.</source>
+        <translation>Die Suche dauert über diese Verbindung lange. Drücken Sie zum Suchen in einem Feld die Eingabetaste.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReplayBar</name>
@@ -32394,16 +32398,16 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Zertifikat</translation>
     </message>
     <message>
-        <source>No syntax error was found.</source>
-        <translation>Kein Syntaxfehler gefunden.</translation>
-    </message>
-    <message>
         <source>The value is not shown as text.</source>
         <translation>Der Wert wird nicht als Text angezeigt.</translation>
     </message>
     <message>
         <source>This text is read-only.</source>
         <translation>Dieser Text ist schreibgeschützt.</translation>
+    </message>
+    <message>
+        <source>No syntax error is known. XML, TOML and INI are not checked.</source>
+        <translation>Kein Syntaxfehler bekannt. XML, TOML und INI werden nicht geprüft.</translation>
     </message>
 </context>
 <context>

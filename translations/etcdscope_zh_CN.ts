@@ -26588,6 +26588,10 @@ Not available: %2</source>
         <source>Only keys below %1 were searched. Clear that field to search all keys.</source>
         <translation>只搜索了 %1 下的键。清空该字段即可搜索所有键。</translation>
     </message>
+    <message>
+        <source>Searching takes long on this connection. Press Enter in a field to search.</source>
+        <translation>在此连接上搜索耗时较长。请在任一输入框中按 Enter 开始搜索。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReplayBar</name>
@@ -32137,16 +32141,16 @@ The certificate claims, without proof: %3</source>
         <translation>证书</translation>
     </message>
     <message>
-        <source>No syntax error was found.</source>
-        <translation>未发现语法错误。</translation>
-    </message>
-    <message>
         <source>The value is not shown as text.</source>
         <translation>该值未以文本显示。</translation>
     </message>
     <message>
         <source>This text is read-only.</source>
         <translation>此文本为只读。</translation>
+    </message>
+    <message>
+        <source>No syntax error is known. XML, TOML and INI are not checked.</source>
+        <translation>没有已知的语法错误。XML、TOML 和 INI 不会被检查。</translation>
     </message>
 </context>
 <context>

@@ -77,6 +77,9 @@ void SurveyPage::startSurvey(Survey::Extent extent, Position unchangedSince)
                                         extent, expected, ofDestination);
     m_list->setFormats(from ? from->preferences().rules() : FormatRules(), to->preferences().rules());
     m_extent = extent;
+    const bool isOverSlowLink =
+        to->store().linkSpeed().isSlow() || (from && from->store().linkSpeed().isSlow());
+    m_quickUntil.setRemainingTime(isOverSlowLink ? 10'000 : -1);
     m_isOutdated = false;
     for (KeySpace *const keys : {from, to}) {
         if (keys)
@@ -100,7 +103,7 @@ void SurveyPage::noteWrite()
 
 void SurveyPage::showEvent(QShowEvent *)
 {
-    if (m_isOutdated)
+    if (m_isOutdated && !m_wasSlow)
         startSurvey(m_extent);
 }
 
@@ -109,6 +112,7 @@ void SurveyPage::takeSurvey()
     const std::optional<TransferFailure> failure = m_survey->failure();
     const bool hadFocus = isAncestorOf(QApplication::focusWidget());
     m_isSurveyed = !failure;
+    m_wasSlow = m_quickUntil.hasExpired();
     (m_destination->isFolder() ? m_destination : m_source)->takeSurvey(*m_survey);
     m_source->queryRows()->showTally(failure ? std::nullopt : std::optional(m_survey->tally()));
     m_list->setLeasesUnknown(m_survey->sourceFacts().mayLackTtls());

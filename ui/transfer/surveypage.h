@@ -5,7 +5,9 @@
 #include "ui/transfer/openplaces.h"
 #include "ui/transfer/transferpage.h"
 
+#include <QDeadlineTimer>
 #include <functional>
+
 #include <memory>
 
 namespace etcdscope {
@@ -60,6 +62,8 @@ private:
     std::unique_ptr<Survey> m_survey;
     bool m_isSurveyed = false;
     bool m_isOutdated = false;
+    QDeadlineTimer m_quickUntil; // a survey that ends later is not repeated unasked
+    bool m_wasSlow = false;
     Survey::Extent m_extent = Survey::Extent::Source;
 };
 

@@ -35,7 +35,7 @@ QString ValueEditor::whyUnavailable(EditorCommand command) const
     if (changesOptions(command))
         return {};
     if (command == EditorCommand::GoToError)
-        return shownError() ? QString() : tr("No syntax error was found.");
+        return shownError() ? QString() : tr("No syntax error is known. XML, TOML and INI are not checked.");
     if (!textEditor())
         return tr("The value is not shown as text.");
     return editsText(command) && textEditor()->isReadOnly() ? tr("This text is read-only.") : QString();

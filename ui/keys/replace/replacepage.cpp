@@ -159,7 +159,8 @@ void ReplacePage::invalidate()
         return;
     m_scan.reset();
     cancelStaging();
-    m_pause.start();
+    if (!m_isSlow)
+        m_pause.start();
     updateStatus();
 }
 
@@ -182,6 +183,7 @@ void ReplacePage::search()
         connect(m_scan.get(), &ReplaceScan::found, this, &ReplacePage::take);
         connect(m_scan.get(), &ReplaceScan::finished, this, &ReplacePage::updateStatus);
         m_progress.start();
+        m_scanning.start();
     }
     showCurrent();
     updateStatus();
@@ -209,6 +211,8 @@ void ReplacePage::showCurrent()
 
 QString ReplacePage::problem() const
 {
+    if (!m_scan && m_problem.isEmpty() && m_isSlow)
+        return tr("Searching takes long on this connection. Press Enter in a field to search.");
     if (!m_scan || !m_problem.isEmpty())
         return m_problem;
     if (const std::optional<Error> &error = m_scan->error())
@@ -233,6 +237,8 @@ void ReplacePage::updateStatus()
 {
     const ReplaceModel::Counts &counts = m_matches->keys().counts();
     const bool isRunning = m_scan && m_scan->state() == ReplaceScan::State::Running;
+    if (isRunning)
+        m_isSlow = m_scanning.hasExpired(10'000) && m_keys.store().linkSpeed().isSlow();
     const bool isStaging = m_collecting.isActive() || m_staging.isActive();
     QString summary = tr("%1 in %Ln key(s)", "%1 is a number of matches", int(counts.keys))
                           .arg(tr("%Ln match(es)", nullptr, int(counts.matches)));

@@ -4,6 +4,7 @@
 #include "core/base/slicer.h"
 #include "core/replace/replacescan.h"
 
+#include <QElapsedTimer>
 #include <QTimer>
 #include <QWidget>
 
@@ -84,6 +85,8 @@ private:
     QString m_problem; // with the fields, or with staging
     QTimer m_pause;    // until typing pauses
     QTimer m_progress;
+    QElapsedTimer m_scanning;
+    bool m_isSlow = false; // the last search took long on a slow link, so only Enter starts the next
     std::unique_ptr<ReplaceScan> m_scan; // null = the lists are outdated
     Slicer m_collecting;                 // copies the checked keys for m_staging
     Call<void> m_staging;
