@@ -9,7 +9,7 @@ from pathlib import Path
 
 from files import BUILD, ROOT, LintError
 
-BATCH_SIZE = 18  # sources
+BATCH_SIZE = 48  # sources; each batch spends about 15 s on the headers of Qt alone
 
 
 @dataclass(frozen=True)
