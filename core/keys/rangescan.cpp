@@ -5,6 +5,7 @@
 #include "core/keys/keyindex.h"
 
 #include <QByteArrayView>
+#include <QElapsedTimer>
 
 #include <algorithm>
 #include <utility>
@@ -23,6 +24,16 @@ constexpr qint64 largestGuessedPart = 5'000; // each cut that is guessed costs s
 constexpr qint64 partBytes = 1024 * 1024;
 constexpr qsizetype batchBytes = 128 * 1024; // are worth a turn on another thread
 
+/// The size for the next parts on a slow link, after one of `size` keys took `time` milliseconds. It keeps
+/// the queue near one round trip. The connection's window alone does not: ssh compresses names far better
+/// than values, so the credit that is left after a listing can be worth many seconds.
+qint64 pacedPartSize(qint64 size, qint64 keySize, qint64 time, int roundTrip)
+{
+    constexpr qint64 smallestPartBytes = 8 * 1024;
+    const qint64 wantedTime = 2 * roundTrip + 100;
+    return std::max(smallestPartBytes / keySize, size * wantedTime / std::max(time, wantedTime / 2));
+}
+
 } // namespace
 
 struct RangeScan::Part
@@ -33,6 +44,8 @@ struct RangeScan::Part
     QByteArray lastKey; // of those that were taken
     qint64 keys = 0;
     qint64 bytes = 0;
+    qint64 wantedKeys = 0;
+    QElapsedTimer age;
 };
 
 RangeScan::RangeScan(KeyStore &store, const KeyIndex &index, Consistency consistency)
@@ -125,6 +138,8 @@ void RangeScan::pump()
                 std::min<qint64>(m_index.keyCount() == 0 ? m_partSize : maxPartSize(), m_store.pageLimit());
         Part *const part = m_parts.emplace_back(std::make_unique<Part>()).get();
         part->range = *range;
+        part->wantedKeys = m_partSize;
+        part->age.start();
         part->listing = m_store.list(query);
         connect(part->listing.get(), &Listing::received, this, [this, part] { take(*part, batchBytes); });
         connect(part->listing.get(), &Listing::finished, this,
@@ -222,7 +237,13 @@ void RangeScan::partFinished(Part *part, const std::optional<Error> &error)
         if (m_wantsOnePosition)
             m_ahead.push_back(part->lastKey);
         const qint64 keySize = std::max<qint64>(part->bytes / part->keys, 1);
-        m_partSize = std::clamp<qint64>(partBytes / keySize, 4, std::min(2 * m_partSize, maxPartSize()));
+        qint64 size = partBytes / keySize;
+        // Without an index, small parts would cost too many guessed cuts.
+        if (const LinkSpeed link = m_store.linkSpeed();
+            link.isSlow() && !m_keysOnly && m_index.keyCount() > 0)
+            size =
+                std::min(size, pacedPartSize(part->wantedKeys, keySize, part->age.elapsed(), link.roundTrip));
+        m_partSize = std::clamp<qint64>(size, 4, std::min(2 * m_partSize, maxPartSize()));
         m_knowsSizes = true;
     }
     drop(*part);

@@ -27,6 +27,7 @@ etcdscope_tests(
   timeline
   playground
   testsupport
+  testdoubles
   LIBRARIES
   etcdscope_proto
   PkgConfig::Nghttp2

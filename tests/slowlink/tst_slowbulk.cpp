@@ -7,6 +7,7 @@
 #include "core/tables/foldertable.h"
 #include "core/usage/sessionusage.h"
 #include "tests/slowlink/remotecluster.h"
+#include "tests/support/scriptedkeystore.h"
 
 #include <QElapsedTimer>
 #include <QSet>
@@ -49,6 +50,7 @@ private slots:
     void renameTakesSmallTransactions();
     void whatFitsStaysOneTransaction();
     void longReadsGoOnAfterABrokenConnection();
+    void aScanAsksForLessWhenItsPartsQueue();
     void valuesAreNotScannedUnasked();
 
 private:
@@ -214,6 +216,41 @@ void TestSlowBulk::longReadsGoOnAfterABrokenConnection()
     QCOMPARE(plan->size(), quint32(count));
     for (int i = 0; i < count; ++i)
         QCOMPARE(plan->key(quint32(i)).toByteArray(), RemoteCluster::name("/data/", i));
+}
+
+void TestSlowBulk::aScanAsksForLessWhenItsPartsQueue()
+{
+    constexpr int count = 1'000;
+    QVERIFY(m_cluster->start());
+    QVERIFY(m_cluster->fill("/data/", count, 1));
+    QVERIFY(m_cluster->connectRemote(10, 20));
+    const KeyIndex &index = m_cluster->keys().index();
+    ETCDSCOPE_SOON(index.keyCount() == count);
+
+    // Returns the keys of the part that is requested after the first, of 100 keys, has arrived late.
+    const auto nextPartSize = [&index](const LinkSpeed &link) {
+        ScriptedKeyStore store;
+        store.can.pages = true;
+        store.link = link;
+        RangeScan scan(store, index, RangeScan::Consistency::Newest);
+        scan.start(KeyRange::all());
+        const size_t next = store.listings.size();
+        QTest::qWait(500);
+        for (int i = 0; i < 100; ++i) {
+            Entry entry;
+            entry.key = RemoteCluster::name("/data/", i);
+            entry.value = QByteArray(1'000, 'v');
+            store.listings.front()->giveEntry(entry);
+        }
+        store.listings.front()->end(100);
+        int keys = 0;
+        for (int i = 0; i < count; ++i)
+            keys += store.listings.at(next)->query.range.contains(RemoteCluster::name("/data/", i)) ? 1 : 0;
+        return keys;
+    };
+    QCOMPARE(nextPartSize({}), 200);
+    const int paced = nextPartSize({.roundTrip = 10, .bytesPerSecond = 4'000'000, .isRemote = true});
+    QVERIFY2(paced > 0 && paced <= 25, qPrintable(QString::number(paced)));
 }
 
 void TestSlowBulk::valuesAreNotScannedUnasked()
