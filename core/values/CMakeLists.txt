@@ -11,6 +11,8 @@ etcdscope_room(
   charsetedit.h
   coding.cpp
   coding.h
+  configfields.cpp
+  configfields.h
   configline.cpp
   configline.h
   datum.cpp
@@ -34,6 +36,8 @@ etcdscope_room(
   fields.cpp
   fields.h
   formats/cbor.cpp
+  formats/configtext.cpp
+  formats/configtext.h
   formats/flatbuffers.cpp
   formats/floatwidth.h
   formats/formats.h
@@ -63,7 +67,10 @@ etcdscope_room(
   formats/scalars.cpp
   formats/schema.cpp
   formats/schema.h
+  formats/settings.cpp
+  formats/toml.cpp
   formats/wrappers.cpp
+  formats/xml.cpp
   formats/yaml.cpp
   formats/yaml.h
   hexdump.cpp
@@ -100,6 +107,10 @@ etcdscope_room(
   scalartype.h
   secret.cpp
   secret.h
+  secretrules.cpp
+  secretrules.h
+  secretscan.cpp
+  secretscan.h
   syntaxdetection.cpp
   syntaxdetection.h
   textconversion.cpp
@@ -120,6 +131,8 @@ etcdscope_room(
   valuepair.h
   valuetext.cpp
   valuetext.h
+  visibletext.cpp
+  visibletext.h
   webtoken.cpp
   webtoken.h
   USES
@@ -138,3 +151,6 @@ target_compile_options(etcdscope_values PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-ar
 if(ETCDSCOPE_SANITIZE)
   target_compile_options(etcdscope_values PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overread>)
 endif()
+# toml++ is used as headers only, because its packaged library reports errors as exceptions. It takes long to compile.
+target_include_directories(etcdscope_values SYSTEM PRIVATE "${TOMLPLUSPLUS_INCLUDE_DIR}")
+set_source_files_properties(formats/toml.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -23,6 +23,8 @@ struct DecodingLimits
     bool needsTree = true; ///< false: JSON is only checked, and then has no limits but those of JsonScanner
     std::shared_ptr<std::atomic<bool>> isCancelled =
         {}; ///< once it is true, decoding ends soon with some error
+    /// A YAML alias becomes a copy of its anchor, and `<<` merges maps. Such a tree must not be encoded.
+    bool followsAliases = false;
 };
 
 /// One run of a decoder or an encoder: the stored bytes, the limits, and the first error. All reads are

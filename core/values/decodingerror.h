@@ -38,6 +38,11 @@ enum class DecodingProblem {
     TooPrecise,    ///< when writing: the number `detail` does not fit the 16-bit or 32-bit float that it
                    ///< replaces
     ReadOnly,      ///< when writing: the decoder has no encode()
+    // Of INI, .env and YAML:
+    ExpectedEquals,
+    UnclosedQuote,
+    UnclosedSection,
+    UnknownAlias,
     // Of Kubernetes objects:
     MissingKind,     ///< it does not say its apiVersion and kind
     InvalidQuantity, ///< `detail` is the text, such as "2GB"

@@ -9,6 +9,7 @@
 namespace etcdscope {
 
 class EncryptionKeys;
+class SecretRules;
 
 /// How the bytes of a value are to be read.
 struct Encoding
@@ -25,6 +26,11 @@ struct Encoding
     /// The etcd key of the value; empty = unknown. The encryption may be bound to it, and it names an object
     /// that cannot be decrypted. It is never saved, and not compared.
     QByteArray key = {};
+    /// What is masked besides Kubernetes Secrets; null = nothing, as in subcommands. Not saved, and not
+    /// compared.
+    std::shared_ptr<const SecretRules> secrets = {};
+    /// The ids of the validator's checks that are turned off for this key. Not saved, and not compared.
+    QByteArrayList ignoredChecks = {};
 
     [[nodiscard]] bool isAutomatic() const { return format.isEmpty() && wrappers.isEmpty(); }
     /// Whether the value is in this format with nothing around it.
@@ -33,7 +39,8 @@ struct Encoding
     /// encoding that is built from parts does not decrypt.
     [[nodiscard]] Encoding withKeysOf(const Encoding &other) const
     {
-        return {format, wrappers, schemaFile, message, other.encryptionKeys, other.key};
+        return {format,    wrappers,      schemaFile,         message, other.encryptionKeys,
+                other.key, other.secrets, other.ignoredChecks};
     }
     /// Returns only what a user chooses and a rule keeps.
     [[nodiscard]] Encoding withoutKeys() const { return {format, wrappers, schemaFile, message}; }
@@ -51,7 +58,7 @@ enum class TextSyntax {
     Yaml,
     Notation,
     Facts, ///< headings, lines of a label, a tab and a value, and JSON
-    // Plain text that an editor highlights. No ValueDecoder has one of these.
+    // Formats that decodeValue() does not detect, see withConfigFields().
     Toml,
     Xml,
     Ini,

@@ -15,6 +15,8 @@ namespace {
 
 constexpr std::pair<const char *, TextSyntax> syntaxExtensions[] = {{"json", TextSyntax::Json},
                                                                     {"yaml", TextSyntax::Yaml},
+                                                                    {"yml", TextSyntax::Yaml},
+                                                                    {"jsonc", TextSyntax::Json},
                                                                     {"toml", TextSyntax::Toml},
                                                                     {"xml", TextSyntax::Xml},
                                                                     {"xsd", TextSyntax::Xml},
@@ -24,20 +26,6 @@ constexpr std::pair<const char *, TextSyntax> syntaxExtensions[] = {{"json", Tex
                                                                     {"cnf", TextSyntax::Ini},
                                                                     {"env", TextSyntax::Env},
                                                                     {"properties", TextSyntax::Properties}};
-
-TextSyntax syntaxOfKey(const QByteArray &key)
-{
-    const QByteArray name = key.mid(key.lastIndexOf('/') + 1).toLower();
-    QByteArrayList extensions = name.split('.').mid(1);
-    while (!extensions.isEmpty() &&
-           QByteArrayList{"gz", "zst", "lz4", "sz", "b64"}.contains(extensions.last()))
-        extensions.removeLast();
-    for (const auto &[extension, syntax] : syntaxExtensions) {
-        if (extensions.endsWith(extension))
-            return syntax;
-    }
-    return name.startsWith(".env.") ? TextSyntax::Env : TextSyntax::Plain;
-}
 
 /// One assignment alone is not enough: "a=b" may be anything.
 bool hasOnlyStatements(const QStringList &lines, TextSyntax syntax, const QRegularExpression &statement)
@@ -60,8 +48,34 @@ bool hasOnlyStatements(const QStringList &lines, TextSyntax syntax, const QRegul
     return sections > 0 ? assignments > 0 : assignments > 1 && syntax != TextSyntax::Ini;
 }
 
+} // namespace
+
+TextSyntax syntaxOfKey(const QByteArray &key, const QByteArray &text)
+{
+    const QByteArrayView file = QByteArrayView(key).sliced(key.lastIndexOf('/') + 1);
+    if (!file.contains('.'))
+        return TextSyntax::Plain;
+    const QByteArray name = file.toByteArray().toLower();
+    QByteArrayList extensions = name.split('.').mid(1);
+    while (!extensions.isEmpty() &&
+           QByteArrayList{"gz", "zst", "lz4", "sz", "b64"}.contains(extensions.last()))
+        extensions.removeLast();
+    TextSyntax named = name.startsWith(".env.") ? TextSyntax::Env : TextSyntax::Plain;
+    for (const auto &[extension, syntax] : syntaxExtensions) {
+        if (extensions.endsWith(extension))
+            named = syntax;
+    }
+    const bool isOneWord =
+        !text.isEmpty() && std::ranges::none_of(QByteArrayView(text).trimmed(), [](char c) {
+            return QByteArrayView("=:<[#\n ").contains(c);
+        });
+    return isConfigSyntax(named) && isOneWord ? TextSyntax::Plain : named;
+}
+
 TextSyntax syntaxOfContent(const QByteArray &text)
 {
+    if (!text.contains('\n') && !text.contains('<'))
+        return TextSyntax::Plain;
     // HTML leaves elements open, so it would fold wrongly.
     static const QRegularExpression xml(
         QStringLiteral(
@@ -90,15 +104,13 @@ TextSyntax syntaxOfContent(const QByteArray &text)
     return TextSyntax::Plain;
 }
 
-} // namespace
-
 TextSyntax detectSyntax(const QByteArray &key, const QByteArray &text, TextSyntax ofFormat)
 {
     // A Kubernetes object is shown as YAML, whatever its name is.
     const bool mayBeProperties = ofFormat == TextSyntax::Yaml && !text.startsWith("apiVersion:");
     if (ofFormat != TextSyntax::Plain && !mayBeProperties)
         return ofFormat;
-    if (const TextSyntax named = syntaxOfKey(key); isConfigSyntax(named))
+    if (const TextSyntax named = syntaxOfKey(key, {}); isConfigSyntax(named))
         return named;
     return mayBeProperties ? ofFormat : syntaxOfContent(text);
 }

@@ -216,10 +216,11 @@ QByteArray wrappedLayer(const DecodedValue &value, qsizetype wrapper)
 std::span<const ValueDecoder *const> valueDecoders()
 {
     static constexpr std::array decoders{
-        &kubernetesDecoder,       &jsonDecoder,     &pickleDecoder, &cborDecoder,      &messagePackDecoder,
-        &flatBuffersDecoder,      &protobufDecoder, &yamlDecoder,   &textDecoder,      &binaryDecoder,
-        &kubernetesFieldsDecoder, &oidDecoder,      &uuidDecoder,   &timestampDecoder, &oidSetDecoder,
-        &uuidSetDecoder,          &stringSetDecoder};
+        &kubernetesDecoder,       &jsonDecoder,      &pickleDecoder, &cborDecoder,      &messagePackDecoder,
+        &flatBuffersDecoder,      &protobufDecoder,  &yamlDecoder,   &textDecoder,      &binaryDecoder,
+        &kubernetesFieldsDecoder, &oidDecoder,       &uuidDecoder,   &timestampDecoder, &oidSetDecoder,
+        &uuidSetDecoder,          &stringSetDecoder, &tomlDecoder,   &xmlDecoder,       &iniDecoder,
+        &propertiesDecoder,       &envDecoder};
     return decoders;
 }
 
@@ -272,8 +273,7 @@ DecodedValue decodeValue(const QByteArray &value, const Encoding &encoding, cons
     DecodedValue decoded =
         by ? decodeEncrypted(value, *by, encoding, limits) : decodeAsStored(value, encoding, limits);
     // Also for a value in the clear: its encoding is used for other versions, which may be encrypted.
-    decoded.encoding.encryptionKeys = encoding.encryptionKeys;
-    decoded.encoding.key = encoding.key;
+    decoded.encoding = decoded.encoding.withKeysOf(encoding);
     return decoded;
 }
 

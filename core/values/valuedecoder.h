@@ -24,7 +24,7 @@ struct ValueDecoder
     };
 
     const char *id;   ///< choices are saved by it
-    const char *name; ///< in English; ui/widgets/formatname.cpp translates those with common words
+    const char *name; ///< in English; ui/text/formatname.cpp translates those with common words
     Guess (*recognises)(const QByteArray &bytes, bool isText) = nullptr; ///< null = never detected
     Datum (*decode)(Coding &coding) = nullptr;
     /// Returns the bytes of `wanted`. `former` is what decode() made of `coding.source`, or null for a new

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/configfields.h"
+
+#include "core/values/configline.h"
+#include "core/values/formats/formats.h"
+#include "core/values/syntaxdetection.h"
+
+namespace etcdscope {
+
+const ValueDecoder &decoderOfSyntax(TextSyntax syntax)
+{
+    for (const ValueDecoder *const decoder : valueDecoders()) {
+        if (decoder->isText && decoder->syntax == syntax)
+            return *decoder;
+    }
+    return textDecoder;
+}
+
+DecodedValue withConfigFields(DecodedValue value, const DecodingLimits &limits)
+{
+    const bool isYaml = value.encoding.format == yamlDecoder.id; // "name: value" is also a property
+    if (value.error || (!isYaml && value.encoding.format != textDecoder.id))
+        return value;
+    const QByteArray text = value.layers.last();
+    const TextSyntax named = syntaxOfKey(value.encoding.key, text);
+    if (isYaml && !isConfigSyntax(named))
+        return value;
+    const TextSyntax likely = named == TextSyntax::Plain ? syntaxOfContent(text) : named;
+    // An INI file may begin like TOML.
+    const bool mayBeIni = named == TextSyntax::Plain && likely == TextSyntax::Toml;
+    for (const TextSyntax syntax : {likely, mayBeIni ? TextSyntax::Ini : TextSyntax::Plain}) {
+        if (syntax == TextSyntax::Plain || syntax == TextSyntax::Json)
+            break;
+        Coding coding(text, value.encoding, limits);
+        Datum datum = decoderOfSyntax(syntax).decode(coding);
+        if (coding.ok() && !datum.isScalar()) {
+            value.encoding.format = decoderOfSyntax(syntax).id;
+            value.datum = std::move(datum);
+            break;
+        }
+    }
+    return value;
+}
+
+DecodedValue decodeFields(const QByteArray &value, const Encoding &encoding, const DecodingLimits &limits)
+{
+    DecodedValue decoded = decodeValue(value, encoding, limits);
+    return encoding.format.isEmpty() ? withConfigFields(std::move(decoded), limits) : decoded;
+}
+
+} // namespace etcdscope
