@@ -23,6 +23,14 @@ bool matchesPieces(QByteArrayView key, const QByteArrayList &pieces)
     return pieces.size() == 1 ? at == key.size() : key.sliced(at).endsWith(pieces.last());
 }
 
+QByteArrayList piecesOf(const QString &pattern)
+{
+    QByteArrayList pieces;
+    for (const QString &piece : pattern.split(u'*'))
+        pieces += fromPrintable(piece);
+    return pieces;
+}
+
 } // namespace
 
 QString keyPattern(const QByteArray &key)
@@ -33,9 +41,7 @@ QString keyPattern(const QByteArray &key)
 void FormatRules::set(const FormatRule &rule)
 {
     remove(rule.pattern);
-    QByteArrayList pieces;
-    for (const QString &piece : rule.pattern.split(u'*'))
-        pieces += fromPrintable(piece);
+    const QByteArrayList pieces = piecesOf(rule.pattern);
     const auto rank = [](const auto &one) {
         return std::tuple(-one.second.join().size(), one.second.size(), one.first.pattern);
     };
@@ -61,7 +67,27 @@ FormatRule FormatRules::ruleOf(QByteArrayView key) const
     FormatRule rule = matching(key);
     rule.encoding.encryptionKeys = m_keys;
     rule.encoding.key = key.toByteArray();
+    rule.encoding.secrets = m_secrets;
+    for (const auto &[ignored, pieces] : m_ignored) {
+        if (matchesPieces(key, pieces))
+            rule.encoding.ignoredChecks += ignored.check;
+    }
     return rule;
+}
+
+void FormatRules::setIgnored(const IgnoredCheck &rule, bool isIgnored)
+{
+    m_ignored.removeIf([&rule](const auto &one) { return one.first == rule; });
+    if (isIgnored)
+        m_ignored.emplaceBack(rule, piecesOf(rule.pattern));
+}
+
+QList<IgnoredCheck> FormatRules::ignoredChecks() const
+{
+    QList<IgnoredCheck> rules;
+    for (const auto &[rule, pieces] : m_ignored)
+        rules += rule;
+    return rules;
 }
 
 const Encoding &FormatRules::formatOf(QByteArrayView key) const

@@ -19,6 +19,15 @@ struct FormatRule
     bool operator==(const FormatRule &) const = default;
 };
 
+/// Turns one check of the validator off for some keys.
+struct IgnoredCheck
+{
+    QString pattern = {}; ///< as in FormatRule
+    QByteArray check = {};
+
+    bool operator==(const IgnoredCheck &) const = default;
+};
+
 /// Returns the pattern for exactly this key.
 [[nodiscard]] QString keyPattern(const QByteArray &key);
 
@@ -31,7 +40,7 @@ public:
     void remove(const QString &pattern);
     [[nodiscard]] QList<FormatRule> all() const;
     /// Of the rules that match, the one with the most fixed bytes. An empty rule if none does. Its encoding
-    /// has `key` and the encryptionKeys().
+    /// has `key`, the encryptionKeys(), the secrets() and the checks that are ignored.
     [[nodiscard]] FormatRule ruleOf(QByteArrayView key) const;
     /// Only the format and the wrappers of ruleOf(), to choose a quick way. It copies nothing, and does not
     /// decrypt. Valid until the rules change.
@@ -41,6 +50,13 @@ public:
     [[nodiscard]] const std::shared_ptr<const EncryptionKeys> &encryptionKeys() const { return m_keys; }
     void setEncryptionKeys(std::shared_ptr<const EncryptionKeys> keys) { m_keys = std::move(keys); }
 
+    /// Null = only Kubernetes Secrets are masked.
+    [[nodiscard]] const std::shared_ptr<const SecretRules> &secrets() const { return m_secrets; }
+    void setSecrets(std::shared_ptr<const SecretRules> secrets) { m_secrets = std::move(secrets); }
+
+    void setIgnored(const IgnoredCheck &rule, bool isIgnored);
+    [[nodiscard]] QList<IgnoredCheck> ignoredChecks() const;
+
     bool operator==(const FormatRules &) const = default;
 
 private:
@@ -49,6 +65,8 @@ private:
     QList<std::pair<FormatRule, QByteArrayList>>
         m_rules; // with the bytes between the asterisks; the most specific first
     std::shared_ptr<const EncryptionKeys> m_keys;
+    std::shared_ptr<const SecretRules> m_secrets;
+    QList<std::pair<IgnoredCheck, QByteArrayList>> m_ignored;
 };
 
 } // namespace etcdscope

@@ -1,0 +1,20 @@
+etcdscope_room(
+  validation
+  SOURCES
+  characterchecks.cpp
+  characterchecks.h
+  document.cpp
+  document.h
+  fieldchecks.cpp
+  fieldchecks.h
+  problem.cpp
+  problem.h
+  shape.cpp
+  shape.h
+  validator.cpp
+  validator.h
+  USES
+  base
+  text
+  kubernetes
+  values)

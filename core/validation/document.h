@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/validation/problem.h"
+#include "core/values/valuedecoder.h"
+
+namespace etcdscope {
+
+/// A value as the validator reads it: inside its wrappers, and parsed in the format that is expected of it.
+struct Document
+{
+    /// Larger values are not checked.
+    static constexpr qsizetype maxBytes = 8 * 1024 * 1024;
+    static constexpr qsizetype maxItems = 1'000'000;
+
+    /// What is known of a value before it is read.
+    struct Expectation
+    {
+        const Document *previous = nullptr;
+        TextSyntax ofSiblings = TextSyntax::Plain;
+        bool isStored = false; ///< nobody is writing it, so what some programs accept is no problem
+        std::optional<QByteArray> shownText = {};
+    };
+
+    Encoding encoding = {};
+    QByteArray text = {};                  ///< empty in a binary format
+    TextSyntax syntax = TextSyntax::Plain; ///< Notation for a binary format
+    Datum tree = {};                       ///< Null for plain text and after an error
+    std::optional<DecodingError> error = {};
+    bool isTemplate = false;     ///< `error` may come from a placeholder
+    bool hasComments = false;    ///< JSON with comments or trailing commas
+    bool isFromSiblings = false; ///< `syntax` is
+
+    [[nodiscard]] static Document read(const QByteArray &value, const Encoding &encoding,
+                                       const Expectation &expected);
+
+    [[nodiscard]] bool isText() const { return syntax != TextSyntax::Notation; }
+    [[nodiscard]] bool isStructured() const { return !error && !tree.isScalar(); }
+    /// Whether the format has no types, so that they are inferred from the text.
+    [[nodiscard]] bool isUntyped() const { return syntax == TextSyntax::Plain || syntax > TextSyntax::Toml; }
+    /// Whether the key has the extension of a file in some other format, such as "README.md".
+    [[nodiscard]] bool isNamedAsFile() const;
+    /// The text of a part of `tree`; empty in a binary format.
+    [[nodiscard]] QByteArrayView tokenOf(const Datum &part) const;
+    /// Unknown for null, for a placeholder, and where readers disagree, as on YAML's `0644`.
+    [[nodiscard]] Problem::Type typeOf(const Datum &part) const;
+    /// Returns the error that `other` has in this syntax.
+    [[nodiscard]] std::optional<DecodingError> errorOf(const QByteArray &other) const;
+    /// Returns a problem at these bytes of `text`, with its line and column.
+    [[nodiscard]] Problem problemAt(Problem::Kind kind, qsizetype begin, qsizetype end) const;
+
+private:
+    void chooseSyntax(const Expectation &expected, TextSyntax detected);
+    void parse(const Expectation &expected);
+};
+
+} // namespace etcdscope

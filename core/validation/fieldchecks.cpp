@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/validation/fieldchecks.h"
+
+#include "core/validation/characterchecks.h"
+#include "core/values/formats/configtext.h"
+#include "core/values/formats/yaml.h"
+
+#include <QSet>
+
+#include <unordered_map>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr qsizetype maxFieldProblems = 100;
+
+const Shape *memberOf(const Shape *shape, const std::string &name)
+{
+    return shape ? shape->member(name) : nullptr;
+}
+
+const Shape *elementOf(const Shape *shape)
+{
+    return shape && !shape->element.empty() ? &shape->element.front() : nullptr;
+}
+
+class FieldChecker final
+{
+public:
+    explicit FieldChecker(const Document &document)
+        : m_document(document)
+        // systemd and PHP make lists of repeated names.
+        , m_allowsRepeats(
+              document.syntax == TextSyntax::Xml ||
+              (document.syntax == TextSyntax::Ini &&
+               std::ranges::any_of(std::array{"Unit", "Service", "Match", "Network", "PHP"},
+                                   [&document](const char *name) { return document.tree.find(name); })))
+    {
+    }
+
+    void check(const Datum &part, std::string_view name, const KnownShapes &known)
+    {
+        if (problems.size() >= maxFieldProblems)
+            return;
+        if (isRepetition(m_document, part)) {
+            for (const Datum &item : part.items)
+                check(item, name, known);
+            return;
+        }
+        const Shape *const shape = known.previous ? known.previous : known.siblings;
+        if (auto problem = checkType(m_document, part, shape ? shape->type() : Problem::Type::Unknown)) {
+            problem->isFromSiblings = !known.previous;
+            add({*problem}, name);
+        }
+        if (part.kind == Datum::Kind::Text) {
+            add(checkString(m_document, part), name);
+        } else if (part.kind == Datum::Kind::Map) {
+            checkMembers(part, known);
+        } else if (part.kind == Datum::Kind::List) {
+            for (const Datum &item : part.items)
+                check(item, name, {elementOf(known.previous), elementOf(known.siblings)});
+        } else if (m_document.syntax == TextSyntax::Yaml && part.hasTag("alias")) {
+            checkAlias(part);
+        }
+    }
+
+    Problems problems;
+
+private:
+    void add(const Problems &found, std::string_view name)
+    {
+        for (const Problem &problem : found) {
+            problems += problem;
+            problems.last().field = shownFieldName(name);
+        }
+    }
+
+    void checkMembers(const Datum &map, const KnownShapes &known)
+    {
+        std::unordered_map<std::string_view, const Datum *> seen;
+        for (size_t i = 0; i + 1 < map.items.size() && problems.size() < maxFieldProblems; i += 2) {
+            const Datum &name = map.items[i];
+            const Datum &value = map.items[i + 1];
+            if (!name.isScalar()) // YAML reads "{{ x }}" so
+                continue;
+            const auto [first, isFirst] = seen.try_emplace(name.text, &name);
+            if (!isFirst && first->second->kind == name.kind && !mayRepeat(name, value)) {
+                Problem problem = m_document.problemAt(Problem::Kind::DuplicateKey, name.begin, name.end);
+                problem.firstLine = m_document.problemAt({}, first->second->begin, 0).line;
+                add({problem}, name.text);
+            }
+            const qsizetype before = problems.size();
+            if (name.kind == Datum::Kind::Text)
+                add(checkString(m_document, name), name.text);
+            KnownShapes inner{memberOf(known.previous, name.text), memberOf(known.siblings, name.text)};
+            if (!inner.previous && !inner.siblings && problems.size() == before)
+                inner.siblings = checkNewName(name, map, known);
+            check(value, name.text, inner);
+        }
+    }
+
+    [[nodiscard]] bool mayRepeat(const Datum &name, const Datum &value) const
+    {
+        const bool isIni = m_document.syntax == TextSyntax::Ini;
+        return m_allowsRepeats || (m_document.syntax == TextSyntax::Yaml && name.text == "<<") ||
+               (isIni && (name.text.ends_with("[]") || value.kind == Datum::Kind::Map)) ||
+               // A shell script extends a variable.
+               (m_document.syntax == TextSyntax::Env && value.text.find('$') != std::string::npos);
+    }
+
+    /// Returns the shape that a new member is compared with: in a map of records, that of another record.
+    const Shape *checkNewName(const Datum &name, const Datum &map, const KnownShapes &known)
+    {
+        for (const Shape *const shape : {known.previous, known.siblings}) {
+            const std::string *const meant = shape ? shape->nearMiss(name.text, map) : nullptr;
+            if (!meant || shownFieldName(name.text).isEmpty() || shownFieldName(*meant).isEmpty())
+                continue;
+            Problem problem = m_document.problemAt(Problem::Kind::NearMissName, name.begin, name.end);
+            problem.expectedName = shownFieldName(*meant);
+            problem.isFromSiblings = shape == known.siblings;
+            const qsizetype at = m_document.tokenOf(name).indexOf(QByteArrayView(name.text));
+            const bool hasEndTag =
+                m_document.syntax == TextSyntax::Xml && m_document.text[name.begin - 1] == '<';
+            if (at >= 0 && !hasEndTag)
+                problem.fix = ProblemFix{ProblemFix::Action::Rename, name.begin + at,
+                                         name.begin + at + qsizetype(name.text.size()),
+                                         QByteArray::fromStdString(*meant)};
+            add({problem}, name.text);
+            return nullptr;
+        }
+        return known.previous ? commonRecord(*known.previous) : nullptr;
+    }
+
+    /// The first of at least two members that all have the same fields.
+    [[nodiscard]] static const Shape *commonRecord(const Shape &map)
+    {
+        if (map.members.size() < 2)
+            return nullptr;
+        const Shape &first = map.members.begin()->second;
+        const Shape &last = map.members.rbegin()->second;
+        const auto name = [](const auto &member) -> const std::string & { return member.first; };
+        return std::ranges::equal(first.members, last.members, {}, name, name) && !first.members.empty()
+                   ? &first
+                   : nullptr;
+    }
+
+    void checkAlias(const Datum &alias)
+    {
+        const QByteArray &text = m_document.text;
+        const QByteArray anchor = '&' + alias.items.front().bytes();
+        for (qsizetype at = 0;
+             !m_anchors.contains(anchor) && (at = text.indexOf(anchor, at)) >= 0 && at < alias.begin;) {
+            at += anchor.size();
+            if (std::isalnum(uchar(text[at])) == 0 && text[at] != '-' && text[at] != '_')
+                m_anchors += anchor;
+        }
+        if (m_anchors.contains(anchor))
+            return;
+        Problem problem = m_document.problemAt(Problem::Kind::Syntax, alias.begin, alias.end);
+        problem.error = errorInText(DecodingProblem::UnknownAlias, alias.begin, m_document.text);
+        problem.error.step = QStringLiteral("YAML");
+        problems += problem;
+    }
+
+    const Document &m_document;
+    const bool m_allowsRepeats;
+    QSet<QByteArray> m_anchors;
+};
+
+} // namespace
+
+QString shownFieldName(std::string_view name)
+{
+    constexpr size_t shortestToken = 12;
+    constexpr qsizetype longestShown = 60;
+    size_t run = 0;
+    bool hasDigit = false;
+    for (const char c : name) {
+        run = std::isalnum(uchar(c)) != 0 ? run + 1 : 0;
+        hasDigit = run > 0 && (hasDigit || std::isdigit(uchar(c)) != 0);
+        if (hasDigit && run >= shortestToken)
+            return {};
+    }
+    return QString::fromUtf8(QByteArrayView(name)).left(longestShown);
+}
+
+std::optional<Problem> checkType(const Document &document, const Datum &part, Problem::Type expected)
+{
+    using Type = Problem::Type;
+    const Type type = expected == Type::Unknown ? Type::Unknown : document.typeOf(part);
+    if (type == Type::Unknown || type == expected)
+        return std::nullopt;
+    const QByteArrayView token = document.tokenOf(part);
+    const bool isQuoted =
+        token.size() > 2 && (token[0] == '"' || token[0] == '\'') && token.back() == token[0];
+    const Datum inner = isQuoted ? inferredScalar(token.sliced(1, token.size() - 2)) : Datum();
+    const bool isOnlyQuoted = inner.kind != Datum::Kind::Text && document.typeOf(inner) == expected;
+    if (document.isUntyped()) {
+        // Any text is a string here, 0 and 1 are booleans too, and the quotes of INI and .env are no content.
+        const bool isSwitch = expected == Type::Boolean && (part.text == "0" || part.text == "1");
+        if (expected == Type::String || isSwitch || (isOnlyQuoted && QByteArrayView(part.text) != token))
+            return std::nullopt;
+    }
+    // YAML reads a placeholder in braces as an object.
+    if (token.startsWith("{{"))
+        return std::nullopt;
+    Problem problem = document.problemAt(Problem::Kind::ChangedType, part.begin,
+                                         part.isScalar() ? part.end : part.begin + 1);
+    problem.type = type;
+    problem.expectedType = expected;
+    if (isOnlyQuoted)
+        problem.fix = ProblemFix{ProblemFix::Action::RemoveQuotes, part.begin, part.end, inner.bytes()};
+    else if (expected == Type::String && part.isScalar() && !token.isEmpty())
+        problem.fix =
+            ProblemFix{ProblemFix::Action::AddQuotes, part.begin, part.end, '"' + token.toByteArray() + '"'};
+    return problem;
+}
+
+Problems checkFields(const Document &document, const KnownShapes &known)
+{
+    FieldChecker checker(document);
+    checker.check(document.tree, {}, known);
+    return checker.problems;
+}
+
+} // namespace etcdscope

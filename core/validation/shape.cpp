@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/validation/shape.h"
+
+#include "core/validation/document.h"
+
+#include <bit>
+
+namespace etcdscope {
+
+namespace {
+
+constexpr size_t maxNameSize = 48;
+constexpr size_t maxComparedNames = 500; // more names in one map are data, not fields
+
+char lowerAscii(char c)
+{
+    return c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c;
+}
+
+/// The Damerau-Levenshtein distance of two short names, without case.
+int editDistance(std::string_view a, std::string_view b)
+{
+    std::array<std::array<quint8, maxNameSize + 1>, maxNameSize + 1> d{};
+    for (size_t i = 0; i <= a.size(); ++i) {
+        for (size_t j = 0; j <= b.size(); ++j) {
+            int best = int(std::max(i, j));
+            const auto same = [&](size_t x, size_t y) {
+                return lowerAscii(a[x - 1]) == lowerAscii(b[y - 1]);
+            };
+            if (i > 0 && j > 0)
+                best = std::min({d[i - 1][j] + 1, d[i][j - 1] + 1, d[i - 1][j - 1] + (same(i, j) ? 0 : 1)});
+            if (i > 1 && j > 1 && same(i, j - 1) && same(i - 1, j))
+                best = std::min(best, d[i - 2][j - 2] + 1);
+            d[i][j] = quint8(best);
+        }
+    }
+    return d[a.size()][b.size()];
+}
+
+/// Drops the digits, and parts of one or two letters such as in "zone_a" and "name[de]".
+std::string withoutCounters(std::string_view name)
+{
+    std::string kept;
+    for (size_t at = 0; at < name.size();) {
+        size_t end = at;
+        while (end < name.size() && (std::isalpha(uchar(name[end])) != 0 || uchar(name[end]) >= 0x80))
+            ++end;
+        if (end - at > 2)
+            kept += name.substr(at, end - at);
+        else if (end == at && std::isdigit(uchar(name[at])) == 0)
+            kept += name[at];
+        at = std::max(end, at + 1);
+    }
+    return kept;
+}
+
+} // namespace
+
+bool isNearMiss(std::string_view typed, std::string_view known)
+{
+    const size_t longer = std::max(typed.size(), known.size());
+    const int allowed = known.size() >= 12 ? 2 : 1;
+    if (typed == known || known.size() < 3 || longer > maxNameSize ||
+        longer - std::min(typed.size(), known.size()) > size_t(allowed))
+        return false;
+    const int distance = editDistance(typed, known);
+    if (distance == 0 || distance > allowed)
+        return distance == 0;
+    // In a short name, another first letter makes another word: "host" and "cost".
+    const bool isOtherWord =
+        typed.size() == known.size() && known.size() < 6 && typed.substr(1) == known.substr(1);
+    return !isOtherWord && withoutCounters(typed) != withoutCounters(known);
+}
+
+bool isRepetition(const Document &document, const Datum &part)
+{
+    return part.hasTag("documents") || (part.kind == Datum::Kind::List && document.syntax == TextSyntax::Xml);
+}
+
+void Shape::add(const Document &document, const Datum &part)
+{
+    if (isRepetition(document, part)) {
+        for (const Datum &item : part.items)
+            add(document, item);
+        return;
+    }
+    if (part.kind != Datum::Kind::Null)
+        types |= 1U << unsigned(document.typeOf(part));
+    for (size_t i = 0; part.kind == Datum::Kind::Map && i + 1 < part.items.size(); i += 2) {
+        if (part.items[i].isScalar())
+            members[part.items[i].text].add(document, part.items[i + 1]);
+    }
+    for (size_t i = 0; part.kind == Datum::Kind::List && i < part.items.size(); ++i) {
+        element.resize(1);
+        element.front().add(document, part.items[i]);
+    }
+}
+
+Problem::Type Shape::type() const
+{
+    return std::has_single_bit(types) ? Problem::Type(std::countr_zero(types)) : Problem::Type::Unknown;
+}
+
+const Shape *Shape::member(const std::string &name) const
+{
+    const auto found = members.find(name);
+    return found == members.end() ? nullptr : &found->second;
+}
+
+const std::string *Shape::nearMiss(const std::string &name, const Datum &map) const
+{
+    if (members.size() > maxComparedNames || map.items.size() > 2 * maxComparedNames)
+        return nullptr;
+    for (const auto &[known, shape] : members) {
+        if (isNearMiss(name, known) && !map.find(known))
+            return &known;
+    }
+    return nullptr;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/validation/validator.h"
+
+#include "core/validation/characterchecks.h"
+#include "core/validation/document.h"
+#include "core/validation/fieldchecks.h"
+#include "core/values/formats/configtext.h"
+#include "core/values/jsonscanner.h"
+#include "core/values/syntaxdetection.h"
+#include "core/values/valuetext.h"
+
+#include <QVarLengthArray>
+
+namespace etcdscope {
+
+namespace {
+
+/// Whether this is a JSON object that surely has no problem by itself. It builds no tree.
+bool isCleanJson(const QByteArray &value)
+{
+    constexpr qsizetype maxOpenNames = 64;
+    if (!value.startsWith('{') || value.size() > Document::maxBytes)
+        return false;
+    QVarLengthArray<QByteArrayView, maxOpenNames> names; // of the open objects, each after an empty view
+    JsonScanner scanner(value);
+    qsizetype budget = std::numeric_limits<qsizetype>::max();
+    JsonScanner::Event event{};
+    while ((event = scanner.next(budget)) == JsonScanner::Event::Token) {
+        const JsonToken &token = scanner.token();
+        const QByteArrayView text = QByteArrayView(value).sliced(token.offset, token.length);
+        if (scanner.depth() >= DecodingLimits::depth || names.size() == maxOpenNames)
+            return false;
+        if (token.type == JsonTokenType::ObjectStart) {
+            names.append({});
+        } else if (token.type == JsonTokenType::ObjectEnd) {
+            while (!names.last().isEmpty())
+                names.removeLast();
+            names.removeLast();
+        } else if (token.type == JsonTokenType::Name || token.type == JsonTokenType::String) {
+            if (text[1] == ' ' || text[text.size() - 2] == ' ' ||
+                std::ranges::any_of(text, [](uchar c) { return c >= 0x7f; }))
+                return false;
+            if (token.type == JsonTokenType::String)
+                continue;
+            for (qsizetype i = names.size() - 1; !names[i].isEmpty(); --i) {
+                if (names[i] == text)
+                    return false;
+            }
+            if (text.contains('\\'))
+                return false;
+            names.append(text);
+        }
+    }
+    return event == JsonScanner::Event::End;
+}
+
+bool expectsJsonOrNothing(const Encoding &encoding)
+{
+    return encoding.isBare("json") ||
+           (encoding.isAutomatic() && syntaxOfKey(encoding.key, {}) <= TextSyntax::Json);
+}
+
+std::optional<ProblemFix> commaFix(const Document &document)
+{
+    const DecodingError &error = *document.error;
+    if (document.syntax != TextSyntax::Json || error.offset >= document.text.size())
+        return std::nullopt;
+    qsizetype end = error.offset;
+    while (end > 0 && uchar(document.text[end - 1]) <= ' ')
+        --end;
+    const char found = document.text[error.offset];
+    if (end > 0 && document.text[end - 1] == ',' && (found == '}' || found == ']'))
+        return ProblemFix{ProblemFix::Action::RemoveComma, end - 1, end};
+    if (error.problem == DecodingProblem::ExpectedComma && found == '"' && end < error.offset)
+        return ProblemFix{ProblemFix::Action::AddComma, end, end, ","};
+    return std::nullopt;
+}
+
+Problem problemOfError(const Document &document)
+{
+    using enum DecodingProblem;
+    const DecodingError &error = *document.error;
+    const bool hasNoVerdict = document.isTemplate || error.problem == TooLarge || error.problem == TooDeep ||
+                              error.problem == Repetitive || error.problem == Encrypted ||
+                              error.problem == NoSchema;
+    if (hasNoVerdict)
+        return {.kind = Problem::Kind::NotChecked, .error = error, .isTemplate = document.isTemplate};
+    Problem problem = document.problemAt(Problem::Kind::Syntax, error.offset, error.offset + 1);
+    problem.error = error;
+    problem.isFromSiblings = document.isFromSiblings;
+    if (!document.isText())
+        return problem;
+    if (error.problem == DuplicateField) {
+        problem.kind = Problem::Kind::DuplicateKey;
+        problem.field =
+            shownFieldName(std::exchange(problem.error.detail, {}).section(u'.', -1).toStdString());
+        return problem;
+    }
+    problem.fix = commaFix(document);
+    const std::optional<Problem> cause = characterBehindError(document);
+    return cause && !document.encoding.ignoredChecks.contains(checkId(cause->kind)) ? *cause : problem;
+}
+
+/// Siblings only count for a value that shares at least half of its names with them.
+const Shape *shapeIfAlike(const Siblings &siblings, const Document &document)
+{
+    const Shape *const shape = siblings.shape();
+    const Datum &map = document.tree;
+    if (!shape || map.kind != Datum::Kind::Map)
+        return nullptr;
+    size_t known = 0;
+    for (size_t i = 0; i < map.items.size(); i += 2)
+        known += shape->member(map.items[i].text) || shape->nearMiss(map.items[i].text, map) ? 1 : 0;
+    return 4 * known >= map.items.size() ? shape : nullptr;
+}
+
+Datum wholeScalar(const Document &document)
+{
+    const QByteArrayView word = QByteArrayView(document.text).trimmed();
+    const qsizetype begin = word.isEmpty() ? 0 : word.data() - document.text.constData();
+    return placed(inferredScalar(word), begin, begin + word.size());
+}
+
+Problems problemsOf(const Document &document, const Document *previous, const Siblings &siblings)
+{
+    if (document.error)
+        return {problemOfError(document)};
+    if (document.encoding.format == "kubernetes") // its decoder knows every field
+        return {};
+    if (document.syntax != TextSyntax::Plain) {
+        Shape shape;
+        if (previous && previous->isStructured())
+            shape.add(*previous, previous->tree);
+        return checkFields(document, {shape.types != 0 ? &shape : nullptr, shapeIfAlike(siblings, document)});
+    }
+    Problems problems = checkPlainText(document);
+    const bool mayEndLine = previous ? previous->text.endsWith('\n')
+                                     : siblings.endWithLineFeed() || document.isNamedAsFile() ||
+                                           document.text.trimmed().contains(' ');
+    if (mayEndLine)
+        problems.removeIf(
+            [](const Problem &problem) { return problem.character == U'\n' && !problem.isLeading; });
+    if (previous && previous->syntax == TextSyntax::Plain && problems.isEmpty()) {
+        if (const auto changed =
+                checkType(document, wholeScalar(document), previous->typeOf(wholeScalar(*previous))))
+            problems += *changed;
+    }
+    return problems;
+}
+
+Problems withoutIgnored(Problems problems, const Encoding &encoding)
+{
+    if (!encoding.ignoredChecks.isEmpty())
+        problems.removeIf([&encoding](const Problem &problem) {
+            return encoding.ignoredChecks.contains(checkId(problem.kind));
+        });
+    return problems;
+}
+
+/// Each problem of the previous value excuses one of the same kind and field. Lines do not count, since they
+/// move.
+void markKnownProblems(Problems &problems, Problems known)
+{
+    const auto identity = [](const Problem &one) {
+        return std::tie(one.kind, one.field, one.character, one.isLeading);
+    };
+    for (Problem &problem : problems) {
+        const auto same = std::ranges::find(std::as_const(known), identity(problem), identity);
+        problem.isNew = same == known.cend();
+        if (!problem.isNew)
+            known.erase(same);
+    }
+}
+
+} // namespace
+
+void Siblings::add(const QByteArray &value, const Encoding &encoding)
+{
+    constexpr qsizetype maxSiblingBytes = 256 * 1024;
+    if (isFull() || value.isEmpty() || value.size() > maxSiblingBytes)
+        return;
+    const Document document = Document::read(value, encoding, {.isStored = true});
+    const bool isBareText = document.isText() && document.encoding.wrappers.isEmpty();
+    const TextSyntax syntax = isBareText ? document.syntax : TextSyntax::Plain;
+    m_isMixed = m_isMixed || (m_count > 0 && syntax != m_syntax);
+    m_syntax = syntax;
+    ++m_count;
+    m_lineFeeds += value.endsWith('\n') ? 1 : 0;
+    if (document.isStructured()) {
+        const auto shape = std::make_shared<Shape>(m_shape ? *m_shape : Shape());
+        shape->add(document, document.tree);
+        m_shape = shape;
+    }
+}
+
+ValidationResult validate(const Validation &write)
+{
+    const Encoding &encoding = write.encoding;
+    if (!write.previous && !write.siblings.shape() && !write.shownText && expectsJsonOrNothing(encoding) &&
+        isCleanJson(write.value))
+        return {.syntax = TextSyntax::Json};
+    const bool isUnchanged = write.previous == write.value;
+    if (write.previous && !isUnchanged) {
+        if (const std::optional<DecodingError> damage =
+                objectDamageOf(*write.previous, write.value, encoding))
+            return {{{.line = damage->line, .column = damage->column, .error = *damage}},
+                    TextSyntax::Notation};
+    }
+    std::optional<Document> previous;
+    if (write.previous && !isUnchanged)
+        previous = Document::read(*write.previous, encoding, {.isStored = true});
+    const Document *const before = previous ? &*previous : nullptr;
+    const Siblings siblings = isUnchanged ? Siblings() : write.siblings;
+    const Document document =
+        Document::read(write.value, encoding, {before, siblings.syntax(), isUnchanged, write.shownText});
+    Problems problems = withoutIgnored(problemsOf(document, before, siblings), encoding);
+    if (!problems.isEmpty() && write.previous)
+        markKnownProblems(problems, before ? problemsOf(*before, nullptr, {}) : problems);
+    // A file that has always repeated many names does so on purpose.
+    const auto isOldDuplicate = [](const Problem &one) {
+        return !one.isNew && one.kind == Problem::Kind::DuplicateKey;
+    };
+    if (document.syntax != TextSyntax::Json &&
+        std::ranges::count_if(std::as_const(problems), isOldDuplicate) > 2)
+        problems.removeIf(isOldDuplicate);
+    std::ranges::stable_sort(problems, {}, &Problem::begin);
+    return {problems, document.syntax};
+}
+
+Problems storedProblems(const QByteArray &value, const Encoding &encoding)
+{
+    if (value.isEmpty() || (expectsJsonOrNothing(encoding) && isCleanJson(value)))
+        return {};
+    return validate({value, encoding, value}).problems;
+}
+
+} // namespace etcdscope

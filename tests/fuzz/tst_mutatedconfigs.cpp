@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/validation/validator.h"
+#include "core/values/configfields.h"
+#include "tests/fuzz/mutations.h"
+#include "tests/support/testclass.h"
+
+#include <QCoreApplication>
+#include <QTest>
+
+using namespace etcdscope;
+
+namespace {
+
+bool liesWithin(const Datum &part, qsizetype size)
+{
+    return part.begin <= part.end && part.end <= size &&
+           std::ranges::all_of(part.items, [size](const Datum &item) { return liesWithin(item, size); });
+}
+
+} // namespace
+
+/// Mutations of configuration texts, for their decoders and the validator.
+class TestMutatedConfigs : public QObject
+{
+    Q_OBJECT
+
+private slots:
+    void placesStayInsideTheText_data()
+    {
+        QTest::addColumn<QByteArray>("format");
+        QTest::addColumn<QByteArray>("seed");
+        const auto row = [](const char *format, const char *seed) {
+            QTest::newRow(format) << QByteArray(format) << QByteArray(seed);
+        };
+        row("json", "{\"host\":\"“é”\",\"l\":[1,{\"a\":true}]}");
+        row("yaml", "a: &x\n  host: 'é'\nb: *x\n---\n- 1\n");
+        row("toml", "t = \"é\"\n[db]\np = [1, 2.5]\nd = 2026-01-31\n[[r]]\na.b = {c = 'x'}\n");
+        row("xml",
+            "<!DOCTYPE a [<!ENTITY e \"<b c='1'/>\">]><a xmlns:n='u' n:m=\"é\"><b>1</b>&e;<![CDATA[x]]></a>");
+        row("ini", "; c\n[db]\nhost = \"é\" ; c\nport: 1\nflag\nl =\n  a \\\nb\n");
+        row("properties", "# c\na.b = \\u00e9\\\n  x\nc\\ d:1\n");
+        row("env", "export A=1 # c\nB=\"é\\\"\n\"\nC='x'\\''y'\n");
+    }
+
+    void placesStayInsideTheText()
+    {
+        QFETCH(const QByteArray, format);
+        QFETCH(const QByteArray, seed);
+        parseMutations(seed, [&](const QByteArray &text) {
+            const DecodedValue decoded = decodeFields(text, {format});
+            bool isInside = liesWithin(decoded.datum, text.size());
+            for (const Problem &problem : validate({text, {.key = "/k." + format}, seed}).problems)
+                isInside = isInside && problem.begin <= text.size() &&
+                           (!problem.fix || problem.fix->end <= text.size());
+            QTest::qVerify(isInside, "places inside the text", text.toHex().constData(), __FILE__, __LINE__);
+            return !decoded.error;
+        });
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestMutatedConfigs, QCoreApplication)
+#include "tst_mutatedconfigs.moc"

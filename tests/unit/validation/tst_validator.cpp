@@ -1,0 +1,296 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/preferences/preferences.h"
+#include "core/validation/validator.h"
+#include "core/values/configfields.h"
+#include "core/values/fields.h"
+#include "tests/support/testclass.h"
+
+#include <QCoreApplication>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace etcdscope;
+
+namespace {
+
+/// Single quotes stand for double quotes, and backticks for single quotes.
+QByteArray quoted(const char *text)
+{
+    return QByteArray(text).replace('\'', '"').replace('`', '\'');
+}
+
+Problems problemsOfEdit(const QByteArray &key, const char *previous, const QByteArray &value,
+                        const Siblings &siblings = {})
+{
+    return validate(
+               {value, {.key = key}, previous ? std::optional(quoted(previous)) : std::nullopt, siblings})
+        .problems;
+}
+
+QString summaries(const Problems &problems, bool onlyNew = true)
+{
+    QStringList lines;
+    for (const Problem &problem : problems) {
+        if (problem.isNew || !onlyNew)
+            lines += problemSummary(problem);
+    }
+    return lines.join(QLatin1String("; "));
+}
+
+struct EditCase
+{
+    const char *key;
+    const char *previous; ///< null = the key is new
+    const char *value;
+    const char *summary = "";
+    const char *fixed = nullptr;
+};
+
+const EditCase slips[] = {
+    {"/k", "{'a':1}", "{'a':1,}", "syntax: invalid JSON in line 1", "{'a':1}"},
+    {"/k", "{'a':1}", "{'a':1\n'b':2}", "syntax: invalid JSON in line 2", "{'a':1,\n'b':2}"},
+    {"/k", "{'a':1}", "", "syntax: invalid JSON in line 1"},
+    {"/k", "{'a':1}", "{'a':1} // x", "syntax: invalid JSON in line 1"},
+    {"/k", nullptr, "{'host':'x'", "syntax: invalid JSON in line 1"},
+    {"/k.json", nullptr, "host", "syntax: invalid JSON in line 1"},
+    {"/k", "a: 1\nb: 2\n", "a: 1\n b: 2\n", "syntax: invalid YAML in line 2"},
+    {"/k.yml", nullptr, "a: [1\n", "syntax: invalid YAML in line 2"},
+    {"/k.xml", nullptr, "<a b}='1'/>", "syntax: invalid XML in line 1"},
+    {"/k.yaml", nullptr, "b: &nothing2 1\na: *nothing\n", "syntax: invalid YAML in line 2"},
+    {"/k", "[db]\nhost = 'a'\n", "[db]\nhost = 'a\n", "syntax: invalid TOML in line 2"},
+    {"/k", "<a><b>1</b></a>", "<a>\n<b>1</c></a>", "syntax: invalid XML in line 2"},
+    {"/k.ini", nullptr, "[db\nport = 1\n", "syntax: invalid INI in line 1"},
+    {"/k.ini", nullptr, "[db]\nport 1\n", "syntax: invalid INI in line 2"},
+    {"/k.properties", nullptr, "a=1\nb=c:\\users\n", "syntax: invalid Properties in line 2"},
+    {"/k.env", nullptr, "A=1\nB='x\nC='y'\n", "syntax: invalid .env in line 2"},
+    {"/k", nullptr, "{'a':1,'b':{'a':2},'a':3}", "duplicate-key: duplicate key a in line 1"},
+    {"/k", nullptr, "a: 1\nb: 2\na: 3\n", "duplicate-key: duplicate key a in line 3"},
+    {"/k.toml", nullptr, "a = 1\na = 2\n", "duplicate-key: duplicate key a in line 2"},
+    {"/k.ini", nullptr, "[s]\na=1\na=2\n", "duplicate-key: duplicate key a in line 3"},
+    {"/k.properties", nullptr, "a.b=1\na.b=2\n", "duplicate-key: duplicate key a.b in line 2"},
+    {"/k", "{'ttl':60}", "{'ttl':'30'}", "changed-type: string instead of number ttl in line 1",
+     "{'ttl':30}"},
+    {"/k", "{'v':'1'}", "{'v':2}", "changed-type: number instead of string v in line 1", "{'v':'2'}"},
+    {"/k", "{'l':[1]}", "{'l':1}", "changed-type: number instead of list l in line 1"},
+    {"/k.yaml", "r:\n- port: 1\n", "r:\n- port: 1\n- port: '2'\n",
+     "changed-type: string instead of number port in line 3", "r:\n- port: 1\n- port: 2\n"},
+    {"/k.toml", "a = 'é'\nn = 1\n", "a = 'é'\nn = '2'\n",
+     "changed-type: string instead of number n in line 2", "a = 'é'\nn = 2\n"},
+    {"/k.env", "PORT=1\n", "PORT=1o\n", "changed-type: string instead of number PORT in line 1"},
+    {"/k", "<a p='1'/>", "<a p='x'/>", "changed-type: string instead of number p in line 1"},
+    {"/k", "60", "'30'", "changed-type: string instead of number in line 1", "30"},
+    {"/k", "true", "yes", "changed-type: string instead of boolean in line 1"},
+    {"/k", "{'host':'a'}", "{'hots':'a'}", "near-miss-name: expected host, found hots in line 1",
+     "{'host':'a'}"},
+    {"/k", "{'synchronous_mode':true}", "{'synchronus_mode':true}",
+     "near-miss-name: expected synchronous_mode, found synchronus_mode in line 1"},
+    {"/k", "{'a':{'host':1},'b':{'host':1}}", "{'a':{'host':1},'b':{'host':1},'c':{'hots':1}}",
+     "near-miss-name: expected host, found hots in line 1"},
+    {"/k", "api", "api ", "whitespace: trailing whitespace in line 1", "api"},
+    {"/k", nullptr, "10\n", "whitespace: trailing whitespace in line 1", "10"},
+    {"/k", "api", "\tapi", "whitespace: leading whitespace in line 1", "api"},
+    {"/k", "{'host':'a1'}", "{'host':'a1 '}", "whitespace: trailing whitespace host in line 1",
+     "{'host':'a1'}"},
+    {"/k", "api", "a\u200bpi", "invisible-character: invisible character U+200B in line 1", "api"},
+    {"/k", "{'a':1}", "{'a':\u00a01}", "invisible-character: invisible character U+00A0 in line 1",
+     "{'a': 1}"},
+    {"/k.yaml", nullptr, "a: x\u00a0\n", "invisible-character: invisible character U+00A0 a in line 1",
+     "a: x\n"},
+    {"/k", "{'a':'b'}", "{“a”:“b”}", "smart-quotes: smart quotes in line 1", "{'a':'b'}"},
+    {"/k.yaml", nullptr, "a: “b”\n", "smart-quotes: smart quotes a in line 1", "a: 'b'\n"},
+    {"/k.toml", nullptr, "a = ‘b’\n", "smart-quotes: smart quotes in line 1", "a = `b`\n"},
+    {"/k", nullptr, "Host(“shop”)", "smart-quotes: smart quotes in line 1", "Host('shop')"},
+};
+
+const EditCase harmlessEdits[] = {
+    {"/k", "{'a':1}", "{'a':1.5,'b':null}\n"},
+    {"/k", "{'a':null}", "{'a':'x'}"},
+    {"/k", "{'a':1,'a':2}", "{'a':1,\n'a':3}"},
+    {"/k", "{'a':", "{'b':"},
+    {"/k", "10\n", "11\n"},
+    {"/k", "a b\n", "a c\n"},
+    {"/k", nullptr, "A line of text\n"},
+    {"/k.ini", nullptr, "[ req ]\na=1\n"},
+    {"/k", "{'node1':1}", "{'node2':1}"},
+    {"/k", "{'zone_a':1}", "{'zone_b':1}"},
+    {"/k", "{'host':1}", "{'host':1,'hosts':2}"},
+    {"/k", "{'ids':[1,'2']}", "{'ids':['3']}"},
+    {"/k", "{'port':1}", "{'port':'${PORT}'}"},
+    {"/k", "// c\n{'a':1}", "// c\n{'a':2}"},
+    {"/k.json", "{'a':1 /* c */}", "{'a':2, /* c */}"},
+    {"/k", nullptr, "{'a':1}\n{'a':2}\n"},
+    {"/k.yaml", nullptr, "a: 1\n---\na: x\n"},
+    {"/k.yaml", nullptr, "a: &x {b: 1}\nc:\n  <<: *x\n  <<: *x\n"},
+    {"/k.yaml", "on: true\n", "on: yes\n"},
+    {"/k", "1.2", "1.2.3"},
+    {"/k", "name", "7"},
+    {"/app.env", nullptr, "production"},
+    {"/k", nullptr, "{'text':'He said “no”, l’été\u00a0!','prompt':'> '}"},
+    {"/k.ini", nullptr,
+     "[mysqld]\nskip-grant\n!include /x\nlist =\n  a b\n  c=d\n[Peer]\na=1\n[Peer]\na=2\n"},
+    {"/k.env", "A=1\n", "export A='2' # c\nB=`it`\\``s`\n"},
+    {"/k", "<a><b>1</b></a>", "<a><b>1</b><b>2</b></a>"},
+    {"/k", nullptr, "Dear reader: this is prose.\nNote: it has: colons.\n"},
+};
+
+} // namespace
+
+class TestValidator : public QObject
+{
+    Q_OBJECT
+
+private slots:
+    void namesEachSlipAndFixesIt()
+    {
+        QStringList wrong;
+        for (const EditCase &slip : slips) {
+            const Problems problems = problemsOfEdit(slip.key, slip.previous, quoted(slip.value));
+            const QByteArray fixed =
+                problems.value(0).fix.value_or(ProblemFix()).appliedTo(quoted(slip.value));
+            if (summaries(problems) != QString::fromUtf8(slip.summary) ||
+                (slip.fixed && fixed != quoted(slip.fixed)))
+                wrong += QString::fromUtf8(slip.value + (" => " + fixed) + " : ") + summaries(problems);
+        }
+        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
+    }
+
+    void harmlessEditsPass()
+    {
+        QStringList wrong;
+        for (const EditCase &edit : harmlessEdits) {
+            if (const QString found = summaries(problemsOfEdit(edit.key, edit.previous, quoted(edit.value)));
+                !found.isEmpty())
+                wrong += QString::fromUtf8(edit.value) + QLatin1String(" : ") + found;
+        }
+        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
+    }
+
+    void siblingsGiveFormatNamesAndTypes()
+    {
+        Siblings siblings;
+        siblings.add(quoted("{'host':'192.0.2.1','ttl':60}"), {.key = "/www/x1"});
+        siblings.add(quoted("{'host':'192.0.2.2'}"), {.key = "/www/x2"});
+        const auto judged = [&siblings](const char *value, const char *key = "/www/x3") {
+            return summaries(problemsOfEdit(key, nullptr, quoted(value), siblings));
+        };
+        QVERIFY(judged("192.0.2.3").startsWith(u"syntax: invalid JSON"));
+        QVERIFY(judged("{'hots':'a'}").startsWith(u"near-miss-name"));
+        QVERIFY(judged("{'host':'a','ttl':'30'}").startsWith(u"changed-type"));
+        QCOMPARE(judged("{'ttl':'1h','other':1,'kind':2}"), QString());
+        QCOMPARE(judged("Read me", "/www/README.md"), QString());
+    }
+
+    void theUsersRuleComesFirst()
+    {
+        QCOMPARE(summaries(validate({"{\"a\"", {.format = "text", .key = "/k.json"}}).problems), QString());
+        QVERIFY(summaries(validate({"a = b", {.format = "toml", .key = "/k.ini"}}).problems)
+                    .contains(u"invalid TOML"));
+    }
+
+    void looksInsideWrappersAndBinaryFormats()
+    {
+        const auto packed = [](const char *json) { return qCompress(quoted(json)).mid(4); };
+        QVERIFY(summaries(validate({packed("{'a':1"), {}, packed("{'a':1}")}).problems)
+                    .contains(u"invalid JSON"));
+        const Encoding cbor{"cbor"};
+        QCOMPARE(
+            summaries(validate({QByteArray::fromHex("a161616131"), cbor, QByteArray::fromHex("a1616101")})
+                          .problems),
+            QStringLiteral("changed-type: string instead of number a"));
+    }
+
+    void limitsAndTemplatesAreNamed()
+    {
+        const auto stored = [](const QByteArray &value, const char *key) {
+            return summaries(storedProblems(value, {.key = key}), false);
+        };
+        QCOMPARE(stored(QByteArray(9'000'000, ' '), "/k"), QStringLiteral("not-checked: too large"));
+        for (const char *const key : {"/k.json", "/k.yaml"})
+            QCOMPARE(stored(QByteArray(5'000, '[') + QByteArray(5'000, ']'), key),
+                     QStringLiteral("not-checked: nested too deeply"));
+        QCOMPARE(stored(QByteArray("a.").repeated(200'000) + "a = 1", "/k.toml"),
+                 QStringLiteral("not-checked: nested too deeply"));
+        QCOMPARE(stored(QByteArray("<a>").repeated(5'000), "/k.xml"),
+                 QStringLiteral("not-checked: nested too deeply"));
+        QCOMPARE(stored("{{- if .x }}\na: 1\n{{- end }}\n", "/k.yaml"),
+                 QStringLiteral("not-checked: template"));
+    }
+
+    void noProblemQuotesAValue()
+    {
+        for (const auto &[key, value] : {std::pair("/k.toml", "password = hunter2"),
+                                         {"/k.toml", "password = 12hunter2"},
+                                         {"/k.toml", "password = 'x\\hunter2'"},
+                                         {"/k.toml", "password = thunter2"},
+                                         {"/k.xml", "<password>a&hunter2;</password>"},
+                                         {"/k.xml", "<p a=hunter2/>"},
+                                         {"/k.env", "A=1\nhunter2"},
+                                         {"/k.yaml", "password: *hunter2"},
+                                         {"/k", "{'hunter2hunter2':1,'hunter2hunter2':2}"}}) {
+            const Problems problems = storedProblems(quoted(value), {.key = key});
+            QCOMPARE(problems.size(), 1);
+            const QString words = summaries(problems, false) + problems[0].error.detail;
+            QVERIFY2(!words.contains(u"hun") && !words.contains(u"'h") && !words.contains(u"\\h") &&
+                         !words.contains(u"'th"),
+                     qPrintable(words));
+        }
+    }
+
+    void externalEntitiesAreNotLoaded()
+    {
+        const QTemporaryDir folder;
+        QFile file(folder.filePath(QStringLiteral("entity")));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write("loaded") > 0 && file.flush());
+        const DecodedValue xml = decodeFields(quoted("<!DOCTYPE a [<!ENTITY e SYSTEM 'file://") +
+                                                  file.fileName().toUtf8() + quoted("'>]><a>&e;</a>"),
+                                              {"xml"});
+        QVERIFY(!fieldText(xml.datum).contains("loaded"));
+    }
+
+    void aCellEditChangesOneToken()
+    {
+        const auto edited = [](const char *key, const char *value, const FieldPath &path, const char *typed) {
+            return withField(decodeFields(quoted(value), {.key = key}), path, typed, true).bytes;
+        };
+        QCOMPARE(edited("/k.toml", "[db] # ü\r\nport = 1 # c\r\n", {"db", "port"}, "22"),
+                 quoted("[db] # ü\r\nport = 22 # c\r\n"));
+        QCOMPARE(edited("/k.xml", "<é a=`ü` b='x'><c>1</c></é>", {"é", "b"}, "<"),
+                 quoted("<é a=`ü` b='&lt;'><c>1</c></é>"));
+        QCOMPARE(edited("/k", "<a>\n <c>1</c>\n</a>", {"a", "c"}, "22"), quoted("<a>\n <c>22</c>\n</a>"));
+        QCOMPARE(edited("/k.ini", "[s]\na = x ; c\n", {"s", "a"}, "y"), quoted("[s]\na = y ; c\n"));
+        QCOMPARE(edited("/k.properties", "a.b : x\n", {"a.b"}, "c:\\d"), quoted("a.b : c:\\\\d\n"));
+        QCOMPARE(edited("/k.env", "A=x\n", {"A"}, "y #z"), quoted("A='y #z'\n"));
+        QCOMPARE(edited("/k.ini", "[s]\na = x\n", {"s", "a"}, "y\nb = 1"), QByteArray());
+    }
+
+    void anIgnoredCheckIsSavedForItsPattern()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(QStringLiteral("preferences"));
+        {
+            Preferences first;
+            first.keepIn(path, false);
+            first.setIgnored({QStringLiteral("/raw/*"), checkId(Problem::Kind::Whitespace)}, true);
+        }
+        Preferences second;
+        second.readOnly(path);
+        QVERIFY(storedProblems("a\n", second.rules().ruleOf("/raw/a").encoding).isEmpty());
+        QCOMPARE(storedProblems("{\"a\"", second.rules().ruleOf("/raw/a").encoding).size(), 1);
+        QCOMPARE(storedProblems("a\n", second.rules().ruleOf("/other").encoding).size(), 1);
+    }
+
+    void aReportPutsProblemsBeforeUncheckedValues()
+    {
+        ProblemReport report;
+        for (int i = 0; i < 150; ++i)
+            report.add("/large", {{.kind = Problem::Kind::NotChecked}});
+        report.add("/old", {{.isNew = false}});
+        QVERIFY(!report.interrupts());
+        report.add("/broken", {Problem()});
+        QCOMPARE(report.rows.first().key, "/broken");
+        QCOMPARE(report.rows.size() + report.omittedRows, 151);
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestValidator, QCoreApplication)
+#include "tst_validator.moc"
