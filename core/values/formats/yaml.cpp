@@ -11,6 +11,12 @@
 
 #include <yaml.h>
 
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <set>
+#include <utility>
+
 namespace etcdscope {
 
 namespace {
@@ -26,7 +32,8 @@ Datum plainScalar(const QByteArray &text)
     return text[0] >= '-' && text[0] <= '9' && !checkJson(text) ? parseNotation(number) : Datum::ofText(text);
 }
 
-/// An alias stays a name, so that a small text cannot grow into a huge tree.
+/// An alias stays a name unless DecodingLimits::followsAliases is set. Even then it stays one if it has no
+/// anchor, or if it is inside its own anchor.
 class YamlReader
 {
     Q_DISABLE_COPY_MOVE(YamlReader)
@@ -36,6 +43,8 @@ public:
         : m_coding(coding)
         , m_parser(coding.source)
     {
+        if (coding.limits.followsAliases)
+            coding.limitRepetition();
     }
 
     Datum read()
@@ -58,7 +67,56 @@ private:
             const std::optional<YamlParser::Event> event = m_parser.next();
             if (!event || event->type == Type::End)
                 return;
+            if (depth == 0) // each document has its own
+                m_anchors.clear();
             parent.items.push_back(node(*event, depth));
+        }
+    }
+
+    /// Counts a copy of `datum` against the limits, so that a small text cannot grow into a huge tree.
+    [[nodiscard]] bool admitCopy(const Datum &datum, int depth)
+    {
+        return m_coding.admit(depth, m_parser.offset(), qsizetype(datum.text.size())) &&
+               std::ranges::all_of(datum.items,
+                                   [&](const Datum &item) { return admitCopy(item, depth + 1); });
+    }
+
+    [[nodiscard]] Datum aliased(const QByteArray &name, int depth)
+    {
+        const auto anchor = m_anchors.find(name);
+        return anchor != m_anchors.end() && admitCopy(anchor->second, depth)
+                   ? anchor->second
+                   : Datum::tagged("alias", Datum::ofText(name));
+    }
+
+    /// Replaces each `<<` with the members of its maps. The own members win, and then the earlier maps.
+    static void merge(Datum &map)
+    {
+        const auto isMap = [](const Datum &datum) { return datum.kind == Datum::Kind::Map; };
+        std::vector<Datum> sources;
+        std::vector<Datum> members = std::exchange(map.items, {});
+        for (size_t i = 0; i + 1 < members.size(); i += 2) {
+            Datum &value = members[i + 1];
+            const bool isMergeKey =
+                members[i].text == "<<" && members[i].end - members[i].begin == 2; // no quotes
+            if (isMergeKey && isMap(value))
+                sources.push_back(std::move(value));
+            else if (isMergeKey && value.kind == Datum::Kind::List && std::ranges::all_of(value.items, isMap))
+                std::ranges::move(value.items, std::back_inserter(sources));
+            else
+                map.add(std::move(members[i]), std::move(value));
+        }
+        std::set<std::string> names;
+        for (size_t i = 0; i < map.items.size() && !sources.empty(); i += 2)
+            names.insert(map.items[i].text);
+        for (Datum &source : sources) {
+            const size_t first = map.items.size();
+            for (size_t i = 0; i + 1 < source.items.size(); i += 2) {
+                if (!names.contains(source.items[i].text))
+                    map.add(std::move(source.items[i]), std::move(source.items[i + 1]));
+            }
+            for (size_t i = first; i < map.items.size(); i += 2)
+                names.insert(map.items[i].text);
         }
     }
 
@@ -66,20 +124,28 @@ private:
     {
         if (!m_coding.admit(depth, event.begin))
             return {};
+        const bool isAnchor = m_coding.limits.followsAliases && !event.anchor.isEmpty();
+        if (isAnchor)
+            m_anchors.erase(event.anchor);
         Datum datum;
         if (event.type == Type::Scalar) {
             datum = event.isImplicit ? plainScalar(event.text) : Datum::ofText(event.text);
         } else if (event.type == Type::Alias) {
-            datum = Datum::tagged("alias", Datum::ofText(event.text));
+            datum = aliased(event.text, depth);
         } else {
             datum.kind = event.type == Type::Mapping ? Datum::Kind::Map : Datum::Kind::List;
             readItems(datum, depth + 1);
+            if (m_coding.limits.followsAliases && event.type == Type::Mapping && m_coding.ok())
+                merge(datum);
         }
+        if (isAnchor && admitCopy(datum, depth))
+            m_anchors.try_emplace(event.anchor, datum); // an anchor of the same name inside it is later
         return placed(std::move(datum), event.begin, m_parser.offset());
     }
 
     Coding &m_coding;
     YamlParser m_parser;
+    std::map<QByteArray, Datum> m_anchors;
 };
 
 void emitEvent(yaml_emitter_t &emitter, yaml_event_t &event)
