@@ -281,7 +281,8 @@ Verb findVerb()
     const QString examples =
         u"  etcdscope find --prefix /users/ 'status = active and last > 9,000'\n"
         u"  etcdscope find --snapshot backup.db 'kind = Pod and spec.containers.image ~ nginx'\n"
-        u"  etcdscope find --profile staging '@size > 1 MiB or @ttl < 10 min'\n"_s;
+        u"  etcdscope find --profile staging '@size > 1 MiB or @ttl < 10 min'\n"
+        u"  etcdscope find --prefix /config/ 'has @problem'\n"_s;
     return {.name = u"find"_s,
             .arguments = u"QUERY"_s,
             .summary = FindRun::tr("Prints the keys that match a query."),

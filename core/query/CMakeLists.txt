@@ -81,9 +81,12 @@ etcdscope_room(
   textpattern.h
   textreplacer.cpp
   textreplacer.h
+  valuefields.cpp
+  valuefields.h
   verdictlogic.h
   USES
   base
+  validation
   text
   kubernetes
   values

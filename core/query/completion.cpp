@@ -5,6 +5,7 @@
 #include "core/query/query.h"
 #include "core/query/queryparser.h"
 #include "core/query/querysyntax.h"
+#include "core/validation/problem.h"
 #include "core/values/valuedecoder.h"
 
 #include <algorithm>
@@ -48,6 +49,11 @@ Completions valueCompletions(const QueryNode &comparison, QuerySpan replaces, co
         for (const ValueWrapper &wrapper : valueWrappers())
             field.values += QString::fromLatin1(wrapper.id);
         field.values += QStringLiteral("encrypted");
+    } else if (comparison.subject.kind == QuerySubject::Kind::Problem) {
+        // The other checks need a previous value or siblings.
+        using enum Problem::Kind;
+        for (const Problem::Kind check : {Syntax, DuplicateKey, Whitespace, InvisibleCharacter, SmartQuotes})
+            field.values += QString::fromLatin1(checkId(check));
     }
     Completions beginning;
     Completions containing;

@@ -4,6 +4,7 @@
 #include "core/query/fieldtree.h"
 #include "core/query/textpattern.h"
 #include "core/values/secret.h"
+#include "core/values/secretrules.h"
 
 #include <algorithm>
 #include <cstdlib>
@@ -16,6 +17,8 @@
 namespace etcdscope {
 
 namespace {
+
+constexpr qsizetype maxCatalogValueBytes = 80;
 
 QByteArray foldedPathOf(const FieldPath &path)
 {
@@ -64,9 +67,10 @@ qsizetype typosBetween(const QByteArray &one, const QByteArray &other, qsizetype
 class FieldCatalog::Walk
 {
 public:
-    Walk(FieldCatalog &catalog, const FieldTree &tree)
+    Walk(FieldCatalog &catalog, const FieldTree &tree, const Encoding &encoding)
         : m_catalog(catalog)
         , m_tree(tree)
+        , m_encoding(encoding)
     {
     }
 
@@ -75,7 +79,7 @@ public:
         constexpr qsizetype maxDepth = 10;
         const FieldTree::Node::Kind kind = m_tree[node].kind;
         if (kind == FieldTree::Node::Kind::Scalar && field != nullptr && m_tree[node].text != secretMask)
-            field->count(m_tree[node].text, 1);
+            countContent(*field, m_tree[node].text);
         if (kind == FieldTree::Node::Kind::Map && field != nullptr && m_tree[node].next > node + 1)
             field->field.hasFields = true;
         // Kubernetes repeats all names of an object in fieldsV1.
@@ -95,6 +99,15 @@ public:
     }
 
 private:
+    void countContent(Counted &field, QByteArrayView text) const
+    {
+        if (m_encoding.secrets && text.size() <= maxCatalogValueBytes &&
+            !m_encoding.secrets->secretsIn(m_encoding.key, m_path.join('.'), text).empty())
+            field.field.hasMoreValues = true;
+        else
+            field.count(text, 1);
+    }
+
     void visitMember(quint32 name, int visits)
     {
         constexpr size_t maxNameBytes = 200;
@@ -115,6 +128,7 @@ private:
 
     FieldCatalog &m_catalog;
     const FieldTree &m_tree;
+    const Encoding &m_encoding;
     FieldPath m_path;
     QByteArray m_id;
     int m_visits = 0;
@@ -123,11 +137,10 @@ private:
 void FieldCatalog::Counted::count(QByteArrayView value, qint64 times)
 {
     constexpr qsizetype maxValues = 24;
-    constexpr qsizetype maxValueBytes = 80;
     const auto known = std::ranges::find_if(values, [value](const auto &one) { return value == one.first; });
     if (known != values.end())
         known->second += times;
-    else if (values.size() < maxValues && value.size() <= maxValueBytes &&
+    else if (values.size() < maxValues && value.size() <= maxCatalogValueBytes &&
              std::ranges::none_of(value, [](uchar c) { return c < ' '; }))
         values.emplace_back(value.toByteArray(), times);
     else
@@ -145,18 +158,18 @@ FieldCatalog::Field FieldCatalog::Counted::withValues() const
     return whole;
 }
 
-void FieldCatalog::add(const Datum &value)
+void FieldCatalog::add(const Datum &value, const Encoding &encoding)
 {
     FieldTree tree;
     tree.read(value);
-    add(tree);
+    add(tree, encoding);
 }
 
-void FieldCatalog::add(const FieldTree &value)
+void FieldCatalog::add(const FieldTree &value, const Encoding &encoding)
 {
     constexpr int maxVisits = 2'000;
     ++m_sampled;
-    Walk(*this, value).visit(0, nullptr, maxVisits);
+    Walk(*this, value, encoding).visit(0, nullptr, maxVisits);
 }
 
 void FieldCatalog::merge(const FieldCatalog &other)

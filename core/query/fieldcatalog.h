@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/values/datum.h"
+#include "core/values/encoding.h"
 #include "core/values/fields.h"
 
 #include <QByteArray>
@@ -16,7 +17,8 @@ namespace etcdscope {
 class FieldTree;
 
 /// The fields that a sample of values has, with their frequent contents. Lists are looked through. Its size
-/// is bounded, and a copy is cheap. It never has the data of a Secret.
+/// is bounded, and a copy is cheap. It never has a secret, even while masking is off, because a
+/// completion becomes part of a query, which may be saved.
 class FieldCatalog final
 {
 public:
@@ -29,9 +31,10 @@ public:
         bool hasFields = false;
     };
 
-    /// `value` has masks in place of what must not be shown, see coveredSecret().
-    void add(const Datum &value);
-    void add(const FieldTree &value);
+    /// `value` has masks in place of what must not be shown, see coveredSecret(). The contents that
+    /// `encoding.secrets` recognises are left out too.
+    void add(const Datum &value, const Encoding &encoding = {});
+    void add(const FieldTree &value, const Encoding &encoding = {});
     void merge(const FieldCatalog &other);
 
     [[nodiscard]] qint64 sampled() const { return m_sampled; }

@@ -41,6 +41,8 @@ const std::vector<quint32> &FieldFinder::find(const FieldTree &tree, bool opensL
     m_opensLists = opensLists;
     m_metAlias = false;
     follow(tree, 0, 0);
+    if (m_found.empty() && tree.rootElement() != 0)
+        follow(tree, tree.rootElement(), 0);
     return m_found;
 }
 

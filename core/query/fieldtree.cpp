@@ -37,10 +37,12 @@ std::string restOfTags(const Datum &outside, const Datum &inside)
 
 } // namespace
 
-void FieldTree::read(const Datum &value)
+void FieldTree::read(const Datum &value, bool isXml)
 {
     clear();
     append(value);
+    if (isXml && size() > 2)
+        m_rootElement = 2; // after the map and its only name
 }
 
 void FieldTree::readText(QByteArrayView text)
@@ -61,6 +63,7 @@ QByteArray FieldTree::notation(quint32 at, qsizetype maxBytes) const
 void FieldTree::clear()
 {
     m_nodes.clear();
+    m_rootElement = 0;
     if (!m_texts.empty())
         m_texts.clear();
 }

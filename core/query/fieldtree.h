@@ -40,7 +40,8 @@ public:
         [[nodiscard]] bool hasItems() const { return kind == Kind::List || kind == Kind::Map; }
     };
 
-    void read(const Datum &value);
+    /// With `isXml`, a path may leave out the name of the root element.
+    void read(const Datum &value, bool isXml = false);
     void readText(QByteArrayView text);
     /// Gives the same nodes as decoding and read(), many times faster. Returns false, and leaves the tree
     /// useless, unless the bytes are certainly an object or an array that decodeValue() takes for JSON.
@@ -48,6 +49,8 @@ public:
 
     [[nodiscard]] const Node &operator[](quint32 at) const { return m_nodes[at]; }
     [[nodiscard]] quint32 size() const { return quint32(m_nodes.size()); }
+    /// The content of an XML document's root element; 0 in other formats.
+    [[nodiscard]] quint32 rootElement() const { return m_rootElement; }
     /// The notation of a list or a map in one line. After `maxBytes` it is cut and ends with "…".
     [[nodiscard]] QByteArray notation(quint32 at, qsizetype maxBytes) const;
 
@@ -59,6 +62,7 @@ private:
     [[nodiscard]] std::string_view keep(std::string text);
 
     std::vector<Node> m_nodes;
+    quint32 m_rootElement = 0;
     std::deque<std::string> m_texts; // those that the source does not have in one piece
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/query/filtermatcher.h"
 
+#include "core/query/valuefields.h"
 #include "core/values/datum.h"
 #include "core/values/secret.h"
 #include "core/values/valuedecoder.h"
@@ -89,7 +90,9 @@ void addCoveredValue(FieldCatalog &catalog, const DecodedValue &value)
     if (value.error || value.layers.isEmpty())
         return;
     const std::optional<Datum> secret = coveredSecret(value.layers.last(), {}, lineLimits());
-    catalog.add(secret ? *secret : value.datum);
+    const std::optional<DecodedValue> expanded =
+        secret ? std::nullopt : expandedFields(value, true, lineLimits());
+    catalog.add(secret ? *secret : expanded ? expanded->datum : value.datum, value.encoding);
 }
 
 } // namespace etcdscope

@@ -137,7 +137,10 @@ private:
         if (m_columns.isEmpty())
             return m_findings.append(item, m_entries.key(i));
         const std::vector<QueryCell> cells = m_turn.matcher.cells(m_turn.batch.at(i), m_columns);
-        const QueryCell group = m_plan.groupedBy ? cells.front() : QueryCell();
+        QueryCell group = m_plan.groupedBy ? cells.front() : QueryCell();
+        // The string "30" and the number 30 have a group each. The empty string has a title of its own.
+        if (group.text && !group.text->isEmpty() && !group.shown.isEmpty())
+            group.text = group.shown;
         item.hasGroup = group.text.has_value();
         item.isGroupNumber = group.isNumber;
         item.groupObstacle = group.obstacle;

@@ -227,7 +227,11 @@ quint16 HitSorter::groupNamed(QByteArrayView name, bool isNumber)
     const quint16 number = m_freeGroups.back();
     m_freeGroups.pop_back();
     const QueryCell cell{.text = name.toByteArray(), .isNumber = isNumber};
-    m_groups[number] = {.name = cell, .order = sortKeyOf(cell)};
+    // A string of digits is in quotes, and comes right after the same number.
+    const bool isQuoted = isNumber && name.size() > 2 && name.startsWith('"');
+    const QueryCell digits{.text = name.toByteArray().replace('"', ""), .isNumber = true};
+    m_groups[number] = {.name = cell,
+                        .order = isQuoted ? QByteArray(sortKeyOf(digits) + '"') : sortKeyOf(cell)};
     m_groupNumbers.insert(*cell.text, number);
     return number;
 }

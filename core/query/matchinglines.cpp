@@ -5,8 +5,13 @@
 #include "core/query/plaintextsearch.h"
 #include "core/query/queriedvalue.h"
 #include "core/query/querycondition.h"
+#include "core/query/valuefields.h"
+#include "core/validation/validator.h"
+#include "core/values/configfields.h"
+#include "core/values/configline.h"
 #include "core/values/notation.h"
 #include "core/values/secret.h"
+#include "core/values/secretrules.h"
 #include "core/values/textconversion.h"
 #include "core/values/valuedecoder.h"
 #include "core/values/valueline.h"
@@ -50,24 +55,68 @@ MatchingLine cutAroundMark(qsizetype number, QByteArrayView line, std::vector<By
     return cut;
 }
 
+/// The secrets in one text of a value. Matches are found in the real text, and masked afterwards.
+class LineMasks final
+{
+public:
+    LineMasks(const QueriedValue &value, QByteArrayView text)
+        : m_text(text)
+    {
+        if (const SecretRules *const secrets = value.secrets())
+            m_spans = secrets->secretsIn(value.key().key.toByteArray(), {}, text);
+    }
+
+    /// Returns `line`, which is a part of the text, with masks. A mark inside a secret covers its whole mask.
+    [[nodiscard]] QByteArray applyTo(QByteArrayView line, std::vector<ByteRange> &marks) const
+    {
+        const qsizetype start = line.data() - m_text.data();
+        QByteArray masked;
+        std::vector<ByteRange> moved = marks;
+        qsizetype done = 0;
+        for (auto span = std::ranges::upper_bound(m_spans, start, {}, &SecretSpan::end);
+             span != m_spans.end() && span->begin < start + line.size(); ++span) {
+            const qsizetype begin = std::max<qsizetype>(span->begin - start, 0);
+            const qsizetype from = masked.append(line.sliced(done, begin - done)).size();
+            const qsizetype to = masked.append(secretMask).size();
+            done = std::min(span->end - start, line.size());
+            for (size_t i = 0; i < marks.size(); ++i) {
+                if (marks[i].begin >= begin)
+                    moved[i].begin = marks[i].begin < done ? from : to + marks[i].begin - done;
+                if (marks[i].end > begin)
+                    moved[i].end = to + std::max<qsizetype>(marks[i].end - done, 0);
+            }
+        }
+        marks = std::move(moved);
+        return masked.append(line.sliced(done));
+    }
+
+private:
+    QByteArrayView m_text;
+    std::vector<SecretSpan> m_spans;
+};
+
 /// Picks lines of a shown text. The text is read again, which tells where each field stands in it.
 class LinePicker
 {
     Q_DISABLE_COPY_MOVE(LinePicker)
 
 public:
-    LinePicker(QByteArray text, TextSyntax syntax, qsizetype maxLines)
+    LinePicker(const QueriedValue &value, QByteArray text, TextSyntax syntax, qsizetype maxLines)
         : m_text(std::move(text))
+        , m_masks(value, m_text)
         , m_maxLines(size_t(maxLines))
     {
         Coding notation(m_text);
-        if (syntax == TextSyntax::Yaml)
-            m_datum = decodeValue(m_text, {"yaml"}).datum;
-        else if (syntax != TextSyntax::Plain)
+        if (syntax == TextSyntax::Yaml || isConfigSyntax(syntax)) {
+            DecodedValue parsed = decodeValue(m_text, {decoderOfSyntax(syntax).id});
+            std::optional<DecodedValue> expanded = expandedFields(parsed, false, {});
+            m_datum = std::move(expanded ? expanded->datum : parsed.datum);
+        } else if (syntax != TextSyntax::Plain) {
             m_datum = parseNotation(notation);
+        }
         if (!notation.ok() || m_datum.kind == Datum::Kind::Null)
             m_datum = placed(Datum::ofText(m_text), 0, m_text.size());
-        m_tree.read(m_datum);
+        m_tree.read(m_datum, syntax == TextSyntax::Xml);
         for (qsizetype at = 0; at >= 0 && at < m_text.size();) {
             m_starts.push_back(at);
             const qsizetype end = m_text.indexOf('\n', at);
@@ -102,6 +151,15 @@ public:
             addPlace(rangeOf(found[i]).begin);
     }
 
+    void addProblems(const Problems &problems)
+    {
+        for (const Problem &problem : problems) {
+            const qsizetype begin = std::min(problem.begin, m_text.size() - 1);
+            if (problem.line > 0)
+                add({begin, std::clamp(problem.end, begin + 1, m_text.size())});
+        }
+    }
+
     std::vector<MatchingLine> lines()
     {
         constexpr qsizetype longLine = 400;
@@ -113,7 +171,7 @@ public:
             if (all.size() == m_maxLines)
                 break;
             std::ranges::sort(marks, {}, &ByteRange::begin);
-            const QByteArrayView text = textOf(line);
+            const QByteArray text = m_masks.applyTo(textOf(line), marks);
             all.push_back(cutAroundMark(qsizetype(line) + 1, text, marks,
                                         text.size() > longLine ? 60 : longLine, longLine));
         }
@@ -202,6 +260,7 @@ private:
     }
 
     QByteArray m_text;
+    LineMasks m_masks;
     size_t m_maxLines;
     Datum m_datum;
     FieldTree m_tree;
@@ -212,8 +271,9 @@ private:
 
 ValueText textWithMasks(QueriedValue &value)
 {
-    if (value.covered()) {
-        const Encoding &encoding = value.key().decoded != nullptr ? value.encoding() : value.chosenEncoding();
+    if (value.masked()) {
+        Encoding encoding = value.key().decoded != nullptr ? value.encoding() : value.chosenEncoding();
+        encoding.secrets.reset();
         return coveredText(value.bytes().toByteArray(), encoding).value_or(ValueText());
     }
     if (!value.obstacle() && value.encoding().format == "binary")
@@ -221,7 +281,8 @@ ValueText textWithMasks(QueriedValue &value)
     return value.shown();
 }
 
-std::optional<MatchingLine> excerptOfText(const QByteArray &text, PlainTextSearch &search)
+std::optional<MatchingLine> excerptOfText(const QueriedValue &value, const QByteArray &text,
+                                          PlainTextSearch &search)
 {
     const std::vector<ByteRange> marks = search.marks(asStdView(text));
     if (marks.empty())
@@ -231,9 +292,10 @@ std::optional<MatchingLine> excerptOfText(const QByteArray &text, PlainTextSearc
     const size_t start = all.substr(0, first).rfind('\n') + 1; // npos becomes 0
     const auto begin = qsizetype(std::min(all.find_first_not_of(" \t", start), first));
     const auto end = qsizetype(std::min(all.find_first_of("\r\n", first), all.size()));
-    return cutAroundMark(std::ranges::count(all.substr(0, first), '\n') + 1,
-                         QByteArrayView(text).sliced(begin, end - begin),
-                         {{marks.front().begin - begin, marks.front().end - begin}}, 24, 160);
+    std::vector<ByteRange> mark{{marks.front().begin - begin, marks.front().end - begin}};
+    const QByteArray line =
+        LineMasks(value, text).applyTo(QByteArrayView(text).sliced(begin, end - begin), mark);
+    return cutAroundMark(std::ranges::count(all.substr(0, first), '\n') + 1, line, mark, 24, 160);
 }
 
 } // namespace
@@ -244,7 +306,20 @@ std::vector<MatchingLine> matchingLines(QueriedValue &value, PlainTextSearch *se
     const ValueText shown = textWithMasks(value);
     if (shown.text.isEmpty() || maxLines <= 0)
         return {};
-    LinePicker picker(shown.text, shown.syntax, maxLines);
+    const bool readsFields =
+        shown.syntax == TextSyntax::Plain && !value.obstacle() &&
+        std::ranges::any_of(reasons, [](QueryCondition *reason) {
+            return reason->finder() && reason->subjectKind() == QuerySubject::Kind::Field;
+        });
+    const ValueDecoder &decoder = decoderOf(readsFields ? value.fieldFormat() : shown.value.encoding.format);
+    LinePicker picker(value, shown.text, readsFields && decoder.isText ? decoder.syntax : shown.syntax,
+                      maxLines);
+    // The text may be laid out anew, so the places of the problems are looked up in it.
+    if (decoder.isText &&
+        std::ranges::count(reasons, QuerySubject::Kind::Problem, &QueryCondition::subjectKind) > 0) {
+        const QByteArray bytes = value.bytes().toByteArray();
+        picker.addProblems(validate({bytes, value.chosenEncoding(), bytes, {}, shown.text}).problems);
+    }
     if (search != nullptr)
         picker.addText(*search);
     for (QueryCondition *const reason : reasons) {
@@ -258,22 +333,22 @@ std::vector<MatchingLine> matchingLines(QueriedValue &value, PlainTextSearch *se
 
 MatchingLine matchingExcerpt(QueriedValue &value, PlainTextSearch &search)
 {
-    const bool isSecret = value.covered().has_value();
+    const bool isSecret = value.masked().has_value();
     const bool isText = !isSecret && decoderOf(value.encoding().format).isText;
     const QByteArray content = value.form() != QueriedValue::Form::Decoded || value.decoded().layers.isEmpty()
                                    ? value.bytes().toByteArray()
                                    : value.decoded().layers.last();
     // Minified JSON shows more around the match than its layout does.
-    if (std::optional<MatchingLine> line = isText ? excerptOfText(content, search) : std::nullopt)
+    if (std::optional<MatchingLine> line = isText ? excerptOfText(value, content, search) : std::nullopt)
         return *line;
     const ValueText shown = textWithMasks(value);
-    if (std::optional<MatchingLine> line = excerptOfText(shown.text, search))
+    if (std::optional<MatchingLine> line = excerptOfText(value, shown.text, search))
         return *line;
     if (isSecret) {
         const QByteArray masked = coveredSearchText(content, {});
-        return excerptOfText(masked, search).value_or(cutAroundMark(1, masked, {}, 0, 160));
+        return excerptOfText(value, masked, search).value_or(cutAroundMark(1, masked, {}, 0, 160));
     }
-    LinePicker picker(shown.text, shown.syntax, 250);
+    LinePicker picker(value, shown.text, shown.syntax, 250);
     if (!shown.text.isEmpty())
         picker.addText(search);
     for (const MatchingLine &line : picker.lines()) {
@@ -281,10 +356,14 @@ MatchingLine matchingExcerpt(QueriedValue &value, PlainTextSearch &search)
             return cutAroundMark(line.number, line.text, line.marks, 24, 160);
     }
     const QByteArray notation = value.obstacle() ? content : notationLine(value.datum(), longestText);
-    if (std::optional<MatchingLine> line = excerptOfText(notation, search))
+    if (std::optional<MatchingLine> line = excerptOfText(value, notation, search))
         return *line;
-    return excerptOfText(value.bytes().toByteArray(), search)
-        .value_or(cutAroundMark(1, notation, {}, 0, 160));
+    // The stored bytes of a binary format have no syntax by which a secret could be told.
+    std::vector<ByteRange> noMarks;
+    const QByteArray masked = LineMasks(value, notation).applyTo(notation, noMarks);
+    const std::optional<MatchingLine> stored =
+        masked == notation ? excerptOfText(value, value.bytes().toByteArray(), search) : std::nullopt;
+    return stored.value_or(cutAroundMark(1, masked, {}, 0, 160));
 }
 
 } // namespace etcdscope

@@ -2,8 +2,12 @@
 #include "core/query/queriedvalue.h"
 
 #include "core/kubernetes/valuemarks.h"
+#include "core/query/valuefields.h"
+#include "core/validation/validator.h"
 #include "core/values/formats/formats.h"
 #include "core/values/secret.h"
+#include "core/values/secretrules.h"
+#include "core/values/syntaxdetection.h"
 
 #include <QByteArray>
 
@@ -63,6 +67,10 @@ void QueriedValue::reset(const QueriedKey &key)
     m_form.reset();
     m_decoded.reset();
     m_hasTree = false;
+    m_expanded.reset();
+    m_hasFields = false;
+    m_problems.reset();
+    m_problemObstacle.reset();
 }
 
 std::optional<QueryVerdict> QueriedValue::obstacle()
@@ -125,8 +133,61 @@ QueriedValue::Form QueriedValue::form()
 const FieldTree &QueriedValue::tree()
 {
     if (form() == Form::Decoded && !std::exchange(m_hasTree, true))
-        m_tree.read(datum());
+        m_tree.read(datum(), decoded().encoding.format == "xml");
     return m_tree;
+}
+
+/// Most lines are ruled out without being decoded.
+bool QueriedValue::mayBeConfigLine() const
+{
+    const std::string_view line = asStdView(bytes());
+    return line.starts_with('<') || (line.find_first_of("=:") != std::string_view::npos &&
+                                     asStdView(m_key->key).find('.') != std::string_view::npos &&
+                                     syntaxOfKey(m_key->key.toByteArray(), {}) != TextSyntax::Plain);
+}
+
+const FieldTree &QueriedValue::fields()
+{
+    if (form() != Form::Json && !std::exchange(m_hasFields, true) &&
+        (form() == Form::Decoded || mayBeConfigLine())) {
+        m_expanded = expandedFields(decoded(), chosenFormat().format.isEmpty(), m_limits);
+        if (m_expanded)
+            m_fields.read(m_expanded->datum, m_expanded->encoding.format == "xml");
+    }
+    return m_expanded ? m_fields : tree();
+}
+
+const QByteArray &QueriedValue::fieldFormat()
+{
+    (void)fields();
+    return m_expanded ? m_expanded->encoding.format : encoding().format;
+}
+
+const Problems &QueriedValue::problems()
+{
+    if (m_problems)
+        return *m_problems;
+    if (isEncrypted(bytes()) && obstacle() == QueryVerdict::Encrypted) {
+        m_problemObstacle = QueryVerdict::Encrypted;
+        return m_problems.emplace();
+    }
+    Problems &found = m_problems.emplace(storedProblems(bytes().toByteArray(), chosenEncoding()));
+    if (!found.isEmpty() && found.constFirst().kind == Problem::Kind::NotChecked) {
+        const Problem &cause = found.constFirst();
+        m_problemObstacle = cause.isTemplate                                   ? QueryVerdict::Template
+                            : cause.error.problem == DecodingProblem::NoSchema ? QueryVerdict::Undecodable
+                                                                               : QueryVerdict::NotChecked;
+        found.clear();
+    }
+    return found;
+}
+
+std::optional<QueryVerdict> QueriedValue::problemObstacle()
+{
+    if (!isKnown())
+        return QueryVerdict::LacksFact;
+    (void)problems();
+    return m_problemObstacle;
 }
 
 const DecodedValue &QueriedValue::decoded()
@@ -159,8 +220,19 @@ std::optional<Datum> QueriedValue::covered()
 {
     if (form() != Form::Decoded && !looksLikeSecret(bytes()))
         return std::nullopt;
-    return coveredSecret(bytes().toByteArray(),
-                         m_key->decoded != nullptr ? m_key->decoded->encoding : chosenEncoding(), m_limits);
+    Encoding used = m_key->decoded != nullptr ? m_key->decoded->encoding : chosenEncoding();
+    used.secrets.reset();
+    return coveredSecret(bytes().toByteArray(), used, m_limits);
+}
+
+std::optional<Datum> QueriedValue::masked()
+{
+    return m_rules.secrets() && m_rules.secrets()->revealsAll() ? std::nullopt : covered();
+}
+
+const SecretRules *QueriedValue::secrets() const
+{
+    return m_rules.secrets() && !m_rules.secrets()->revealsAll() ? m_rules.secrets().get() : nullptr;
 }
 
 ValueText QueriedValue::shown()

@@ -4,6 +4,7 @@
 #include "core/preferences/formatrules.h"
 #include "core/query/fieldtree.h"
 #include "core/query/querymatcher.h"
+#include "core/validation/problem.h"
 #include "core/values/coding.h"
 #include "core/values/valuedecoder.h"
 #include "core/values/valuetext.h"
@@ -48,7 +49,16 @@ public:
     /// The same without the keys, for the many values that are never decoded.
     [[nodiscard]] const Encoding &chosenFormat() const { return m_rules.formatOf(m_key->key); }
     [[nodiscard]] Form form();
+    /// The value as a whole, as @value and plain text see it.
     [[nodiscard]] const FieldTree &tree();
+    /// The tree in which a field is looked up, see expandedFields().
+    [[nodiscard]] const FieldTree &fields();
+    /// The format that fields() are read in, such as "toml" for a value whose encoding() is "text".
+    [[nodiscard]] const QByteArray &fieldFormat();
+    /// See storedProblems(). It has none if problemObstacle() has a value.
+    [[nodiscard]] const Problems &problems();
+    /// Why the value was not checked. It does not need isKnown().
+    [[nodiscard]] std::optional<QueryVerdict> problemObstacle();
     [[nodiscard]] const DecodedValue &decoded();
     /// The tree of decoded().
     [[nodiscard]] const Datum &datum();
@@ -56,10 +66,16 @@ public:
     [[nodiscard]] const Encoding &encoding();
     /// The object with masks, if the value is a Secret.
     [[nodiscard]] std::optional<Datum> covered();
+    /// The same for the screen: std::nullopt while the user has turned masking off.
+    [[nodiscard]] std::optional<Datum> masked();
+    /// The rules for the secrets of other applications; null = nothing is masked.
+    [[nodiscard]] const SecretRules *secrets() const;
     /// As the editor shows it, without masks.
     [[nodiscard]] ValueText shown();
 
 private:
+    [[nodiscard]] bool mayBeConfigLine() const;
+
     FormatRules m_rules;
     DecodingLimits m_limits;
     const QueriedKey *m_key = nullptr;
@@ -68,6 +84,11 @@ private:
     std::optional<DecodedValue> m_decoded;
     FieldTree m_tree;
     bool m_hasTree = false;
+    std::optional<DecodedValue> m_expanded;
+    FieldTree m_fields; // of m_expanded
+    bool m_hasFields = false;
+    std::optional<Problems> m_problems;
+    std::optional<QueryVerdict> m_problemObstacle;
 };
 
 } // namespace etcdscope

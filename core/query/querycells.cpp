@@ -9,8 +9,10 @@
 #include "core/query/objectfacts.h"
 #include "core/query/queriedvalue.h"
 #include "core/values/secret.h"
+#include "core/values/secretrules.h"
 #include "core/values/textconversion.h"
 #include "core/values/valuedecoder.h"
+#include "core/values/visibletext.h"
 
 #include <QByteArray>
 
@@ -38,6 +40,18 @@ QueryCell cellOfText(const QByteArray &text)
     return {text, ExactDecimal::read(asStdView(text)).has_value()};
 }
 
+QueryCell cellOfProblems(QueriedValue &value)
+{
+    if (const std::optional<QueryVerdict> obstacle = value.problemObstacle()) {
+        const bool isUnchecked = obstacle == QueryVerdict::NotChecked || obstacle == QueryVerdict::Template;
+        return {.obstacle = isUnchecked ? QueryVerdict::LacksFact : *obstacle};
+    }
+    QByteArrayList summaries;
+    for (const Problem &problem : value.problems())
+        summaries += problemSummary(problem).toUtf8();
+    return summaries.isEmpty() ? QueryCell() : cellOfText(summaries.join("; "));
+}
+
 QueryCell cellOfFact(QueriedValue &value, QuerySubject::Kind fact)
 {
     using enum QuerySubject::Kind;
@@ -60,6 +74,8 @@ QueryCell cellOfFact(QueriedValue &value, QuerySubject::Kind fact)
         return key.secondsLeft == QueriedKey::never ? QueryCell() : cellOfNumber(key.secondsLeft);
     case Format:
         return value.isKnown() ? QueryCell{encodingName(value.encoding()).toUtf8()} : unknownCell();
+    case Problem:
+        return cellOfProblems(value);
     case ObjectKind:
     case Name:
     case Namespace:
@@ -72,23 +88,39 @@ QueryCell cellOfFact(QueriedValue &value, QuerySubject::Kind fact)
     }
 }
 
-QueryCell cellOfField(const FieldTree &tree, FieldFinder &finder)
+/// `field` is the path of `finder`. Without `hasTypes`, the value is plain text, and so is no string.
+QueryCell cellOfField(const FieldTree &tree, FieldFinder &finder, const QueriedValue &value,
+                      const FieldPath &field, bool hasTypes)
 {
     const std::vector<quint32> &found = finder.find(tree, true);
     if (found.empty() && finder.metAlias())
         return {.obstacle = QueryVerdict::Undecodable};
     if (found.empty())
         return finder.find(tree, false).empty() ? QueryCell() : QueryCell{QByteArray("[]")};
+    const SecretRules *const secrets = value.secrets();
+    // A secret is masked before the text is cut, because the end of a URL's password tells that it is one.
+    const qsizetype maxBytes = secrets ? 8 * 1024 : QueryCell::mostBytes + 4;
     QByteArray text("");
+    QByteArray shown;
     for (size_t i = 0; i < found.size() && text.size() <= QueryCell::mostBytes; ++i) {
-        if (i > 0)
-            text += ", ";
-        if (tree[found[i]].hasItems())
-            text += tree.notation(found[i], QueryCell::mostBytes + 4);
-        else
-            text += utf8Prefix(tree[found[i]].text, QueryCell::mostBytes + 4);
+        const FieldTree::Node &node = tree[found[i]];
+        QByteArray part = node.hasItems() ? tree.notation(found[i], maxBytes)
+                                          : utf8Prefix(node.text, maxBytes).toByteArray();
+        if (secrets)
+            part = secrets->maskedField(value.key().key.toByteArray(), field.join('.'), part);
+        part.truncate(utf8Prefix(part, QueryCell::mostBytes + 4).size());
+        const char *const comma = i > 0 ? ", " : "";
+        text.append(comma).append(part);
+        if (node.isString) {
+            const QString string = QString::fromUtf8(part);
+            part = (hasTypes ? visibleString(string) : markedText(string)).toUtf8();
+        }
+        shown.append(comma).append(part);
     }
-    return cellOfText(text);
+    QueryCell cell = cellOfText(text);
+    if (shown != text)
+        cell.shown = cellOfText(shown).text.value_or(QByteArray());
+    return cell;
 }
 
 } // namespace
@@ -99,7 +131,7 @@ std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject>
         return column.kind == QuerySubject::Kind::Field || column.kind == QuerySubject::Kind::Value;
     };
     const bool hasFields = std::ranges::any_of(columns, isField) && !value.obstacle();
-    const std::optional<Datum> secret = hasFields ? value.covered() : std::nullopt;
+    const std::optional<Datum> secret = hasFields ? value.masked() : std::nullopt;
     std::optional<FieldTree> masked;
     if (secret)
         masked.emplace().read(*secret);
@@ -117,7 +149,10 @@ std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject>
             cell = text ? cellOfText(*text) : QueryCell();
         } else {
             FieldFinder finder(column.path);
-            cell = cellOfField(masked ? *masked : value.tree(), finder);
+            const FieldTree &tree = masked ? *masked : column.path.isEmpty() ? value.tree() : value.fields();
+            const bool hasTypes = !column.path.isEmpty() || !tree[0].isString ||
+                                  (value.encoding().format != "text" && value.encoding().format != "binary");
+            cell = cellOfField(tree, finder, value, column.path, hasTypes);
             // A rule may read a Secret in another format, with other fields.
             if (masked && !cell.text && !finder.find(value.tree(), false).empty())
                 cell.text = QByteArray(secretMask);

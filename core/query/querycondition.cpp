@@ -5,6 +5,7 @@
 #include "core/query/objectfacts.h"
 #include "core/query/queriedvalue.h"
 #include "core/query/verdictlogic.h"
+#include "core/values/configline.h"
 #include "core/values/valuedecoder.h"
 
 #include <QByteArray>
@@ -27,7 +28,7 @@ QueryVerdict judgeNumber(std::optional<qint64> number, FieldComparison &comparis
     return comparison.ofText({digits.data(), size_t(end - digits.data())});
 }
 
-QueryVerdict judgeFormat(QueriedValue &value, FieldComparison &comparison)
+QueryVerdict judgeFormat(QueriedValue &value, FieldComparison &comparison, bool namesConfigFormat)
 {
     const auto join = comparison.isNegative() ? bothVerdicts : eitherVerdict;
     // Encryption is a wrapper around formats that are not known.
@@ -37,12 +38,28 @@ QueryVerdict judgeFormat(QueriedValue &value, FieldComparison &comparison)
     const Encoding &encoding = value.encoding();
     QueryVerdict verdict = join(comparison.ofText(asStdView(encoding.format)),
                                 comparison.ofText(decoderOf(encoding.format).name));
+    if (namesConfigFormat)
+        verdict = join(verdict, comparison.ofText(asStdView(value.fieldFormat())));
     if (isEncrypted(value.bytes()))
         verdict = join(verdict, comparison.ofText("encrypted"));
     for (const QByteArray &id : encoding.wrappers) {
         verdict = join(verdict, comparison.ofText(asStdView(id)));
         for (const ValueWrapper &wrapper : valueWrappers())
             verdict = id == wrapper.id ? join(verdict, comparison.ofText(wrapper.name)) : verdict;
+    }
+    return verdict;
+}
+
+/// A problem has two names: the id of its check, and its summary.
+QueryVerdict judgeProblems(QueriedValue &value, FieldComparison &comparison)
+{
+    if (const std::optional<QueryVerdict> obstacle = value.problemObstacle())
+        return *obstacle;
+    const auto join = comparison.isNegative() ? bothVerdicts : eitherVerdict;
+    QueryVerdict verdict = QueryVerdict::No;
+    for (const Problem &problem : value.problems()) {
+        verdict = eitherVerdict(verdict, join(comparison.ofText(asStdView(checkId(problem.kind))),
+                                              comparison.ofText(problemSummary(problem).toStdString())));
     }
     return verdict;
 }
@@ -72,6 +89,7 @@ QueryCondition::QueryCondition(const QueryNode &node, bool matchCase, MatchBudge
         if (node.subject.kind == QuerySubject::Kind::Field || node.subject.kind == QuerySubject::Kind::Value)
             m_finder.emplace(node.subject.path);
         m_readsValue = node.subject.needsValue() && node.subject.kind != QuerySubject::Kind::Size;
+        m_namesConfigFormat = isConfigSyntax(decoderOf(node.literal.toLower().toUtf8()).syntax);
     } else {
         m_children.reserve(node.children.size());
         for (const QueryNode &child : node.children)
@@ -91,9 +109,10 @@ QueryVerdict QueryCondition::judge(QueriedValue &value)
         return judgeChildren(value);
     if (!m_finder)
         return judgeFact(value, *m_comparison);
-    const std::optional<QueryVerdict> obstacle =
-        m_node->subject.kind == QuerySubject::Kind::Field ? value.obstacleToFields() : value.obstacle();
-    return obstacle ? *obstacle : judgeFields(value.tree(), *m_finder, *m_comparison);
+    const bool isField = m_node->subject.kind == QuerySubject::Kind::Field;
+    if (const std::optional<QueryVerdict> obstacle = isField ? value.obstacleToFields() : value.obstacle())
+        return *obstacle;
+    return judgeFields(isField ? value.fields() : value.tree(), *m_finder, *m_comparison);
 }
 
 void QueryCondition::collectReasons(QueriedValue &value, QueryVerdict wanted,
@@ -157,7 +176,9 @@ QueryVerdict QueryCondition::judgeFact(QueriedValue &value, FieldComparison &com
         return key.secondsLeft == QueriedKey::never ? QueryVerdict::No
                                                     : judgeNumber(key.secondsLeft, comparison);
     case Format:
-        return judgeFormat(value, comparison);
+        return judgeFormat(value, comparison, m_namesConfigFormat);
+    case Problem:
+        return judgeProblems(value, comparison);
     default:
         return comparison.ofText(asStdView(key.key), true);
     }

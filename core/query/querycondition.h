@@ -28,6 +28,7 @@ public:
     /// See FieldComparison::moveRemarksTo().
     void moveRemarksTo(QueryTally &tally);
 
+    [[nodiscard]] QuerySubject::Kind subjectKind() const { return m_node->subject.kind; }
     // Each is null in a condition that has none.
     [[nodiscard]] PlainTextSearch *text() { return m_text ? &*m_text : nullptr; }
     [[nodiscard]] FieldFinder *finder() { return m_finder ? &*m_finder : nullptr; }
@@ -45,6 +46,7 @@ private:
     std::optional<FieldFinder> m_finder;
     std::optional<FieldComparison> m_comparison;
     bool m_readsValue = false;
+    bool m_namesConfigFormat = false; // as `@format = toml`
 };
 
 } // namespace etcdscope

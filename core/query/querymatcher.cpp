@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/query/querymatcher.h"
 
+#include "core/base/printable.h"
 #include "core/base/steadytime.h"
 #include "core/query/catalogsampler.h"
 #include "core/query/fieldfinder.h"
@@ -104,8 +105,11 @@ public:
         tally.count(verdict);
         if (verdict == QueryVerdict::LacksFact)
             noteUnknown(value.key());
+        if (verdict == QueryVerdict::NotChecked)
+            tally.note(
+                {QueryRemark::Kind::NotChecked, {QuerySubject::Kind::Problem}, printable(value.key().key)});
         if (verdict == QueryVerdict::No && namesFields && value.isRead() && !value.obstacleToFields())
-            tally.withoutFields += int(!value.tree()[0].hasItems());
+            tally.withoutFields += int(!value.fields()[0].hasItems());
     }
 
     void noteUnknown(const QueriedKey &key)
@@ -134,7 +138,7 @@ public:
         }
         bool hasNews = false;
         for (auto &[index, finder] : absent) {
-            if (!finder.find(value.tree(), false).empty() || finder.metAlias())
+            if (!finder.find(value.fields(), false).empty() || finder.metAlias())
                 tally.isPresent[index] = hasNews = true;
         }
         if (hasNews)
@@ -149,13 +153,13 @@ public:
         if ((!isSeen && !isFound) || value.obstacle())
             return;
         std::optional<FieldTree> masked;
-        const std::optional<Datum> secret = value.tree()[0].hasItems() ? value.covered() : std::nullopt;
+        const std::optional<Datum> secret = value.fields()[0].hasItems() ? value.covered() : std::nullopt;
         if (secret)
             masked.emplace().read(*secret);
         if (isSeen)
-            tally.seen.add(masked ? *masked : value.tree());
+            tally.seen.add(masked ? *masked : value.fields(), value.chosenEncoding());
         if (isFound)
-            tally.found.add(masked ? *masked : value.tree());
+            tally.found.add(masked ? *masked : value.fields(), value.chosenEncoding());
     }
 
     const Query query;

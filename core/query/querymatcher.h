@@ -50,6 +50,9 @@ enum class QueryVerdict {
     Encrypted,
     Undecodable,
     TooCostly,
+    // Of @problem.
+    NotChecked, ///< the value is beyond a limit of the validator
+    Template,   ///< its syntax error may come from a placeholder
 };
 
 /// A field or a fact of one key, for a column or a group.
@@ -57,15 +60,17 @@ struct QueryCell
 {
     static constexpr qsizetype mostBytes = 200;
 
-    /// UTF-8, with masks for the data of a Secret. Elements of a list are joined by ", ". Facts are bare
+    /// UTF-8, with masks for secrets. Elements of a list are joined by ", ". Facts are bare
     /// numbers, and a lease is hexadecimal. std::nullopt = the key lacks it, or it is not known.
     std::optional<QByteArray> text = {};
     bool isNumber = false;
     /// Why `text` is not known: LacksFact, Encrypted or Undecodable. std::nullopt = it is known, or lacking.
     std::optional<QueryVerdict> obstacle = {};
+    /// `text` with the quotes and marks of visibletext.h, for the screen. Empty = it needs none.
+    QByteArray shown = {};
 };
 
-/// A line of a value as it is shown, with masks for the data of a Secret.
+/// A line of a value as it is shown, with masks for secrets.
 struct MatchingLine
 {
     qsizetype number = 0; ///< from 1

@@ -366,7 +366,7 @@ bool readsAsCondition(QStringView text)
 const QStringList &factNames()
 {
     static const QStringList names =
-        QStringLiteral("@key @size @version @created @modified @lease @ttl @format @value "
+        QStringLiteral("@key @size @version @created @modified @lease @ttl @format @value @problem "
                        "@kind @name @namespace @manager")
             .split(u' ');
     return names;

@@ -4,6 +4,9 @@
 #include "core/query/query.h"
 #include "core/query/querymatcher.h"
 
+#include <algorithm>
+#include <utility>
+
 namespace etcdscope {
 
 void QueryTally::count(QueryVerdict verdict)
@@ -13,12 +16,18 @@ void QueryTally::count(QueryVerdict verdict)
     encrypted += int(verdict == QueryVerdict::Encrypted);
     undecodable += int(verdict == QueryVerdict::Undecodable);
     tooCostly += int(verdict == QueryVerdict::TooCostly);
+    unchecked += int(verdict == QueryVerdict::NotChecked);
+    templates += int(verdict == QueryVerdict::Template);
     lackingFacts += int(verdict == QueryVerdict::LacksFact);
 }
 
 void QueryTally::note(const QueryRemark &remark)
 {
-    if (!remarks.contains(remark))
+    constexpr qsizetype maxUncheckedKeys = 5;
+    const bool isFull =
+        remark.kind == QueryRemark::Kind::NotChecked &&
+        std::ranges::count(std::as_const(remarks), remark.kind, &QueryRemark::kind) >= maxUncheckedKeys;
+    if (!isFull && !remarks.contains(remark))
         remarks += remark;
 }
 
@@ -29,6 +38,8 @@ void QueryTally::merge(const QueryTally &other)
     encrypted += other.encrypted;
     undecodable += other.undecodable;
     tooCostly += other.tooCostly;
+    unchecked += other.unchecked;
+    templates += other.templates;
     lackingFacts += other.lackingFacts;
     withoutFields += other.withoutFields;
     while (isPresent.size() < other.isPresent.size())

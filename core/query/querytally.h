@@ -20,6 +20,7 @@ struct QueryRemark
         NumbersNotCompared, ///< `literal` is a text, and has no order with the numbers of `subject`
         TextsNotCompared,   ///< the reverse
         Thousandths,        ///< "5m" was read as 0.005
+        NotChecked,         ///< `literal` is the printable name of such a key; only the first few are kept
     };
 
     Kind kind = Kind::NotKnown;
@@ -38,6 +39,8 @@ struct QueryTally
     qint64 encrypted = 0;
     qint64 undecodable = 0;   ///< damaged in their format, or beyond a limit of decoding
     qint64 tooCostly = 0;     ///< an expression took too long
+    qint64 unchecked = 0;     ///< beyond a limit of the validator
+    qint64 templates = 0;     ///< the validator has no verdict on them
     qint64 lackingFacts = 0;  ///< the source does not know a fact or the value
     qint64 withoutFields = 0; ///< no match, and plain text or bytes, while the query names a field
 
@@ -52,7 +55,10 @@ struct QueryTally
     void count(QueryVerdict verdict);
     void note(const QueryRemark &remark);
     void merge(const QueryTally &other);
-    [[nodiscard]] qint64 skipped() const { return encrypted + undecodable + tooCostly + lackingFacts; }
+    [[nodiscard]] qint64 skipped() const
+    {
+        return encrypted + undecodable + tooCostly + unchecked + templates + lackingFacts;
+    }
     /// The fields of `query` that no searched value has.
     [[nodiscard]] QList<QuerySubject> missingFields(const Query &query) const;
 };

@@ -34,6 +34,7 @@ struct QuerySubject
         TimeToLive,
         Format,
         Value,
+        Problem,
         // Of a Kubernetes object.
         ObjectKind,
         Name,
@@ -52,7 +53,7 @@ struct QuerySubject
     [[nodiscard]] bool needsValue() const
     {
         return kind == Kind::Field || kind == Kind::Size || kind == Kind::Format || kind == Kind::Value ||
-               isOfObject();
+               kind == Kind::Problem || isOfObject();
     }
 
     friend bool operator==(const QuerySubject &, const QuerySubject &) = default;

@@ -5,7 +5,9 @@
 #include "core/tables/tablefilter.h"
 #include "core/values/notation.h"
 #include "core/values/secret.h"
+#include "core/values/secretrules.h"
 #include "core/values/valueline.h"
+#include "core/values/visibletext.h"
 
 #include <algorithm>
 #include <cmath>
@@ -50,19 +52,67 @@ std::vector<qint64> leasesOfRows(const Rows &rows)
     return leases;
 }
 
+/// See TableCell::shown. `text` is that of the cell.
+QString shownCellText(const DecodedValue &value, const FieldPath &path, const Datum &field,
+                      const QByteArray &text)
+{
+    QByteArray masked = text;
+    if (const auto &secrets = value.encoding.secrets) {
+        // A secret is masked before the text is cut, because the end of a URL's password tells that it is
+        // one.
+        const QByteArray longer = text.size() < TableCell::mostBytes ? text : fieldText(field, 8 * 1024);
+        if (const QByteArray hidden = secrets->maskedField(value.encoding.key, path.join('.'), longer);
+            hidden != longer)
+            masked = fieldText(Datum::ofText(hidden), TableCell::mostBytes);
+    }
+    if (field.kind != Datum::Kind::Text && masked == text)
+        return {};
+    const bool isString =
+        field.kind == Datum::Kind::Text && (!path.isEmpty() || value.encoding.format != "text");
+    const QString plain = QString::fromUtf8(masked);
+    const QString shown = isString ? visibleString(plain) : markedText(plain);
+    return masked == text && shown == plain ? QString() : shown;
+}
+
+void addFieldCells(TableRow &row, const TableLayout &layout, const DecodedValue &value,
+                   const DecodedValue &saved)
+{
+    const bool hasFields = layout.fields.size() > layout.fields.count(FieldPath());
+    const std::optional<DecodedValue> expanded = hasFields ? layout.expand(value) : std::nullopt;
+    const std::optional<DecodedValue> expandedSaved =
+        hasFields && row.staged ? layout.expand(saved) : std::nullopt;
+    row.cells.reserve(layout.fields.size());
+    for (const FieldPath &path : layout.fields) {
+        TableCell &cell = row.cells.emplace_back();
+        const Datum *const field =
+            findField(expanded && !path.isEmpty() ? expanded->datum : value.datum, path);
+        if (!field)
+            continue;
+        const Datum *const former =
+            findField(expandedSaved && !path.isEmpty() ? expandedSaved->datum : saved.datum, path);
+        const QByteArray text = fieldText(*field, TableCell::mostBytes);
+        const bool isWhole =
+            text.size() < TableCell::mostBytes && std::ranges::none_of(text, [](uchar c) { return c < ' '; });
+        cell = {text.toStdString(), field->kind, isWhole, row.staged && (!former || *former != *field),
+                shownCellText(value, path, *field, text)};
+    }
+}
+
 /// Puts masks into the cells of a Secret. A table may read it in another format, with other fields.
 void coverCells(TableRow &row, const TableLayout &layout, const Datum &value, const Datum &covered)
 {
     for (size_t i = 0; i < row.cells.size(); ++i) {
         const FieldPath &path = layout.fields[qsizetype(i)];
         const Datum *const field = findField(covered, path);
-        if (!row.cells[i].kind || (field && *field == *findField(value, path)))
+        const Datum *const real = findField(value, path);
+        if (!row.cells[i].kind || (field && real && *field == *real))
             continue;
         const QByteArray text = !field           ? QByteArray(secretMask)
                                 : path.isEmpty() ? datumLine(*field).toUtf8()
                                                  : fieldText(*field, TableCell::mostBytes);
         row.cells[i].text = text.toStdString();
         row.cells[i].isWhole = false;
+        row.cells[i].shown = QString();
     }
 }
 
@@ -90,22 +140,14 @@ SharedRow decodedRow(TableRow row, const TableContents &table, FilterMatcher &ma
         row.problemDetail =
             row.problem == DecodingProblem::Encrypted ? value.error->detail : value.error->step;
     } else if (!row.isFolder()) {
-        const Datum saved = row.staged ? layout.decode(key, row.entry.value).datum : Datum();
-        row.cells.reserve(layout.fields.size());
-        for (const FieldPath &path : layout.fields) {
-            TableCell &cell = row.cells.emplace_back();
-            if (const Datum *const field = findField(value.datum, path)) {
-                const QByteArray text = fieldText(*field, TableCell::mostBytes);
-                const bool isWhole = text.size() < TableCell::mostBytes &&
-                                     std::ranges::none_of(text, [](uchar c) { return c < ' '; });
-                cell = {text.toStdString(), field->kind, isWhole,
-                        row.staged && (!findField(saved, path) || *findField(saved, path) != *field)};
-            }
-        }
-        const std::optional<Datum> secret = coveredSecret(value.layers.last(), {}, lineLimits());
+        const DecodedValue saved = row.staged ? layout.decode(key, row.entry.value) : DecodedValue();
+        addFieldCells(row, layout, value, saved);
+        const bool isRevealed = layout.rules.secrets() && layout.rules.secrets()->revealsAll();
+        const std::optional<Datum> secret =
+            isRevealed ? std::nullopt : coveredSecret(value.layers.last(), {}, lineLimits());
         if (secret)
             coverCells(row, layout, value.datum, *secret);
-        addKubectlCells(row, layout, secret ? *secret : value.datum, saved);
+        addKubectlCells(row, layout, secret ? *secret : value.datum, saved.datum);
     }
     return std::make_shared<TableRow>(std::move(row));
 }

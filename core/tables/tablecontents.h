@@ -22,6 +22,8 @@ struct TableCell
     std::optional<Datum::Kind> kind = {}; ///< empty = the value has no such field
     bool isWhole = true;   ///< `text` has no cut, mask or control character, so a line edit can hold it
     bool isStaged = false; ///< it differs from the cluster
+    /// `text` with masks, quotes and marks, only for the screen. Null = it needs none.
+    QString shown = {};
 };
 
 /// The text of a cell, or what its tag stands for.

@@ -2,6 +2,7 @@
 #include "core/tables/tablelayout.h"
 
 #include "core/query/kubectlcolumns.h"
+#include "core/query/valuefields.h"
 #include "core/values/secret.h"
 
 #include <QByteArrayList>
@@ -74,6 +75,22 @@ Encoding proposeEncoding(const TableLayout &layout, const std::vector<Entry> &sa
     return scalar.isAutomatic() && isShared ? common.encoding : scalar;
 }
 
+DecodingLimits tableLimits()
+{
+    return {.bytes = 4 * 1024 * 1024, .items = 500'000};
+}
+
+/// The root element of XML does not count as one of the two levels.
+QList<FieldPath> columnsOfValue(const DecodedValue &value)
+{
+    const std::vector<Datum> &root = value.datum.items;
+    QList<FieldPath> paths =
+        value.encoding.format == "xml" && root.size() == 2 ? fieldsOf(root[1]) : QList<FieldPath>();
+    for (FieldPath &path : paths)
+        path.prepend(root[0].bytes());
+    return paths.isEmpty() ? fieldsOf(value.datum) : paths;
+}
+
 } // namespace
 
 TableLayout TableLayout::propose(const TableScope &scope, const TableChoices &choices,
@@ -88,16 +105,19 @@ TableLayout TableLayout::propose(const TableScope &scope, const TableChoices &ch
     QByteArrayList names;
     QHash<FieldPath, size_t> counts;
     size_t records = 0;
+    size_t configFiles = 0;                    // plain text with fields
     std::optional<QList<FieldPath>> ofKubectl; // if all records have the same
     for (const Entry &sample : samples) {
         if (isCancelled)
             return layout;
         names += sample.key.mid(scope.prefix.size());
         const DecodedValue value = layout.decode(sample.key, sample.value);
+        const std::optional<DecodedValue> expanded = layout.expand(value);
         // In a damaged Secret, a name may have swallowed a value.
-        const QList<FieldPath> paths =
-            value.error && looksLikeSecret(value.layers.last()) ? QList<FieldPath>() : fieldsOf(value.datum);
-        records += !paths.isEmpty();
+        const QList<FieldPath> paths = value.error && looksLikeSecret(value.layers.last())
+                                           ? QList<FieldPath>()
+                                           : columnsOfValue(expanded ? *expanded : value);
+        (value.encoding.format == "text" ? configFiles : records) += !paths.isEmpty();
         if (const QList<FieldPath> columns = kubectlColumns(value.datum); !paths.isEmpty() && !value.error)
             ofKubectl = ofKubectl.value_or(columns) == columns ? columns : QList<FieldPath>();
         for (const FieldPath &path : paths) {
@@ -111,7 +131,7 @@ TableLayout TableLayout::propose(const TableScope &scope, const TableChoices &ch
     layout.fields = layout.offered;
     layout.fields.removeIf([&](const FieldPath &path) { return 2 * counts[path] <= samples.size(); });
     layout.fields = layout.fields.mid(0, mostProposedFields);
-    if (records < samples.size() && layout.encoding.isAutomatic())
+    if (std::max(records, configFiles) < samples.size() && layout.encoding.isAutomatic())
         layout.fields.prepend({});
     if (ofKubectl && !ofKubectl->isEmpty()) {
         layout.fields = *ofKubectl;
@@ -131,7 +151,19 @@ Encoding TableLayout::encodingOf(const QByteArray &key) const
 
 DecodedValue TableLayout::decode(const QByteArray &key, const QByteArray &value) const
 {
-    return decodeValue(value, encodingOf(key), {.bytes = 4 * 1024 * 1024, .items = 500'000});
+    return decodeValue(value, encodingOf(key), tableLimits());
+}
+
+std::optional<DecodedValue> TableLayout::expand(const DecodedValue &value) const
+{
+    return expandedFields(value, rules.formatOf(value.encoding.key).format.isEmpty(), tableLimits());
+}
+
+EncodedValue TableLayout::withCell(const DecodedValue &value, const FieldPath &path, const QByteArray &typed,
+                                   bool addsText) const
+{
+    return withExpandedField(value, rules.formatOf(value.encoding.key).format.isEmpty(), path, typed,
+                             addsText);
 }
 
 QString TableLayout::nameOf(const QByteArray &key) const

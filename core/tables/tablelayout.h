@@ -55,6 +55,12 @@ struct TableLayout
     [[nodiscard]] Encoding encodingOf(const QByteArray &key) const;
     /// Decodes with lower limits than for a single value, because a table has many.
     [[nodiscard]] DecodedValue decode(const QByteArray &key, const QByteArray &value) const;
+    /// The tree in which the columns of a decode() are looked up, if it is not `value.datum`; see
+    /// expandedFields(). The column of the whole value always shows `value.datum`.
+    [[nodiscard]] std::optional<DecodedValue> expand(const DecodedValue &value) const;
+    /// Returns the bytes of a decode() with `typed` in a column; see withExpandedField().
+    [[nodiscard]] EncodedValue withCell(const DecodedValue &value, const FieldPath &path,
+                                        const QByteArray &typed, bool addsText) const;
     /// The key without the prefix, in its type.
     [[nodiscard]] QString nameOf(const QByteArray &key) const;
     [[nodiscard]] QList<TableColumn> columns() const;

@@ -58,12 +58,14 @@ std::optional<TableText> tableText(const TableContents &table, const std::vector
         const TableRow &row = *table.rows[table.shown[place]];
         if (row.isFolder())
             continue;
-        Datum value =
-            row.problem ? Datum::ofTextOrBytes(row.value()) : layout.decode(row.entry.key, row.value()).datum;
+        const DecodedValue decoded = row.problem ? DecodedValue{.datum = Datum::ofTextOrBytes(row.value())}
+                                                 : layout.decode(row.entry.key, row.value());
+        const std::optional<DecodedValue> expanded = layout.expand(decoded);
         QByteArrayList cells{layout.nameOf(row.entry.key).toUtf8()};
         Datum object{Datum::Kind::Map};
         object.add(Datum::ofText(names[0]), Datum::ofText(cells[0]));
         for (const FieldPath &path : layout.fields) {
+            const Datum &value = expanded && !path.isEmpty() ? expanded->datum : decoded.datum;
             const auto cell = kubectlHeading(path).isEmpty() ? std::nullopt : kubectlCell(value, path);
             const Datum printed = cell ? Datum::ofText(kubectlText(path, *cell, now)) : Datum();
             const Datum *const field = cell ? &printed : findField(value, path);

@@ -158,7 +158,8 @@ private:
             return ofText(subject, cell);
         case QuerySubject::Kind::Lease:
             return subject + QLatin1String(" = 0x") + text;
-        case QuerySubject::Kind::Format: // `=` also finds a format inside wrappers
+        case QuerySubject::Kind::Format:  // `=` also finds a format inside wrappers
+        case QuerySubject::Kind::Problem: // a cell may list several
         case QuerySubject::Kind::TimeToLive:
             return {};
         default:

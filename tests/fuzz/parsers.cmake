@@ -22,7 +22,7 @@ etcdscope_sanitized_sources(commands quoting txnsource)
 etcdscope_sanitized_sources(
   datadir loggedrequest logrecord raftlog raftlogbuilder segmentscan snapfile logreplay replay/replayedaccounts
   replay/replayedcluster replay/replayedkeys replay/requestapplier replay/solevoter)
-etcdscope_sanitized_sources(edit journal savedwork secretfilter stage/stagedchange write writeaheadfile)
+etcdscope_sanitized_sources(edit journal savedwork secretfilter stage/stagedchange workkey write writeaheadfile)
 etcdscope_sanitized_sources(keys decodedkey fuzzypattern indexfile indexwalk keyblock keychanges keycursor keyindex
                             keymatcher keytree)
 etcdscope_sanitized_sources(kubernetes)
@@ -36,7 +36,7 @@ etcdscope_sanitized_sources(
   query bareliteral catalogsampler completion exactdecimal fieldcatalog fieldcomparison fieldfinder fieldtree
   fieldtreejson kubectlcells kubectlcolumns objectfacts
   matchinglines plaintextsearch queriedvalue query querycells querycondition querymatcher querynumber
-  queryparser querysyntax querytally querytext querytree textpattern textreplacer)
+  queryparser querysyntax querytally querytext querytree textpattern textreplacer valuefields)
 etcdscope_sanitized_sources(rpc fieldscanner gatewayjson grpcframes gzip hotdecoder status)
 etcdscope_sanitized_sources(snapshot boltreader keyorder packedreader packedsnapshot packedstream rawfile scratchfile
                             snapshotcontents snapshotreader storedrecords versionlog boltlayout boltsalvager chosenkeys
@@ -52,6 +52,7 @@ etcdscope_sanitized_sources(
   import/yamlevents import/yamlreader import/yamltext)
 etcdscope_sanitized_sources(tunnel sshquestion tunnelsettings)
 etcdscope_sanitized_sources(v2 errors keysjson v2entries v2listingreader v2nodescanner)
+etcdscope_sanitized_sources(validation)
 etcdscope_sanitized_sources(values)
 etcdscope_sanitized_sources(watch watchevent)
 target_sources(test_sanitized PRIVATE "${CMAKE_SOURCE_DIR}/ui/workspace/typedtext.cpp") # needs only QtCore
@@ -64,6 +65,7 @@ endif()
 foreach(
   class
   fuzz/tst_mutatedanswers
+  fuzz/tst_mutatedconfigs
   fuzz/tst_mutatedconnections
   fuzz/tst_mutatedcontent
   fuzz/tst_mutatedfilenames
@@ -96,6 +98,7 @@ set_target_properties(test_sanitized PROPERTIES UNITY_BUILD ${ETCDSCOPE_UNITY} U
                                                 AUTOMOC_EXECUTABLE "${CMAKE_BINARY_DIR}/moc")
 configure_file(../unit/values/places.h.in places.h)
 target_include_directories(test_sanitized PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
+target_include_directories(test_sanitized SYSTEM PRIVATE "${TOMLPLUSPLUS_INCLUDE_DIR}")
 target_precompile_headers(test_sanitized PRIVATE ${CORE_HEADERS} <QDataStream> <QFile> <QJsonDocument> <QJsonObject>)
 target_link_libraries(test_sanitized PRIVATE etcdscope_options etcdscope_testmain etcdscope_qttest etcdscope_proto
                                              OpenSSL::Crypto PkgConfig::Archive PkgConfig::Formats PkgConfig::Sodium Qt6::Core Qt6::Network)

@@ -163,7 +163,9 @@ class Writer:
         chance = self.chance
         key, order = chance.choice(self.keys), chance.choice(ORDERS)
         if chance.random() < 0.1:
-            return "has " + chance.choice(["@lease", "@ttl", *OBJECT_WORDS])
+            return "has " + chance.choice(["@lease", "@ttl", "@problem", *OBJECT_WORDS])
+        if chance.random() < 0.1:
+            return self.compared("@problem", chance.choice(["=", "!="]), chance.choice(["syntax", "duplicate-key"]))
         if chance.random() < 0.25:
             fact = chance.choice(list(OBJECT_WORDS))
             word = self.literal(self.any_case(chance.choice(OBJECT_WORDS[fact])))

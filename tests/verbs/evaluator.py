@@ -12,7 +12,8 @@ from decimal import Decimal
 from fractions import Fraction
 
 OBJECT_FACTS = ("@kind", "@name", "@namespace", "@manager")
-FACTS = ("@key", "@size", "@version", "@created", "@modified", "@lease", "@ttl", "@format", "@value", *OBJECT_FACTS)
+FACTS = ("@key", "@size", "@version", "@created", "@modified", "@lease", "@ttl", "@format", "@value", "@problem",
+         *OBJECT_FACTS)
 FOLDERS = {"secrets": "Secret", "configmaps": "ConfigMap"}  # of the built-in kinds, it knows these
 NUMERIC_FACTS = ("@size", "@version", "@created", "@modified", "@ttl")
 SIZES = {"b": 1, "bytes": 1} | {f"{letter}ib": 1024 ** power for power, letter in enumerate("kmgt", 1)} \
@@ -346,6 +347,14 @@ def names_and_scalars(thing):
     return [text for element in thing for text in names_and_scalars(element)] if is_list(thing) else [text_of(thing)]
 
 
+def problems(thing):
+    """The ids of the checks that fail. Of these, it knows syntax and duplicate-key, and no summaries."""
+    if isinstance(thing, Map):
+        is_repeated = len({name for name, _ in thing}) < len(thing)
+        return ["duplicate-key"] * is_repeated + problems([value for _, value in thing])
+    return [one for element in thing for one in problems(element)] if is_list(thing) else []
+
+
 # --- Kubernetes objects ---
 
 UNKNOWN = object()
@@ -413,6 +422,9 @@ class Query:
             return None if text is UNKNOWN else text is not None and (kind == "has" or self.holds(kind, text, literal))
         if tree is ENCRYPTED:
             return None
+        if subject == "@problem":
+            checks = ["syntax"] if "text" in formats and re.match(BEGINS_LIKE_JSON, tree) else problems(tree)
+            return any(kind == "has" or self.holds(kind, check, literal) for check in checks)
         if subject != "@value" and "text" in formats:
             return None if re.match(BEGINS_LIKE_JSON, tree) else False
         found = [tree] if subject == "@value" else follow(tree, subject)

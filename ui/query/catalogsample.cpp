@@ -4,6 +4,7 @@
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
+#include "core/query/valuefields.h"
 #include "core/values/secret.h"
 #include "core/values/valuedecoder.h"
 
@@ -125,10 +126,14 @@ void CatalogSample::take(EntryBatch &batch)
             for (qsizetype i = 0; i < values->size(); ++i) {
                 const QByteArray value = values->value(i).toByteArray();
                 const Encoding encoding = rules.ruleOf(values->key(i)).encoding;
-                if (const std::optional<Datum> covered = coveredSecret(value, encoding))
-                    catalog.add(*covered);
-                else if (const DecodedValue decoded = decodeValue(value, encoding); !decoded.error)
-                    catalog.add(decoded.datum);
+                Encoding ofKubernetes = encoding;
+                ofKubernetes.secrets.reset();
+                if (const std::optional<Datum> covered = coveredSecret(value, ofKubernetes)) {
+                    catalog.add(*covered, encoding);
+                } else if (const DecodedValue decoded = decodeValue(value, encoding); !decoded.error) {
+                    const auto expanded = expandedFields(decoded, encoding.format.isEmpty(), {});
+                    catalog.add(expanded ? expanded->datum : decoded.datum, encoding);
+                }
             }
             return catalog;
         },

@@ -131,6 +131,8 @@ QString factHint(const QString &fact)
         return CompletionPopup::tr("such as json, yaml or gzip");
     case Value:
         return CompletionPopup::tr("the whole value");
+    case Problem:
+        return CompletionPopup::tr("a syntax error or a likely mistake");
     case ObjectKind:
         return CompletionPopup::tr("kind of a Kubernetes object, such as Pod");
     case Name:

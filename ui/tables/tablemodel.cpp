@@ -7,11 +7,11 @@
 #include "core/kubernetes/objectkey.h"
 #include "core/query/kubectlcolumns.h"
 #include "core/values/valueline.h"
+#include "ui/text/decodingtext.h"
 #include "ui/text/format.h"
+#include "ui/text/formatname.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
-#include "ui/values/decodingtext.h"
-#include "ui/widgets/formatname.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
@@ -154,6 +154,8 @@ QString TableModel::text(const TableRow &row, const QModelIndex &index) const
                          row.entry.key.left(m_contents->layout.scope.prefix.size() + 400));
     case Field:
         if (const TableCell *const cell = cellAt(index)) {
+            if (!cell->shown.isNull())
+                return cell->shown;
             const QString meaning = cell->isWhole ? cellMeaning(*cell) : cellMeaning(*cell).simplified();
             return printable(kubectlText(m_columns[index.column()].path, meaning.toUtf8(),
                                          QDateTime::currentSecsSinceEpoch()));

@@ -7,6 +7,8 @@
 #include "core/store/keyrange.h"
 #include "core/tables/tablecontents.h"
 #include "core/tables/tableexpiries.h"
+#include "core/tables/tabletext.h"
+#include "core/values/secretrules.h"
 #include "core/watch/eventmatcher.h"
 #include "core/watch/savedwatch.h"
 #include "core/watch/watchevent.h"
@@ -24,6 +26,7 @@
 
 #include <atomic>
 #include <memory>
+#include <optional>
 #include <vector>
 
 using namespace etcdscope;
@@ -82,6 +85,70 @@ private slots:
         QCOMPARE(namesOf(table), "d");
         QCOMPARE(table.outcome.byText.matches, 1);
         QCOMPARE(table.outcome.byQuery.searched, 5);
+    }
+
+    void cellsOfTextFormatsAreEdited_data()
+    {
+        QTest::addColumn<QByteArray>("value");
+        QTest::addColumn<QByteArray>("column");
+        const auto row = [](const char *value, const char *column) {
+            QTest::newRow(value) << QByteArray(value) << QByteArray(column);
+        };
+        row("# main\n[db]\nport = 5432\n", "db/port");
+        row("[db]\nport = 5432 ; main\nhost = a b\n", "db/port");
+        row("<app><db><port>5432</port></db></app>", "app/db/port");
+        row("db.port=5432\ndb.host=a\n", "db.port");
+        row("PORT=5432\nHOST=a\n", "PORT");
+    }
+    void cellsOfTextFormatsAreEdited()
+    {
+        QFETCH(QByteArray, value);
+        QFETCH(const QByteArray, column);
+        const TableContents table = tableOf(value);
+        const TableLayout &layout = table.layout;
+        QCOMPARE(layout.fields.first(), column.split('/'));
+        QCOMPARE(table.rows[0]->cells[0].text, "5432");
+        QCOMPARE(table.catalog.find(layout.fields.first()).values, QStringList{u"5432"_s});
+        QCOMPARE(namesOf(filtered(table, QString::fromUtf8(layout.fields.first().join('.')) + u" > 80"_s)),
+                 "a");
+        QVERIFY(tableText(table, {0}, TableFormat::Tabs).value_or(TableText()).text.startsWith("a\t5432"));
+        const EncodedValue edited =
+            layout.withCell(layout.decode("/t/a", value), column.split('/'), "6432", false);
+        QCOMPARE(edited.bytes, value.replace("5432", "6432"));
+    }
+
+    void anEditNeverChangesAnAlias()
+    {
+        const QByteArray value = "base: &b\n  x: 1\nv: &v '1'\none: *b\ntwo:\n  <<: *b\n  y: 2\nw: *v\n";
+        const TableContents table = tableOf(value);
+        const TableLayout &layout = table.layout;
+        QCOMPARE(tableText(table, {0}, TableFormat::Csv).value_or(TableText()).text,
+                 "key,base.x,v,one.x,two.y,two.x,w\na,1,1,1,2,1,1\n");
+        const auto edit = [&](const FieldPath &path) {
+            return layout.withCell(layout.decode("/t/a", value), path, "7", false);
+        };
+        for (const FieldPath &path : {FieldPath{"base", "x"}, {"one", "x"}, {"two", "x"}}) {
+            const std::optional<DecodingError> error = edit(path).error;
+            QVERIFY(error && error->problem == DecodingProblem::SharedPart);
+        }
+        QVERIFY(edit({"v"}).error);
+        QCOMPARE(edit({"two", "y"}).bytes, QByteArray(value).replace("y: 2", "y: 7"));
+        QCOMPARE(edit({"w"}).bytes, QByteArray(value).replace("*v", "\"7\""));
+    }
+
+    void masksAndMarksAreOnlyForTheScreen()
+    {
+        FormatRules rules;
+        rules.setSecrets(std::make_shared<SecretRules>());
+        const TableContents table = tableOf(R"({"n":30,"s":"30","w":"a ","password":"hunter2"})", rules);
+        QStringList shown;
+        for (const TableCell &cell : table.rows[0]->cells) {
+            QVERIFY(cell.isWhole);
+            shown += QString::fromStdString(cell.text) + u'>' + cell.shown;
+        }
+        QCOMPARE(shown.join(u'|'), u"30>|30>\"30\"|a >a␣|hunter2>••••••••"_s);
+        QVERIFY(tableText(table, {0}, TableFormat::Tabs).value_or(TableText()).text.endsWith("\thunter2\n"));
+        QVERIFY(table.catalog.find({"password"}).values.isEmpty());
     }
 
     void aTableRemarksWhatItCouldNotCompare()
@@ -183,6 +250,13 @@ private:
             {.key = "/t/zone=eu/", .kind = Entry::Kind::Directory}};
         const TableContents empty{.layout = {.scope = {"/t/"}}};
         return empty.updated({.read = {{KeyRange::prefix("/t/"), entries}}}, m_isCancelled);
+    }
+    [[nodiscard]] TableContents tableOf(const QByteArray &value, const FormatRules &rules = {}) const
+    {
+        const Entry entry{.key = "/t/a", .value = value, .modRevision = 2};
+        const TableContents empty{.layout = {.scope = {"/t/"}}};
+        return empty.updated({.read = {{KeyRange::prefix("/t/"), {entry}}}, .choices = {rules}},
+                             m_isCancelled);
     }
     [[nodiscard]] TableContents filtered(const TableContents &table, const QString &typed) const
     {

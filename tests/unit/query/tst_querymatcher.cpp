@@ -15,6 +15,7 @@
 #include "core/values/encoding.h"
 #include "core/values/notation.h"
 #include "core/values/secret.h"
+#include "core/values/secretrules.h"
 #include "core/values/valuedecoder.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
@@ -94,6 +95,18 @@ private slots:
         row("pickle", "(dp0\nVtask\np1\ncapp\nJob\np2\n(tRp3\n(dp4\nVid\np5\nI7\nsbs.",
             "task.id = 7; task ~ Job; @format = pickle", "task ~ other");
         row("documents", "a: 1\nb: 2\n---\na: 3\n", "a = 1; a = 3; [1].a = 3", "[0].a = 3");
+        row("aliases",
+            "base: &b\n  x: 1\n  y: &n 2\none: *b\nn: *n\ntwo:\n  y: 3\n  <<: [*b, {x: 4, z: 5}]\n",
+            "one.x = 1; n = 2; two.x = 1; two.y = 3; two.z = 5; one ~ y",
+            "one.x = 2; two.x = 4; two.y = 2; has two.w");
+        const char *const port = "db.port = 5432; db.port > 5000; @format = text; @value ~ 5432";
+        row("TOML", "[db]\nport = 5432\nhost = \"a\"\n", port, "db.port = 1; has port; @format != toml");
+        row("INI", "[db]\nport = 5432\nhost = a b\n", port, "db.host = a; @format != ini; @format = toml");
+        row("XML", "<db><port>5432</port></db>", port, "db.port = 1; @value = 5432");
+        row("XML root", "<app>\n<db port='5432'/>\n</app>\n", port, "app.db.port != 5432; has port");
+        row("properties", "db.port=5432\ndb.host=a\n", port, "has db; db.host = b");
+        row(".env", "PORT=5432\nexport HOST='a b'\n", "port = 5432; HOST = a b; @value ~ export",
+            "has export");
         row("wrappers", stored("{\"a\": 1}", {"json", {"gzip"}}),
             "a = 1; @format = gzip; @format = JSON; @format != yaml", "@format != gzip; @format !~ js");
         row("character set", utf16("{\"a\": \"ü\"}"), "a = Ü", "a = u");
@@ -177,7 +190,7 @@ private slots:
         QCOMPARE(verdict(typed("@value ~ pod"), broken), Yes);
         QCOMPARE(verdict(typed("job"), broken), No);
         QCOMPARE(verdict(typed("not has a"), "{{ template }}"), Yes);
-        const QByteArray aliases = "base: &b\n  x: 1\none: *b\ntwo:\n  <<: *b\n";
+        const QByteArray aliases = "one: &a\n  <<: *a\ntwo:\n  <<: *b\n"; // a cycle, and no anchor
         QCOMPARE(verdict(typed("not one.x = 1"), aliases), Undecodable);
         QCOMPARE(verdict(typed("not two.x = 1"), aliases), Undecodable);
 
@@ -192,6 +205,106 @@ private slots:
                  (QList<qint64>{6, 1, 1, 2, 1, 1}));
         QVERIFY(tally.remarks == (QList<QueryRemark>{{.subject = {QuerySubject::Kind::Value}}}));
         QCOMPARE(matcher.takeTally().searched, 0);
+    }
+
+    void aliasesCannotGrowWithoutEnd()
+    {
+        QByteArray bomb = "a0: &a0 [x, x]\n";
+        for (int i = 1; i < 60; ++i)
+            bomb += QStringLiteral("a%1: &a%1 [*a%2, *a%2]\n").arg(i).arg(i - 1).toUtf8();
+        const auto error = decodeValue(bomb, {"yaml"}, {.followsAliases = true}).error;
+        QVERIFY(error && error->problem == DecodingProblem::Repetitive);
+        QCOMPARE(verdict(typed("a0 = x"), bomb), Yes);
+        QCOMPARE(verdict(typed("not a59 = x"), bomb), Undecodable);
+        QCOMPARE(verdict(typed("b = 1"), "a: &a 1\nc: 2\n---\nb: *a\n"), Undecodable);
+    }
+
+    void aKeysExtensionGivesOneLineFields()
+    {
+        QueryMatcher matcher(query("db.port = 5432"), {});
+        QCOMPARE(matcher.peek({.key = "/app.properties", .value = "db.port=5432"}), Yes);
+        QCOMPARE(matcher.peek({.key = "/app", .value = "db.port=5432"}), No);
+        QCOMPARE(verdict(typed("db.port = 5432"), "[db]\nport = 5432\n", {"text"}), No);
+        QCOMPARE(lines("db.port = 5432", "[db]\nhost = 'a'\nport = 5432\n").split('|').last(),
+                 "3 port = <5432>");
+    }
+
+    void findsStoredProblems()
+    {
+        const QByteArray twice = json("{'a':1,'a':2}");
+        for (const char *const text : {"has @problem", "@problem = duplicate-key",
+                                       "@problem ~ duplicate key a", "@problem != syntax"}) {
+            QCOMPARE(verdict(typed(text), twice), Yes);
+            QCOMPARE(verdict(typed(text), json("{'a':1}")), No);
+        }
+        QCOMPARE(verdict(typed("@problem != duplicate-key"), twice), No);
+        QCOMPARE(verdict(typed("@problem ~ invalid json"), json("{'a':1,}")), Yes);
+        QCOMPARE(lines("has @problem", twice), "3   <\"a\">: 2");
+        QCOMPARE(QueryMatcher(Query(), {}).cells({.value = "db "}, subjects({"@problem"}))[0].text,
+                 "whitespace: trailing whitespace in line 1");
+
+        FormatRules rules;
+        rules.setIgnored({QStringLiteral("/old/*"), "duplicate-key"}, true);
+        QueryMatcher matcher(query("has @problem"), rules);
+        QCOMPARE(matcher.peek({.key = "/old/a", .value = twice}), No);
+        QCOMPARE(matcher.peek({.key = "/new/a", .value = twice}), Yes);
+        QCOMPARE(matcher.peek({.key = "/new/a"}), LacksFact);
+    }
+
+    void namesWhatWasNotChecked()
+    {
+        QueryMatcher matcher(query("not has @problem"), {});
+        const QByteArray deep = json("{'a':").repeated(300) + '1' + QByteArray(300, '}');
+        QCOMPARE(matcher.match({.key = "/s", .value = "k8s:enc:aescbc:v1:key1:\x01\xfe"}), Encrypted);
+        QCOMPARE(matcher.match({.key = "/t.json", .value = json("{'a': {{ .a }}}")}), QueryVerdict::Template);
+        for (int i = 0; i < 9; ++i)
+            QCOMPARE(matcher.match({.key = QByteArray::number(i), .value = deep}), QueryVerdict::NotChecked);
+        const QueryTally tally = matcher.takeTally();
+        QCOMPARE((QList{tally.encrypted, tally.templates, tally.unchecked, tally.skipped()}),
+                 (QList<qint64>{1, 1, 9, 11}));
+        QString named;
+        for (const QueryRemark &remark : tally.remarks)
+            named += remark.literal;
+        QCOMPARE(named, QStringLiteral("01234"));
+    }
+
+    void cellsShowDifferences()
+    {
+        const QByteArray value = json("{'n': 30, 's': '30', 'l': ['true', true], 'w': 'a\\tb '}");
+        QueryMatcher matcher(Query(), {});
+        QByteArrayList shown;
+        for (const QueryCell &cell : matcher.cells({.value = value}, subjects({"n", "s", "l", "w"})))
+            shown += cell.text.value_or("-") + '>' + cell.shown;
+        QCOMPARE(shown.join('|'), "30>|30>\"30\"|true, true>\"true\", true|a\tb >a⇥b␣");
+        QVERIFY(matcher.cells({.value = "30"}, subjects({"@value"}))[0].shown.isEmpty());
+    }
+
+    void masksTheSecretsOfAnyApplication()
+    {
+        const QByteArray url = "postgres://" + QByteArray(180, 'u') + ":hunter2hunter2hunter2@db";
+        const QByteArray object = json("{'db':{'password':'hunter2','host':'a','url':'" + url + "'}}");
+        for (const QByteArray &value :
+             {object, stored(object, {"cbor"}), QByteArray("[db]\npassword = hunter2\nhost = a\n")}) {
+            for (const auto &[text, isRevealed] :
+                 {std::pair("db.password = hunter2", false), {"hunter", false}, {"hunter", true}}) {
+                FormatRules rules;
+                rules.setSecrets(std::make_shared<SecretRules>(SecretPatterns(), isRevealed));
+                QueryMatcher matcher(query(text), rules);
+                const QueriedKey key{.key = "/app", .value = value};
+                QCOMPARE(matcher.match(key), Yes);
+                QByteArray shown = matcher.excerpt(key).text;
+                for (const MatchingLine &line : matcher.lines(key))
+                    shown += marked(line);
+                for (const QueryCell &cell :
+                     matcher.cells(key, subjects({"db.password", "db.url", "db", "@value"})))
+                    shown += cell.text.value_or("") + cell.shown;
+                QVERIFY2(shown.contains("hunt") == isRevealed, shown.constData());
+                QVERIFY2(shown.contains(secretMask) || isRevealed, shown.constData());
+                const FieldCatalog catalog = matcher.takeTally().found;
+                QVERIFY(catalog.find({"db", "password"}).values.isEmpty());
+                QCOMPARE(catalog.find({"db", "host"}).values, QStringList{QStringLiteral("a")});
+            }
+        }
     }
 
     void followsTheFormatRules()

@@ -27,7 +27,10 @@ ConditionSearch::ConditionSearch(KeySpace &keys, QObject *parent)
     connect(&m_search, &QuerySearch::progressed, this, &ConditionSearch::followSearch);
     connect(&keys.feed(), &LiveFeed::stateChanged, this, &ConditionSearch::runIfFree, Qt::QueuedConnection);
     connect(&keys.preferences(), &Preferences::changed, this, [this] {
-        if (isCurrent() && m_started.needsValues() && m_rules != m_keys.preferences().rules())
+        // The columns have masks even if the query reads no value.
+        const FormatRules &rules = m_keys.preferences().rules();
+        if (isCurrent() &&
+            (m_started.needsValues() ? m_rules != rules : m_rules.secrets() != rules.secrets()))
             start();
     });
 }

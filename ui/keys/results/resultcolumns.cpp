@@ -84,6 +84,7 @@ QList<QuerySubject> factsOfStore(const StoreFeatures &features)
     if (features.leases)
         facts.append({Kind::Lease});
     facts.append({Kind::TimeToLive});
+    facts.append({Kind::Problem});
     return facts;
 }
 
@@ -110,6 +111,8 @@ QString subjectTitle(const QuerySubject &subject, const QList<QuerySubject> &oth
         return ColumnWords::tr("Format");
     case QuerySubject::Kind::Value:
         return ColumnWords::tr("Value");
+    case QuerySubject::Kind::Problem:
+        return ColumnWords::tr("Problem");
     case QuerySubject::Kind::ObjectKind:
         return ColumnWords::tr("Kind");
     case QuerySubject::Kind::Name:

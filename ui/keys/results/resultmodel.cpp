@@ -281,6 +281,8 @@ MarkedText ResultModel::textOf(const QueryRow &row, int column, bool withMarks) 
         cell.text = QByteArray::number(row.modRevision);
     else if (row.cells && size_t(column) <= row.cells->size())
         cell = (*row.cells)[size_t(column) - 1];
+    if (!cell.shown.isEmpty())
+        cell.text = cell.shown;
     if (!cell.text || isNumericFact(subject) || !kubectlHeading(subject.path).isEmpty())
         return {resultCellText(subject, cell, m_features)};
     std::vector<ByteRange> marks;

@@ -55,6 +55,15 @@ ResultPreview::ResultPreview(KeySpace &keys, QWidget *parent)
     layout->addWidget(head);
     layout->addWidget(m_text, 1);
     connect(m_open, &QPushButton::clicked, this, &ResultPreview::openRequested);
+    connect(&keys.preferences(), &Preferences::changed, this,
+            [this, secrets = keys.preferences().rules().secrets()]() mutable {
+                const auto current = m_keys.preferences().rules().secrets();
+                if (std::exchange(secrets, current) != current) {
+                    m_isOutdated = false;
+                    showLines({}, {});
+                    read();
+                }
+            });
     read();
 }
 

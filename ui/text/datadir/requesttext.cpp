@@ -281,7 +281,8 @@ QString skippedRequestsText(const FilteredRequests &found)
     if (tally.encrypted > 0)
         sentences += RequestText::tr("%Ln request(s) with encrypted values could not be searched.", nullptr,
                                      int(tally.encrypted));
-    if (const qint64 count = tally.undecodable + tally.tooCostly; count > 0)
+    if (const qint64 count = tally.undecodable + tally.tooCostly + tally.unchecked + tally.templates;
+        count > 0)
         sentences +=
             RequestText::tr("The values of %Ln request(s) could not be decoded, or were too large to search.",
                             nullptr, int(count));

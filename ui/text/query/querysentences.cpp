@@ -94,6 +94,8 @@ QString subjectWords(const QuerySubject &subject)
         return QueryWords::tr("the format");
     case Value:
         return QueryWords::tr("the value");
+    case Problem:
+        return QueryWords::tr("a problem of the value");
     case ObjectKind:
         return QueryWords::tr("the object's kind");
     case Name:
@@ -109,7 +111,8 @@ QString subjectWords(const QuerySubject &subject)
 bool comparesNumbers(const QueryNode &node)
 {
     return !node.number.empty() && node.subject.kind != QuerySubject::Kind::Key &&
-           node.subject.kind != QuerySubject::Kind::Format && !node.subject.isOfObject();
+           node.subject.kind != QuerySubject::Kind::Format &&
+           node.subject.kind != QuerySubject::Kind::Problem && !node.subject.isOfObject();
 }
 
 QString literalWords(const QueryNode &node)
@@ -162,6 +165,8 @@ QString meaningOfNode(const QueryNode &node)
             return QueryWords::tr("the key has a lease");
         if (node.subject.kind == QuerySubject::Kind::TimeToLive)
             return QueryWords::tr("the key has a time to live");
+        if (node.subject.kind == QuerySubject::Kind::Problem)
+            return QueryWords::tr("the value has a problem");
         return QueryWords::tr("%1 is present").arg(subjectWords(node.subject));
     case Equal:
         return QueryWords::tr("%1 is %2").arg(subjectWords(node.subject), literalWords(node));
@@ -233,11 +238,26 @@ QString unknownFactsSentence(const QueryTally &tally)
         .arg(unknown);
 }
 
+QString uncheckedSentence(const QueryTally &tally)
+{
+    QStringList keys;
+    for (const QueryRemark &remark : tally.remarks) {
+        if (remark.kind == QueryRemark::Kind::NotChecked)
+            keys += shortened(remark.literal);
+    }
+    if (keys.size() < tally.unchecked)
+        keys += QStringLiteral("…");
+    return QueryWords::tr("%Ln value(s) were not checked because of their size or nesting: %1.", nullptr,
+                          pluralCount(tally.unchecked))
+        .arg(keys.join(QLatin1String(", ")));
+}
+
 QString remarkSentence(const QueryRemark &remark)
 {
     const QString subject = shownQueryText(remark.subject.text());
     switch (remark.kind) {
     case QueryRemark::Kind::NotKnown:
+    case QueryRemark::Kind::NotChecked:
         break;
     case QueryRemark::Kind::NumbersNotCompared:
         return QueryWords::tr("%1 holds numbers, which were not compared with the text %2.")
@@ -379,6 +399,11 @@ QString querySkippedSentence(const QueryTally &tally)
     if (tally.tooCostly > 0)
         sentences += QueryWords::tr("%Ln key(s) were skipped, because the expression took too long.", nullptr,
                                     pluralCount(tally.tooCostly));
+    if (tally.unchecked > 0)
+        sentences += uncheckedSentence(tally);
+    if (tally.templates > 0)
+        sentences +=
+            QueryWords::tr("%Ln template(s) were not checked.", nullptr, pluralCount(tally.templates));
     if (tally.lackingFacts > 0)
         sentences += unknownFactsSentence(tally);
     // A long query could fill the page with them.

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/query/valuefields.h"
+
+#include "core/values/configfields.h"
+#include "core/values/notation.h"
+
+#include <QByteArray>
+
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+std::optional<DecodedValue> asConfigFile(const DecodedValue &value, bool isDetected,
+                                         const DecodingLimits &limits)
+{
+    if (!isDetected || value.error || value.encoding.format != "text")
+        return std::nullopt;
+    DecodedValue config = withConfigFields(value, limits);
+    return config.encoding.format == "text" ? std::nullopt : std::optional(std::move(config));
+}
+
+bool mayHaveAliases(const DecodedValue &value)
+{
+    return !value.error && value.encoding.format == "yaml" && !value.layers.isEmpty() &&
+           (value.layers.last().contains('*') || value.layers.last().contains("<<"));
+}
+
+} // namespace
+
+std::optional<DecodedValue> expandedFields(const DecodedValue &value, bool isDetected, DecodingLimits limits)
+{
+    std::optional<DecodedValue> config = asConfigFile(value, isDetected, limits);
+    const DecodedValue &parsed = config ? *config : value;
+    if (!mayHaveAliases(parsed))
+        return config;
+    limits.followsAliases = true;
+    Coding coding(parsed.layers.last(), parsed.encoding, limits);
+    Datum followed = decoderOf(parsed.encoding.format).decode(coding);
+    if (!coding.ok())
+        return config;
+    return DecodedValue{parsed.encoding, parsed.layers, std::move(followed)};
+}
+
+EncodedValue withExpandedField(const DecodedValue &value, bool isDetected, const FieldPath &path,
+                               const QByteArray &typed, bool addsText)
+{
+    const std::optional<DecodedValue> config = asConfigFile(value, isDetected && !path.isEmpty(), {});
+    const DecodedValue &former = config ? *config : value;
+    if (!mayHaveAliases(former))
+        return withField(former, path, typed, addsText);
+
+    EncodedValue refusal{.error = DecodingError{.problem = DecodingProblem::SharedPart,
+                                                .step = encodingName(former.encoding)}};
+    const std::optional<DecodedValue> before = expandedFields(former, false, {});
+    if (!before)
+        return refusal;
+    const Datum *const own = findField(former.datum, path);
+    const Datum *const shown = findField(before->datum, path);
+    // Only an alias itself, or a field that is merged into the top level, can get a value of its own.
+    if (shown && !own && path.size() > 1)
+        return refusal;
+    const bool isText = shown ? shown->kind == Datum::Kind::Text : addsText;
+    EncodedValue edited =
+        withField(former, path, own && own->hasTag("alias") && isText ? jsonQuoted(typed) : typed,
+                  own ? addsText : isText);
+    if (edited.error)
+        return edited;
+    const DecodedValue written = decodeValue(edited.bytes, former.encoding);
+    const std::optional<DecodedValue> after = expandedFields(written, false, {});
+    const bool spreads =
+        mayHaveAliases(written) && (!after || changedParts(after->datum, before->datum).size() >
+                                                  changedParts(written.datum, former.datum).size());
+    return spreads ? std::move(refusal) : std::move(edited);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/values/fields.h"
+#include "core/values/valuedecoder.h"
+
+#include <optional>
+
+// The fields that queries, completion and tables see. They go beyond decodeValue(): TOML, XML, INI,
+// properties and .env are parsed, and YAML aliases are followed. `isDetected` is false if the user has chosen
+// the format of the value.
+
+namespace etcdscope {
+
+/// Returns std::nullopt if the fields are those of `value.datum`. That includes YAML whose aliases expand
+/// beyond the limits. The result must not be encoded.
+[[nodiscard]] std::optional<DecodedValue> expandedFields(const DecodedValue &value, bool isDetected,
+                                                         DecodingLimits limits);
+
+/// withField() for such a field. Fails with SharedPart if a YAML alias would change too.
+[[nodiscard]] EncodedValue withExpandedField(const DecodedValue &value, bool isDetected,
+                                             const FieldPath &path, const QByteArray &typed, bool addsText);
+
+} // namespace etcdscope
