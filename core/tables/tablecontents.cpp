@@ -52,26 +52,15 @@ std::vector<qint64> leasesOfRows(const Rows &rows)
     return leases;
 }
 
-/// See TableCell::shown. `text` is that of the cell.
-QString shownCellText(const DecodedValue &value, const FieldPath &path, const Datum &field,
-                      const QByteArray &text)
+/// A long text is masked before it is cut, because only the end of a URL's password tells that it is one. A
+/// short text stays real for the cell editor.
+QByteArray cutCellText(const Encoding &encoding, const FieldPath &path, const Datum &field)
 {
-    QByteArray masked = text;
-    if (const auto &secrets = value.encoding.secrets) {
-        // A secret is masked before the text is cut, because the end of a URL's password tells that it is
-        // one.
-        const QByteArray longer = text.size() < TableCell::mostBytes ? text : fieldText(field, 8 * 1024);
-        if (const QByteArray hidden = secrets->maskedField(value.encoding.key, path.join('.'), longer);
-            hidden != longer)
-            masked = fieldText(Datum::ofText(hidden), TableCell::mostBytes);
-    }
-    if (field.kind != Datum::Kind::Text && masked == text)
-        return {};
-    const bool isString =
-        field.kind == Datum::Kind::Text && (!path.isEmpty() || value.encoding.format != "text");
-    const QString plain = QString::fromUtf8(masked);
-    const QString shown = isString ? visibleString(plain) : markedText(plain);
-    return masked == text && shown == plain ? QString() : shown;
+    if (!encoding.secrets)
+        return fieldText(field, TableCell::mostBytes);
+    const QByteArray longer = fieldText(field, 2 * 1024);
+    return fieldText(Datum::ofText(encoding.secrets->maskedField(encoding.key, path.join('.'), longer)),
+                     TableCell::mostBytes);
 }
 
 void addFieldCells(TableRow &row, const TableLayout &layout, const DecodedValue &value,
@@ -93,8 +82,10 @@ void addFieldCells(TableRow &row, const TableLayout &layout, const DecodedValue 
         const QByteArray text = fieldText(*field, TableCell::mostBytes);
         const bool isWhole =
             text.size() < TableCell::mostBytes && std::ranges::none_of(text, [](uchar c) { return c < ' '; });
-        cell = {text.toStdString(), field->kind, isWhole, row.staged && (!former || *former != *field),
-                shownCellText(value, path, *field, text)};
+        cell = {(text.size() < TableCell::mostBytes ? text : cutCellText(value.encoding, path, *field))
+                    .toStdString(),
+                field->kind, isWhole, row.staged && (!former || *former != *field),
+                field->kind == Datum::Kind::Text && (!path.isEmpty() || value.encoding.format != "text")};
     }
 }
 
@@ -112,7 +103,6 @@ void coverCells(TableRow &row, const TableLayout &layout, const Datum &value, co
                                                  : fieldText(*field, TableCell::mostBytes);
         row.cells[i].text = text.toStdString();
         row.cells[i].isWhole = false;
-        row.cells[i].shown = QString();
     }
 }
 
@@ -258,6 +248,15 @@ QString cellMeaning(const TableCell &cell)
             return meaning;
     }
     return QString::fromStdString(cell.text);
+}
+
+QString shownCellText(const TableCell &cell, const QByteArray &key, const FieldPath &path,
+                      const FormatRules &rules)
+{
+    QString text = cellMeaning(cell);
+    if (rules.secrets() && cell.kind)
+        text = QString::fromUtf8(rules.secrets()->maskedField(key, path.join('.'), text.toUtf8()));
+    return cell.isString ? visibleString(text) : markedText(text);
 }
 
 TableContents TableContents::updated(const Update &update,

@@ -22,12 +22,15 @@ struct TableCell
     std::optional<Datum::Kind> kind = {}; ///< empty = the value has no such field
     bool isWhole = true;   ///< `text` has no cut, mask or control character, so a line edit can hold it
     bool isStaged = false; ///< it differs from the cluster
-    /// `text` with masks, quotes and marks, only for the screen. Null = it needs none.
-    QString shown = {};
+    bool isString = false; ///< a Text in a format that has other types too
 };
 
 /// The text of a cell, or what its tag stands for.
 [[nodiscard]] QString cellMeaning(const TableCell &cell);
+/// cellMeaning() in one line, with masks, quotes and whitespace marks. It is only for the screen. `path` is
+/// that of the cell's column.
+[[nodiscard]] QString shownCellText(const TableCell &cell, const QByteArray &key, const FieldPath &path,
+                                    const FormatRules &rules);
 
 /// A row never changes, so threads can share it.
 struct TableRow

@@ -154,11 +154,11 @@ QString TableModel::text(const TableRow &row, const QModelIndex &index) const
                          row.entry.key.left(m_contents->layout.scope.prefix.size() + 400));
     case Field:
         if (const TableCell *const cell = cellAt(index)) {
-            if (!cell->shown.isNull())
-                return cell->shown;
+            const FieldPath &path = m_columns[index.column()].path;
+            if (kubectlHeading(path).isEmpty())
+                return shownCellText(*cell, row.entry.key, path, m_contents->layout.rules);
             const QString meaning = cell->isWhole ? cellMeaning(*cell) : cellMeaning(*cell).simplified();
-            return printable(kubectlText(m_columns[index.column()].path, meaning.toUtf8(),
-                                         QDateTime::currentSecsSinceEpoch()));
+            return printable(kubectlText(path, meaning.toUtf8(), QDateTime::currentSecsSinceEpoch()));
         }
         return index.column() == 1 ? remark(row) : QString();
     case Size:

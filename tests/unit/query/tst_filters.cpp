@@ -143,12 +143,17 @@ private slots:
         const TableContents table = tableOf(R"({"n":30,"s":"30","w":"a ","password":"hunter2"})", rules);
         QStringList shown;
         for (const TableCell &cell : table.rows[0]->cells) {
+            const FieldPath &path = table.layout.fields[shown.size()];
             QVERIFY(cell.isWhole);
-            shown += QString::fromStdString(cell.text) + u'>' + cell.shown;
+            shown += QString::fromStdString(cell.text) + u'>' + shownCellText(cell, "/t/a", path, rules);
         }
-        QCOMPARE(shown.join(u'|'), u"30>|30>\"30\"|a >a␣|hunter2>••••••••"_s);
+        QCOMPARE(shown.join(u'|'), u"30>30|30>\"30\"|a >a␣|hunter2>••••••••"_s);
         QVERIFY(tableText(table, {0}, TableFormat::Tabs).value_or(TableText()).text.endsWith("\thunter2\n"));
         QVERIFY(table.catalog.find({"password"}).values.isEmpty());
+
+        const TableContents cut = tableOf("db://" + QByteArray(185, 'u') + ":hunter2hunter2@host", rules);
+        QVERIFY(!cut.rows[0]->cells[0].isWhole);
+        QVERIFY(!shownCellText(cut.rows[0]->cells[0], "/t/a", {}, rules).contains(u"hunt"));
     }
 
     void aTableRemarksWhatItCouldNotCompare()
