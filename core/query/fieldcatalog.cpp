@@ -92,6 +92,7 @@ public:
             if (kind == FieldTree::Node::Kind::List) {
                 visit(at, field, end - m_visits);
             } else {
+                m_label = m_tree[at].text == "value" ? labelOf(node) : std::string_view();
                 visitMember(at, share);
                 at = m_tree[at].next;
             }
@@ -99,10 +100,23 @@ public:
     }
 
 private:
+    /// As in secretPathOf(), the value of `{name: PASSWORD, value: x}` is judged by that name.
+    [[nodiscard]] std::string_view labelOf(quint32 map) const
+    {
+        for (quint32 at = map + 1; at < m_tree[map].next; at = m_tree[m_tree[at].next].next) {
+            if (m_tree[at].text == "name")
+                return m_tree[m_tree[at].next].text;
+        }
+        return {};
+    }
+
     void countContent(Counted &field, QByteArrayView text) const
     {
         if (m_encoding.secrets && text.size() <= maxCatalogValueBytes &&
-            !m_encoding.secrets->secretsIn(m_encoding.key, m_path.join('.'), text).empty())
+            !m_encoding.secrets
+                 ->secretsIn(m_encoding.key,
+                             m_label.empty() ? m_path.join('.') : QByteArrayView(m_label).toByteArray(), text)
+                 .empty())
             field.field.hasMoreValues = true;
         else
             field.count(text, 1);
@@ -130,6 +144,7 @@ private:
     const FieldTree &m_tree;
     const Encoding &m_encoding;
     FieldPath m_path;
+    std::string_view m_label; // of the member that is being visited
     QByteArray m_id;
     int m_visits = 0;
 };

@@ -272,9 +272,8 @@ private:
 ValueText textWithMasks(QueriedValue &value)
 {
     if (value.masked()) {
-        Encoding encoding = value.key().decoded != nullptr ? value.encoding() : value.chosenEncoding();
-        encoding.secrets.reset();
-        return coveredText(value.bytes().toByteArray(), encoding).value_or(ValueText());
+        const Encoding &encoding = value.key().decoded != nullptr ? value.encoding() : value.chosenEncoding();
+        return coveredText(value.bytes().toByteArray(), withoutSecretRules(encoding)).value_or(ValueText());
     }
     if (!value.obstacle() && value.encoding().format == "binary")
         return {.text = value.datum().bytes()};

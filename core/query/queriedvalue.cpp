@@ -220,9 +220,8 @@ std::optional<Datum> QueriedValue::covered()
 {
     if (form() != Form::Decoded && !looksLikeSecret(bytes()))
         return std::nullopt;
-    Encoding used = m_key->decoded != nullptr ? m_key->decoded->encoding : chosenEncoding();
-    used.secrets.reset();
-    return coveredSecret(bytes().toByteArray(), used, m_limits);
+    const Encoding &used = m_key->decoded != nullptr ? m_key->decoded->encoding : chosenEncoding();
+    return coveredSecret(bytes().toByteArray(), withoutSecretRules(used), m_limits);
 }
 
 std::optional<Datum> QueriedValue::masked()

@@ -8,6 +8,7 @@
 #include "core/query/kubectlcolumns.h"
 #include "core/query/objectfacts.h"
 #include "core/query/queriedvalue.h"
+#include "core/query/valuefields.h"
 #include "core/values/secret.h"
 #include "core/values/secretrules.h"
 #include "core/values/textconversion.h"
@@ -18,6 +19,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 namespace etcdscope {
 
@@ -123,6 +125,19 @@ QueryCell cellOfField(const FieldTree &tree, FieldFinder &finder, const QueriedV
     return cell;
 }
 
+/// In `{name: PASSWORD, value: x}`, only the member beside it tells that the value is a secret.
+QueryCell cellOfNamedValue(QueriedValue &value, const FieldPath &field)
+{
+    std::optional<DecodedValue> expanded =
+        expandedFields(value.decoded(), value.chosenFormat().format.isEmpty(), {});
+    DecodedValue masked = std::move(expanded).value_or(value.decoded());
+    maskFields(masked.datum, value.chosenEncoding());
+    FieldTree tree;
+    tree.read(masked.datum, masked.encoding.format == "xml");
+    FieldFinder finder(field);
+    return cellOfField(tree, finder, value, field, true);
+}
+
 } // namespace
 
 std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject> &columns)
@@ -147,6 +162,9 @@ std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject>
         } else if (!kubectlHeading(column.path).isEmpty()) {
             const std::optional<QByteArray> text = kubectlCell(secret ? *secret : value.datum(), column.path);
             cell = text ? cellOfText(*text) : QueryCell();
+        } else if (!masked && value.secrets() &&
+                   column.path.value(column.path.size() - 1).toLower() == "value") {
+            cell = cellOfNamedValue(value, column.path);
         } else {
             FieldFinder finder(column.path);
             const FieldTree &tree = masked ? *masked : column.path.isEmpty() ? value.tree() : value.fields();

@@ -86,6 +86,18 @@ void addFieldCells(TableRow &row, const TableLayout &layout, const DecodedValue 
                     .toStdString(),
                 field->kind, isWhole, row.staged && (!former || *former != *field),
                 field->kind == Datum::Kind::Text && (!path.isEmpty() || value.encoding.format != "text")};
+        // The path does not tell that the value of `{name: PASSWORD, value: x}` is a secret.
+        if (value.encoding.secrets && path.endsWith("value") && field->isScalar()) {
+            const Datum &map =
+                *findField(expanded ? expanded->datum : value.datum, path.first(path.size() - 1));
+            Datum masked = *field;
+            if (map.find("name"))
+                maskFields(masked, value.encoding, secretPathOf(map, "value", {}));
+            if (masked != *field) {
+                cell.text = fieldText(masked, TableCell::mostBytes).toStdString();
+                cell.isWhole = false;
+            }
+        }
     }
 }
 

@@ -126,9 +126,7 @@ void CatalogSample::take(EntryBatch &batch)
             for (qsizetype i = 0; i < values->size(); ++i) {
                 const QByteArray value = values->value(i).toByteArray();
                 const Encoding encoding = rules.ruleOf(values->key(i)).encoding;
-                Encoding ofKubernetes = encoding;
-                ofKubernetes.secrets.reset();
-                if (const std::optional<Datum> covered = coveredSecret(value, ofKubernetes)) {
+                if (const std::optional<Datum> covered = coveredSecret(value, withoutSecretRules(encoding))) {
                     catalog.add(*covered, encoding);
                 } else if (const DecodedValue decoded = decodeValue(value, encoding); !decoded.error) {
                     const auto expanded = expandedFields(decoded, encoding.format.isEmpty(), {});

@@ -151,6 +151,12 @@ private slots:
         QVERIFY(tableText(table, {0}, TableFormat::Tabs).value_or(TableText()).text.endsWith("\thunter2\n"));
         QVERIFY(table.catalog.find({"password"}).values.isEmpty());
 
+        const QByteArray named = R"({"name":"PASSWORD","value":"hunter2"})";
+        QCOMPARE(tableOf(named, rules).rows[0]->cells[1].text, "••••••••");
+        QVERIFY(tableOf(named, rules).catalog.find({"value"}).values.isEmpty());
+        QCOMPARE(QueryMatcher(Query(), rules).cells({.value = named}, {{.path = {"value"}}})[0].text,
+                 "••••••••");
+
         const TableContents cut = tableOf("db://" + QByteArray(185, 'u') + ":hunter2hunter2@host", rules);
         QVERIFY(!cut.rows[0]->cells[0].isWhole);
         QVERIFY(!shownCellText(cut.rows[0]->cells[0], "/t/a", {}, rules).contains(u"hunt"));
