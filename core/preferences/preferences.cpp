@@ -36,6 +36,13 @@ QString encryptionEntry()
     return entryName("encryptionFile");
 }
 
+constexpr std::pair<const char *, QStringList SecretPatterns::*> secretEntries[] = {
+    {"secretKeys", &SecretPatterns::keys},
+    {"secretFields", &SecretPatterns::fields},
+    {"exemptKeys", &SecretPatterns::exemptKeys},
+    {"exemptFields", &SecretPatterns::exemptFields},
+};
+
 QVariantMap entriesIn(const QString &path)
 {
     const QSettings file(path, QSettings::IniFormat);
@@ -129,12 +136,15 @@ void Preferences::take(const QVariantMap &saved)
             for (const QString &wrapper : words.mid(3))
                 encoding.wrappers += wrapper.toLatin1();
             m_rules.set({QString::fromUtf8(bytesOfEntry(name)), encoding});
+        } else if (name.startsWith(entryName("ignoredCheck")) && words.size() == 2) {
+            m_rules.setIgnored({words[0], words[1].toUtf8()}, true);
         }
     }
     for (const QByteArray &key : saved[entryName("recent")].value<QByteArrayList>()) {
         if (!m_recent.contains(key))
             m_recent += key;
     }
+    updateSecretRules();
     emit changed();
 }
 
@@ -159,6 +169,49 @@ void Preferences::removeRule(const QString &pattern)
 {
     m_rules.remove(pattern);
     set(entryName("format", pattern.toUtf8()), {});
+}
+
+void Preferences::setIgnored(const IgnoredCheck &rule, bool isIgnored)
+{
+    m_rules.setIgnored(rule, isIgnored);
+    const QStringList words{rule.pattern, QString::fromUtf8(rule.check)};
+    set(entryName("ignoredCheck", words.join(u'\n').toUtf8()), isIgnored ? QVariant(words) : QVariant());
+}
+
+void Preferences::useSecretRules(bool revealsAll)
+{
+    if (m_rules.secrets() && m_rules.secrets()->revealsAll() == revealsAll)
+        return;
+    m_rules.setSecrets(std::make_shared<const SecretRules>(secretPatterns(), revealsAll));
+    emit changed();
+}
+
+SecretPatterns Preferences::secretPatterns() const
+{
+    SecretPatterns patterns;
+    for (const auto &[name, list] : secretEntries)
+        patterns.*list = m_entries.value(entryName(name)).toStringList();
+    return patterns;
+}
+
+void Preferences::setSecretPatterns(const SecretPatterns &patterns)
+{
+    const SecretPatterns former = secretPatterns();
+    for (const auto &[name, list] : secretEntries) {
+        if (patterns.*list == former.*list)
+            continue;
+        const QVariant value = (patterns.*list).isEmpty() ? QVariant() : QVariant(patterns.*list);
+        m_entries[entryName(name)] = value;
+        save(entryName(name), value);
+    }
+    updateSecretRules();
+    emit changed();
+}
+
+void Preferences::updateSecretRules()
+{
+    if (const SecretRules *const used = m_rules.secrets().get(); used && used->patterns() != secretPatterns())
+        m_rules.setSecrets(std::make_shared<const SecretRules>(secretPatterns(), used->revealsAll()));
 }
 
 void Preferences::chooseEncryptionFile(const QString &path)

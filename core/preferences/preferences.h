@@ -4,6 +4,7 @@
 #include "core/base/call.h"
 #include "core/preferences/formatrules.h"
 #include "core/values/encryption.h"
+#include "core/values/secretrules.h"
 
 #include <QByteArrayList>
 #include <QJsonObject>
@@ -48,6 +49,13 @@ public:
     /// As setRule(), but keeps no rule if the others give the same encoding to `key`.
     void choose(const QByteArray &key, const FormatRule &rule);
     void removeRule(const QString &pattern);
+    void setIgnored(const IgnoredCheck &rule, bool isIgnored);
+
+    /// Puts SecretRules into rules(). Without this call, as in subcommands, only Kubernetes Secrets are
+    /// masked. `revealsAll` is not saved.
+    void useSecretRules(bool revealsAll);
+    [[nodiscard]] SecretPatterns secretPatterns() const;
+    void setSecretPatterns(const SecretPatterns &patterns);
 
     /// The EncryptionConfiguration whose keys are in rules(). Only its path is saved.
     struct EncryptionFile
@@ -89,6 +97,7 @@ signals:
 
 private:
     void take(const QVariantMap &saved);
+    void updateSecretRules();
     void readEncryptionFile(const QString &path);
     void set(const QString &name, const QVariant &value);
     void save(const QString &name, const QVariant &value);

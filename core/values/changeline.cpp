@@ -30,8 +30,9 @@ bool isSameBehindMasks(const Datum &one, const Datum &other)
 class ChangedFields
 {
 public:
-    ChangedFields(const Datum &before, const Datum &after)
-        : m_isKubernetes(after.kind == Datum::Kind::Map && after.find("apiVersion") != nullptr)
+    ChangedFields(const Datum &before, const Datum &after, Encoding encoding = {})
+        : m_encoding(std::move(encoding))
+        , m_isKubernetes(after.kind == Datum::Kind::Map && after.find("apiVersion") != nullptr)
     {
         compare(&before, &after, {});
     }
@@ -42,9 +43,11 @@ public:
         const Found &found = m_fields.count > 0 ? m_fields : m_bookkeeping;
         if (found.path.empty())
             return std::nullopt;
+        const std::optional<Datum> before = masked(found.before, found.secretPath);
+        const std::optional<Datum> after = masked(found.after, found.secretPath);
         return ChangeLine{.field = textLine(QByteArray::fromStdString(found.path)),
-                          .before = side(found.before, found.after),
-                          .after = side(found.after, found.before),
+                          .before = side(before, after),
+                          .after = side(after, before),
                           .more = found.count - 1};
     }
 
@@ -55,19 +58,32 @@ private:
         const Datum *before = nullptr;
         const Datum *after = nullptr;
         int count = 0;
+        std::string secretPath = {};
     };
 
-    static std::optional<ValueLine> side(const Datum *field, const Datum *other)
+    [[nodiscard]] std::optional<Datum> masked(const Datum *field, const std::string &secretPath) const
     {
-        constexpr size_t shortText = 40;
         if (field == nullptr)
             return std::nullopt;
-        // Quotation marks tell an empty text from nothing, and "1" from 1.
-        if (field->kind != Datum::Kind::Text || field->text.empty() ||
-            (other != nullptr && other->kind != field->kind && other->text == field->text))
+        Datum copy = *field;
+        maskFields(copy, m_encoding, secretPath);
+        return copy;
+    }
+
+    [[nodiscard]] std::optional<ValueLine> side(const std::optional<Datum> &field,
+                                                const std::optional<Datum> &other) const
+    {
+        constexpr size_t shortText = 40;
+        if (!field)
+            return std::nullopt;
+        // Quotation marks tell an empty text from nothing.
+        if (field->kind != Datum::Kind::Text || field->text.empty())
             return ValueLine{.text = textLine(notationLine(*field, 2 * ValueLine::maxBytes))};
-        const bool isLong = other != nullptr && std::max(field->text.size(), other->text.size()) > shortText;
-        return ValueLine{.text = textLine(field->bytes(), isLong ? other->bytes() : QByteArray())};
+        const bool isLong = other && std::max(field->text.size(), other->text.size()) > shortText;
+        const QByteArray compared = isLong ? other->bytes() : QByteArray();
+        const bool hasTypes = !QByteArrayList{"ini", "properties", "env", "xml"}.contains(m_encoding.format);
+        return ValueLine{.text = hasTypes ? stringLine(field->bytes(), compared)
+                                          : markedLine(field->bytes(), compared)};
     }
 
     [[nodiscard]] bool isBookkeeping(const std::string &path) const
@@ -92,7 +108,7 @@ private:
             return;
         Found &found = isBookkeeping(path) ? m_bookkeeping : m_fields;
         if (found.count++ == 0)
-            found = {path, before, after, 1};
+            found = {path, before, after, 1, m_secretPath};
     }
 
     void compareMembers(const Datum &before, const Datum &after, const std::string &above)
@@ -102,16 +118,21 @@ private:
                 name.kind == Datum::Kind::Text ? name.text : notationLine(name).toStdString();
             return above.empty() ? text : above + '.' + text;
         };
-        std::map<std::string, const Datum *> former;
+        const std::string outer = m_secretPath;
+        std::map<std::string, size_t> former;
         for (size_t i = 0; i + 1 < before.items.size(); i += 2)
-            former[pathOf(before.items[i])] = &before.items[i + 1];
+            former[pathOf(before.items[i])] = i;
         for (size_t i = 0; i + 1 < after.items.size(); i += 2) {
             const std::string path = pathOf(after.items[i]);
             const auto match = former.extract(path);
-            compare(match ? match.mapped() : nullptr, &after.items[i + 1], path);
+            m_secretPath = secretPathOf(after, after.items[i].text, outer);
+            compare(match ? &before.items[match.mapped() + 1] : nullptr, &after.items[i + 1], path);
         }
-        for (const auto &[path, removed] : former)
-            compare(removed, nullptr, path);
+        for (const auto &[path, removed] : former) {
+            m_secretPath = secretPathOf(before, before.items[removed].text, outer);
+            compare(&before.items[removed + 1], nullptr, path);
+        }
+        m_secretPath = outer;
     }
 
     /// Equal items at the end are left out, so that one inserted item is one change.
@@ -130,6 +151,8 @@ private:
                     above + '[' + std::to_string(i) + ']');
     }
 
+    Encoding m_encoding;
+    std::string m_secretPath; // of the field that is being compared
     bool m_isKubernetes;
     Found m_fields;
     Found m_bookkeeping;
@@ -156,7 +179,7 @@ ChangeLine changeWithin(const std::optional<QByteArray> &before, const std::opti
     const DecodedValue former = decodeValue(*before, encoding, withTree);
     const DecodedValue present = decodeValue(*after, encoding, withTree);
     if (!former.error && !present.error) {
-        if (std::optional<ChangeLine> line = ChangedFields(former.datum, present.datum).line())
+        if (std::optional<ChangeLine> line = ChangedFields(former.datum, present.datum, encoding).line())
             return std::move(*line);
     }
     const auto isText = [](const DecodedValue &value) {
@@ -166,8 +189,10 @@ ChangeLine changeWithin(const std::optional<QByteArray> &before, const std::opti
     };
     if (!isText(former) || !isText(present))
         return {.before = whole(before), .after = whole(after)};
-    return {.before = ValueLine{.text = textLine(former.layers.last(), present.layers.last())},
-            .after = ValueLine{.text = textLine(present.layers.last(), former.layers.last())}};
+    const QByteArray formerText = maskedText(former.layers.last(), encoding);
+    const QByteArray presentText = maskedText(present.layers.last(), encoding);
+    return {.before = ValueLine{.text = markedLine(formerText, presentText)},
+            .after = ValueLine{.text = markedLine(presentText, formerText)}};
 }
 
 } // namespace

@@ -23,7 +23,7 @@ struct ChangeLine
     bool operator==(const ChangeLine &) const = default;
 };
 
-/// A side is empty if the key does not exist there. The values of a Secret are masks. The bookkeeping of
+/// A side is empty if the key does not exist there. Secrets are masked, see secret.h. The bookkeeping of
 /// Kubernetes, such as managedFields, only counts if nothing else differs. Call it on a worker.
 [[nodiscard]] ChangeLine changeLine(const std::optional<QByteArray> &before,
                                     const std::optional<QByteArray> &after, const Encoding &encoding = {});

@@ -4,7 +4,10 @@
 #include "core/values/decodingerror.h"
 #include "core/values/encryption.h"
 #include "core/values/formats/yaml.h"
+#include "core/values/secretrules.h"
 #include "core/values/valuedecoder.h"
+#include "core/values/valuedetector.h"
+#include "core/values/valuemerge.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -40,10 +43,32 @@ bool holdsSecretObject(const Datum &datum)
     return isSecretObject(datum) || std::ranges::any_of(datum.items, holdsSecretObject);
 }
 
+bool mayBeSecretObject(const QByteArray &value, const Encoding &encoding)
+{
+    const auto isWrappedIn = [&value](const ValueWrapper &wrapper) {
+        const ValueDecoder::Guess guess = wrapper.recognises(value);
+        if (guess != ValueDecoder::Guess::Maybe)
+            return guess == ValueDecoder::Guess::Surely;
+        // Snappy has no magic bytes, so only an attempt tells.
+        Coding coding(value, {}, {.bytes = qsizetype(32) * 1024});
+        (void)wrapper.unwrap(coding);
+        return !coding.error || coding.error->problem == DecodingProblem::TooLarge;
+    };
+    if (encryptedBy(value))
+        return encoding.encryptionKeys != nullptr;
+    return !encoding.wrappers.isEmpty() || markedCharset(value).value_or(Charset::Utf8) != Charset::Utf8 ||
+           looksLikeSecret(value) || std::ranges::any_of(valueWrappers(), isWrappedIn);
+}
+
+bool isRevealed(const Encoding &encoding)
+{
+    return encoding.secrets && encoding.secrets->revealsAll();
+}
+
 /// Returns the decoded Secret; Null if it cannot be decoded.
 std::optional<Datum> readSecret(const QByteArray &value, const Encoding &encoding, DecodingLimits limits)
 {
-    if (!mayBeSecret(value, encoding))
+    if (isRevealed(encoding) || !mayBeSecretObject(value, encoding))
         return std::nullopt;
     const Decrypted clear = clearValue(value, encoding.key, encoding.encryptionKeys.get());
     if (clear.problem)
@@ -175,23 +200,190 @@ void restoreMasks(QByteArray &text)
         text.replace(at, numbered.size() + 1, QByteArrayView(secretMask));
 }
 
+/// A line that stands for a whole value; nothing for an empty one.
+QByteArray wholeMask(const QByteArray &value, quint32 number)
+{
+    return textWithNumberedMasks(
+        value.isEmpty() ? Datum() : Datum{.kind = Datum::Kind::Text, .text = secretMask, .begin = number});
+}
+
+bool isPlainlyReadable(const QByteArray &value, const Encoding &encoding)
+{
+    return (encoding.format.isEmpty() || decoderOf(encoding.format).isText) &&
+           !mayBeSecretObject(value, encoding) && detectValue(value).format != ValueFormat::Binary;
+}
+
+bool mayHaveSecretParts(const QByteArray &value, const Encoding &encoding)
+{
+    return maskingRules(encoding) != nullptr && !value.isEmpty() &&
+           (!isPlainlyReadable(value, encoding) || encoding.secrets->holdsSecret(encoding.key, value));
+}
+
+std::vector<SecretSpan> secretsInText(const QByteArray &text, const Encoding &encoding)
+{
+    return encoding.secrets->secretsIn(encoding.key, {}, text);
+}
+
+/// Whether a value without a format has a secret, which a hex dump would show.
+bool hasSecretBytes(const DecodedValue &value, const Encoding &encoding)
+{
+    return (value.error || value.encoding.format == "binary") &&
+           !secretsInText(value.layers.last(), encoding).empty();
+}
+
+/// Keeps the lines and their indentation: a secret of several lines gets a mask in each.
+QByteArray withMaskedLines(const QByteArray &text, const std::vector<SecretSpan> &spans)
+{
+    QByteArray masked;
+    qsizetype done = 0;
+    for (const SecretSpan span : spans) {
+        for (qsizetype at = span.begin; at < span.end; ++at) {
+            if (std::string_view(" \t\r\n").find(text[at]) != std::string_view::npos)
+                continue;
+            masked.append(QByteArrayView(text).sliced(done, at - done)).append(secretMask);
+            while (at < span.end && text[at] != '\n' && text[at] != '\r')
+                ++at;
+            done = at;
+        }
+    }
+    return masked.append(QByteArrayView(text).sliced(done));
+}
+
+/// Masks the text that a comparison has made of `value`. Returns whether it has a secret.
+bool maskSide(QByteArray &text, QList<LineSpan> &lines, const QByteArray &value, const Encoding &encoding)
+{
+    if (!mayHaveSecretParts(value, encoding))
+        return false;
+    std::vector<SecretSpan> spans = secretsInText(text, encoding);
+    if (spans.empty() && hasSecretParts(value, encoding)) // it was not decoded, and is shown as Base64, say
+        spans.push_back({0, text.size()});
+    if (spans.empty())
+        return false;
+    text = withMaskedLines(text, spans);
+    lines = splitLines(text);
+    return true;
+}
+
+std::optional<ValueText> textWithMaskedParts(const QByteArray &value, const Encoding &encoding)
+{
+    if (!mayHaveSecretParts(value, encoding))
+        return std::nullopt;
+    ValueText shown = textOfValue(value, encoding);
+    const std::vector<SecretSpan> spans = secretsInText(shown.text, encoding);
+    if (spans.empty() && !hasSecretBytes(shown.value, encoding))
+        return std::nullopt;
+    shown.text = spans.empty() ? QByteArray(secretMask) : withMaskedLines(shown.text, spans);
+    shown.isEditable = false;
+    return shown;
+}
+
+std::optional<Merge> mergeWithMaskedParts(const QByteArrayList &values, const Encoding &encoding)
+{
+    if (maskingRules(encoding) == nullptr || std::ranges::none_of(values, [&](const QByteArray &value) {
+            return hasSecretParts(value, encoding);
+        }))
+        return std::nullopt;
+    Merge merge = mergeValues(values[0], values[1], values[2], encoding).shown;
+    const bool isBinary = merge.binary;
+    if (isBinary) {
+        const auto maskOf = [&values](const QByteArray &value) {
+            return wholeMask(value, quint32(values.indexOf(value)));
+        };
+        merge = mergeOf(maskOf(values[0]), maskOf(values[1]), maskOf(values[2]));
+    }
+    qsizetype index = 0;
+    for (MergeText *const side : {&merge.base, &merge.mine, &merge.theirs}) {
+        if (isBinary)
+            restoreMasks(side->bytes);
+        else
+            maskSide(side->bytes, side->lines, values[index++], encoding);
+    }
+    return merge;
+}
+
 } // namespace
+
+const SecretRules *maskingRules(const Encoding &encoding)
+{
+    return isRevealed(encoding) ? nullptr : encoding.secrets.get();
+}
+
+Encoding withoutSecretRules(Encoding encoding)
+{
+    encoding.secrets.reset();
+    return encoding;
+}
 
 bool mayBeSecret(const QByteArray &value, const Encoding &encoding)
 {
-    const auto isWrappedIn = [&value](const ValueWrapper &wrapper) {
-        const ValueDecoder::Guess guess = wrapper.recognises(value);
-        if (guess != ValueDecoder::Guess::Maybe)
-            return guess == ValueDecoder::Guess::Surely;
-        // Snappy has no magic bytes, so only an attempt tells.
-        Coding coding(value, {}, {.bytes = qsizetype(32) * 1024});
-        (void)wrapper.unwrap(coding);
-        return !coding.error || coding.error->problem == DecodingProblem::TooLarge;
+    constexpr qsizetype maxScanned = qsizetype(256) * 1024;
+    if (isRevealed(encoding))
+        return false;
+    return mayBeSecretObject(value, encoding) ||
+           (encoding.secrets && (value.size() > maxScanned || mayHaveSecretParts(value, encoding)));
+}
+
+bool hasSecretParts(const QByteArray &value, const Encoding &encoding)
+{
+    if (!encoding.secrets || value.isEmpty())
+        return false;
+    if (isPlainlyReadable(value, encoding))
+        return !secretsInText(value, encoding).empty();
+    const ValueText shown = textOfValue(value, encoding);
+    return !secretsInText(shown.text, encoding).empty() || hasSecretBytes(shown.value, encoding);
+}
+
+QByteArray maskedText(const QByteArray &text, const Encoding &encoding)
+{
+    return encoding.secrets ? encoding.secrets->maskedField(encoding.key, {}, text) : text;
+}
+
+void maskFields(Datum &datum, const Encoding &encoding, const std::string &path)
+{
+    const SecretRules *const rules = maskingRules(encoding);
+    if (rules == nullptr)
+        return;
+    if (datum.isScalar()) {
+        const QByteArray text = datum.bytes();
+        const QByteArray masked = rules->maskedField(encoding.key, QByteArray::fromStdString(path), text);
+        if (masked != text)
+            datum = Datum::ofText(datum.kind == Datum::Kind::Text ? masked : QByteArray(secretMask));
+        return;
+    }
+    const bool isMap = datum.kind == Datum::Kind::Map;
+    for (size_t i = isMap ? 1 : 0; i < datum.items.size(); i += isMap ? 2 : 1) {
+        maskFields(datum.items[i], encoding,
+                   isMap ? secretPathOf(datum, datum.items[i - 1].text, path) : path);
+    }
+}
+
+std::string secretPathOf(const Datum &map, const std::string &name, const std::string &above)
+{
+    constexpr size_t maxLength = 200;
+    const Datum *const label = name == "value" ? map.find("name") : nullptr;
+    std::string path = above.substr(above.size() - std::min(above.size(), maxLength));
+    return path.append(".").append(label != nullptr ? label->text : name, 0, maxLength);
+}
+
+std::optional<Difference> maskedDifference(Difference difference, const ValuePair &pair)
+{
+    const auto hasSecret = [&pair](size_t side) {
+        return maskingRules(pair.encodings[side]) && hasSecretParts(pair.values[side], pair.encodings[side]);
     };
-    if (encryptedBy(value))
-        return encoding.encryptionKeys != nullptr;
-    return !encoding.wrappers.isEmpty() || markedCharset(value).value_or(Charset::Utf8) != Charset::Utf8 ||
-           looksLikeSecret(value) || std::ranges::any_of(valueWrappers(), isWrappedIn);
+    if (difference.binary) {
+        if (!hasSecret(0) && !hasSecret(1))
+            return std::nullopt;
+        difference = differenceOf(wholeMask(pair.values[0], 0),
+                                  wholeMask(pair.values[1], pair.values[0] == pair.values[1] ? 0 : 1));
+        restoreMasks(difference.left);
+        restoreMasks(difference.right);
+        return difference;
+    }
+    const bool isLeftMasked =
+        maskSide(difference.left, difference.leftLines, pair.values[0], pair.encodings[0]);
+    const bool isRightMasked =
+        maskSide(difference.right, difference.rightLines, pair.values[1], pair.encodings[1]);
+    return isLeftMasked || isRightMasked ? std::optional(std::move(difference)) : std::nullopt;
 }
 
 std::optional<std::vector<Datum>> coveredVersions(const QByteArrayList &versions, const Encoding &encoding,
@@ -239,7 +431,7 @@ std::optional<ValueText> coveredText(const QByteArray &value, const Encoding &en
 {
     std::optional<Datum> object = coveredSecret(value, encoding);
     if (!object)
-        return std::nullopt;
+        return textWithMaskedParts(value, encoding);
     ValueText shown{.value = {.encoding = {"kubernetes"}, .layers = {value}},
                     .text = textWithNumberedMasks(std::move(*object)),
                     .syntax = TextSyntax::Yaml};
@@ -251,14 +443,16 @@ std::optional<Difference> coveredDifference(const QByteArray &left, const QByteA
                                             const Encoding &encoding)
 {
     const auto objects = coveredVersions({left, right}, encoding);
-    if (!objects)
-        return std::nullopt;
+    if (!objects) {
+        if (!mayHaveSecretParts(left, encoding) && !mayHaveSecretParts(right, encoding))
+            return std::nullopt;
+        return maskedDifference(readableDifference(left, right, encoding),
+                                {{left, right}, {encoding, encoding}});
+    }
     Difference difference =
         differenceOf(textWithNumberedMasks(objects->at(0)), textWithNumberedMasks(objects->at(1)));
-    if (difference.isEmpty() && left != right) { // the bytes differ in a way that decoding does not show
-        const QByteArray numbered(numberedMask.data(), qsizetype(numberedMask.size()));
-        difference = differenceOf(numbered + "0\n", numbered + "1\n");
-    }
+    if (difference.isEmpty() && left != right) // the bytes differ in a way that decoding does not show
+        difference = differenceOf(wholeMask(left, 0), wholeMask(right, 1));
     restoreMasks(difference.left);
     restoreMasks(difference.right);
     return difference;
@@ -269,7 +463,7 @@ std::optional<Merge> coveredMerge(const QByteArray &base, const QByteArray &mine
 {
     const auto objects = coveredVersions({base, mine, theirs}, encoding);
     if (!objects)
-        return std::nullopt;
+        return mergeWithMaskedParts({base, mine, theirs}, encoding);
     Merge merge = mergeOf(textWithNumberedMasks(objects->at(0)), textWithNumberedMasks(objects->at(1)),
                           textWithNumberedMasks(objects->at(2)));
     for (MergeText *const side : {&merge.base, &merge.mine, &merge.theirs})

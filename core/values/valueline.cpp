@@ -2,15 +2,18 @@
 #include "core/values/valueline.h"
 
 #include "core/base/printable.h"
+#include "core/base/utf8.h"
 #include "core/kubernetes/objectkey.h"
 #include "core/values/decodingerror.h"
 #include "core/values/encryption.h"
 #include "core/values/notation.h"
 #include "core/values/richcontent.h"
 #include "core/values/secret.h"
+#include "core/values/secretrules.h"
 #include "core/values/textconversion.h"
 #include "core/values/valuedecoder.h"
 #include "core/values/valuedetector.h"
+#include "core/values/visibletext.h"
 
 #include <QByteArrayList>
 #include <QByteArrayView>
@@ -28,7 +31,7 @@ namespace {
 constexpr qsizetype maxQuickLineBytes = qsizetype(8) * 1024;
 
 /// "replicas: 3, paused: true".
-QByteArray objectMembersLine(const Datum &map)
+QByteArray objectMembersLine(const Datum &map, bool quotesStrings)
 {
     QByteArray line;
     for (size_t i = 0; i + 1 < map.items.size() && line.size() <= ValueLine::maxBytes; i += 2) {
@@ -40,13 +43,15 @@ QByteArray objectMembersLine(const Datum &map)
         if (!line.isEmpty())
             line += ", ";
         line += name.bytes() + ": ";
-        line += value.kind == Datum::Kind::Text ? utf8Prefix(value.text, ValueLine::maxBytes).toByteArray()
-                                                : notationLine(value, ValueLine::maxBytes);
+        const bool isBare = value.kind == Datum::Kind::Text &&
+                            !(quotesStrings && looksLikeOtherType(QString::fromStdString(value.text)));
+        line += isBare ? utf8Prefix(value.text, ValueLine::maxBytes).toByteArray()
+                       : notationLine(value, ValueLine::maxBytes);
     }
     return line;
 }
 
-QByteArray kubernetesObjectLine(const Datum &object, const Datum &kind)
+QByteArray kubernetesObjectLine(const Datum &object, const Datum &kind, bool quotesStrings)
 {
     QByteArrayList parts{kind.bytes()};
     const Datum *const status = object.find("status");
@@ -58,9 +63,39 @@ QByteArray kubernetesObjectLine(const Datum &object, const Datum &kind)
             member != nullptr && member->kind == Datum::Kind::Map)
             body = member;
     }
-    parts += objectMembersLine(*body);
+    parts += objectMembersLine(*body, quotesStrings);
     parts.removeAll(QByteArray());
     return parts.join(" · ");
+}
+
+QString lineOfDatum(const Datum &datum, bool showsDifferences)
+{
+    if (datum.kind == Datum::Kind::Text)
+        return showsDifferences ? stringLine(datum.bytes()) : textLine(datum.bytes());
+    const Datum *const kind = datum.kind == Datum::Kind::Map ? datum.find("kind") : nullptr;
+    if (kind != nullptr && kind->kind == Datum::Kind::Text && datum.find("apiVersion") != nullptr)
+        return textLine(kubernetesObjectLine(datum, *kind, showsDifferences));
+    return textLine(notationLine(datum, 2 * ValueLine::maxBytes));
+}
+
+/// The part of `text` that fits into a line, from shortly before its first difference to `other`.
+QString cutLine(const QByteArray &text, const QByteArray &other, bool marksWhitespace)
+{
+    constexpr qsizetype lead = 8;
+    const qsizetype same = std::ranges::mismatch(text, other).in1 - text.begin();
+    const qsizetype from = same < lead + 4 || text == other ? 0 : utf8Prefix(text, same - lead).size();
+    QByteArray part = utf8Prefix(QByteArrayView(text).sliced(from), ValueLine::maxBytes).toByteArray();
+    const bool isCut = from + part.size() < text.size();
+    // The last line break of a document is no news, unless it is the difference.
+    if (!isCut && part.endsWith('\n') && other.endsWith('\n') && text.trimmed().contains('\n'))
+        part.chop(part.endsWith("\r\n") ? 2 : 1);
+    const bool isMarked = marksWhitespace && firstInvalidUtf8(part) < 0;
+    QString line = isMarked ? wholeText(part) : printable(part.simplified());
+    if (from > 0)
+        line.prepend(u'…');
+    if (isCut)
+        line.append(u'…');
+    return isMarked ? markedText(line) : line;
 }
 
 /// Whether these first bytes show that the value is plain text, and that they hold nothing of a Secret.
@@ -86,14 +121,14 @@ ValueLine lineOfContent(const DecodedValue &value, const Encoding &chosen, const
         return {};
     if (const std::optional<EncryptedBy> by = encryptedBy(content); by && !by->keyName.isEmpty())
         return {Encrypted, textLine(by->keyName + " (" + by->provider + ')'), size};
-    if (const std::optional<Datum> secret = coveredSecret(content, {}, limits))
+    if (const std::optional<Datum> secret = coveredSecret(content, {.secrets = chosen.secrets}, limits))
         return {Text, datumLine(*secret), size};
     if (const QString summary = chosen.isAutomatic() ? richSummary(content) : QString(); !summary.isEmpty())
         return {Text, textLine(summary.toUtf8()), size};
     const Detection detection = detectValue(content);
     const bool isUnwrapped = value.layers.size() > value.encoding.wrappers.size();
     if (decoderOf(value.encoding.format).isText && isUnwrapped && detection.format != ValueFormat::Binary)
-        return {Text, textLine(content), size};
+        return {Text, markedLine(maskedText(content, chosen)), size};
     if (value.error && value.error->problem == DecodingProblem::Encrypted)
         return {Binary, QString::fromLatin1(contentName(KnownContent::KubernetesEncrypted)), size};
     if (value.error) {
@@ -104,7 +139,11 @@ ValueLine lineOfContent(const DecodedValue &value, const Encoding &chosen, const
     }
     if (value.encoding.format == "binary" || decoderOf(value.encoding.format).isText)
         return {Binary, QString::fromLatin1(contentName(detectValue(value.layers.first()).content)), size};
-    return {Text, datumLine(value.datum), size};
+    if (maskingRules(chosen) == nullptr)
+        return {Text, lineOfDatum(value.datum, true), size};
+    Datum masked = value.datum;
+    maskFields(masked, chosen);
+    return {Text, lineOfDatum(masked, true), size};
 }
 
 ValueLine lineOfDecoded(const DecodedValue &value, const Encoding &chosen, const DecodingLimits &limits)
@@ -139,28 +178,27 @@ DecodingLimits quickLineLimits()
     return {.bytes = 4 * maxQuickLineBytes, .items = 10'000, .needsTree = false};
 }
 
-QString textLine(const QByteArray &text, const QByteArray &other)
+QString textLine(const QByteArray &text)
 {
-    constexpr qsizetype lead = 8;
-    const qsizetype same = std::ranges::mismatch(text, other).in1 - text.begin();
-    const qsizetype from = same < lead + 4 || text == other ? 0 : utf8Prefix(text, same - lead).size();
-    const QByteArrayView part = utf8Prefix(QByteArrayView(text).sliced(from), ValueLine::maxBytes);
-    QString line = printable(part.toByteArray().simplified());
-    if (from > 0)
-        line.prepend(u'…');
-    if (from + part.size() < text.size())
-        line.append(u'…');
-    return line;
+    return cutLine(text, {}, false);
+}
+
+QString markedLine(const QByteArray &text, const QByteArray &other)
+{
+    return cutLine(text, other, true);
+}
+
+QString stringLine(const QByteArray &text, const QByteArray &other)
+{
+    const QString start = wholeText(text.left(ValueLine::maxBytes));
+    const bool isShort = text.size() <= ValueLine::maxBytes;
+    return isShort && (text.isEmpty() || looksLikeOtherType(start)) ? visibleString(start)
+                                                                    : markedLine(text, other);
 }
 
 QString datumLine(const Datum &datum)
 {
-    if (datum.kind == Datum::Kind::Text)
-        return textLine(datum.bytes());
-    const Datum *const kind = datum.kind == Datum::Kind::Map ? datum.find("kind") : nullptr;
-    if (kind != nullptr && kind->kind == Datum::Kind::Text && datum.find("apiVersion") != nullptr)
-        return textLine(kubernetesObjectLine(datum, *kind));
-    return textLine(notationLine(datum, 2 * ValueLine::maxBytes));
+    return lineOfDatum(datum, false);
 }
 
 ValueLine valueLine(const QByteArray &value, const Encoding &encoding, const DecodingLimits &limits)
@@ -183,9 +221,10 @@ std::optional<ValueLine> quickValueLine(const QByteArray &begin, qint64 size, co
         return std::nullopt;
     // The last character may have been cut.
     const QByteArray start = utf8Prefix(begin, std::min(begin.size() - 1, ValueLine::maxBytes)).toByteArray();
-    if (!beginsAsPlainText(start))
+    const SecretRules *const rules = maskingRules(encoding);
+    if (!beginsAsPlainText(start) || (rules != nullptr && rules->holdsSecret(encoding.key, start)))
         return std::nullopt;
-    return ValueLine{.text = textLine(start) + u'…', .size = size};
+    return ValueLine{.text = markedText(QString(wholeText(start) + u'…')), .size = size};
 }
 
 QByteArray coveredSearchText(const QByteArray &value, const Encoding &encoding)

@@ -13,7 +13,7 @@
 
 namespace etcdscope {
 
-/// A value as every list shows it: decoded, in one line, and with the data of a Secret covered.
+/// A value as every list shows it: decoded, in one line, and with its secrets masked.
 struct ValueLine
 {
     enum class Kind {
@@ -53,8 +53,13 @@ struct ValueLine
 /// Returns the line of a decoded value. A Kubernetes object begins with its kind and leaves out its
 /// metadata: "Service · type: ClusterIP, …".
 [[nodiscard]] QString datumLine(const Datum &datum);
-/// Returns text in one line. If `other` is given, the line begins shortly before their first difference.
-[[nodiscard]] QString textLine(const QByteArray &text, const QByteArray &other = {});
+/// Returns text in one line, with its whitespace simplified.
+[[nodiscard]] QString textLine(const QByteArray &text);
+/// Returns text in one line, with the marks of markedText(). If `other` is given, the line begins shortly
+/// before their first difference.
+[[nodiscard]] QString markedLine(const QByteArray &text, const QByteArray &other = {});
+/// The same for a field whose type is string, in quotes where visibleString() has them.
+[[nodiscard]] QString stringLine(const QByteArray &text, const QByteArray &other = {});
 
 /// For a search hit: returns the line of a Secret and then all its fields, with masks. Empty for any other
 /// value. Call it on a worker.

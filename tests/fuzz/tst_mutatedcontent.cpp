@@ -12,7 +12,7 @@
 
 using namespace etcdscope;
 
-/// Mutations of the headers of images, of certificates and of JWTs.
+/// Mutations of the headers of images, of certificates and of JWTs, and of texts with secrets.
 class TestMutatedContent : public QObject
 {
     Q_OBJECT
@@ -45,7 +45,35 @@ private slots:
             return isRich && summary.contains(u' ');
         });
     }
+
+    void secretsLieInsideTheText_data()
+    {
+        QTest::addColumn<QByteArray>("seed");
+        QTest::newRow("JSON") << QByteArray("{\"a\":[{\"b\":\"\\n\"}],\"passwords\":[\"x\\\"y\",1]}");
+        QTest::newRow("YAML") << QByteArray("a:\n- name: b\n  token: |\n    x\n    y\nc: 'd'\n");
+        QTest::newRow("XML") << QByteArray("<a b='c'><n:secret d=\"e\"><![CDATA[x]]></n:secret><f/></a>");
+        QTest::newRow("INI") << QByteArray("[a]\nb = c\nDB_PASS=x /bin/y\nd=\"\"\"e\"\"\"\n");
+        QTest::newRow("URL") << QByteArray("see https://[::1]:80/ and db://user:x@host/y or @tcp(z)");
+        QTest::newRow("PEM") << QByteArray("-----BEGIN EC PRIVATE KEY-----\neyJx\n-----END EC $1$ KEY-----");
+    }
+
+    void secretsLieInsideTheText()
+    {
+        QFETCH(const QByteArray, seed);
+        const SecretRules rules(
+            {.fields = {QStringLiteral("z*.pin")}, .exemptFields = {QStringLiteral("c")}});
+        parseMutations(seed, [&rules](const QByteArray &bytes) {
+            qsizetype end = -1;
+            for (const SecretSpan span : rules.secretsIn("/k", {}, bytes)) {
+                QTest::qVerify(span.begin > end && span.begin < span.end && span.end <= bytes.size(),
+                               "in order and inside the text", "", __FILE__, __LINE__);
+                end = span.end;
+            }
+            return rules.holdsSecret("/k", bytes);
+        });
+    }
 };
 
 ETCDSCOPE_TEST_MAIN(TestMutatedContent, QCoreApplication)
+#include "core/values/secretrules.h"
 #include "tst_mutatedcontent.moc"

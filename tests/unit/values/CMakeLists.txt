@@ -21,6 +21,7 @@ etcdscope_test_classes(
   resolution
   richcontent
   safefilename
+  secretrules
   textconversion
   textreader
   textsearch

@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/secretrules.h"
+
+#include "core/kubernetes/storedobject.h"
+#include "core/kubernetes/valuemarks.h"
+#include "core/values/secret.h"
+#include "core/values/secretscan.h"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace etcdscope {
+
+namespace {
+
+/// Both are in lower case.
+bool matchesWildcards(std::string_view pattern, std::string_view text)
+{
+    size_t inPattern = 0;
+    size_t afterStar = 0;
+    size_t retry = 0;
+    for (size_t at = 0; at < text.size();) {
+        if (inPattern < pattern.size() && pattern[inPattern] == '*') {
+            afterStar = ++inPattern;
+            retry = at;
+        } else if (inPattern < pattern.size() && pattern[inPattern] == text[at]) {
+            ++inPattern;
+            ++at;
+        } else if (afterStar > 0) {
+            inPattern = afterStar;
+            at = ++retry;
+        } else {
+            return false;
+        }
+    }
+    return pattern.find_first_not_of('*', inPattern) == std::string_view::npos;
+}
+
+bool matchesAnyPattern(const QByteArrayList &patterns, QByteArrayView text)
+{
+    if (patterns.isEmpty())
+        return false;
+    const QByteArray lower = text.toByteArray().toLower();
+    return std::ranges::any_of(patterns, [&lower](const QByteArray &pattern) {
+        return matchesWildcards({pattern.data(), size_t(pattern.size())},
+                                {lower.data(), size_t(lower.size())});
+    });
+}
+
+QByteArrayList lowerPatterns(const QStringList &patterns, const char *before = "", const char *after = "")
+{
+    QByteArrayList lower;
+    for (const QString &pattern : patterns)
+        lower += QByteArray(before + pattern.toUtf8().toLower() + after);
+    return lower;
+}
+
+/// The names in a key or in the path of a field, without the indexes of lists.
+SecretPath namesInPath(QByteArrayView path, std::string_view separators)
+{
+    SecretPath names;
+    for (std::string_view rest(path.data(), size_t(path.size())); !rest.empty();) {
+        const std::string_view name = rest.substr(0, rest.find_first_of(separators));
+        if (name.size() > 3 || name.find_first_not_of("0123456789*") != std::string_view::npos)
+            names.push_back(name);
+        rest.remove_prefix(std::min(rest.size(), name.size() + 1));
+    }
+    return names;
+}
+
+} // namespace
+
+/// Applies the rules to the value of one key.
+class SecretRules::Scanner
+{
+public:
+    Scanner(const SecretRules &rules, const QByteArray &key)
+        : m_rules(rules)
+        , m_key(key)
+    {
+    }
+
+    [[nodiscard]] std::vector<SecretSpan> scan(QByteArrayView field, QByteArrayView text, bool mayBeCut) const
+    {
+        const std::string_view bytes(text.data(), size_t(text.size()));
+        if (bytes.empty() || m_rules.isExempt(m_key) || isEncrypted(bytes))
+            return {};
+        const SecretPath path = namesInPath(field, ".[]\"`");
+        return scanForSecrets({.text = bytes,
+                               .path = path,
+                               .role = std::max(roleOfKey(), path.empty() ? NameRole::None : roleOf(path)),
+                               .mayBeCut = mayBeCut,
+                               .roleOf = [this](const SecretPath &inner) { return roleOf(inner); }});
+    }
+
+private:
+    [[nodiscard]] NameRole roleOfKey() const
+    {
+        if (matchesAnyPattern(m_rules.m_keys, m_key))
+            return NameRole::Chosen;
+        if (m_key.endsWith('/'))
+            return NameRole::None;
+        const NameRole role = m_key.contains("/secrets/") || m_key.startsWith("secrets/")
+                                  ? NameRole::Secret
+                                  : builtInRole(namesInPath(m_key, "/"));
+        // The name of a Kubernetes object says nothing about its content.
+        return role != NameRole::None && usualResourceFolder(m_key).isEmpty() ? role : NameRole::None;
+    }
+
+    [[nodiscard]] NameRole roleOf(const SecretPath &path) const
+    {
+        if (!m_rules.m_fields.isEmpty() || !m_rules.m_exemptFields.isEmpty()) {
+            std::string joined = ".";
+            for (const std::string_view name : path)
+                joined.append(name).append(".");
+            if (matchesAnyPattern(m_rules.m_exemptFields, joined))
+                return NameRole::Exempt;
+            if (matchesAnyPattern(m_rules.m_fields, joined))
+                return NameRole::Chosen;
+        }
+        // APISIX keeps the private key of a certificate in `key`, possibly encrypted with a public keyring.
+        if (path.size() == 1 && path[0].starts_with("key") && m_key.contains("/ssls/"))
+            return builtInRole({"ssl", path[0]});
+        return builtInRole(path);
+    }
+
+    const SecretRules &m_rules;
+    const QByteArray &m_key;
+};
+
+SecretRules::SecretRules(SecretPatterns patterns, bool revealsAll)
+    : m_patterns(std::move(patterns))
+    , m_keys(lowerPatterns(m_patterns.keys))
+    , m_fields(lowerPatterns(m_patterns.fields, "*.", ".*"))
+    , m_exemptKeys(lowerPatterns(m_patterns.exemptKeys))
+    , m_exemptFields(lowerPatterns(m_patterns.exemptFields, "*.", ".*"))
+    , m_revealsAll(revealsAll)
+{
+}
+
+bool SecretRules::holdsSecret(const QByteArray &key, QByteArrayView value) const
+{
+    return !Scanner(*this, key).scan({}, value, true).empty();
+}
+
+QByteArray SecretRules::maskedField(const QByteArray &key, const QByteArray &field,
+                                    const QByteArray &text) const
+{
+    if (m_revealsAll)
+        return text;
+    QByteArray masked;
+    qsizetype done = 0;
+    for (const SecretSpan span : secretsIn(key, field, text)) {
+        masked.append(QByteArrayView(text).sliced(done, span.begin - done)).append(secretMask);
+        done = span.end;
+    }
+    return done == 0 ? text : masked.append(QByteArrayView(text).sliced(done));
+}
+
+std::vector<SecretSpan> SecretRules::secretsIn(const QByteArray &key, QByteArrayView field,
+                                               QByteArrayView text) const
+{
+    return Scanner(*this, key).scan(field, text, false);
+}
+
+bool SecretRules::isExempt(const QByteArray &key) const
+{
+    return matchesAnyPattern(m_exemptKeys, key);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QByteArray>
+#include <QByteArrayList>
+#include <QStringList>
+
+#include <vector>
+
+namespace etcdscope {
+
+/// The user's additions to the built-in rules. In a pattern, `*` stands for any text, and case is ignored. A
+/// key pattern must match the whole key. A field pattern must match the field's name or the end of its path,
+/// such as `db.pin`. An exemption takes precedence.
+struct SecretPatterns
+{
+    QStringList keys = {};
+    QStringList fields = {};
+    QStringList exemptKeys = {};
+    QStringList exemptFields = {};
+
+    bool operator==(const SecretPatterns &) const = default;
+};
+
+/// The bytes from `begin` up to `end` of a text.
+struct SecretSpan
+{
+    qsizetype begin = 0;
+    qsizetype end = 0;
+
+    bool operator==(const SecretSpan &) const = default;
+};
+
+/// Recognises the secrets of any application: by the name of the key, by the name of a field, as credentials
+/// in a URL or a header, as a password hash, and as a PEM private key. It reads bytes and needs no valid
+/// syntax. Time is linear in the size of the text. It is immutable and can be used on any thread.
+class SecretRules
+{
+public:
+    explicit SecretRules(SecretPatterns patterns = {}, bool revealsAll = false);
+
+    [[nodiscard]] const SecretPatterns &patterns() const { return m_patterns; }
+    /// Whether the user has turned masking off. Of the functions here, only maskedField() depends on it.
+    [[nodiscard]] bool revealsAll() const { return m_revealsAll; }
+
+    /// Whether the bytes hold a secret, also as half-typed text. It does not decompress or decode, and does
+    /// not look for Kubernetes Secrets; secret.h does both. `key` may be empty.
+    [[nodiscard]] bool holdsSecret(const QByteArray &key, QByteArrayView value) const;
+    /// Returns the text of one field with a mask in place of each secret part. `field` is its path, such as
+    /// `db.password` or `users[0]`, or empty for the whole value. The result is only for the screen.
+    [[nodiscard]] QByteArray maskedField(const QByteArray &key, const QByteArray &field,
+                                         const QByteArray &text) const;
+    /// Returns the parts that maskedField() masks, in order and without overlap.
+    [[nodiscard]] std::vector<SecretSpan> secretsIn(const QByteArray &key, QByteArrayView field,
+                                                    QByteArrayView text) const;
+    /// Whether nothing in this key's value is a secret, because the user has said so.
+    [[nodiscard]] bool isExempt(const QByteArray &key) const;
+
+private:
+    class Scanner;
+
+    SecretPatterns m_patterns;
+    // The same patterns in UTF-8 and in lower case.
+    QByteArrayList m_keys;
+    QByteArrayList m_fields;
+    QByteArrayList m_exemptKeys;
+    QByteArrayList m_exemptFields;
+    bool m_revealsAll;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,557 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/values/secretscan.h"
+
+#include <algorithm>
+#include <array>
+#include <initializer_list>
+#include <utility>
+
+namespace etcdscope {
+
+namespace secretscan {
+
+namespace {
+
+using Words = std::initializer_list<std::string_view>;
+constexpr size_t nowhere = std::string_view::npos;
+constexpr std::string_view whitespace = " \t\r\n";
+constexpr std::string_view digits = "0123456789";
+
+bool isUpper(char c)
+{
+    return c >= 'A' && c <= 'Z';
+}
+
+bool isLower(char c)
+{
+    return c >= 'a' && c <= 'z';
+}
+
+bool isNameByte(char c)
+{
+    return isLower(c) || isUpper(c) || (c >= '0' && c <= '9') || c == '_' || c == '-' || c == '.' ||
+           uchar(c) >= 0x80;
+}
+
+bool isOneOf(std::string_view text, Words words)
+{
+    return std::ranges::find(words, text) != words.end();
+}
+
+bool endsWithOneOf(std::string_view text, Words words)
+{
+    return std::ranges::any_of(words, [text](std::string_view word) { return text.ends_with(word); });
+}
+
+bool startsWithOneOf(std::string_view text, Words words)
+{
+    return std::ranges::any_of(words, [text](std::string_view word) { return text.starts_with(word); });
+}
+
+/// The last letters of a name in lower case, so that `DB_PASSWORD_2` and `dbPassword` are alike.
+class Letters
+{
+public:
+    explicit Letters(std::string_view name)
+    {
+        name.remove_prefix(name.size() - std::min(name.size(), m_letters.size()));
+        char previous = ' ';
+        for (const char c : name) {
+            if (isUpper(c) || isLower(c)) {
+                if (!isUpper(previous) && (!isLower(previous) || isUpper(c)))
+                    m_lastWord = m_size;
+                m_letters[m_size++] = char(c | 0x20);
+            }
+            previous = c;
+        }
+    }
+
+    [[nodiscard]] std::string_view all() const { return {m_letters.data(), m_size}; }
+    [[nodiscard]] std::string_view lastWord() const { return all().substr(m_lastWord); }
+
+private:
+    std::array<char, 32> m_letters{};
+    size_t m_size = 0;
+    size_t m_lastWord = 0;
+};
+
+bool isHarmless(std::string_view value, NameRole role)
+{
+    if (isOneOf(value, {"true", "false", "True", "False", "null", "None", "~", "yes", "no", "on", "off"}))
+        return true;
+    const bool isVariable = value.size() > 1 && value[0] == '$' && isUpper(value[1]) &&
+                            value.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ_", 1) == nowhere;
+    if (isVariable || (value.starts_with("{{") && value.ends_with("}}")) ||
+        (startsWithOneOf(value, {"${", "$("}) && value.find_first_of(":})") == value.size() - 1))
+        return true;
+    // Base64 can begin with a slash too.
+    return role == NameRole::KeyOrPath && startsWithOneOf(value, {"/", "./", "~/"}) &&
+           (value.find('.') != nowhere || std::ranges::none_of(value, isUpper));
+}
+
+/// Finds secrets by the names before them, and then by their own form. Every step moves forward.
+class Search
+{
+public:
+    explicit Search(const SecretScan &scan)
+        : m_scan(scan)
+        , m_text(scan.text)
+    {
+    }
+
+    std::vector<SecretSpan> run()
+    {
+        add(m_scan.role, 0, m_text.size());
+        if (!m_found.empty() || m_scan.role == NameRole::Exempt)
+            return m_found;
+        for (size_t at = 0; at < m_text.size();)
+            at = isNameByte(m_text[at]) ? takeWord(at) : takeSign(at);
+        const auto named = std::ptrdiff_t(m_found.size());
+        for (size_t at = 0; at < m_text.size();)
+            at = takeForm(at);
+        std::ranges::inplace_merge(m_found, m_found.begin() + named, {}, &SecretSpan::begin);
+        std::vector<SecretSpan> merged;
+        for (const SecretSpan span : m_found) {
+            const auto exempt = std::ranges::upper_bound(m_exempt, span.begin, {}, &SecretSpan::end);
+            if (exempt != m_exempt.end() && exempt->begin <= span.begin)
+                continue;
+            if (!merged.empty() && span.begin <= merged.back().end)
+                merged.back().end = std::max(merged.back().end, span.end);
+            else
+                merged.push_back(span);
+        }
+        return merged;
+    }
+
+private:
+    /// A map, list, section or element around the present place.
+    struct Level
+    {
+        std::string_view name;
+        size_t indentation; ///< `nowhere` = a bracket or a tag ends it
+    };
+
+    /// A name with its separator.
+    struct Assignment
+    {
+        std::string_view name;
+        NameRole role;
+        char before;    ///< the byte before the name
+        char separator; ///< a space if there is none
+        size_t column;
+        bool ownsLine; ///< its value runs to the end of the line
+    };
+
+    [[nodiscard]] char byte(size_t at) const { return at < m_text.size() ? m_text[at] : '\0'; }
+    [[nodiscard]] std::string_view from(size_t at) const
+    {
+        return m_text.substr(std::min(at, m_text.size()));
+    }
+    [[nodiscard]] std::string_view part(size_t begin, size_t end) const
+    {
+        return from(begin).substr(0, end - begin);
+    }
+    // These three return the end of the text if they find nothing.
+    [[nodiscard]] size_t skip(size_t at, std::string_view bytes) const
+    {
+        return std::min(m_text.find_first_not_of(bytes, at), m_text.size());
+    }
+    [[nodiscard]] size_t until(size_t at, std::string_view bytes) const
+    {
+        return std::min(m_text.find_first_of(bytes, at), m_text.size());
+    }
+    [[nodiscard]] size_t find(size_t at, std::string_view text) const
+    {
+        return std::min(m_text.find(text, at), m_text.size());
+    }
+    [[nodiscard]] bool beginsUrl(size_t at) const
+    {
+        return byte(at) == ':' && startsWithOneOf(from(at), {"://", R"(:\/\/)"});
+    }
+    [[nodiscard]] size_t endOfName(size_t at) const
+    {
+        while (isNameByte(byte(at)))
+            ++at;
+        return at;
+    }
+
+    void add(NameRole role, size_t begin, size_t end)
+    {
+        if (role == NameRole::None)
+            return;
+        std::string_view value = part(begin, end);
+        value = value.substr(0, value.find_last_not_of(whitespace) + 1);
+        end = begin + value.size();
+        value.remove_prefix(std::min(value.find_first_not_of(whitespace), value.size()));
+        if (role == NameRole::Logins)
+            value.remove_prefix(std::min(value.find(':'), value.size() - 1) + 1);
+        else if (role < NameRole::Chosen && startsWithOneOf(value, {"Bearer ", "Basic "}))
+            value.remove_prefix(value.find(' ') + 1);
+        if (!value.empty() && (role >= NameRole::Chosen || !isHarmless(value, role)))
+            (role == NameRole::Exempt ? m_exempt : m_found)
+                .push_back({qsizetype(end - value.size()), qsizetype(end)});
+    }
+
+    NameRole roleOf(std::string_view name)
+    {
+        constexpr size_t maxLevels = 12;
+        static constexpr size_t maxName = 100;
+        m_path = m_scan.path;
+        const auto append = [this](std::string_view one) {
+            if (!one.empty())
+                m_path.push_back(one.substr(one.size() - std::min(one.size(), maxName)));
+        };
+        append(m_section);
+        for (size_t i = m_levels.size() - std::min(m_levels.size(), maxLevels); i < m_levels.size(); ++i)
+            append(m_levels[i].name);
+        append(name);
+        return name.empty() ? NameRole::None : m_scan.roleOf(m_path);
+    }
+
+    /// In `name: DB_PASSWORD, value: x`, the value gets the role of the name. `at` is where the value begins.
+    NameRole roleInPair(std::string_view name, size_t at)
+    {
+        const NameRole announced = std::exchange(m_announced, NameRole::None);
+        if (name == "name" || name == "key") {
+            at = skip(at, "\\\"'>");
+            m_announced = roleOf(part(at, endOfName(at)));
+            if (m_isInTag)
+                m_element = std::max(m_element, m_announced);
+        }
+        return std::max(roleOf(name), name == "value" ? announced : NameRole::None);
+    }
+
+    void open(std::string_view name)
+    {
+        m_levels.push_back({name, nowhere});
+        ++m_brackets;
+    }
+
+    void close()
+    {
+        if (m_brackets == 0)
+            return;
+        while (m_levels.back().indentation != nowhere)
+            m_levels.pop_back();
+        m_levels.pop_back();
+        --m_brackets;
+    }
+
+    size_t takeSign(size_t at)
+    {
+        const char c = m_text[at];
+        if (c == '\n' || (c == '\\' && byte(at + 1) == 'n')) {
+            m_isInString = m_isInString && c == '\\';
+            m_isFirstWord = true;
+            return m_lineStart = at + (c == '\n' ? 1 : 2);
+        }
+        if (c == '\\')
+            return at + (byte(at + 1) == '\n' ? 1 : 2);
+        if (c == '"')
+            m_isInString = !m_isInString;
+        if (c == ' ' || c == '\t' || c == '"' || c == '\'')
+            return at + 1;
+        if (std::exchange(m_isFirstWord, false) && c == '[' && m_brackets == 0) {
+            const size_t name = at + (byte(at + 1) == '[' ? 2 : 1);
+            if (const size_t end = endOfName(name); byte(end) == ']') {
+                m_section = part(name, end);
+                m_levels.clear();
+                return end;
+            }
+        }
+        if (c == '{' || c == '[')
+            open({});
+        else if (c == '}' || c == ']' || (c == '/' && (byte(at - 1) == '<' || byte(at + 1) == '>')))
+            close();
+        else if (c == '>' && std::exchange(m_isInTag, false) && byte(at - 1) != '/')
+            return takeElementText(at + 1);
+        return at + 1;
+    }
+
+    size_t takeElementText(size_t at)
+    {
+        constexpr std::string_view data = "<![CDATA[";
+        if (m_element == NameRole::None)
+            return at;
+        at = skip(at, whitespace);
+        const bool isData = from(at).starts_with(data);
+        const size_t end = find(at, isData ? "]]>" : "<");
+        add(m_element, isData ? at + data.size() : at, end);
+        return isData ? end + 2 : end;
+    }
+
+    size_t takeWord(size_t begin)
+    {
+        size_t end = endOfName(begin);
+        std::string_view name = part(begin, end);
+        if (name == "-" || name == "export")
+            return end;
+        const bool isFirst = std::exchange(m_isFirstWord, false);
+        if (byte(begin - 1) == '<') {
+            if (byte(end) == ':') { // a namespace
+                begin = end + 1;
+                end = endOfName(begin);
+                name = part(begin, end);
+            }
+            m_isInTag = false;
+            m_element = roleInPair(name, end);
+            m_isInTag = true;
+            open(name);
+            return end;
+        }
+        const size_t quote = skip(end, "\\");
+        const bool isQuoted = byte(quote) == '"' || byte(quote) == '\'';
+        size_t at = skip(isQuoted ? quote + 1 : end, " \t");
+        char separator = byte(at);
+        if (separator == ':' || separator == '=') {
+            // These are a URL, and an address or an image with its tag.
+            if (separator == ':' && !isQuoted &&
+                (from(at).starts_with("://") || (!isFirst && byte(at + 1) != ' ')))
+                return end;
+            at = skip(at + (startsWithOneOf(from(at), {"=> ", ":= "}) ? 2 : 1), " \t");
+        } else {
+            const bool isOption = name.starts_with("--") && separator != '-';
+            const bool isSetting = isFirst && (name.find_first_of("._") != nowhere ||
+                                               isOneOf(name, {"requirepass", "masterauth"}));
+            if (isQuoted || at == end || !(isOption || isSetting))
+                return end;
+            separator = ' ';
+        }
+        if (byte(end) == '"') // this also recovers from a missing quote
+            m_isInString = false;
+        const size_t column = begin - m_lineStart;
+        while (isFirst && !m_levels.empty() && m_levels.back().indentation != nowhere &&
+               m_levels.back().indentation >= column)
+            m_levels.pop_back();
+        const bool isMember = isQuoted && m_brackets > 0;
+        if (isMember)
+            at = skip(at, whitespace);
+        return takeValue(
+            {name, roleInPair(name, at), byte(begin - 1), separator, column, isFirst && !isMember}, at);
+    }
+
+    size_t takeValue(const Assignment &field, size_t at)
+    {
+        // `{noop}text` and `[text` are passwords in a properties file.
+        const bool isMap = byte(at) == '{' && (byte(endOfName(at + 1)) != '}' || byte(at + 1) == '}');
+        const bool isList = byte(at) == '[' && (field.separator == ':' || !isNameByte(byte(at + 1)));
+        if (isMap || isList) {
+            open(field.name);
+            return isList && field.role != NameRole::None ? takeItems(field, at + 1) : at + 1;
+        }
+        const bool hasRealLine = field.ownsLine && !m_isInString && byte(m_lineStart - 1) != 'n';
+        const bool isBelow = hasRealLine && (byte(at) == '\r' || byte(at) == '\n' ||
+                                             (byte(at) == '#' && field.separator == ':'));
+        if (isBelow)
+            m_levels.push_back({field.name, field.column});
+        if (field.role == NameRole::None)
+            return at;
+        if (isBelow) {
+            const size_t next = skip(until(at, "\n"), whitespace);
+            const std::string_view line = part(next, until(next, "\r\n"));
+            if (line.starts_with('#') || line.ends_with(':') || line.find(": ") != nowhere)
+                return at; // a map, whose members have names of their own
+        }
+        if (const size_t end = takeQuoted(field.role, at); end != at)
+            return end;
+        return hasRealLine ? takeLines(field, at, isBelow) : takeBare(field, at);
+    }
+
+    size_t takeItems(Assignment list, size_t at)
+    {
+        list.separator = ':';
+        list.ownsLine = false;
+        for (size_t last = nowhere; at != last;) {
+            last = at = skip(at, ", \t\r\n");
+            if (byte(at) != '{' && byte(at) != '[')
+                at = takeQuoted(list.role, at);
+            if (at == last && byte(at) != '{' && byte(at) != '[')
+                at = takeBare(list, at);
+        }
+        return at;
+    }
+
+    /// Returns `at` if no string begins there. In a string inside a string, the quotes have backslashes.
+    size_t takeQuoted(NameRole role, size_t at)
+    {
+        const size_t opening = skip(at, "\\");
+        const size_t escapes = opening - at;
+        const char quote = byte(opening);
+        if ((quote != '"' && quote != '\'') || (quote == '"' && m_isInString && escapes == 0))
+            return at;
+        if (byte(opening + 1) == quote && byte(opening + 2) == quote) {
+            const size_t end = find(opening + 3, part(opening, opening + 3));
+            add(role, opening + 3, end);
+            return end + 3;
+        }
+        size_t end = opening + 1;
+        for (size_t run = 0; end < m_text.size(); ++end) {
+            if (m_text[end] == quote && quote == '\'' && byte(end + 1) == quote)
+                ++end; // YAML and SQL double it
+            else if (m_text[end] == quote && run % (2 * escapes + 2) == escapes)
+                break;
+            run = m_text[end] == '\\' ? run + 1 : 0;
+        }
+        add(role, opening + 1, end < m_text.size() ? end - escapes : end);
+        return end + 1;
+    }
+
+    /// Takes a value without quotes that has other text around it.
+    size_t takeBare(const Assignment &field, size_t at)
+    {
+        std::string_view stops = " \t";
+        if (field.separator == ':' || field.ownsLine)
+            stops = m_brackets > 0 && !field.ownsLine ? ",}]" : "";
+        else if (field.before == ';')
+            stops = ";";
+        else if (field.before == '?' || field.before == '&')
+            stops = "& \t";
+        size_t end = at;
+        while (end < m_text.size() && m_text[end] != '\n' && stops.find(m_text[end]) == nowhere &&
+               !(m_isInString && (m_text[end] == '"' || from(end).starts_with("\\n"))))
+            end += m_text[end] == '\\' && end + 1 < m_text.size() ? 2 : 1;
+        add(field.role, at, end);
+        return end;
+    }
+
+    /// Takes the rest of the line, and the lines that continue it.
+    size_t takeLines(const Assignment &field, size_t at, bool isBelow)
+    {
+        size_t end = until(at, "\r\n");
+        const std::string_view line = part(at, end);
+        // In `PGPASSWORD=x /bin/backup`, the command is no secret.
+        if (const size_t space = line.find(' ');
+            field.separator == '=' && byte(at - 1) == '=' && std::ranges::none_of(field.name, isLower) &&
+            space != nowhere && (line.find_first_of("/%=", space) != nowhere || line.find(" -") != nowhere)) {
+            add(field.role, at, at + space);
+            return at + space;
+        }
+        if (isBelow || (field.separator == ':' && startsWithOneOf(line, {"|", ">"}) &&
+                        line.find_first_not_of("|>+-123456789 ") == nowhere))
+            at = end;
+        for (size_t next = skip(end, whitespace); next < m_text.size(); next = skip(end, whitespace)) {
+            const size_t column = part(end, next).size() - (part(end, next).rfind('\n') + 1);
+            const bool isItem = isBelow && column == field.column && from(next).starts_with("- ");
+            if (column <= field.column && !isItem && byte(end - 1) != '\\')
+                break;
+            end = until(next, "\r\n");
+        }
+        add(field.role, at, end);
+        return end;
+    }
+
+    /// Takes a secret that needs no name.
+    size_t takeForm(size_t at)
+    {
+        constexpr std::string_view ends = " \t\r\n\"'`<>\\";
+        const char c = m_text[at];
+        if (beginsUrl(at))
+            return takeUrl(at + (byte(at + 1) == '/' ? 3 : 5));
+        if (c == '@' &&
+            startsWithOneOf(from(at), {"@tcp(", "@unix("})) { // a data source of Go's MySQL driver
+            const size_t user = m_text.substr(0, at).find_last_of(" \t\n\"'(") + 1;
+            const size_t colon = part(user, at).find(':');
+            if (colon != nowhere)
+                add(NameRole::Secret, user + colon + 1, at);
+        } else if (c == '-' && from(at).starts_with("-----BEGIN ")) {
+            const std::string_view label = from(at + 11).substr(0, 48);
+            if (label.substr(0, label.find('-')).find("PRIVATE KEY") != nowhere) {
+                const size_t begin = skip(until(at + 11, "-\r\n"), "-");
+                const size_t end = find(begin, "-----END");
+                add(NameRole::Secret, begin, end);
+                return end;
+            }
+        } else if ((c == '$' || c == '{') &&
+                   startsWithOneOf(from(at), {"$apr1$", "$1$", "$2a$", "$2b$", "$2y$", "$5$", "$6$", "$y$",
+                                              "$argon2", "{SHA}"})) {
+            const size_t end = until(at, ends);
+            add(end - at >= 20 ? NameRole::Secret : NameRole::None, at, end);
+            return end;
+        } else if (c == 'e' && byte(at + 1) == 'y' && byte(at + 2) == 'J') { // a JWT
+            const size_t end = endOfName(at);
+            const bool isToken = end - at >= 40 && std::ranges::count(part(at, end), '.') >= 2;
+            add(isToken ? NameRole::Secret : NameRole::None, at, end);
+            return end;
+        }
+        return at + 1;
+    }
+
+    /// `begin` is behind the two slashes. People do not always escape `/` and `@` in a password.
+    size_t takeUrl(size_t begin)
+    {
+        const size_t colon = until(begin, ":/[ \t\r\n\"'`<>\\");
+        const size_t afterDigits = skip(colon + 1, digits);
+        if (byte(colon) != ':' || beginsUrl(colon) ||
+            (afterDigits > colon + 1 && std::string_view("/,").find(byte(afterDigits)) != nowhere))
+            return colon;
+        size_t sign = nowhere;
+        size_t end = colon + 1;
+        for (; end < m_text.size() && !beginsUrl(end); ++end) {
+            if (uchar(m_text[end]) <= ' ' || m_text[end] == '"' || (sign != nowhere && m_text[end] == '/'))
+                break;
+            if (m_text[end] == '@')
+                sign = end;
+        }
+        if (sign != nowhere)
+            add(NameRole::Secret, colon + 1, sign);
+        else if (m_scan.mayBeCut && end == m_text.size() && afterDigits < end)
+            add(NameRole::Secret, colon + 1, end);
+        return sign != nowhere ? sign + 1 : colon + 1;
+    }
+
+    const SecretScan &m_scan;
+    const std::string_view m_text;
+    std::vector<SecretSpan> m_found;
+    std::vector<SecretSpan> m_exempt;
+    std::vector<Level> m_levels;
+    SecretPath m_path; // only to reuse its memory
+    std::string_view m_section;
+    size_t m_brackets = 0; // in m_levels
+    size_t m_lineStart = 0;
+    NameRole m_announced = NameRole::None;
+    NameRole m_element = NameRole::None;
+    bool m_isFirstWord = true;
+    bool m_isInString = false;
+    bool m_isInTag = false;
+};
+
+NameRole roleOfName(std::string_view name, std::string_view parent)
+{
+    const Letters letters(name);
+    const std::string_view all = letters.all();
+    if (endsWithOneOf(all, {"password", "passwords", "passwd", "passphrase", "passwordhash", "secret",
+                            "token", "credential", "credentials", "authorization", "requirepass",
+                            "masterauth", "secretkeybase", "clientkeydata"}))
+        return NameRole::Secret;
+    if (isOneOf(letters.lastWord(), {"pass", "pwd", "pw", "psk"}))
+        return endsWithOneOf(all, {"proxypass", "cgipass"}) ? NameRole::None : NameRole::KeyOrPath;
+    for (const std::string_view noun : {"key", "keys", "users"}) {
+        if (!all.ends_with(noun))
+            continue;
+        const Letters above(parent);
+        const std::string_view kind = all == noun ? above.all() : all.substr(0, all.size() - noun.size());
+        if (noun == "users")
+            return kind.ends_with("auth") ? NameRole::Logins : NameRole::None;
+        if (endsWithOneOf(kind, {"api", "secret", "private", "access", "signing", "encryption", "master",
+                                 "account", "license", "shared", "auth", "credentials", "tls", "ssl", "jwt"}))
+            return NameRole::KeyOrPath;
+    }
+    return NameRole::None;
+}
+
+} // namespace
+
+} // namespace secretscan
+
+NameRole builtInRole(const SecretPath &path)
+{
+    return path.empty() ? NameRole::None
+                        : secretscan::roleOfName(path.back(), path.size() > 1 ? path[path.size() - 2] : "");
+}
+
+std::vector<SecretSpan> scanForSecrets(const SecretScan &scan)
+{
+    return secretscan::Search(scan).run();
+}
+
+} // namespace etcdscope
