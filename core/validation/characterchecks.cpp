@@ -57,7 +57,9 @@ void findInvisible(const Document &document, QByteArrayView token, Problems &pro
             first.emplace(token.data() + at - document.text.constData(), c);
         at += size;
     }
-    if (first) {
+    const bool isSentence =
+        token.count(' ') > 1 && token.trimmed().size() == token.size() && !token.contains('=');
+    if (first && !(first->second == 0xa0 && isSentence)) {
         const auto [at, c] = *first;
         problems += invisibleAt(document, at, c, c < 0x80 ? 1 : c < 0x800 ? 2 : 3);
     }

@@ -4,6 +4,7 @@
 #include "tests/bench/workspacebench.h"
 #include "ui/tables/tablepanel.h"
 #include "ui/values/valueeditor.h"
+#include "ui/values/valueproblems.h"
 #include "ui/values/valuereader.h"
 #include "ui/workspace/writetarget.h"
 
@@ -142,16 +143,52 @@ void measureEditor(WorkspaceBench &bench, QJsonObject &figures)
     }
 }
 
+/// Types into a value, and waits after each burst until its problem is listed.
+void measureProblems(WorkspaceBench &bench, QJsonObject &figures)
+{
+    for (const auto &[size, name] : {std::pair(100'000, u"100kb"_s), {1024 * 1024, u"1mib"_s}}) {
+        ValueEditor editor(u"value"_s);
+        editor.resize(900, 700);
+        editor.show();
+        const QByteArray json = records(size / record(5'000).size()).replace("},", "},\n");
+        editor.openValue(json);
+        editor.setSaved(json);
+        bench.waitFor([&] { return !editor.textEditor()->isReadOnly() && editor.problems().isCurrent(); });
+        std::vector<double> times;
+        double gap = 0;
+        for (int line = 2; line < 9; ++line) {
+            editor.textEditor()->goTo(line, 4); // inside the name "user"
+            bench.live(100);
+            bench.begin();
+            QApplication::postEvent(editor.textEditor(),
+                                    new QKeyEvent(QEvent::KeyPress, Qt::Key_X, {}, u"x"_s));
+            times.push_back(
+                bench.waitFor([&] { return editor.problems().result().problems.size() == line - 1; }));
+            bench.live(100);
+            gap = std::max(gap, bench.longestGap());
+        }
+        std::ranges::sort(times);
+        figures[u"shown_"_s + name + u"_ms"_s] = times[times.size() / 2];
+        figures[u"gap_"_s + name + u"_ms"_s] = gap;
+    }
+}
+
 } // namespace
 
-/// Takes the endpoint of an etcd that is empty, or that this program has filled.
+/// Takes the endpoint of an etcd that is empty, or that this program has filled. With `problems` after it, it
+/// only measures the validation in the editor.
 int main(int argc, char **argv)
 {
     const QApplication application(argc, argv);
     WorkspaceBench bench({QApplication::arguments().value(1)});
     QJsonObject figures{{u"bench"_s, u"tables"_s}};
-    fillTable(bench);
-    measureTable(bench, figures);
-    measureEditor(bench, figures);
+    if (QApplication::arguments().value(2) == u"problems") {
+        figures[u"bench"] = u"problems"_s;
+        measureProblems(bench, figures);
+    } else {
+        fillTable(bench);
+        measureTable(bench, figures);
+        measureEditor(bench, figures);
+    }
     WorkspaceBench::report(figures);
 }

@@ -34,6 +34,8 @@ etcdscope_room(
   datadir/membertext.h
   datadir/requesttext.cpp
   datadir/requesttext.h
+  decodingtext.cpp
+  decodingtext.h
   destination.h
   encryptiontext.cpp
   encryptiontext.h
@@ -41,6 +43,8 @@ etcdscope_room(
   errortext.h
   format.cpp
   format.h
+  formatname.cpp
+  formatname.h
   keytext.cpp
   keytext.h
   kinetext.cpp
@@ -51,6 +55,8 @@ etcdscope_room(
   objects/manifestsentences.h
   objects/remarktext.cpp
   objects/remarktext.h
+  problemtext.cpp
+  problemtext.h
   query/keptqueries.cpp
   query/keptqueries.h
   query/queryhints.cpp
@@ -99,6 +105,7 @@ etcdscope_room(
   usage/usagesentences.h
   USES
   base
+  validation
   cluster
   commands
   datadir

@@ -5,8 +5,6 @@ etcdscope_room(
   credentialtext.h
   credentialview.cpp
   credentialview.h
-  decodingtext.cpp
-  decodingtext.h
   encryptionchooser.cpp
   encryptionchooser.h
   formatdialog.cpp
@@ -25,8 +23,6 @@ etcdscope_room(
   linetext.h
   objecttext.cpp
   objecttext.h
-  problemrow.cpp
-  problemrow.h
   secretbutton.cpp
   secretbutton.h
   secretcover.cpp
@@ -42,18 +38,25 @@ etcdscope_room(
   valueeditorcommands.cpp
   valueeditorformats.cpp
   valueeditorinput.cpp
+  valueeditorproblems.cpp
   valuefiles.cpp
   valuefiles.h
   valuefinder.cpp
   valuefinder.h
   valuenote.cpp
   valuenote.h
+  valueproblems.cpp
+  valueproblems.h
   valuereader.cpp
   valuereader.h
   valueviewer.cpp
   valueviewer.h
   USES
   base
+  edit
+  keys
+  store
+  validation
   text
   values
   kubernetes

@@ -10,42 +10,9 @@
 
 namespace etcdscope {
 
-namespace {
-
-/// "json" or "yaml" if the user's choice, the key's extension or the start of the text says so; else empty.
-QByteArray intendedFormat(const QByteArray &value, const Encoding &chosen, const Encoding &found)
-{
-    if (chosen.isBare("json") || chosen.isBare("yaml"))
-        return chosen.format;
-    if (!chosen.isAutomatic() || !found.isBare("text"))
-        return {};
-    if (chosen.key.endsWith(".yaml") || chosen.key.endsWith(".yml"))
-        return "yaml";
-    const QByteArray start = value.left(256).simplified().replace(' ', "");
-    return chosen.key.endsWith(".json") || start.startsWith("{\"") || start.startsWith("[{\"") ? "json" : "";
-}
-
-std::optional<DecodingError> syntaxErrorOf(const QByteArray &value, const Encoding &chosen,
-                                           const Encoding &found)
-{
-    const QByteArray format = intendedFormat(value, chosen, found);
-    if (format.isEmpty() || value.isEmpty())
-        return std::nullopt;
-    const std::optional<DecodingError> error = decodeValue(value, {format}, {.needsTree = false}).error;
-    if (!error || error->line == 0 || error->problem == DecodingProblem::TooLarge)
-        return std::nullopt;
-    const bool isJsonLines =
-        error->problem == DecodingProblem::TrailingContent && value.mid(error->offset, 1) == "{";
-    return isJsonLines ? std::nullopt : error;
-}
-
-} // namespace
-
 void ValueAnalysis::forget()
 {
     m_encoding = {};
-    m_damage.reset();
-    m_syntaxError.reset();
     m_proposal.reset();
 }
 
@@ -64,28 +31,24 @@ void ValueAnalysis::look(const QByteArray &value, const QByteArray &saved, const
         m_encoding = quick.encoding;
         isKnown = !quick.error;
     }
-    if (isKnown && !isEdited && intendedFormat(value, chosen, m_encoding).isEmpty())
+    if (isKnown && !isEdited)
         return;
     inBackground(
         this,
         [=, isCancelled = m_isCancelled] {
-            const auto damage = isEdited && !*isCancelled ? damageOf(saved, value, chosen) : std::nullopt;
-            const auto errorIn = [&](const Encoding &used) {
-                return damage || *isCancelled ? std::nullopt : syntaxErrorOf(value, chosen, used);
-            };
             if (!chosen.format.isEmpty() || *isCancelled)
-                return std::tuple(chosen, damage, errorIn(chosen), std::optional<Encoding>());
+                return std::tuple(chosen, std::optional<Encoding>());
+            const bool isDamaged = isEdited && damageOf(saved, value, chosen);
             // What is valid for so many items is of that format.
             const DecodedValue found =
-                decodeValue(damage ? saved : value, chosen,
+                decodeValue(isDamaged ? saved : value, chosen,
                             {.items = 50'000, .needsTree = false, .isCancelled = isCancelled});
-            return std::tuple(found.encoding, damage, errorIn(found.encoding),
-                              chosen.isAutomatic() ? proposedEncoding(found) : std::nullopt);
+            return std::tuple(found.encoding, chosen.isAutomatic() ? proposedEncoding(found) : std::nullopt);
         },
         [this, isCancelled = m_isCancelled](const auto &found) {
             if (*isCancelled)
                 return;
-            std::tie(m_encoding, m_damage, m_syntaxError, m_proposal) = found;
+            std::tie(m_encoding, m_proposal) = found;
             emit changed();
         });
 }

@@ -11,7 +11,7 @@
 
 namespace etcdscope {
 
-/// Knows the encoding of the value in an editor, and whether an edit has made it invalid. The editor owns it.
+/// Knows the encoding of the value in an editor. The editor owns it.
 class ValueAnalysis final : public QObject
 {
     Q_OBJECT
@@ -28,9 +28,6 @@ public:
 
     /// For a damaged value that of the saved one. Automatic while it is not known.
     [[nodiscard]] const Encoding &encoding() const { return m_encoding; }
-    [[nodiscard]] const std::optional<DecodingError> &damage() const { return m_damage; }
-    /// The error of a text that is meant as JSON or YAML, but was not valid before the edit either.
-    [[nodiscard]] const std::optional<DecodingError> &syntaxError() const { return m_syntaxError; }
     /// See proposedEncoding(). Nothing if an encoding is chosen.
     [[nodiscard]] const std::optional<Encoding> &proposal() const { return m_proposal; }
 
@@ -39,8 +36,6 @@ signals:
 
 private:
     Encoding m_encoding;
-    std::optional<DecodingError> m_damage;
-    std::optional<DecodingError> m_syntaxError;
     std::optional<Encoding> m_proposal;
     std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>();
 };

@@ -6,11 +6,11 @@
 #include "ui/values/gotolinebar.h"
 #include "ui/values/hexinspector.h"
 #include "ui/values/imageview.h"
-#include "ui/values/problemrow.h"
 #include "ui/values/valueanalysis.h"
 #include "ui/values/valuebar.h"
 #include "ui/values/valuefinder.h"
 #include "ui/values/valuenote.h"
+#include "ui/values/valueproblems.h"
 #include "ui/values/valuereader.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/findbar.h"
@@ -19,6 +19,7 @@
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/tabcapture.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/problemlist.h"
 
 #include <QStackedWidget>
 #include <QVBoxLayout>
@@ -51,7 +52,8 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     , m_hex(new HexView(this))
     , m_inspector(new HexInspector(*m_hex, name + QLatin1String("Inspector"), this))
     , m_note(new ValueNote(*m_noteBar, *m_text, *m_reader, this))
-    , m_problemRow(new ProblemRow(name + QLatin1String("Problem"), this))
+    , m_problems(new ValueProblems([this] { return validation(); }, this))
+    , m_problemList(new ProblemList(name, this))
 {
     setObjectName(name + QLatin1String("Editor"));
     m_noteBar->setObjectName(name + QLatin1String("Note"));
@@ -82,29 +84,31 @@ ValueEditor::ValueEditor(const QString &name, QWidget *parent)
     layout->addWidget(m_findBar);
     m_stack->setMinimumHeight(2 * fontMetrics().lineSpacing()); // in a low window, the rows below still fit
     layout->addWidget(m_stack, 1);
-    layout->addWidget(m_problemRow);
+    layout->addWidget(m_problemList);
+    m_problemList->setContentsMargins(16, 2, 12, 2);
+    m_problemList->setBackgroundRole(QPalette::AlternateBase);
+    m_problemList->setAutoFillBackground(true);
     layout->addWidget(m_inspector);
     m_inspector->hide();
 
     m_commit.setSingleShot(true);
     m_commit.setInterval(commitPause);
     connect(&m_commit, &QTimer::timeout, this, &ValueEditor::commitAside);
-    const auto goTo = [this](const QByteArray &id) {
+    const auto switchTo = [this](const QByteArray &id) {
         chooseViewer(id);
         focusViewer();
     };
     connect(m_bar, &ValueBar::viewerChosen, this, &ValueEditor::chooseViewer);
-    connect(m_note, &ValueNote::hexRequested, this, [goTo] { goTo(hexViewer); });
+    connect(m_note, &ValueNote::hexRequested, this, [switchTo] { switchTo(hexViewer); });
     connect(m_note, &ValueNote::saveToFileRequested, this, &ValueEditor::saveToFileRequested);
-    connect(m_note, &ValueNote::placeRequested, this, [this, goTo](const DecodingError &error) {
-        goTo(error.line > 0 ? textViewer : hexViewer);
+    connect(m_note, &ValueNote::placeRequested, this, [this, switchTo](const DecodingError &error) {
+        switchTo(error.line > 0 ? textViewer : hexViewer);
         if (error.line > 0)
             shownText()->goTo(error.line, error.column);
         else
             m_hex->select(error.offset, error.offset);
     });
-    connect(m_problemRow, &ProblemRow::linkClicked, this, &ValueEditor::goToProblem);
-    connect(this, &ValueEditor::problemChanged, this, &ValueEditor::updateProblemRow);
+    connectProblems();
     connectViewers();
     connectFormats();
     connect(m_findBar, &FindBar::closed, this, &ValueEditor::focusViewer);
@@ -153,6 +157,7 @@ void ValueEditor::openValue(const QByteArray &value, const QByteArray &viewer, c
     m_hex->select(0, 0);
     showIn(viewer.isEmpty() ? suitableViewer() : viewer);
     m_awaitsEncoding = viewer.isEmpty() && m_analysis->encoding().isAutomatic();
+    m_problems->clear();
 }
 
 void ValueEditor::setValue(const QByteArray &value)
@@ -416,6 +421,7 @@ void ValueEditor::showIn(const QByteArray &id)
     setFirstFocus(*this, shownWidget());
     updateNote();
     updateDetection();
+    m_problems->checkSoon();
     emit problemChanged();
 }
 

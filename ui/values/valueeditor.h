@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/validation/problem.h"
 #include "core/values/decodingerror.h"
 #include "core/values/encoding.h"
 #include "core/values/richcontent.h"
@@ -35,12 +36,15 @@ class HexView;
 class ImageView;
 class MessageBar;
 class NoteLine;
-class ProblemRow;
+class KeySpace;
+class ProblemList;
 class ValueAnalysis;
 class ValueBar;
 class ValueFinder;
 class ValueNote;
+class ValueProblems;
 class ValueReader;
+struct Validation;
 struct EncodedValue;
 
 /// Shows a value in one of valueViewers(). The text and the hex viewer edit its bytes. The third edits its
@@ -65,10 +69,16 @@ public:
     void setEncoding(const Encoding &encoding);
     /// As chosen, or else as detected. Automatic while a large value is being looked at.
     [[nodiscard]] const Encoding &encoding() const;
-    /// Says what is wrong with the edit; empty if nothing is.
+    /// Says why the editor isBlocked(); otherwise empty.
     [[nodiscard]] QString problem() const;
-    /// Puts the cursor and the focus on the error that is shown below the value, if there is one.
+    /// What the validator has found in the value.
+    [[nodiscard]] ValueProblems &problems() const { return *m_problems; }
+    /// Puts the cursor and the focus on the next problem that is listed below the value, if there is one.
     void goToProblem();
+    /// Lets the validator compare an edit with its siblings, and the user turn checks off.
+    void setKeySpace(KeySpace &keys);
+    /// Validates the value as that of a new key from now on. `ofRule` comes from FormatRules::ruleOf().
+    void setNewKey(const Encoding &ofRule);
     /// Whether the decoded text cannot be encoded. Then value() has the last text that could, and must not be
     /// saved.
     [[nodiscard]] bool isBlocked() const { return m_isBlocked; }
@@ -156,7 +166,7 @@ signals:
     void encodingChosen(const etcdscope::Encoding &encoding);
     /// The menu of formats is about to open. The receiver may add to it.
     void formatsRequested(QMenu *menu);
-    /// problem() or isBlocked() may have changed.
+    /// problems() or isBlocked() may have changed.
     void problemChanged();
     /// textEditor(), or its cursor, indentation or line ending, may have changed.
     void statusChanged();
@@ -204,8 +214,13 @@ private:
     void askForLine();
     void rewriteJson(EditorCommand command);
     void takeRewrittenJson(const EncodedValue &json);
-    [[nodiscard]] std::optional<DecodingError> shownError() const;
-    void updateProblemRow();
+    void connectProblems();
+    [[nodiscard]] Validation validation() const;
+    [[nodiscard]] bool showsCheckedText() const;
+    [[nodiscard]] Problems shownProblems() const;
+    void showProblems();
+    void goTo(const Problem &problem);
+    void applyFix(const Problem &problem);
 
     QByteArray m_value;
     Detection m_detection;
@@ -220,6 +235,7 @@ private:
     std::vector<QByteArray> m_later;   // the same for redo
     std::optional<QByteArray> m_saved;
     Encoding m_chosen;
+    std::optional<Encoding> m_newKey;
     std::optional<Encoding> m_proposal;         // as of the last updateNote()
     std::optional<DecodingError> m_readerError; // of the edited text in the reader
     bool m_isBlocked = false;
@@ -241,7 +257,8 @@ private:
     HexView *m_hex;
     HexInspector *m_inspector;
     ValueNote *m_note;
-    ProblemRow *m_problemRow;
+    ValueProblems *m_problems;
+    ProblemList *m_problemList;
     GoToLineBar *m_lineBar = nullptr; // made when it is needed
 };
 

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// The commands of ValueEditor, and the row with its error.
+// The commands of ValueEditor.
 #include "ui/values/valueeditor.h"
 
 #include "core/base/onworker.h"
 #include "core/values/jsonformat.h"
-#include "ui/values/decodingtext.h"
+#include "ui/text/decodingtext.h"
 #include "ui/values/gotolinebar.h"
-#include "ui/values/problemrow.h"
-#include "ui/values/valueanalysis.h"
 #include "ui/values/valuebar.h"
+#include "ui/values/valueproblems.h"
 #include "ui/values/valuereader.h"
-#include "ui/widgets/hexview.h"
 #include "ui/widgets/messagebar.h"
 
 #include <QBoxLayout>
@@ -35,7 +33,7 @@ QString ValueEditor::whyUnavailable(EditorCommand command) const
     if (changesOptions(command))
         return {};
     if (command == EditorCommand::GoToError)
-        return shownError() ? QString() : tr("No syntax error is known. XML, TOML and INI are not checked.");
+        return shownProblems().isEmpty() ? tr("No problems were found in this value.") : QString();
     if (!textEditor())
         return tr("The value is not shown as text.");
     return editsText(command) && textEditor()->isReadOnly() ? tr("This text is read-only.") : QString();
@@ -44,6 +42,8 @@ QString ValueEditor::whyUnavailable(EditorCommand command) const
 void ValueEditor::run(EditorCommand command)
 {
     flush();
+    if (!m_problems->isCurrent())
+        m_problems->checkNow();
     if (const QString reason = whyUnavailable(command); !reason.isEmpty())
         return showRefusal(reason);
     if (command == EditorCommand::GoToLine)
@@ -103,7 +103,8 @@ void ValueEditor::takeRewrittenJson(const EncodedValue &json)
 {
     updateDetection();
     if (json.error)
-        return shownError() ? goToProblem() : showRefusal(DecodingText::notDecoded(*json.error));
+        return shownProblems().value(0).error.line > 0 ? goToProblem()
+                                                       : showRefusal(DecodingText::notDecoded(*json.error));
     // A hidden editor may be behind the diff that the user is about to confirm.
     if (json.bytes == m_value || !m_editable || !isVisible())
         return;
@@ -113,38 +114,6 @@ void ValueEditor::takeRewrittenJson(const EncodedValue &json)
     replaceValue(json.bytes);
     if (isStoredAsText && m_viewer.id == decodedViewer)
         chooseViewer(textViewer);
-}
-
-/// The error of problem(), or else one that the value had before it was edited.
-std::optional<DecodingError> ValueEditor::shownError() const
-{
-    if (m_isBlocked || (m_viewer.id == decodedViewer && m_reader->isModified()))
-        return m_readerError;
-    if (m_analysis->damage() || m_viewer.id != textViewer) // the formatted view has its own note
-        return m_analysis->damage();
-    return m_analysis->syntaxError();
-}
-
-void ValueEditor::updateProblemRow()
-{
-    const std::optional<DecodingError> error = shownError();
-    m_problemRow->setProblem(error && problem().isEmpty() ? DecodingText::notDecoded(*error) : problem());
-}
-
-void ValueEditor::goToProblem()
-{
-    const std::optional<DecodingError> error = shownError();
-    if (!error)
-        return;
-    if (error->line > 0) {
-        if (!textEditor())
-            showIn(encoding().wrappers.isEmpty() ? textViewer : decodedViewer);
-        shownText()->goTo(error->line, error->column);
-    } else if (!m_isBlocked && encoding().wrappers.isEmpty()) {
-        showIn(hexViewer);
-        m_hex->select(error->offset, error->offset);
-    }
-    focusViewer();
 }
 
 } // namespace etcdscope

@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/kubernetes/storedobject.h"
 #include "core/kubernetes/valuemarks.h"
+#include "core/values/configfields.h"
+#include "core/values/configline.h"
 #include "core/values/encryption.h"
 #include "core/values/richcontent.h"
 #include "core/values/syntaxdetection.h"
+#include "ui/text/formatname.h"
 #include "ui/values/credentialview.h"
-#include "ui/values/decodingtext.h"
 #include "ui/values/formatmenu.h"
 #include "ui/values/objecttext.h"
 #include "ui/values/valueanalysis.h"
 #include "ui/values/valuebar.h"
 #include "ui/values/valueeditor.h"
 #include "ui/values/valuenote.h"
+#include "ui/values/valueproblems.h"
 #include "ui/values/valuereader.h"
-#include "ui/widgets/formatname.h"
 #include "ui/widgets/noteline.h"
 
 #include <QByteArrayView>
@@ -73,8 +75,11 @@ const Encoding &ValueEditor::encoding() const
 
 void ValueEditor::setEncoding(const Encoding &encoding)
 {
-    if (encoding == m_chosen)
+    if (encoding == m_chosen) {
+        if (std::exchange(m_chosen, encoding).ignoredChecks != encoding.ignoredChecks)
+            m_problems->checkNow();
         return;
+    }
     flush();
     // Keys that arrive or go disturb neither a value that is not encrypted, nor a text that has no bytes yet.
     if (m_chosen.withKeysOf(encoding) == encoding && (!isEncrypted(m_value) || m_isBlocked)) {
@@ -86,7 +91,8 @@ void ValueEditor::setEncoding(const Encoding &encoding)
     m_analysis->forget();
     analyse();
     m_filled -= {decodedViewer, recodedViewer};
-    const bool isText = hasNoFormat(withCharset(encoding, Charset::Utf8));
+    const bool isText = hasNoFormat(withCharset(encoding, Charset::Utf8)) ||
+                        isConfigSyntax(decoderOf(encoding.format).syntax);
     showIn(encoding.format.isEmpty() || isText ? suitableViewer() : decodedViewer);
     m_awaitsEncoding = m_analysis->encoding().isAutomatic();
 }
@@ -127,6 +133,7 @@ void ValueEditor::analyse()
     if (!m_isUnlocked)
         m_isOwned = storedObject(m_saved.value_or(m_value)).has_value();
     m_analysis->look(m_value, m_saved.value_or(m_value), m_chosen);
+    m_problems->checkSoon();
     analysed();
 }
 
@@ -204,9 +211,8 @@ QByteArray ValueEditor::suitableViewer() const
     }
     if (used.isAutomatic())
         return m_detection.format == ValueFormat::Binary ? hexViewer : textViewer;
-    return used.isBare("binary")                        ? hexViewer
-           : used.isBare("text") || used.isBare("yaml") ? textViewer
-                                                        : decodedViewer;
+    const bool isBareText = used.wrappers.isEmpty() && decoderOf(used.format).isText;
+    return used.isBare("binary") ? hexViewer : isBareText ? textViewer : decodedViewer;
 }
 
 void ValueEditor::takeDecodedEdit(const std::optional<QByteArray> &bytes,
@@ -215,7 +221,6 @@ void ValueEditor::takeDecodedEdit(const std::optional<QByteArray> &bytes,
     m_value = bytes.value_or(m_value);
     m_isBlocked = !bytes;
     m_readerError = error;
-    m_reader->markError(error ? error->line : 0, error ? error->column : 0);
     commit();
 }
 
@@ -243,15 +248,6 @@ void ValueEditor::resumeText(const QByteArray &text)
     takeDecodedEdit(encoded.error ? std::nullopt : std::optional(encoded.bytes), encoded.error);
 }
 
-QString ValueEditor::problem() const
-{
-    if (isBlocked())
-        return DecodingText::notEncoded(*m_readerError);
-    const auto &error =
-        m_viewer.id == decodedViewer && m_reader->isModified() ? m_readerError : m_analysis->damage();
-    return error ? DecodingText::damage(*error) : QString();
-}
-
 void ValueEditor::updateNote()
 {
     m_proposal = m_analysis->proposal();
@@ -264,8 +260,14 @@ void ValueEditor::updateNote()
 
 void ValueEditor::updateDetection()
 {
-    QString name = encoding().isAutomatic() ? QStringLiteral("…") : formatName(encodingName(encoding()));
-    if (m_chosen.isAutomatic() && hasNoFormat(encoding()) && m_detection.content != KnownContent::None)
+    // The validator knows more formats than the decoders detect, and also the format of a broken text.
+    Encoding named = encoding();
+    const TextSyntax checked = m_problems->result().syntax;
+    if (m_chosen.format.isEmpty() && checked != TextSyntax::Plain && checked != TextSyntax::Notation &&
+        decoderOf(named.format).isText)
+        named.format = decoderOfSyntax(checked).id;
+    QString name = named.isAutomatic() ? QStringLiteral("…") : formatName(encodingName(named));
+    if (m_chosen.isAutomatic() && hasNoFormat(named) && m_detection.content != KnownContent::None)
         name = QString::fromUtf8(contentName(m_detection.content));
     const QByteArray formatted = formattedEncoding().format;
     QString format = formatted == "text" || formatted == "binary" || formatted.isEmpty()
@@ -296,7 +298,7 @@ void ValueEditor::updateDetection()
     emit statusChanged();
 }
 
-/// Gives the text that is shown as it is stored the colours of its format, and marks its error.
+/// Gives the text that is shown as it is stored the colours of its format.
 void ValueEditor::updateText()
 {
     const bool isInReader = m_viewer.id == recodedViewer;
@@ -310,11 +312,10 @@ void ValueEditor::updateText()
         syntax = detectSyntax(m_chosen.key, isInReader ? m_reader->decoded().text : m_value, syntax);
     if (syntax == TextSyntax::Plain && m_saved) // a half-typed line must not take the colours away
         syntax = detectSyntax(m_chosen.key, *m_saved);
-    text->setSyntax(syntax);
-    const DecodingError damage =
-        used.wrappers.isEmpty() ? m_analysis->damage().value_or(DecodingError()) : DecodingError();
-    const DecodingError error = m_analysis->syntaxError().value_or(damage);
-    text->markError(error.line, error.column);
+    const TextSyntax checked = m_problems->result().syntax;
+    const bool isChecked =
+        used.wrappers.isEmpty() && checked != TextSyntax::Plain && checked != TextSyntax::Notation;
+    text->setSyntax(isChecked ? checked : syntax);
 }
 
 } // namespace etcdscope

@@ -2,7 +2,9 @@
 #include "ui/values/valuereader.h"
 
 #include "core/base/background.h"
+#include "core/values/secret.h"
 #include "core/values/syntaxdetection.h"
+#include "ui/widgets/valueclipboard.h"
 
 #include <utility>
 
@@ -33,6 +35,13 @@ ValueReader::ValueReader(QWidget *parent)
 {
     setEditable(false);
     connect(this, &CodeEditor::loaded, this, &ValueReader::foldManagedFields);
+}
+
+QMimeData *ValueReader::createMimeDataFromSelection() const
+{
+    const bool isMasked = !m_decoded.isEditable && m_decoded.text.contains(secretMask) &&
+                          textCursor().selectedText().contains(QString::fromUtf8(secretMask));
+    return isMasked ? newValueMimeData({}) : CodeEditor::createMimeDataFromSelection();
 }
 
 ValueReader::~ValueReader()
@@ -104,9 +113,7 @@ std::function<ValueReader::Edit()> ValueReader::encoder() const
         const EncodedValue encoded = valueOfText(former, text);
         if (encoded.error)
             return {{}, encoded.error};
-        if (!decoderOf(former.value.encoding.format).isText)
-            return {encoded.bytes};
-        return {encoded.bytes, decodeValue(text, {former.value.encoding.format}, {.needsTree = false}).error};
+        return {encoded.bytes};
     };
 }
 

@@ -49,8 +49,6 @@ etcdscope_room(
   flatstyle.h
   folding.cpp
   folding.h
-  formatname.cpp
-  formatname.h
   formlayout.cpp
   formlayout.h
   framerow.cpp

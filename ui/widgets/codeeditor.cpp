@@ -120,7 +120,7 @@ void CodeEditor::setBytes(const QByteArray &bytes)
         indentWithTab();
     m_reader.emplace(m_truncated ? utf8Prefix(bytes, shownBytes).toByteArray() : bytes);
     m_form = {};
-    markError(0, 0);
+    markProblems({});
     setMarks({});
     setUndoRedoEnabled(false);
     clear();
@@ -279,11 +279,23 @@ void CodeEditor::goTo(qsizetype line, qsizetype column)
     }
 }
 
-void CodeEditor::markError(qsizetype line, qsizetype column)
+void CodeEditor::markProblems(const std::vector<ProblemMark> &marks)
 {
-    m_error = line > 0 ? cursorAt(line, column) : QTextCursor();
-    m_error.movePosition(m_error.atBlockEnd() ? QTextCursor::PreviousCharacter : QTextCursor::NextCharacter,
-                         QTextCursor::KeepAnchor);
+    if (marks.empty() && m_problems.empty())
+        return;
+    m_problems.clear();
+    for (const ProblemMark &mark : marks) {
+        QTextCursor place = cursorAt(mark.line, mark.column);
+        if (place.isNull())
+            continue;
+        const int room = place.block().length() - 1 - place.positionInBlock();
+        if (room == 0)
+            place.movePosition(QTextCursor::PreviousCharacter, QTextCursor::KeepAnchor);
+        else
+            place.setPosition(place.position() + int(std::clamp<qsizetype>(mark.length, 1, room)),
+                              QTextCursor::KeepAnchor);
+        m_problems.emplace_back(place, mark.isError);
+    }
     updateSelections();
     m_gutter->update();
 }

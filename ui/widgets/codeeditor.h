@@ -40,6 +40,15 @@ struct TextPosition
     int column = 1;
 };
 
+/// A place that is underlined as wrong. Line and column count as in TextPosition.
+struct ProblemMark
+{
+    qsizetype line = 0;
+    qsizetype column = 0;
+    qsizetype length = 1; ///< ends with its line at the latest
+    bool isError = true;  ///< otherwise a warning
+};
+
 /// The editor's text at one moment. It can be converted to bytes or searched on any thread.
 struct TextSnapshot
 {
@@ -135,9 +144,8 @@ public:
     /// Puts the cursor on a line and column and shows it. Both count as in DecodingError: from 1, in
     /// characters. If that line is not loaded yet, the cursor goes there when it is.
     void goTo(qsizetype line, qsizetype column);
-    /// Marks a place as wrong until the next call or another value. They count as for goTo(); line 0 = no
-    /// mark.
-    void markError(qsizetype line, qsizetype column);
+    /// The marks stay until the next call or another value.
+    void markProblems(const std::vector<ProblemMark> &marks);
     /// As setBytes(), but cursor and scroll position stay as far as possible.
     void updateBytes(const QByteArray &bytes);
     /// Selects a part of the text and scrolls there.
@@ -237,7 +245,7 @@ private:
     SoftBreaks *m_breaks;
     Folding *m_folding;
     Gutter *m_gutter;
-    QTextCursor m_error; // null = none
+    std::vector<std::pair<QTextCursor, bool>> m_problems; // with ProblemMark::isError
     SyntaxColours m_colours;
     std::vector<TextStretch> m_marks;
     TextSyntax m_syntax = TextSyntax::Plain;

@@ -207,9 +207,12 @@ void CodeEditor::paintGutter(QPainter &painter, const QRect &area)
             const int line = m_breaks->lineOf(block);
             painter.setPen(line == current ? palette().color(QPalette::Text) : muted);
             const QRectF sign(numbers - 10, place.top(), 10, lineHeight);
-            if (block == m_error.block())
-                paintGlyph(painter, QRectF(1, sign.top(), 12, sign.height()), Glyph::Error,
-                           toneText(palette(), Tone::Error));
+            const auto problem =
+                std::ranges::find(m_problems, block, [](const auto &one) { return one.first.block(); });
+            if (problem != m_problems.end())
+                paintGlyph(painter, QRectF(1, sign.top(), 12, sign.height()),
+                           problem->second ? Glyph::Error : Glyph::Warning,
+                           toneText(palette(), problem->second ? Tone::Error : Tone::Warning));
             if (const bool isFolded = Folding::isFolded(block);
                 isFolded || (m_syntax != TextSyntax::Plain && m_folding->canFold(block)))
                 painter.drawText(sign, Qt::AlignCenter, isFolded ? QStringLiteral("▸") : QStringLiteral("▾"));
@@ -238,11 +241,12 @@ void CodeEditor::updateSelections()
         bracket.setPosition(position + 1, QTextCursor::KeepAnchor);
         selections.append({bracket, format});
     }
-    format.setBackground(toneEmphasis(palette(), Tone::Error));
     format.setUnderlineStyle(QTextCharFormat::WaveUnderline);
-    format.setUnderlineColor(toneText(palette(), Tone::Error));
-    if (!m_error.isNull())
-        selections.append({m_error, format});
+    for (const auto &[place, isError] : m_problems) {
+        format.setBackground(toneEmphasis(palette(), isError ? Tone::Error : Tone::Warning));
+        format.setUnderlineColor(toneText(palette(), isError ? Tone::Error : Tone::Warning));
+        selections.append({place, format});
+    }
     setExtraSelections(selections);
 }
 

@@ -29,7 +29,7 @@ EditorActions::EditorActions(QWidget &window, ActionRegistry &registry, QSetting
         return action;
     };
     add(EditorCommand::GoToLine, "editor.goToLine", tr("Go to &Line…"));
-    add(EditorCommand::GoToError, "editor.goToError", tr("Go to &Error"));
+    add(EditorCommand::GoToError, "editor.goToError", tr("Go to Next &Problem"));
     add(EditorCommand::GoToBracket, "editor.goToBracket", tr("Go to &Bracket"));
     add(EditorCommand::Fold, "editor.fold", tr("&Fold"));
     add(EditorCommand::Unfold, "editor.unfold", tr("U&nfold"));

@@ -28,6 +28,8 @@ etcdscope_room(
   finder.h
   formkeys.cpp
   formkeys.h
+  ignoredchecksdialog.cpp
+  ignoredchecksdialog.h
   itempage.cpp
   itempage.h
   listworkspace.cpp
@@ -36,6 +38,8 @@ etcdscope_room(
   menusection.h
   opentabs.cpp
   opentabs.h
+  problemlist.cpp
+  problemlist.h
   recoveredkeys.cpp
   recoveredkeys.h
   savepath.cpp
@@ -44,6 +48,8 @@ etcdscope_room(
   sheet.h
   sheetstack.cpp
   sheetstack.h
+  stagedproblems.cpp
+  stagedproblems.h
   stagekey.h
   targetheader.cpp
   targetheader.h
@@ -62,6 +68,8 @@ etcdscope_room(
   writetarget.h
   USES
   base
+  preferences
+  validation
   text
   net
   store

@@ -9,6 +9,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/confirmationfield.h"
 #include "ui/workspace/formkeys.h"
+#include "ui/workspace/problemlist.h"
 #include "ui/workspace/stagekey.h"
 #include "ui/workspace/targetheader.h"
 #include "ui/workspace/writetarget.h"
@@ -57,7 +58,7 @@ Sheet::Sheet(WriteTarget &target, const QString &name, Kind kind, QWidget *paren
             askToDiscard(*m_loss, [this] { cancel(); });
     });
     if (kind == Kind::Form)
-        new FormKeys(*this, [this] { tryToConfirm(); });
+        new FormKeys(*this, [this] { confirmByKey(); });
     connect(m_confirm, &QPushButton::clicked, this, &Sheet::tryToConfirm);
 }
 
@@ -109,6 +110,33 @@ QPushButton *Sheet::addStageButton(const QString &name)
     return button;
 }
 
+ProblemList &Sheet::addProblemList(const QString &name)
+{
+    m_problems = new ProblemList(name, this);
+    add(m_problems);
+    return *m_problems;
+}
+
+void Sheet::showProblems(const ProblemReport &report, bool namesKeys)
+{
+    m_problems->setReport(report, namesKeys);
+    if (hasProblems() && m_confirm->hasFocus())
+        m_back->setFocus();
+}
+
+bool Sheet::hasProblems() const
+{
+    return m_problems && m_problems->interrupts();
+}
+
+void Sheet::confirmByKey()
+{
+    if (!hasProblems())
+        tryToConfirm();
+    else if (!m_confirm->hasFocus())
+        m_back->setFocus();
+}
+
 void Sheet::check()
 {
     QString why = m_writes ? m_target.refusal() : QString();
@@ -155,7 +183,7 @@ void Sheet::keyPressEvent(QKeyEvent *event)
     else if (isEnter && m_confirmation && m_confirmation->hasKeyboard() && m_confirm->isEnabled())
         m_confirm->setFocus(Qt::OtherFocusReason);
     else if (isEnter && (m_kind == Kind::Form || m_confirm->hasFocus()))
-        tryToConfirm();
+        confirmByKey();
     else
         QWidget::keyPressEvent(event);
 }

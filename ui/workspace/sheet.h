@@ -13,6 +13,8 @@ class Card;
 class ConfirmationField;
 class FormLayout;
 class MessageBar;
+class ProblemList;
+struct ProblemReport;
 class WriteTarget;
 
 /// The Card for every question that comes before a change. From top to bottom: the environment of the
@@ -68,6 +70,13 @@ protected:
     /// Adds the button that stages the change instead of writing it. Its object name is `name` + "Stage".
     QPushButton *addStageButton(const QString &name);
 
+    /// Adds the list for showProblems(). Its object names begin with `name`.
+    ProblemList &addProblemList(const QString &name);
+    /// While a problem interrupts, Enter and shortcuts do not confirm: that takes a click, or Space on the
+    /// button. The subclass labels the button, as in "Save Anyway".
+    void showProblems(const ProblemReport &report, bool namesKeys = true);
+    [[nodiscard]] bool hasProblems() const;
+
     [[nodiscard]] WriteTarget &target() const { return m_target; }
     [[nodiscard]] QLabel &title() const { return *m_title; }
     [[nodiscard]] QPushButton &backButton() const { return *m_back; }
@@ -91,6 +100,7 @@ protected:
 
 private:
     void tryToConfirm();
+    void confirmByKey();
     void cancel();
 
     WriteTarget &m_target;
@@ -103,6 +113,7 @@ private:
     QPushButton *m_back;
     QPushButton *m_confirm;
     ConfirmationField *m_confirmation = nullptr;
+    ProblemList *m_problems = nullptr;
 };
 
 } // namespace etcdscope

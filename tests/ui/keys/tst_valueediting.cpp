@@ -3,7 +3,9 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/values/valueeditor.h"
+#include "ui/values/valueproblems.h"
 #include "ui/widgets/codeeditor.h"
+#include "ui/workspace/problemlist.h"
 
 #include <QApplication>
 #include <QTest>
@@ -84,6 +86,10 @@ private slots:
                                     << "{\n\"a\": 1\n}"_ba << u"x"_s;
         QTest::newRow("typed YAML") << "/k"_ba
                                     << "a: 1\nb: 2\nc: 3"_ba << u": 4"_s;
+        QTest::newRow("typed TOML") << "/k"_ba
+                                    << "[a]\nb = 1\nc = 3"_ba << u" x"_s;
+        QTest::newRow("stored XML") << "/k.xml"_ba
+                                    << "<a>\n<b>\n</a>"_ba << QString();
         QTest::newRow("stored JSON") << "/k"_ba
                                      << "{\n\"a\": 1,\n}"_ba << QString();
         QTest::newRow("stored YAML") << "/k.yaml"_ba
@@ -98,8 +104,10 @@ private slots:
         open(value, key);
         f->press(Qt::Key_End, Qt::ControlModifier);
         f->type(typed);
+        QTRY_VERIFY(editor().problems().isCurrent() &&
+                    editor().findChild<ProblemList *>()->text().contains(u"line 3"));
         auto *const row = f->find<QLabel>("valueProblem");
-        QTRY_VERIFY(row->isVisible() && row->text().contains(u"line 3"));
+        QTRY_VERIFY(row->isVisible());
         QVERIFY(!f->footer().contains(u"valid"));
         f->press(Qt::Key_Home, Qt::ControlModifier);
         f->press(Qt::Key_F8);

@@ -56,7 +56,7 @@ private slots:
         QCOMPARE(textOf("valueReader"), yaml);
 
         QVERIFY(retype("1Gi", "2GB") && tells("valueProblem", "“2GB” is not a quantity") &&
-                tells("valueProblem", "line "));
+                tells("valueProblemPlace", "line "));
         QVERIFY(!w->part("saveButton")->isEnabled() && !w->part("stageButton")->isEnabled());
         picture("quantity");
 

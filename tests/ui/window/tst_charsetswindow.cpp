@@ -74,7 +74,7 @@ private slots:
             KeyTreeDelegate::cellText(tree.indexOf("/jp/json").siblingAtColumn(KeyTreeModel::ValueColumn))
                 .contains(u'≒'));
         QVERIFY(retype("7", "7x"));
-        ETCDSCOPE_SOON(w->says("valueProblem", "No longer valid JSON: line 1"));
+        ETCDSCOPE_SOON(w->says("valueProblem", "Not valid JSON"));
         QVERIFY(retype("7x", "8") && w->click("valueAsDecoded"));
         ETCDSCOPE_SOON(textOf("valueReader").contains("\"port\": 8"));
         QVERIFY(retype("8", "9") && w->click("valueAsText"));

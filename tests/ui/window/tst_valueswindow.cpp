@@ -49,14 +49,62 @@ private slots:
         QVERIFY(goTo("/j") && retype("8080", "8081") && saved());
         QCOMPARE(entry("/j").value, "{\"port\":8081" + rest);
         QVERIFY(retype("8081", "80 81"));
-        ETCDSCOPE_SOON(w->says("valueProblem", "No longer valid JSON: line 2, column 14"));
+        ETCDSCOPE_SOON(w->says("valueProblem", "Not valid JSON") &&
+                       w->says("valueProblemPlace", "line 2, column 14"));
         QVERIFY(!w->part<CodeEditor>("valueReader")->extraSelections().isEmpty());
-        QVERIFY(w->trigger("keys.save") && w->click("saveConfirm"));
-        QVERIFY(w->says("saveDamage", "line 1, column 12") && w->says("saveConfirm", "Anyway"));
+        QVERIFY(w->trigger("keys.save"));
+        ETCDSCOPE_SOON(w->says("saveProblem", "Not valid JSON") && w->says("saveConfirm", "Anyway"));
+        w->part("saveConfirm")->setFocus();
+        QTest::keyClick(w->part("saveConfirm"), Qt::Key_Return);
+        QVERIFY(w->part("saveSheet"));
         QVERIFY(textOf("diffRows").contains("\"port\": 8081,\n"));
         QCOMPARE(field("/j", "Version"), 2);
         QVERIFY(w->confirm("save"));
         ETCDSCOPE_SOON(field("/j", "Version") == 3);
+    }
+
+    void aFixTakesOneClick_data()
+    {
+        QTest::addColumn<QByteArray>("stored");
+        QTest::newRow("CRLF, byte order mark") << QByteArray("\xef\xbb\xbfname: \xc3\xa9\r\nport: 8080\r\n");
+        QTest::newRow("formatted view") << "{\"name\":\"" + QByteArray(70, 'x') + "\",\"port\":8080}";
+    }
+
+    void aFixTakesOneClick()
+    {
+        QFETCH(QByteArray, stored);
+        server->etcdctl({"put", "/k"}, stored);
+        open();
+        QVERIFY(goTo("/k") && retype("8080", "\"8081\""));
+        ETCDSCOPE_SOON(w->says("valueProblem", "“port” was a number and is now a string"));
+        QVERIFY(w->click("valueProblemFix"));
+        ETCDSCOPE_SOON(!w->part("valueProblems"));
+        QVERIFY(saved());
+        QCOMPARE(entry("/k").value, stored.replace("8080", "8081"));
+    }
+
+    void brokenJsonOpensAsJson()
+    {
+        server->etcdctl({"put", "/k"}, "{\"host\":\"a\"");
+        open();
+        QVERIFY(goTo("/k"));
+        ETCDSCOPE_SOON(w->says("valueFormat", "JSON") && w->says("valueProblem", "Not valid JSON"));
+    }
+
+    void aCheckCanBeIgnoredForAFolder()
+    {
+        server->etcdctl({"put", "/raw/k"}, "a");
+        open();
+        QVERIFY(edit("/raw/k", "b "));
+        ETCDSCOPE_SOON(w->says("valueProblem", "ends with whitespace"));
+        QMenu *const menu = w->part<QToolButton>("valueProblemMenu")->menu();
+        emit menu->aboutToShow();
+        QCOMPARE(menu->actions().at(1)->text(), QStringLiteral("Ignore for /raw/*"));
+        menu->actions().at(1)->trigger();
+        ETCDSCOPE_SOON(!w->part("valueProblems"));
+        QVERIFY(w->trigger("keys.save"));
+        ETCDSCOPE_SOON(w->part("saveConfirm")->isEnabled());
+        QVERIFY(w->says("saveConfirm", "Save to"));
     }
 
     void brokenYamlIsSaid()
@@ -64,7 +112,8 @@ private slots:
         server->etcdctl({"put", "/y"}, "a: 1\nb: 2\n");
         open();
         QVERIFY(edit("/y", "a: b: c"));
-        ETCDSCOPE_SOON(w->says("valueProblem", "No longer valid YAML: line 1, column 5"));
+        ETCDSCOPE_SOON(w->says("valueProblem", "Not valid YAML") &&
+                       w->says("valueProblemPlace", "line 1, column 5"));
     }
 
     void aTextWithoutBytesCannotBeSaved()
@@ -72,7 +121,8 @@ private slots:
         QVERIFY(python("etcd.put('/c', zlib.compress(cbor2.dumps({'n': 41, 'word': 'needle'})))"));
         open();
         QVERIFY(goTo("/c") && retype("41", "42x"));
-        QVERIFY(w->says("valueFormat", "zlib > CBOR") && w->says("valueProblem", "Cannot be saved: line 2"));
+        QVERIFY(w->says("valueFormat", "zlib > CBOR") && w->says("valueProblem", "Cannot be saved") &&
+                w->says("valueProblemPlace", "line 2"));
         QVERIFY(goTo("/other") && goTo("/c") && textOf("valueReader").contains("42x"));
         QVERIFY(!w->part("saveButton")->isEnabled() && !w->part("stageButton")->isEnabled());
         QVERIFY(w->trigger("keys.revert") && retype("41", "43") && saved());

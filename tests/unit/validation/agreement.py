@@ -114,7 +114,7 @@ def debian_files():
                 text = open(path, encoding="utf-8", newline="").read()
             except (UnicodeDecodeError, PermissionError):
                 continue
-            is_lenient = "{{" in text or kind == "json" and re.search(r"^\s*(//|/\*)", text, re.M)
+            is_lenient = "{{" in text or text.startswith("{") and re.search(r"^\s*(//|/\*)", text, re.M)
             if text.strip() and "\0" not in text and (kind not in PARSERS or is_lenient or accepts(kind, text)):
                 if is_lenient:
                     kind = "template" if "{{" in text else "JSON with comments"

@@ -124,6 +124,7 @@ const EditCase harmlessEdits[] = {
     {"/k.yaml", "on: true\n", "on: yes\n"},
     {"/k", "1.2", "1.2.3"},
     {"/k", "name", "7"},
+    {"/k", nullptr, "{'t':'Fehler in 3\u00a0Dateien gefunden'}"},
     {"/app.env", nullptr, "production"},
     {"/k", nullptr, "{'text':'He said “no”, l’été\u00a0!','prompt':'> '}"},
     {"/k.ini", nullptr,

@@ -128,9 +128,7 @@ void ConflictResolver::finish(const Draft &result, bool stages)
     if (hasConflict()) // they have written again meanwhile
         return open(result.key);
     KeyPage &page = m_view.panel().page();
-    // The save sheet warns of a result that is no longer valid, and can stage it too.
-    const Encoding encoding = m_view.keys().preferences().rules().ruleOf(result.key).encoding;
-    stages && !damageOf(result.base.value, result.value, encoding) ? page.stage() : page.startSave();
+    stages ? page.stage() : page.startSave();
 }
 
 void ConflictResolver::leave()

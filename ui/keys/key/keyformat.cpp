@@ -8,6 +8,7 @@
 #include "ui/values/encryptionchooser.h"
 #include "ui/values/formatdialog.h"
 #include "ui/values/valueeditor.h"
+#include "ui/workspace/ignoredchecksdialog.h"
 
 #include <QMenu>
 
@@ -42,11 +43,14 @@ void KeyFormat::setEditor(ValueEditor &editor)
     connect(&editor, &ValueEditor::encodingChosen, this, [this](const Encoding &chosen) {
         m_key.keys().preferences().choose(m_key.key(), {keyPattern(m_key.key()), chosen});
     });
+    editor.setKeySpace(m_key.keys());
     editor.offerEncryptionFile();
     connect(&editor, &ValueEditor::encryptionFileRequested, this,
             [this] { askForEncryptionFile(m_key.keys().preferences(), *m_editor); });
     connect(&editor, &ValueEditor::formatsRequested, this, [this](QMenu *menu) {
         menu->addAction(tr("Schema and Key Pattern…"), this, &KeyFormat::editRule);
+        menu->addAction(tr("Ignored Checks…"), this,
+                        [this] { IgnoredChecksDialog::open(m_key.keys().preferences(), this); });
     });
 }
 

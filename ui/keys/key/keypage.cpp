@@ -28,6 +28,7 @@
 #include "ui/values/objecttext.h"
 #include "ui/values/secretcover.h"
 #include "ui/values/valuefiles.h"
+#include "ui/values/valueproblems.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/keylabel.h"
@@ -429,7 +430,8 @@ void KeyPage::startSave()
         return;
     }
     m_body->setCurrentIndex(SavePage);
-    m_save->present(draft->base, draft->value, m_key.features(), m_format->encoding());
+    m_save->present(draft->base, draft->value, m_key.features(), m_format->encoding(),
+                    m_editor->problems().siblings());
     updateFooter();
 }
 
@@ -438,8 +440,7 @@ void KeyPage::stage()
     m_key.keys().drafts().collect(m_key.key());
     if (refusesEdit())
         return;
-    if (!valueProblem(m_key.features(), m_key.value()).isEmpty() ||
-        (!m_editor->problem().isEmpty() && m_body->currentIndex() == EditorPage))
+    if (!valueProblem(m_key.features(), m_key.value()).isEmpty() || m_editor->isBlocked())
         return startSave(); // which says it
     m_body->setCurrentIndex(EditorPage);
     focusValue();

@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
 #include "ui/keys/key/targetname.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
@@ -10,6 +11,7 @@
 #include "ui/text/storetext.h"
 #include "ui/values/valueeditor.h"
 #include "ui/values/valuefiles.h"
+#include "ui/values/valueproblems.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/framerow.h"
@@ -39,6 +41,7 @@ namespace etcdscope {
 
 NewKeyPage::NewKeyPage(KeySpace &keys, WriteTarget &target, const StoreFeatures &features, QWidget *parent)
     : QWidget(parent)
+    , m_preferences(keys.preferences())
     , m_writer(keys.writer())
     , m_stage(keys.stage())
     , m_drafts(keys.drafts())
@@ -62,9 +65,7 @@ NewKeyPage::NewKeyPage(KeySpace &keys, WriteTarget &target, const StoreFeatures 
     , m_create(new QPushButton(this))
 {
     setObjectName(QStringLiteral("newKeyPage"));
-    target.showText(this, [this](const QString &) {
-        m_create->setText(tr("Create in %1").arg(nameOnButton(m_target, fontMetrics())));
-    });
+    target.showText(this, [this](const QString &) { nameButton(); });
     m_message->setObjectName(QStringLiteral("newKeyMessage"));
     m_title->setObjectName(QStringLiteral("newKeyTitle"));
     QFont large = m_title->font();
@@ -143,6 +144,11 @@ NewKeyPage::NewKeyPage(KeySpace &keys, WriteTarget &target, const StoreFeatures 
     layout->addStretch(0);
     layout->addWidget(buttons);
 
+    m_value->setKeySpace(keys);
+    followRule();
+    connect(&m_preferences, &Preferences::changed, this, &NewKeyPage::followRule);
+    connect(&m_value->problems(), &ValueProblems::changed, this, &NewKeyPage::problemsChanged);
+    connect(m_key, &QLineEdit::textChanged, this, &NewKeyPage::followRule);
     connect(m_key, &QLineEdit::textChanged, this, &NewKeyPage::check);
     connect(m_lease, &QLineEdit::textChanged, this, &NewKeyPage::check);
     connect(m_timeToLive, &QComboBox::editTextChanged, this, &NewKeyPage::check);
@@ -162,14 +168,14 @@ NewKeyPage::NewKeyPage(KeySpace &keys, WriteTarget &target, const StoreFeatures 
     m_stageButton->setObjectName(QStringLiteral("newKeyStage"));
     new StageKey(*this, *m_stageButton);
     connect(m_stageButton, &QPushButton::clicked, this, &NewKeyPage::stage);
-    connect(m_create, &QPushButton::clicked, this, &NewKeyPage::create);
+    connect(m_create, &QPushButton::clicked, this, [this] { create(true); });
     connect(m_cancel, &QPushButton::clicked, this, [this] {
         if (isEmpty())
             cancel();
         else
             askToDiscard(*m_message, [this] { cancel(); });
     });
-    new FormKeys(*this, [this] { create(); });
+    new FormKeys(*this, [this] { create(false); });
     connect(m_key, &QLineEdit::textEdited, this, &NewKeyPage::followName);
     connect(&m_drafts, &DraftStore::newKeyRestored, this, &NewKeyPage::showDraft);
     showDraft();
@@ -242,6 +248,7 @@ void NewKeyPage::makeChanged()
     m_keyLabel->setText(kind == Make::Key ? tr("&Key:") : tr("&Directory:"));
     m_key->setAccessibleName(kind == Make::Key ? tr("Key") : tr("Directory"));
     m_value->setVisible(kind != Make::Directory);
+    followRule();
     check();
 }
 
@@ -330,6 +337,7 @@ QString NewKeyPage::problem() const
 
 void NewKeyPage::check()
 {
+    m_createsWhenChecked = false;
     storeDraft();
     const QString wrong = problem();
     const QString shown = readTypedKey(m_key->text()).shown;
@@ -355,7 +363,46 @@ Write NewKeyPage::typedWrite() const
     return Write::makeDirectory(key.endsWith('/') ? key : key + '/', timeToLive());
 }
 
-void NewKeyPage::create()
+void NewKeyPage::followRule()
+{
+    const QByteArray name = readTypedKey(m_key->text()).bytes;
+    const bool needsSeparator = make() == Make::KeyInOrder && !name.endsWith('/');
+    m_value->setNewKey(m_preferences.rules().ruleOf(needsSeparator ? name + '/' : name).encoding);
+}
+
+bool NewKeyPage::hasProblems() const
+{
+    return make() != Make::Directory &&
+           std::ranges::any_of(m_value->problems().result().problems, &Problem::interrupts);
+}
+
+void NewKeyPage::nameButton()
+{
+    m_create->setText(hasProblems() ? tr("Create Anyway")
+                                    : tr("Create in %1").arg(nameOnButton(m_target, fontMetrics())));
+    setButtonRole(*m_create, hasProblems() ? ButtonRole::Danger : ButtonRole::Main);
+}
+
+void NewKeyPage::problemsChanged()
+{
+    nameButton();
+    if (m_value->problems().isCurrent() && std::exchange(m_createsWhenChecked, false))
+        hasProblems() ? m_value->goToProblem() : write();
+}
+
+/// Only a click on "Create Anyway" writes a value with problems.
+void NewKeyPage::create(bool isClicked)
+{
+    if (!m_create->isEnabled())
+        return;
+    m_value->flush();
+    if (make() == Make::Directory || (isClicked && hasProblems() && m_value->problems().isCurrent()))
+        return write();
+    m_createsWhenChecked = true;
+    m_value->problems().checkNow();
+}
+
+void NewKeyPage::write()
 {
     if (!m_create->isEnabled())
         return;
@@ -367,13 +414,13 @@ void NewKeyPage::create()
 
 void NewKeyPage::stage()
 {
-    Write write = typedWrite();
-    write.isTyped = true;
-    if (m_stage.add({sharedChange({write})}) > 0)
+    Write typed = typedWrite();
+    typed.isTyped = true;
+    if (m_stage.add({sharedChange({typed})}) > 0)
         return m_message->showMessage(Severity::Warning,
                                       tr("A change of this key is staged already. Your text is kept."));
     clear();
-    write.isDirectory() ? emit cancelled() : emit openRequested(write.key);
+    typed.isDirectory() ? emit cancelled() : emit openRequested(typed.key);
 }
 
 void NewKeyPage::writeUnread()

@@ -18,6 +18,7 @@ namespace etcdscope {
 
 class KeySpace;
 class MessageBar;
+class Preferences;
 class Stage;
 class TimeToLiveField;
 class ValueEditor;
@@ -62,7 +63,12 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void create();
+    void create(bool isClicked);
+    void write();
+    void problemsChanged();
+    [[nodiscard]] bool hasProblems() const;
+    void nameButton();
+    void followRule();
     void stage();
     [[nodiscard]] Write typedWrite() const;
     void writeUnread();
@@ -84,14 +90,16 @@ private:
     void failed(const Error &error);
     void unknown(const WriteOutcome &outcome);
 
+    Preferences &m_preferences;
     KeyWriter &m_writer;
     Stage &m_stage;
     DraftStore &m_drafts;
     WriteTarget &m_target;
     const StoreFeatures m_features;
     Call<WriteOutcome> m_creating;
-    bool m_isUnread = false; // what is being written was not compared
-    NewKeyDraft m_discarded; // offered when the empty form opens again
+    bool m_isUnread = false;           // what is being written was not compared
+    bool m_createsWhenChecked = false; // unless the validator finds a problem
+    NewKeyDraft m_discarded;           // offered when the empty form opens again
     QString m_suggested;
     bool m_isNameUntouched = false; // since it was suggested
     const char m_separator;

@@ -12,7 +12,6 @@
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
-#include "ui/values/decodingtext.h"
 #include "ui/values/objecttext.h"
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/diffrows.h"
@@ -56,7 +55,6 @@ SaveSheet::SaveSheet(WriteTarget &target, Journal &journal, QWidget *parent)
     : Sheet(target, QStringLiteral("save"), Kind::Form, parent)
     , m_limit(new MessageBar(this))
     , m_undoNote(new UndoNote(journal, QStringLiteral("save"), this))
-    , m_damage(new MessageBar(this))
     , m_apiServer(new MessageBar(this))
     , m_stack(new QStackedWidget(this))
     , m_difference(new DiffView(this))
@@ -72,15 +70,14 @@ SaveSheet::SaveSheet(WriteTarget &target, Journal &journal, QWidget *parent)
     m_stack->addWidget(m_difference);
     add(m_limit);
     add(m_undoNote);
-    add(m_damage);
-    m_damage->setObjectName(QStringLiteral("saveDamage"));
-    m_damage->setClosable(false);
+    addProblemList(QStringLiteral("save"));
     add(m_apiServer);
     m_apiServer->setObjectName(QStringLiteral("saveApiServer"));
     m_apiServer->setClosable(false);
     auto *const secretRow = new QHBoxLayout;
     secretRow->addWidget(m_secret, 0, Qt::AlignLeft);
     add(secretRow);
+    m_secret->follow(m_encoding);
     connect(m_secret, &SecretButton::switched, this, &SaveSheet::compare);
     addWide(m_stack);
     connect(addStageButton(QStringLiteral("save")), &QPushButton::clicked, this, &SaveSheet::staged);
@@ -90,10 +87,11 @@ SaveSheet::SaveSheet(WriteTarget &target, Journal &journal, QWidget *parent)
 
 void SaveSheet::nameButton()
 {
-    confirmButton().setText(m_isWarned ? tr("Save Anyway")
-                                       : tr("Save to %1").arg(nameOnButton(target(), fontMetrics())));
+    confirmButton().setText(hasProblems() ? tr("Save Anyway")
+                                          : tr("Save to %1").arg(nameOnButton(target(), fontMetrics())));
     confirmButton().setAccessibleName(confirmButton().text());
-    setButtonRole(confirmButton(), m_isWarned || warnsOfApiServer() ? ButtonRole::Danger : ButtonRole::Main);
+    setButtonRole(confirmButton(),
+                  hasProblems() || warnsOfApiServer() ? ButtonRole::Danger : ButtonRole::Main);
 }
 
 bool SaveSheet::warnsOfApiServer() const
@@ -102,15 +100,15 @@ bool SaveSheet::warnsOfApiServer() const
 }
 
 void SaveSheet::present(const Entry &base, const QByteArray &value, const StoreFeatures &features,
-                        const Encoding &encoding)
+                        const Encoding &encoding, const Siblings &siblings)
 {
-    const bool isNew = base.modRevision == 0;
+    m_isNew = base.modRevision == 0;
     const QString bytes =
         tr("%1 → %2").arg(formatExactSize(base.value.size()), formatExactSize(value.size()));
     title().setText(tr("Changes: %1").arg(bytes));
-    m_difference->setSides(isNew ? tr("nothing") : positionText(features, base.modRevision), tr("your edit"));
-    m_isWarned = false;
-    m_damage->dismiss();
+    m_difference->setSides(m_isNew ? tr("nothing") : positionText(features, base.modRevision),
+                           tr("your edit"));
+    showProblems({});
     if (storedObject(value))
         m_apiServer->showMessage(Severity::Warning, ObjectText::bypassWarning());
     else
@@ -133,6 +131,7 @@ void SaveSheet::present(const Entry &base, const QByteArray &value, const StoreF
     m_saved = base.value;
     m_edited = value;
     m_encoding = encoding;
+    m_siblings = siblings;
     m_secret->cover();
     compare();
 }
@@ -141,27 +140,25 @@ void SaveSheet::compare()
 {
     m_comparing = onWorker(
         this,
-        [left = m_saved, right = m_edited, encoding = m_encoding, showsSecret = m_secret->showsValues()] {
+        [left = m_saved, right = m_edited, encoding = m_encoding, isNew = m_isNew, siblings = m_siblings,
+         showsSecret = m_secret->showsValues()] {
             const std::optional<Difference> covered = coveredDifference(left, right, encoding);
             const Difference difference =
                 covered && !showsSecret ? *covered : readableDifference(left, right, encoding);
-            return std::tuple(difference, unifiedRows(difference), damageOf(left, right, encoding),
-                              covered.has_value(), mendsStoredObject(left, right, encoding));
+            ProblemReport report;
+            report.add(
+                encoding.key,
+                validate({right, encoding, isNew ? std::nullopt : std::optional(left), siblings}).problems);
+            return std::tuple(difference, unifiedRows(difference), report, covered.has_value(),
+                              mendsStoredObject(left, right, encoding));
         },
         [this](const auto &compared) {
-            const auto &[difference, rows, damage, hasSecret, mends] = compared;
+            const auto &[difference, rows, report, hasSecret, mends] = compared;
             if (mends)
                 m_apiServer->showMessage(Severity::Warning, ObjectText::mendingWarning());
             m_secret->setVisible(hasSecret);
-            if (damage) {
-                QString warning = tr("%1, counted in the stored value. Click twice to save it anyway.")
-                                      .arg(DecodingText::damage(*damage));
-                if (hasSecret && !m_secret->showsValues())
-                    warning +=
-                        u' ' +
-                        tr("One mask stands for the whole edit, because it cannot be read as a Secret.");
-                m_damage->showMessage(Severity::Warning, warning);
-            }
+            showProblems(report, false);
+            nameButton();
             m_difference->setDifference(difference, rows);
             if (m_stack->currentIndex() == 1)
                 return; // only the values were shown or hidden
@@ -169,7 +166,7 @@ void SaveSheet::compare()
             m_compared = true;
             check();
             if (isVisible() && isAncestorOf(QWidget::focusWidget() ? QWidget::focusWidget() : this))
-                (warnsOfApiServer() ? backButton() : confirmButton()).setFocus();
+                (warnsOfApiServer() || hasProblems() ? backButton() : confirmButton()).setFocus();
         });
 }
 
@@ -182,8 +179,6 @@ QString SaveSheet::objection() const
 
 void SaveSheet::confirm()
 {
-    if (!m_damage->isHidden() && !std::exchange(m_isWarned, true))
-        return nameButton();
     m_compared = false;
     check();
     emit confirmed();

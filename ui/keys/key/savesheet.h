@@ -4,7 +4,7 @@
 #include "core/base/call.h"
 #include "core/store/keystore.h"
 
-#include "core/values/encoding.h"
+#include "core/validation/validator.h"
 #include "ui/workspace/sheet.h"
 
 class QStackedWidget;
@@ -29,10 +29,10 @@ public:
 
     /// Compares on a worker and takes the focus when the difference is there.
     /// A request above the store's limit can be sent, but it is said that it may well be refused. What the
-    /// store cannot have at all is not offered to be saved. An edit that is no longer valid in its format
-    /// takes a second click.
+    /// store cannot have at all is not offered to be saved. With a new problem, saving takes a click on
+    /// Save Anyway.
     void present(const Entry &base, const QByteArray &value, const StoreFeatures &features,
-                 const Encoding &encoding);
+                 const Encoding &encoding, const Siblings &siblings);
     /// Whether the sheet warns that the value goes past a Kubernetes API server. Then Back has the focus.
     [[nodiscard]] bool warnsOfApiServer() const;
 
@@ -50,7 +50,6 @@ private:
 
     MessageBar *m_limit;
     UndoNote *m_undoNote;
-    MessageBar *m_damage;
     MessageBar *m_apiServer;
     QStackedWidget *m_stack;
     DiffView *m_difference;
@@ -58,9 +57,10 @@ private:
     QByteArray m_saved;
     QByteArray m_edited;
     Encoding m_encoding;
+    Siblings m_siblings;
+    bool m_isNew = false;
     QString m_problem; // why the store cannot have the value
     bool m_compared = false;
-    bool m_isWarned = false; // the first of two clicks was made
     Call<void> m_comparing;
 };
 

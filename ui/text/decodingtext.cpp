@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/values/decodingtext.h"
+#include "ui/text/decodingtext.h"
 
 #include "ui/text/encryptiontext.h"
 #include "ui/text/format.h"
-#include "ui/widgets/formatname.h"
+#include "ui/text/formatname.h"
 
 #include <QRegularExpression>
 
@@ -93,6 +93,14 @@ QString DecodingText::problem(const DecodingError &error)
             .arg(error.detail);
     case DecodingProblem::ReadOnly:
         return tr("%1 is read-only here").arg(formatName(error.step));
+    case DecodingProblem::ExpectedEquals:
+        return tr("“=” expected");
+    case DecodingProblem::UnclosedQuote:
+        return tr("closing quote is missing");
+    case DecodingProblem::UnclosedSection:
+        return tr("“]” expected");
+    case DecodingProblem::UnknownAlias:
+        return tr("alias without an anchor");
     case DecodingProblem::MissingKind:
         return tr("apiVersion or kind is missing");
     case DecodingProblem::InvalidQuantity:

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/widgets/formatname.h"
+#include "ui/text/formatname.h"
 
 #include <QCoreApplication>
 #include <QStringList>

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/problemtext.h"
+
+#include "core/validation/document.h"
+#include "ui/text/decodingtext.h"
+#include "ui/text/format.h"
+#include "ui/text/formatname.h"
+
+namespace etcdscope {
+
+QString ProblemText::typeName(Problem::Type type)
+{
+    switch (type) {
+    case Problem::Type::Number:
+        return tr("a number");
+    case Problem::Type::Boolean:
+        return tr("a boolean");
+    case Problem::Type::List:
+        return tr("a list");
+    case Problem::Type::Object:
+        return tr("an object");
+    default:
+        return tr("a string");
+    }
+}
+
+QString ProblemText::changedType(const Problem &problem)
+{
+    const QString expected = typeName(problem.expectedType);
+    if (problem.field.isEmpty())
+        return problem.isFromSiblings
+                   ? tr("The value is %1 here, but %2 in similar entries.")
+                         .arg(typeName(problem.type), expected)
+                   : tr("The value was %1 and is now %2.").arg(expected, typeName(problem.type));
+    return problem.isFromSiblings
+               ? tr("“%1” is %2 here, but %3 in similar entries.")
+                     .arg(problem.field, typeName(problem.type), expected)
+               : tr("“%1” was %2 and is now %3.").arg(problem.field, expected, typeName(problem.type));
+}
+
+QString ProblemText::whitespace(const Problem &problem)
+{
+    if (!problem.field.isEmpty())
+        return (problem.isLeading ? tr("“%1” begins with whitespace.") : tr("“%1” ends with whitespace."))
+            .arg(problem.field.trimmed());
+    if (problem.isLeading)
+        return tr("The value begins with whitespace.");
+    return problem.character == U'\n' ? tr("The value ends with a line break.")
+                                      : tr("The value ends with whitespace.");
+}
+
+QString ProblemText::notChecked(const Problem &problem)
+{
+    if (problem.isTemplate)
+        return tr("Not checked: the value looks like a template.");
+    switch (problem.error.problem) {
+    case DecodingProblem::TooDeep:
+        return tr("Not checked: the value has more than %1 levels.").arg(formatNumber(DecodingLimits::depth));
+    case DecodingProblem::TooLarge:
+        return tr("Not checked: the value has more than %1 or %2 items.")
+            .arg(formatSize(Document::maxBytes), formatNumber(Document::maxItems));
+    default:
+        return tr("Not checked: %1.").arg(DecodingText::problem(problem.error));
+    }
+}
+
+QString ProblemText::sentence(const Problem &problem)
+{
+    switch (problem.kind) {
+    case Problem::Kind::Syntax:
+        if (problem.blocksWrite)
+            return tr("Cannot be saved: %1.").arg(DecodingText::problem(problem.error));
+        if (problem.line == 0)
+            return DecodingText::notDecoded(problem.error);
+        return (problem.isFromSiblings ? tr("Not valid %1, unlike the other keys in this folder: %2.")
+                                       : tr("Not valid %1: %2."))
+            .arg(formatName(problem.error.step), DecodingText::problem(problem.error));
+    case Problem::Kind::DuplicateKey:
+        if (problem.field.isEmpty())
+            return tr("Duplicate key.");
+        return problem.firstLine == 0 || problem.firstLine == problem.line
+                   ? tr("Duplicate key “%1”.").arg(problem.field)
+                   : tr("Duplicate key “%1”, first set on line %2.")
+                         .arg(problem.field, formatNumber(problem.firstLine));
+    case Problem::Kind::ChangedType:
+        return changedType(problem);
+    case Problem::Kind::NearMissName:
+        return tr("“%1” may be a typo of “%2”.").arg(problem.field, problem.expectedName);
+    case Problem::Kind::Whitespace:
+        return whitespace(problem);
+    case Problem::Kind::InvisibleCharacter:
+        return tr("Invisible character U+%1.")
+            .arg(QString::number(problem.character, 16).toUpper().rightJustified(4, u'0'));
+    case Problem::Kind::SmartQuotes:
+        return tr("Smart quotes in place of straight quotes.");
+    case Problem::Kind::NotChecked:
+        return notChecked(problem);
+    }
+    return {};
+}
+
+QString ProblemText::place(const Problem &problem)
+{
+    if (problem.line > 0 && problem.kind == Problem::Kind::Syntax)
+        return DecodingText::place(problem.error);
+    return problem.line > 0 ? tr("line %1").arg(formatNumber(problem.line)) : QString();
+}
+
+QString ProblemText::fix(const Problem &problem)
+{
+    if (!problem.fix)
+        return {};
+    switch (problem.fix->action) {
+    case ProblemFix::Action::RemoveQuotes:
+        return tr("Remove Quotes");
+    case ProblemFix::Action::AddQuotes:
+        return tr("Add Quotes");
+    case ProblemFix::Action::StraightenQuotes:
+        return tr("Replace Quotes");
+    case ProblemFix::Action::Rename:
+        return tr("Rename");
+    case ProblemFix::Action::Remove:
+        return tr("Remove");
+    case ProblemFix::Action::ReplaceWithSpace:
+        return tr("Replace with Space");
+    case ProblemFix::Action::RemoveComma:
+        return tr("Remove Comma");
+    case ProblemFix::Action::AddComma:
+        return tr("Add Comma");
+    }
+    return {};
+}
+
+QString ProblemText::checkName(Problem::Kind kind)
+{
+    switch (kind) {
+    case Problem::Kind::Syntax:
+        return tr("Syntax errors");
+    case Problem::Kind::DuplicateKey:
+        return tr("Duplicate keys");
+    case Problem::Kind::ChangedType:
+        return tr("Changed types");
+    case Problem::Kind::NearMissName:
+        return tr("Misspelled field names");
+    case Problem::Kind::Whitespace:
+        return tr("Leading or trailing whitespace");
+    case Problem::Kind::InvisibleCharacter:
+        return tr("Invisible characters");
+    case Problem::Kind::SmartQuotes:
+        return tr("Smart quotes");
+    case Problem::Kind::NotChecked:
+        break;
+    }
+    return {};
+}
+
+QString ProblemText::summary(const ProblemReport &report)
+{
+    QStringList sentences;
+    if (report.problemKeys > 0)
+        sentences += tr("%n key(s) with new problems.", nullptr, int(report.problemKeys));
+    if (report.uncheckedKeys > 0)
+        sentences += tr("%n key(s) not checked.", nullptr, int(report.uncheckedKeys));
+    return sentences.join(u' ');
+}
+
+} // namespace etcdscope

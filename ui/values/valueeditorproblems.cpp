@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+// How ValueEditor shows the problems of its value.
+#include "ui/values/valueeditor.h"
+
+#include "core/base/utf8.h"
+#include "core/edit/keyspace.h"
+#include "core/values/encryption.h"
+#include "core/values/textsearch.h"
+#include "ui/text/decodingtext.h"
+#include "ui/values/valueproblems.h"
+#include "ui/values/valuereader.h"
+#include "ui/widgets/hexview.h"
+#include "ui/workspace/problemlist.h"
+
+namespace etcdscope {
+
+namespace {
+
+/// Converts an offset in bytes to one in TextSnapshot::text().
+int textOffset(const QByteArray &bytes, qsizetype offset)
+{
+    const QByteArrayView before = QByteArrayView(bytes).first(std::min(offset, bytes.size()));
+    return int(wholeText(before).size() - before.count("\r\n"));
+}
+
+} // namespace
+
+void ValueEditor::connectProblems()
+{
+    connect(m_problems, &ValueProblems::changed, this, [this] {
+        updateDetection();
+        emit problemChanged();
+    });
+    connect(this, &ValueEditor::problemChanged, this, &ValueEditor::showProblems);
+    connect(m_problemList, &ProblemList::activated, this, &ValueEditor::goTo);
+    connect(m_problemList, &ProblemList::fixRequested, this, &ValueEditor::applyFix);
+    connect(m_reader, &CodeEditor::loaded, m_problems, &ValueProblems::checkSoon);
+    connect(m_text, &CodeEditor::loaded, this, &ValueEditor::showProblems);
+}
+
+void ValueEditor::setKeySpace(KeySpace &keys)
+{
+    m_problems->setKeySpace(keys);
+    m_problemList->offerIgnoring(keys.preferences(), keys.index().separator());
+}
+
+void ValueEditor::setNewKey(const Encoding &ofRule)
+{
+    m_newKey = ofRule;
+    m_problems->checkSoon();
+}
+
+Validation ValueEditor::validation() const
+{
+    Validation input{m_value, m_chosen};
+    if (!m_newKey)
+        input.previous = m_saved.value_or(m_value);
+    else
+        input.encoding = m_chosen.isAutomatic() ? *m_newKey : m_chosen.withKeysOf(*m_newKey);
+    if (m_viewer.decodes() && showsCheckedText())
+        input.shownText = m_reader->bytes();
+    return input;
+}
+
+/// Whether the lines and columns of problems are those on the screen.
+bool ValueEditor::showsCheckedText() const
+{
+    if (!m_viewer.decodes())
+        return m_viewer.id == textViewer && encoding().wrappers.isEmpty() && !isEncrypted(m_value) &&
+               m_problems->result().syntax != TextSyntax::Notation;
+    return !m_reader->isDecoding() && !m_reader->isLoading() && !m_reader->isTruncated() &&
+           !m_reader->decoded().text.isEmpty() && decoderOf(m_reader->decoded().value.encoding.format).isText;
+}
+
+QString ValueEditor::problem() const
+{
+    return isBlocked() ? DecodingText::notEncoded(*m_readerError) : QString();
+}
+
+Problems ValueEditor::shownProblems() const
+{
+    if (m_isBlocked)
+        return {{.line = m_readerError->line,
+                 .column = m_readerError->column,
+                 .error = *m_readerError,
+                 .blocksWrite = true}};
+    Problems problems = m_problems->result().problems;
+    // A stored value that cannot be decoded or checked needs no row until it is edited: ValueNote explains
+    // it.
+    if (!m_newKey && m_saved.value_or(m_value) == m_value)
+        problems.removeIf([](const Problem &one) { return one.line == 0; });
+    return problems;
+}
+
+void ValueEditor::showProblems()
+{
+    const Problems problems = shownProblems();
+    const bool isOnScreen = m_isBlocked || showsCheckedText();
+    m_problemList->setProblems(m_newKey ? m_newKey->key : m_chosen.key, problems,
+                               isOnScreen && !shownText()->isReadOnly());
+    if (!m_problems->isCurrent() && !m_isBlocked && !problems.isEmpty())
+        return; // the marks move with the text meanwhile
+    std::vector<ProblemMark> marks;
+    for (const Problem &problem : isOnScreen ? problems : Problems()) {
+        const QByteArray token = m_problems->checkedText().mid(
+            problem.begin, std::min<qsizetype>(problem.end - problem.begin, 400));
+        if (problem.line > 0)
+            marks.push_back({problem.line, problem.column, wholeText(token).size(),
+                             problem.kind == Problem::Kind::Syntax});
+    }
+    for (CodeEditor *const text : std::initializer_list<CodeEditor *>{m_text, m_reader})
+        text->markProblems(text == shownText() ? marks : std::vector<ProblemMark>());
+}
+
+void ValueEditor::goToProblem()
+{
+    const Problems problems = shownProblems();
+    if (problems.isEmpty())
+        return;
+    const TextPosition cursor = shownText()->positionAt(shownText()->textCursor().position());
+    const auto next = std::ranges::find_if(problems, [&cursor](const Problem &one) {
+        return std::pair(one.line, one.column) > std::pair<qsizetype, qsizetype>(cursor.line, cursor.column);
+    });
+    goTo(next == problems.end() ? problems.first() : *next);
+}
+
+void ValueEditor::goTo(const Problem &problem)
+{
+    if (problem.line > 0) {
+        if (!m_isBlocked && !showsCheckedText())
+            showIn(encoding().wrappers.isEmpty() ? textViewer : decodedViewer);
+        shownText()->goTo(problem.line, problem.column);
+    } else if (!m_isBlocked && encoding().wrappers.isEmpty() && problem.kind == Problem::Kind::Syntax) {
+        showIn(hexViewer);
+        m_hex->select(problem.error.offset, problem.error.offset);
+    }
+    focusViewer();
+}
+
+void ValueEditor::applyFix(const Problem &problem)
+{
+    flush();
+    CodeEditor *const text = shownText();
+    const QByteArray checked = m_problems->checkedText();
+    focusViewer();
+    if (!problem.fix || !showsCheckedText() || text->bytes() != checked)
+        return m_problems->checkNow(); // the text has changed since
+    std::vector<TextReplacement> replacement{{textOffset(checked, problem.fix->begin),
+                                              textOffset(checked, problem.fix->end),
+                                              wholeText(problem.fix->text)}};
+    text->snapshot().mapToDocument(replacement);
+    if (text->replace(replacement))
+        m_problems->checkNow();
+}
+
+} // namespace etcdscope

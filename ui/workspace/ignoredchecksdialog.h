@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QDialog>
+
+class QComboBox;
+class QLineEdit;
+class QTreeWidget;
+
+namespace etcdscope {
+
+class Preferences;
+
+/// Lists the checks that are turned off for key patterns, and adds or removes such rules. Changes apply at
+/// once.
+class IgnoredChecksDialog final : public QDialog
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(IgnoredChecksDialog)
+
+public:
+    /// The dialog deletes itself when it closes, and with `preferences`.
+    static void open(Preferences &preferences, QWidget *parent);
+
+private:
+    IgnoredChecksDialog(Preferences &preferences, QWidget *parent);
+    void reload();
+
+    Preferences &m_preferences;
+    QTreeWidget *m_list;
+    QLineEdit *m_pattern;
+    QComboBox *m_check;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/validation/problem.h"
+
+#include <QPointer>
+#include <QWidget>
+
+class QLabel;
+class QScrollArea;
+
+namespace etcdscope {
+
+class Preferences;
+
+/// Lists the validator's problems, one per row, and scrolls beyond a few. It is hidden while there are none.
+class ProblemList final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(ProblemList)
+
+public:
+    /// The object name is `name` + "Problems". The parts of each row are `name` + "Problem", "ProblemFix",
+    /// "ProblemPlace" and "ProblemMenu".
+    ProblemList(const QString &name, QWidget *parent);
+
+    /// For an editor: each row has its fix, and leads to its line.
+    void setProblems(const QByteArray &key, const Problems &problems, bool offersFixes);
+    /// For a preview. `namesKeys` adds the totals, and the key of each row.
+    void setReport(const ProblemReport &report, bool namesKeys = true);
+    /// Gives each row a menu that turns its check off. The owner validates again at Preferences::changed().
+    void offerIgnoring(Preferences &preferences, char separator);
+
+    /// Whether a problem needs the user's confirmation.
+    [[nodiscard]] bool interrupts() const { return m_report.interrupts(); }
+    /// All rows as they are shown, one per line.
+    [[nodiscard]] QString text() const;
+
+signals:
+    void activated(const etcdscope::Problem &problem);
+    void fixRequested(const etcdscope::Problem &problem);
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+
+private:
+    enum class Mode { Editor, ReadOnlyEditor, OneKey, ManyKeys };
+
+    void present(const ProblemReport &report, Mode mode);
+    [[nodiscard]] QString rowText(const ProblemReport::Row &row) const;
+    [[nodiscard]] QWidget *makeRow(qsizetype index);
+    void fitHeight();
+
+    const QString m_name;
+    ProblemReport m_report;
+    Mode m_mode = Mode::Editor;
+    QString m_shown; // rows are only made anew if this changes
+    QPointer<Preferences> m_preferences;
+    char m_separator = '/';
+    QLabel *m_summary;
+    QScrollArea *m_scroll;
+};
+
+} // namespace etcdscope
