@@ -26,6 +26,8 @@ etcdscope_room(
   guard/writecheck.h
   guard/writeguard.cpp
   guard/writeguard.h
+  guard/writevalidation.cpp
+  guard/writevalidation.h
   journal.cpp
   journal.h
   journalrecovery.cpp
@@ -63,6 +65,9 @@ etcdscope_room(
   uploadwindow.h
   workkeeper.cpp
   workkeeper.h
+  workkey.cpp
+  workkey.h
+  workkeysource.h
   workorigin.h
   write.cpp
   write.h
@@ -77,9 +82,12 @@ etcdscope_room(
   writerun.h
   USES
   base
+  values
+  validation
   kubernetes
   preferences
   store
   keys
   LIBRARIES
-  PkgConfig::Formats)
+  PkgConfig::Formats
+  PkgConfig::Sodium)

@@ -79,7 +79,7 @@ public:
     Position takenBackAt;
     qint64 displaced = 0;      ///< older runs that the journal forgot to make room for this one
     bool isIncomplete = false; ///< it is not known how many keys were written besides the entries
-    QByteArrayList withheld;   ///< those of the missing keys that were Secrets; see SecretFilter
+    QByteArrayList withheld;   ///< those of the missing keys that had secrets; see SecretFilter
 
     void append(JournalEntry entry);
     void removeEntries()

@@ -69,6 +69,9 @@ WorkKeeper &KeySpace::keepWork(const QString &path)
 {
     Q_ASSERT(!m_work);
     m_work = std::make_unique<WorkKeeper>(m_drafts, m_journal, m_stage, m_templates, path);
+    const auto passRules = [this] { m_work->setSecretRules(m_preferences->rules().secrets()); };
+    connect(m_preferences.get(), &Preferences::changed, m_work.get(), passRules);
+    passRules();
     m_workPath = path;
     emit workKept();
     return *m_work;

@@ -57,7 +57,7 @@ public:
     void stopKeepingWork();
     [[nodiscard]] WorkKeeper *workKeeper() const { return m_work.get(); } ///< null before keepWork()
     [[nodiscard]] const QString &workPath() const { return m_workPath; }  ///< empty = nothing is kept
-    /// Both count what would not come back after a restart: all where no work is kept, and else the Secrets
+    /// Both count what would not come back after a restart: all where no work is kept, and else the secrets
     /// that the keeper withholds. They look at each value. A renaming counts as one change.
     [[nodiscard]] qsizetype draftsInMemoryOnly() const;
     [[nodiscard]] qsizetype changesInMemoryOnly() const;

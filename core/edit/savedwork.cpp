@@ -20,7 +20,8 @@ namespace etcdscope {
 namespace {
 
 constexpr auto magic = "etcdscope work\n";
-constexpr quint32 formatVersion = 6;
+constexpr QByteArrayView encryptedMagic("etcdscope encrypted work 1\n");
+constexpr quint32 formatVersion = 7;
 constexpr auto checksum = QCryptographicHash::Sha256;
 
 /// Reads or writes the fields of the file. One description serves both directions, so that they cannot
@@ -140,6 +141,8 @@ private:
             one(change.indexedRows);
         if (m_version > 5)
             one(write.isTyped);
+        if (m_version > 6)
+            one(write.isVerbatim);
         if (m_reads)
             shared = sharedChange(std::move(change));
     }
@@ -154,7 +157,93 @@ Error unreadable(const char *reason)
     return Error::local(QLatin1String(reason));
 }
 
+/// The clear start of an encrypted file. A nonce and the cipher text follow, which authenticates this too.
+struct EncryptedHeader
+{
+    QUuid keyId;
+    WorkSummary summary;
+    qsizetype size = 0;
+};
+
+Result<EncryptedHeader> readEncryptedHeader(const QByteArray &bytes)
+{
+    QDataStream stream(bytes);
+    stream.setVersion(QDataStream::Qt_6_4);
+    stream.skipRawData(int(encryptedMagic.size()));
+    EncryptedHeader header;
+    WorkSummary &summary = header.summary;
+    stream >> header.keyId >> summary.connection >> summary.staged >> summary.edited;
+    header.size = stream.device()->pos();
+    quint16 sum = 0; // or a damaged id would look like a missing key
+    stream >> sum;
+    if (stream.status() != QDataStream::Ok || header.keyId.isNull() ||
+        sum != qChecksum(QByteArrayView(bytes).first(header.size)))
+        return unreadable("the file is damaged");
+    header.size = stream.device()->pos();
+    return header;
+}
+
+std::optional<QByteArray> decryptedWork(QByteArrayView bytes, const EncryptedHeader &header,
+                                        const WorkKey &key)
+{
+    return key.decrypt(bytes.sliced(header.size), bytes.first(header.size));
+}
+
 } // namespace
+
+Result<WorkSummary> WorkSummary::ofFile(const QByteArray &bytes)
+{
+    if (bytes.startsWith(encryptedMagic)) {
+        const Result<EncryptedHeader> header = readEncryptedHeader(bytes);
+        return header ? Result<WorkSummary>(header->summary) : header.error();
+    }
+    const Result<SavedWork> work = SavedWork::fromBytes(bytes);
+    return work ? Result<WorkSummary>(work->summary()) : work.error();
+}
+
+WorkSummary SavedWork::summary() const
+{
+    return {.connection = origin.connection,
+            .staged =
+                std::ranges::count_if(staged, [](const SharedChange &one) { return !one->isNewName(); }),
+            .edited = editCount()};
+}
+
+QByteArray SavedWork::encrypted(const QByteArray &plain, const WorkKey &with) const
+{
+    QByteArray header;
+    QDataStream stream(&header, QIODevice::WriteOnly);
+    stream.setVersion(QDataStream::Qt_6_4);
+    stream.writeRawData(encryptedMagic.data(), int(encryptedMagic.size()));
+    const WorkSummary counts = summary();
+    stream << with.id() << counts.connection << counts.staged << counts.edited;
+    stream << qChecksum(header);
+    return header + with.encrypt(plain, header);
+}
+
+Result<SavedWork> SavedWork::fromFile(const QByteArray &bytes, WorkKeys &keys)
+{
+    if (!bytes.startsWith(encryptedMagic))
+        return fromBytes(bytes);
+    const Result<EncryptedHeader> header = readEncryptedHeader(bytes);
+    const Result<WorkKey> named = header ? keys.require(header->keyId) : header.error();
+    if (!named)
+        return named.error();
+    const std::optional<QByteArray> plain = decryptedWork(bytes, *header, *named);
+    Result<SavedWork> work =
+        plain ? fromBytes(*plain) : unreadable("the file is damaged: it cannot be decrypted");
+    if (work)
+        work->key = *named;
+    return work;
+}
+
+Result<void> SavedWork::migrate(const QString &path, const QByteArray &plain, const WorkKey &with) const
+{
+    return replaceAfterReadingBack(path, encrypted(plain, with), [&](const QByteArray &bytes) {
+        const Result<EncryptedHeader> header = readEncryptedHeader(bytes);
+        return header && decryptedWork(bytes, *header, with) == plain;
+    });
+}
 
 QByteArray SavedWork::toBytes() const
 {
@@ -233,14 +322,21 @@ void SavedWork::recover(const std::vector<WriteAheadFile::Record> &records)
     openIntents.clear();
 }
 
-void SavedWork::findSecrets()
+void SavedWork::findSecrets(const std::shared_ptr<const SecretRules> &rules)
 {
-    const auto note = [this](const QByteArray &key, const std::optional<Entry> &before,
-                             const std::optional<QByteArray> &after) {
-        if (before && isClearSecret(key, before->value))
-            secrets.insert(before->value);
-        if (after && isClearSecret(key, *after))
-            secrets.insert(*after);
+    const SecretFilter filter{.rules = rules};
+    const auto noteValue = [&](const QByteArray &name, const QByteArray &value) {
+        if (!filter.withholds(name, value))
+            return;
+        secrets.insert(value);
+        hasKubernetesSecrets = hasKubernetesSecrets || isClearSecret(name, value);
+    };
+    const auto note = [&](const QByteArray &name, const std::optional<Entry> &before,
+                          const std::optional<QByteArray> &after) {
+        if (before)
+            noteValue(name, before->value);
+        if (after)
+            noteValue(name, *after);
     };
     for (const Draft &draft : std::as_const(drafts)) {
         note(draft.key, draft.base, draft.value);
@@ -254,8 +350,9 @@ void SavedWork::findSecrets()
             note(run.at(i).key, run.at(i).before, run.at(i).after);
     }
     for (const QString &text : std::as_const(templates)) {
-        if (quotesSecret(text))
+        if (filter.withholdsTemplate(text))
             secrets.insert(text.toUtf8());
+        hasKubernetesSecrets = hasKubernetesSecrets || quotesSecret(text);
     }
 }
 

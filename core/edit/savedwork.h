@@ -17,6 +17,17 @@
 
 namespace etcdscope {
 
+/// What the start page shows of a work file. An encrypted file has it in the clear, so it needs no key.
+struct WorkSummary
+{
+    QString connection; ///< see WorkOrigin
+    qint64 staged = 0;  ///< a renaming counts once
+    qint64 edited = 0;
+
+    /// Takes the contents of a work file, encrypted or not. Errors are those of SavedWork::fromBytes().
+    [[nodiscard]] static Result<WorkSummary> ofFile(const QByteArray &bytes);
+};
+
 /// The person's work on a key space, as it is saved in a file. This is plain data, so that a worker thread
 /// can own it.
 struct SavedWork
@@ -33,9 +44,11 @@ struct SavedWork
     /// `openIntents`.
     quint64 lastIntent = 0;
     QList<quint64> openIntents;
-    bool isOfOlderFormat = false; ///< the file was written before files had an origin
-    qsizetype draftsLeftOut = 0;  ///< drafts that did not fit; this number is not saved
-    QSet<QByteArray> secrets;     ///< after findSecrets(), for SecretFilter::stored
+    bool isOfOlderFormat = false;      ///< the file was written before files had an origin
+    qsizetype draftsLeftOut = 0;       ///< drafts that did not fit; this number is not saved
+    QSet<QByteArray> secrets;          ///< after findSecrets(), for SecretFilter::stored
+    bool hasKubernetesSecrets = false; ///< among `secrets`
+    std::optional<WorkKey> key = {};   ///< of the file that was read, if that is encrypted
 
     [[nodiscard]] qsizetype editCount() const { return drafts.size() + (newKey.isEmpty() ? 0 : 1); }
     /// Whether there is work that the cluster does not have.
@@ -43,13 +56,22 @@ struct SavedWork
     [[nodiscard]] bool isEmpty() const { return !hasUnwritten() && runs.empty() && templates.isEmpty(); }
     /// Adds the writes of the log that `runs` may lack, as unfinished entries.
     void recover(const std::vector<WriteAheadFile::Record> &records);
-    void findSecrets();
+    /// Null stands for the built-in rules.
+    void findSecrets(const std::shared_ptr<const SecretRules> &rules = {});
+    [[nodiscard]] WorkSummary summary() const;
     /// Takes out what the filter withholds. Returns whether the stage or the journal had any of it.
     bool withhold(const SecretFilter &filter);
     /// Returns the contents of the file, with a version and a checksum.
     [[nodiscard]] QByteArray toBytes() const;
     /// Returns an error of kind Local if the bytes are damaged, of a later version, or of another file.
     [[nodiscard]] static Result<SavedWork> fromBytes(const QByteArray &bytes);
+    /// Returns the contents of the encrypted file. `plain` is this work in the format of any version.
+    [[nodiscard]] QByteArray encrypted(const QByteArray &plain, const WorkKey &with) const;
+    /// As fromBytes(), but also reads an encrypted file. See WorkKeys::missing().
+    [[nodiscard]] static Result<SavedWork> fromFile(const QByteArray &bytes, WorkKeys &keys);
+    /// Replaces a file with the encrypted `plain`, but only once that was read back and decrypted. Blocks.
+    [[nodiscard]] Result<void> migrate(const QString &path, const QByteArray &plain,
+                                       const WorkKey &with) const;
 };
 
 /// Whether Draft::unencodedText is the clear text of an encrypted value. That text never reaches the disk.

@@ -2,15 +2,68 @@
 #include "core/edit/secretfilter.h"
 
 #include "core/kubernetes/secretmarks.h"
+#include "core/kubernetes/valuemarks.h"
+#include "core/values/secret.h"
+#include "core/values/secretrules.h"
+#include "core/values/valuedecoder.h"
+
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <utility>
 
 namespace etcdscope {
 
-bool SecretFilter::withholds(const QByteArray &key, const QByteArray &value) const
+namespace {
+
+const std::shared_ptr<const SecretRules> &rulesOrBuiltIn(const std::shared_ptr<const SecretRules> &rules)
 {
-    return !keepsAll && isClearSecret(key, value) && !stored.contains(value);
+    static const auto builtIn = std::make_shared<const SecretRules>();
+    return rules ? rules : builtIn;
+}
+
+/// Also decodes a small binary value, such as gzip or MessagePack. The GUI thread calls this for drafts.
+bool valueHoldsSecret(const std::shared_ptr<const SecretRules> &rules, const QByteArray &key,
+                      const QByteArray &value)
+{
+    constexpr qsizetype maxDecoded = qsizetype(64) * 1024;
+    if (rules->holdsSecret(key, value))
+        return true;
+    const QByteArrayView start = QByteArrayView(value).first(std::min<qsizetype>(value.size(), 16));
+    const bool isBinary = uchar(value.front()) >= 0x80 ||
+                          std::ranges::any_of(start, [](char byte) { return uchar(byte) < '\t'; });
+    if (!isBinary || value.size() > maxDecoded || hasObjectMagic(value))
+        return false;
+    Encoding encoding;
+    encoding.key = key;
+    encoding.secrets = rules;
+    return !decodeValue(value, encoding, {.bytes = maxDecoded, .needsTree = false}).error &&
+           hasSecretParts(value, encoding);
+}
+
+/// A transaction has its values in quotes, and each of them follows its key.
+bool transactionHoldsSecret(const SecretRules &rules, const QString &text)
+{
+    static const QRegularExpression keyAndValue(QStringLiteral(
+        R"re(\b(?:put|val|value)[\s(]+(?:--\S*\s+)*(?|"([^"]*)"|'([^']*)'|([^\s)]+))[ \t)=!<>]*["']?(.*))re"));
+    const auto unescaped = [](const QString &part) {
+        return part.toUtf8().replace("\\\"", "\"").replace("\\n", "\n").replace("\\t", "\t");
+    };
+    for (const QRegularExpressionMatch &match : keyAndValue.globalMatch(text)) {
+        if (rules.holdsSecret(match.captured(1).toUtf8(), unescaped(match.captured(2))))
+            return true;
+    }
+    return rules.holdsSecret({}, unescaped(text));
+}
+
+} // namespace
+
+bool SecretFilter::withholds(const QByteArray &name, const QByteArray &value) const
+{
+    if (keepsAll || value.isEmpty() || isEncrypted(value))
+        return false;
+    return (isClearSecret(name, value) || (!key && valueHoldsSecret(rulesOrBuiltIn(rules), name, value))) &&
+           !stored.contains(value);
 }
 
 bool SecretFilter::withholds(const Draft &draft) const
@@ -27,7 +80,9 @@ bool SecretFilter::withholds(const JournalEntry &entry) const
 
 bool SecretFilter::withholdsTemplate(const QString &text) const
 {
-    return !keepsAll && quotesSecret(text) && !stored.contains(text.toUtf8());
+    return !keepsAll &&
+           (quotesSecret(text) || (!key && transactionHoldsSecret(*rulesOrBuiltIn(rules), text))) &&
+           !stored.contains(text.toUtf8());
 }
 
 StagedChanges SecretFilter::passed(const StagedChanges &changes) const

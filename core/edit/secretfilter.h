@@ -4,22 +4,30 @@
 #include "core/edit/draft.h"
 #include "core/edit/journal.h"
 #include "core/edit/stage/stagedchange.h"
+#include "core/edit/workkey.h"
 
 #include <QByteArray>
 #include <QSet>
 #include <QString>
 
+#include <memory>
+#include <optional>
+
 namespace etcdscope {
 
-/// Says which work must stay off the disk, because it has the values of a Kubernetes Secret in the clear. A
-/// plain value that a worker can own.
+class SecretRules;
+
+/// Says which work must stay off the disk: the values of Kubernetes Secrets, and, unless the files are
+/// encrypted, every value with a recognised secret. A plain value that a worker can own.
 struct SecretFilter
 {
-    bool keepsAll = false; ///< the user has agreed that Secrets are kept on disk
+    bool keepsAll = false; ///< the user has agreed that secrets are kept on disk
     /// Values, and texts of templates, that are on the disk already. They stay, so that none is lost.
     QSet<QByteArray> stored = {};
+    std::shared_ptr<const SecretRules> rules = {}; ///< null = the built-in rules
+    std::optional<WorkKey> key = {};               ///< what passes must be encrypted with it
 
-    [[nodiscard]] bool withholds(const QByteArray &key, const QByteArray &value) const;
+    [[nodiscard]] bool withholds(const QByteArray &name, const QByteArray &value) const;
     [[nodiscard]] bool withholds(const Draft &draft) const;
     [[nodiscard]] bool withholds(const JournalEntry &entry) const;
     [[nodiscard]] bool withholdsTemplate(const QString &text) const;

@@ -9,13 +9,15 @@
 #include "core/base/storedfile.h"
 #include "core/base/wholefile.h"
 #include "core/edit/savedwork.h"
+#include "core/edit/workkeysource.h"
 #include "core/edit/writeaheadlog.h"
+#include "core/values/secretrules.h"
 
 #include <QDir>
 #include <QFile>
 
 #include <algorithm>
-#include <atomic>
+#include <limits>
 #include <utility>
 
 namespace etcdscope {
@@ -27,41 +29,45 @@ constexpr int usualPause = 2'000; // milliseconds
 constexpr int firstWait = 100;
 constexpr int waitsUntilSaid = 3;
 constexpr int mostDoublings = 5;
+constexpr int usualKeyWait = 2'000; // milliseconds
 
-Result<void> writeFile(const QString &path, const SavedWork &work, WriteAheadFile &log)
+Result<QByteArray> workFileBytes(const QString &path)
 {
-    if (work.isEmpty() && work.openIntents.isEmpty() && work.origin.otherClusters.isEmpty()) {
-        log.removeUpTo(work.lastIntent);
-        if (QFile::exists(path) && !removeFile(path))
-            return Error::local(QStringLiteral("the file cannot be removed"));
-        return {};
-    }
-    const auto written = WholeFile(path, WholeFile::Rights::Owner).writeDurably(work.toBytes());
-    if (!written)
-        return written.error();
-    synchronizeFolderOf(path);
-    if (work.openIntents.isEmpty())
-        log.removeUpTo(work.lastIntent);
-    return {};
+    return StoredFile::readBytes(path, std::numeric_limits<qint64>::max());
 }
 
-Result<SavedWork> readWorkAndLog(const QString &path)
+/// A missing file has no work.
+Result<SavedWork> readWork(const QString &path, WorkKeys &keys)
 {
-    auto work = StoredFile::read(path, &SavedWork::fromBytes);
-    const auto records = WriteAheadFile(path).read();
+    if (!QFile::exists(path))
+        return SavedWork();
+    const Result<QByteArray> bytes = workFileBytes(path);
+    return bytes ? SavedWork::fromFile(*bytes, keys) : bytes.error();
+}
+
+Result<SavedWork> readWorkAndLog(const QString &path, WorkKeys *keys)
+{
+    WorkKeys none;
+    auto work = readWork(path, keys ? *keys : none);
+    const auto records = WriteAheadFile(path).read(keys);
     if (!records)
         return records.error();
-    if (work) {
+    if (work)
         work->recover(*records);
-        work->findSecrets();
-    }
     return work;
 }
 
 void removeWorkAndLog(const QString &path)
 {
-    removeFile(WriteAheadFile(path).path());
-    removeFile(path);
+    for (const QString &file : {WriteAheadFile(path).path(), path}) {
+        removeFile(replacementOf(file));
+        removeFile(file);
+    }
+}
+
+SecretPatterns secretPatternsOf(const std::shared_ptr<const SecretRules> &rules)
+{
+    return rules ? rules->patterns() : SecretPatterns();
 }
 
 } // namespace
@@ -75,9 +81,40 @@ struct WorkKeeper::File
     {
     }
 
+    [[nodiscard]] Result<void> write(const SavedWork &work, const std::optional<WorkKey> &key)
+    {
+        const QString &path = stored.path();
+        if (work.isEmpty() && work.openIntents.isEmpty() && work.origin.otherClusters.isEmpty()) {
+            log->removeUpTo(work.lastIntent);
+            if (QFile::exists(path) && !removeFile(path))
+                return Error::local(QStringLiteral("the file cannot be removed"));
+            return {};
+        }
+        const QByteArray plain = work.toBytes();
+        const auto written = key && !wasReadBack
+                                 ? work.migrate(path, plain, *key)
+                                 : WholeFile(path, WholeFile::Rights::Owner)
+                                       .writeDurably(key ? work.encrypted(plain, *key) : plain);
+        if (!written)
+            return written.error();
+        wasReadBack = key.has_value();
+        synchronizeFolderOf(path);
+        if (work.openIntents.isEmpty())
+            log->removeUpTo(work.lastIntent);
+        return key ? log->encrypt(*key) : Result<void>();
+    }
+
     StoredFile stored;
     const std::shared_ptr<WriteAheadFile> log;
-    std::atomic<bool> withholds = false;
+    // The lock of `stored` guards these.
+    bool wasReadBack = false; ///< in its encrypted form
+    Withheld withheld;
+};
+
+struct WorkKeeper::Saving
+{
+    QString complaint;
+    Withheld withheld;
 };
 
 struct WorkKeeper::Reading
@@ -85,6 +122,7 @@ struct WorkKeeper::Reading
     FileClaim::Outcome claim = FileClaim::Outcome::Others;
     SavedWork work;
     QString complaint;
+    QUuid missingKey;
     bool hasLog = false;
     bool isInTheWay = false; ///< it can neither be read nor be renamed
 };
@@ -106,6 +144,15 @@ WorkKeeper::WorkKeeper(DraftStore &drafts, Journal &journal, Stage &stage, Templ
     connect(&m_pause, &QTimer::timeout, this, [this] { (void)save(); });
     m_turn.setSingleShot(true);
     connect(&m_turn, &QTimer::timeout, this, &WorkKeeper::read);
+    m_keyWait.setSingleShot(true);
+    m_keyWait.setInterval(usualKeyWait);
+    connect(&m_keyWait, &QTimer::timeout, this, [this] {
+        if (m_isWaitingForKey)
+            return endKeyWait();
+        suspendLog();
+        emit waitingForKey();
+    });
+    connect(m_log.get(), &WriteAheadLog::aboutToAppend, this, &WorkKeeper::requestKey);
     connect(&drafts, &DraftStore::changed, this, &WorkKeeper::changed);
     connect(&drafts, &DraftStore::newKeyChanged, this, &WorkKeeper::changed);
     connect(&journal, &Journal::changed, this, &WorkKeeper::changed);
@@ -119,14 +166,14 @@ WorkKeeper::~WorkKeeper()
 {
     m_drafts.setKept(false);
     m_journal.setLog(nullptr);
+    m_isWaitingForKey = false;
     if (m_dirty && m_started)
         (void)save();
 }
 
 void WorkKeeper::start()
 {
-    m_dirty =
-        m_dirty || !workOf(m_drafts, m_journal, m_stage, m_templates).isEmpty(); // older than this keeper
+    m_dirty = m_dirty || hasWork(); // older than this keeper
     m_journal.setLog(m_log.get());
     read();
 }
@@ -137,8 +184,13 @@ void WorkKeeper::stop()
         return;
     m_pause.stop();
     m_turn.stop();
-    m_journal.setLog(nullptr);
-    m_log->giveUp();
+    m_keyWait.stop();
+    m_keyCall.cancel();
+    m_missingKey = {};
+    m_isWaitingForKey = false;
+    suspendLog();
+    for (const Promise<void> &save : std::exchange(m_deferredSaves, {}))
+        save.finish(Error::local(QStringLiteral("work is not kept on disk")));
     m_drafts.setKept(false);
     if (!std::exchange(m_started, false))
         return;
@@ -165,24 +217,48 @@ bool WorkKeeper::remove(const QString &path)
     return true;
 }
 
-std::optional<SavedWork> WorkKeeper::removeJournal(const QString &path)
+std::optional<SavedWork> WorkKeeper::removeJournal(const QString &path, WorkKeys *keys)
 {
     FileClaim claim(path);
     if (claim.take() == FileClaim::Outcome::Others)
         return std::nullopt;
-    const auto work = readWorkAndLog(path);
+    const auto work = readWorkAndLog(path, keys);
     if (work && !work->hasUnwritten())
         removeWorkAndLog(path);
     return work ? *work : SavedWork();
 }
 
-std::optional<SavedWork> WorkKeeper::peek(const QString &path)
+std::optional<SavedWork> WorkKeeper::peek(const QString &path, WorkKeys *keys,
+                                          const std::shared_ptr<const SecretRules> &rules)
 {
     FileClaim claim(path);
     if (claim.take() == FileClaim::Outcome::Others)
         return std::nullopt;
-    const auto work = readWorkAndLog(path);
+    auto work = readWorkAndLog(path, keys);
+    if (work)
+        work->findSecrets(rules);
     return work ? *work : SavedWork();
+}
+
+Result<void> WorkKeeper::encrypt(const QString &path, const WorkKey &key)
+{
+    FileClaim claim(path);
+    if (claim.take() != FileClaim::Outcome::Ours)
+        return Error::local(QStringLiteral("the file cannot be locked"));
+    // Reading without keys tells quickly what is encrypted already.
+    if (WorkKeys none; QFile::exists(path)) {
+        const Result<QByteArray> bytes = workFileBytes(path);
+        const Result<SavedWork> work = bytes ? SavedWork::fromFile(*bytes, none) : bytes.error();
+        // The bytes keep their version, which tells a WorkOffer whether users shared the file.
+        Result<void> migrated = work ? work->migrate(path, *bytes, key) : work.error();
+        if (!migrated && none.missing().isNull())
+            return migrated;
+    }
+    WorkKeys none;
+    WriteAheadFile log(path);
+    if (const auto records = log.read(&none); !records)
+        return none.missing().isNull() ? records.error() : Result<void>();
+    return log.encrypt(key);
 }
 
 QStringList WorkKeeper::filesIn(const QString &folder, const QString &pattern)
@@ -196,13 +272,22 @@ QStringList WorkKeeper::filesIn(const QString &folder, const QString &pattern)
     return paths;
 }
 
-WorkKeeper::Reading WorkKeeper::readFile(const QString &path, File &file)
+WorkKeeper::Reading WorkKeeper::readFile(File &file, WorkKeys keys,
+                                         const std::shared_ptr<const SecretRules> &rules)
 {
+    const QString &path = file.stored.path();
     const auto guard = file.stored.lock();
     Reading reading;
     reading.claim = file.stored.claim();
     if (reading.claim == FileClaim::Outcome::Others)
         return reading;
+    auto work = readWork(path, keys);
+    const auto records = file.log->read(&keys);
+    reading.missingKey = keys.missing();
+    if (!reading.missingKey.isNull()) {
+        file.stored.release(); // so that Clear Local Data can delete a file whose key is gone
+        return reading;
+    }
     const auto setAside = [&reading](const QString &unreadable, const Error &error) {
         const auto aside =
             WholeFile(unreadable, WholeFile::Rights::Owner).setAside(QStringLiteral("unreadable"));
@@ -212,31 +297,44 @@ WorkKeeper::Reading WorkKeeper::readFile(const QString &path, File &file)
                   : QStringLiteral("%1: %2; it cannot be renamed: %3")
                         .arg(unreadable, error.detail, aside.error().detail);
     };
-    if (auto work = StoredFile::read(path, &SavedWork::fromBytes))
+    if (work)
         reading.work = std::move(*work);
     else
         setAside(path, work.error());
     reading.hasLog = QFile::exists(file.log->path());
-    if (const auto records = file.log->read())
+    if (records)
         reading.work.recover(*records);
     else
         setAside(file.log->path(), records.error());
-    reading.work.findSecrets();
+    reading.work.findSecrets(rules);
     return reading;
 }
 
 void WorkKeeper::read()
 {
     inBackground(
-        this, [path = m_path, file = m_file] { return readFile(path, *file); },
-        [this](const Reading &reading) {
+        this,
+        [file = m_file, keys = m_keys ? m_keys->known() : WorkKeys(), rules = m_secrets.rules] {
+            return readFile(*file, keys, rules);
+        },
+        [this, rules = m_secrets.rules](const Reading &reading) {
             if (m_stopped) {
                 m_file->stored.release();
             } else if (reading.claim == FileClaim::Outcome::Others) {
                 wait();
+            } else if (!reading.missingKey.isNull()) {
+                loadKey(reading.missingKey);
             } else if (m_waits > 0 && wouldLose(reading.work)) {
                 m_file->stored.release(); // no worker has it: none is asked before the next turn
                 wait();
+            } else if (m_hasLoadedKey && wouldLose(reading.work)) {
+                m_file->stored.release();
+                m_turn.start(m_firstWait << mostDoublings);
+                suspendLog();
+                if (!std::exchange(m_hasReportedConflict, true))
+                    emit editsConflict();
+            } else if (rules != m_secrets.rules && reading.complaint.isEmpty()) {
+                read(); // the new rules may find more secrets that have to stay
             } else {
                 take(reading);
             }
@@ -248,9 +346,91 @@ void WorkKeeper::wait()
     m_turn.start(m_firstWait << std::min(m_waits, mostDoublings));
     if (m_waits++ != waitsUntilSaid)
         return;
+    suspendLog();
+    emit waiting();
+}
+
+/// Lets writes go on without the log.
+void WorkKeeper::suspendLog()
+{
     m_journal.setLog(nullptr);
     m_log->giveUp();
-    emit waiting();
+}
+
+void WorkKeeper::useKeys(WorkKeySource *source)
+{
+    m_keys = source;
+    if (source)
+        connect(source, &WorkKeySource::keyAdded, this, &WorkKeeper::takeKey);
+}
+
+void WorkKeeper::loadKey(const QUuid &id)
+{
+    m_hasLoadedKey = true;
+    m_keyWait.start();
+    m_keyCall = m_keys ? m_keys->load(id) : answered<void>(Error{.kind = ErrorKind::Unsupported});
+    m_keyCall.then(this, [this, id](const Result<void> &loaded) {
+        m_keyWait.stop();
+        if (loaded)
+            return read();
+        m_missingKey = id;
+        suspendLog();
+        emit keyMissing();
+    });
+}
+
+void WorkKeeper::retry()
+{
+    if (!std::exchange(m_missingKey, {}).isNull())
+        read();
+}
+
+/// Asks once, so that a user who has dismissed the keychain's prompt is left alone.
+void WorkKeeper::requestKey()
+{
+    if (!m_started || !m_keys || m_secrets.key || std::exchange(m_hasAskedForKey, true))
+        return;
+    m_isWaitingForKey = true;
+    m_log->setHeld(true);
+    m_keyWait.start();
+    m_keyCall = m_keys->provideKey();
+    m_keyCall.then(this, [this](const Result<void> &) {
+        if (m_isWaitingForKey) // else takeKey() was called, or the time is over
+            endKeyWait();
+    });
+}
+
+void WorkKeeper::takeKey()
+{
+    if (m_keys->known().contains(m_missingKey))
+        return retry();
+    if (!m_started || m_secrets.key)
+        return;
+    m_secrets.key = m_keys->known().latest();
+    m_dirty = m_dirty || hasWork();
+    emit encrypted();
+    emit m_drafts.keptChanged();
+    endKeyWait();
+}
+
+void WorkKeeper::endKeyWait()
+{
+    m_keyWait.stop();
+    m_isWaitingForKey = false;
+    m_log->setHeld(false);
+    reportStoredSecrets();
+    if (m_deferredSaves.empty() && !(m_secrets.key && m_dirty))
+        return;
+    letFinish(save(), this, [deferred = std::exchange(m_deferredSaves, {})](const Result<void> &saved) {
+        for (const Promise<void> &promise : deferred)
+            promise.finish(saved);
+    });
+}
+
+bool WorkKeeper::hasWork() const
+{
+    return m_drafts.size() > 0 || !m_drafts.newKey().isEmpty() || !m_journal.runs().empty() ||
+           m_stage.counts().changes > 0 || !m_templates.texts().isEmpty();
 }
 
 /// What is edited here would take the place of what was left there.
@@ -271,6 +451,10 @@ void WorkKeeper::take(const Reading &reading)
 {
     m_started = !reading.isInTheWay;
     const bool hadWork = std::exchange(m_dirty, false);
+    m_secrets.key = m_keys ? m_keys->known().latest() : std::nullopt;
+    const bool needsMigration = m_secrets.key && !reading.work.key && !reading.work.isEmpty();
+    if (!reading.work.isEmpty())
+        requestKey();
     m_drafts.setKept(reading.claim == FileClaim::Outcome::Ours && !reading.isInTheWay);
     if (!reading.complaint.isEmpty())
         emit failed(reading.complaint);
@@ -284,7 +468,7 @@ void WorkKeeper::take(const Reading &reading)
     addOrigin(std::exchange(m_origin, reading.work.origin));
     m_pause.stop();
     m_dirty = false; // what was just read need not be written
-    if (hadWork || reading.hasLog)
+    if (hadWork || reading.hasLog || needsMigration)
         changed();
     m_journal.setLog(m_started ? m_log.get() : nullptr);
     m_started ? m_log->start(reading.work.lastIntent) : m_log->giveUp();
@@ -310,12 +494,45 @@ void WorkKeeper::addStoredSecrets(const SavedWork &work)
     if (m_secrets.keepsAll || work.secrets.isEmpty())
         return;
     m_secrets.stored += work.secrets;
-    emit storedSecretsFound();
+    m_hasStoredKubernetesSecrets = m_hasStoredKubernetesSecrets || work.hasKubernetesSecrets;
+    reportStoredSecrets();
+}
+
+void WorkKeeper::reportStoredSecrets()
+{
+    if (!m_isWaitingForKey && (m_secrets.key ? m_hasStoredKubernetesSecrets : !m_secrets.stored.isEmpty()))
+        emit storedSecretsFound();
+}
+
+void WorkKeeper::setSecretRules(const std::shared_ptr<const SecretRules> &rules)
+{
+    m_changingRules.cancel();
+    if (secretPatternsOf(rules) == secretPatternsOf(m_secrets.rules))
+        return;
+    if (!m_started) {
+        m_secrets.rules = rules;
+        return;
+    }
+    m_changingRules = onWorker(
+        this,
+        [work = workOf(m_drafts, m_journal, m_stage, m_templates), former = m_secrets, rules]() mutable {
+            work.withhold(former);
+            work.findSecrets(rules);
+            work.secrets -= former.stored;
+            return work;
+        },
+        [this, rules](const SavedWork &stored) {
+            m_secrets.rules = rules;
+            addStoredSecrets(stored);
+            emit m_drafts.keptChanged();
+            changed();
+        });
 }
 
 void WorkKeeper::removeStoredSecrets()
 {
     m_secrets.stored.clear();
+    m_hasStoredKubernetesSecrets = false;
     emit m_drafts.keptChanged();
     (void)save();
 }
@@ -325,6 +542,31 @@ void WorkKeeper::changed()
     m_dirty = true;
     if (m_started && !m_pause.isActive())
         m_pause.start();
+    if (hasWork())
+        requestKey();
+}
+
+WorkKeeper::Saving WorkKeeper::writeFile(File &file, quint64 version, const SavedWork &all,
+                                         const SecretFilter &secrets)
+{
+    const auto guard = file.stored.lock();
+    const Result<void> saved = file.stored.save(version, [&] {
+        SavedWork kept = all;
+        file.withheld = {};
+        if (!secrets.keepsAll && kept.withhold(secrets)) {
+            for (size_t i = 0; i < all.runs.size(); ++i) {
+                if (kept.runs[i].size() < all.runs[i].size())
+                    file.withheld.runs += all.runs[i].tag.id;
+            }
+            for (const SharedChange &change : all.staged) {
+                if (!changeOf(kept.staged, change->write.key))
+                    file.withheld.changes += change->write.key;
+            }
+        }
+        return file.write(kept, secrets.key);
+    });
+    return {saved ? QString() : QStringLiteral("%1: %2").arg(file.stored.path(), saved.error().detail),
+            file.withheld};
 }
 
 Call<void> WorkKeeper::save()
@@ -332,7 +574,9 @@ Call<void> WorkKeeper::save()
     if (!m_started)
         return answered<void>(Error::local(QStringLiteral("%1 has another keeper").arg(m_path)));
     m_pause.stop();
-    m_dirty = false;
+    m_dirty = m_isWaitingForKey;
+    if (m_isWaitingForKey)
+        return m_deferredSaves.emplace_back().call();
     SavedWork work = workOf(m_drafts, m_journal, m_stage, m_templates);
     work.origin = m_origin;
     work.lastIntent = m_log->lastNumber();
@@ -341,27 +585,22 @@ Call<void> WorkKeeper::save()
     m_drafts.setKept(isWhole);
     if (work.draftsLeftOut > 0)
         emit failed(QStringLiteral("%1 drafts are too large to be kept").arg(work.draftsLeftOut));
-    auto writing = onWorker<QString>(this, [path = m_path, all = std::move(work), secrets = m_secrets,
-                                            file = m_file, version = m_file->stored.nextVersion()] {
-        const Result<void> saved = file->stored.save(version, [&] {
-            SavedWork kept = all;
-            file->withholds = !secrets.keepsAll && kept.withhold(secrets);
-            return writeFile(path, kept, *file->log);
-        });
-        return saved ? QString() : QStringLiteral("%1: %2").arg(path, saved.error().detail);
-    });
+    auto writing = onWorker<Saving>(
+        this, [all = std::move(work), secrets = m_secrets, file = m_file,
+               version = m_file->stored.nextVersion()] { return writeFile(*file, version, all, secrets); });
     const Promise<void> promise;
-    letFinish(std::move(writing), this, [this, promise, isWhole](const Result<QString> &complaint) {
-        if (!complaint->isEmpty()) {
+    letFinish(std::move(writing), this, [this, promise, isWhole](const Result<Saving> &saving) {
+        if (!saving->complaint.isEmpty()) {
             m_drafts.setKept(false);
-            emit failed(*complaint);
+            emit failed(saving->complaint);
         }
-        if (const bool now = m_file->withholds; std::exchange(m_withholds, now) != now) {
+        if (const Withheld former = std::exchange(m_withheld, saving->withheld); former != m_withheld) {
             emit m_drafts.keptChanged();
-            if (now)
+            if (former == Withheld())
                 emit secretsWithheld();
         }
-        promise.finish(complaint->isEmpty() && isWhole ? Result<void>() : Error::local(*complaint));
+        promise.finish(saving->complaint.isEmpty() && isWhole ? Result<void>()
+                                                              : Error::local(saving->complaint));
     });
     return promise.call();
 }

@@ -8,16 +8,20 @@
 
 #include <QByteArrayList>
 #include <QObject>
+#include <QPointer>
+#include <QSet>
 #include <QTimer>
 
 #include <memory>
 #include <optional>
+#include <vector>
 
 namespace etcdscope {
 
 class Journal;
 class Stage;
 class TemplateStore;
+class WorkKeySource;
 class WriteAheadLog;
 struct SavedWork;
 
@@ -30,8 +34,11 @@ struct SavedWork;
 /// that cannot be read is never overwritten: it is renamed with the suffix ".unreadable". If the renaming
 /// fails, nothing is saved.
 ///
-/// Work with the values of a Kubernetes Secret stays out of both files, unless keepSecrets() was called. The
-/// Secrets that the files have already stay there until removeStoredSecrets().
+/// With useKeys(), both files are encrypted. The key is first asked for when there is something to store or
+/// an encrypted file to read. A file whose key is missing is left as it is, and nothing is saved.
+///
+/// What the SecretFilter withholds stays out of both files. The secrets that the files have already stay
+/// there until removeStoredSecrets().
 ///
 /// A file has one keeper at a time, among all running programs. If another keeper has the file, this one
 /// waits and saves nothing until then. It also waits if the file has a draft of a key that has a different
@@ -59,12 +66,24 @@ public:
     void addOrigin(const WorkOrigin &origin);
     [[nodiscard]] const WorkOrigin &origin() const { return m_origin; }
 
+    /// Call it before start(). `source` is borrowed, and may be null.
+    void useKeys(WorkKeySource *source);
+    /// After keyMissing(), asks for the key again.
+    void retry();
+
     /// Call it before start().
     void keepSecrets() { m_secrets.keepsAll = true; }
+    /// Null stands for the built-in rules. What is on disk stays there, also if a new rule matches it.
+    void setSecretRules(const std::shared_ptr<const SecretRules> &rules);
     [[nodiscard]] const SecretFilter &secrets() const { return m_secrets; }
-    /// Whether the file lacks staged changes or entries of the journal, because they have Secrets.
-    [[nodiscard]] bool withholdsSecrets() const { return m_withholds; }
-    /// Lets the Secrets of a file that was read stay on disk. Call it when this keeper takes over that work.
+    /// Whether the last save left out staged changes or entries of the journal, because they have secrets.
+    [[nodiscard]] bool withholdsSecrets() const { return m_withheld != Withheld(); }
+    [[nodiscard]] bool withholdsRun(quint64 id) const { return m_withheld.runs.contains(id); }
+    [[nodiscard]] bool withholdsChange(const QByteArray &key) const
+    {
+        return m_withheld.changes.contains(key);
+    }
+    /// Lets the secrets of a file that was read stay on disk. Call it when this keeper takes over that work.
     void addStoredSecrets(const SavedWork &work);
     /// Takes them out of the file. The work on them stays in memory.
     void removeStoredSecrets();
@@ -73,19 +92,26 @@ public:
     /// some there may only be a write-ahead log so far. Blocks.
     [[nodiscard]] static QStringList filesIn(const QString &folder, const QString &pattern);
     /// Returns the work in a file, or nothing if the file has a keeper. A file that cannot be read has no
-    /// work. Blocks.
-    [[nodiscard]] static std::optional<SavedWork> peek(const QString &path);
+    /// work; see WorkKeys::missing(). `rules` are for SavedWork::findSecrets(). Blocks.
+    [[nodiscard]] static std::optional<SavedWork> peek(const QString &path, WorkKeys *keys = nullptr,
+                                                       const std::shared_ptr<const SecretRules> &rules = {});
+    /// Encrypts a file and its log, unless they are encrypted already. An error if
+    /// the file has a keeper or cannot be read. Blocks.
+    [[nodiscard]] static Result<void> encrypt(const QString &path, const WorkKey &key);
     /// Removes the file. Returns false, and removes nothing, if the file has a keeper. Blocks.
     [[nodiscard]] static bool remove(const QString &path);
     /// Removes a file that has only a journal, when the user no longer wants work to be saved. A file with
     /// drafts or staged changes stays as it is, and so does a file that cannot be read. Returns the work in
     /// the file, or nothing if the file has a keeper. Blocks.
-    [[nodiscard]] static std::optional<SavedWork> removeJournal(const QString &path);
+    [[nodiscard]] static std::optional<SavedWork> removeJournal(const QString &path,
+                                                                WorkKeys *keys = nullptr);
     /// Sets the time from a change until the file is written.
     void setPause(int milliseconds) { m_pause.setInterval(milliseconds); }
     /// Sets the first pause before this keeper tries again to get a file that has another keeper. The pause
     /// doubles up to five times. After the third attempt, waiting() is emitted.
     void setWait(int milliseconds) { m_firstWait = milliseconds; }
+    /// Sets how long writes and saves wait for the keychain. After that they go on as without one.
+    void setKeyWait(int milliseconds) { m_keyWait.setInterval(milliseconds); }
     [[nodiscard]] QString path() const { return m_path; }
 
 signals:
@@ -99,16 +125,44 @@ signals:
     void undoNotKept(const QString &detail);
     /// withholdsSecrets() has become true.
     void secretsWithheld();
-    /// Work that was read has Secrets, although keepSecrets() was not called.
+    /// The files have secrets that the filter would withhold.
     void storedSecretsFound();
+    /// The files are encrypted from now on. Not emitted if the key was known when they were read.
+    void encrypted();
+    /// The file is encrypted, and the keychain has not answered for some time. Nothing is saved meanwhile.
+    void waitingForKey();
+    /// The file is encrypted, and the keychain is locked or lacks the key. Nothing is saved; see retry().
+    void keyMissing();
+    /// The key has come, but keys of the file were edited here meanwhile. It is restored once they are not.
+    void editsConflict();
 
 private:
     struct File;
     struct Reading;
 
-    [[nodiscard]] static Reading readFile(const QString &path, File &file);
+    struct Withheld
+    {
+        QSet<quint64> runs;
+        QSet<QByteArray> changes;
+
+        bool operator==(const Withheld &) const = default;
+    };
+
+    struct Saving;
+
+    [[nodiscard]] static Reading readFile(File &file, WorkKeys keys,
+                                          const std::shared_ptr<const SecretRules> &rules);
+    [[nodiscard]] static Saving writeFile(File &file, quint64 version, const SavedWork &all,
+                                          const SecretFilter &secrets);
     void read();
     void wait();
+    void suspendLog();
+    void loadKey(const QUuid &id);
+    void requestKey();
+    void takeKey();
+    void endKeyWait();
+    void reportStoredSecrets();
+    [[nodiscard]] bool hasWork() const;
     void take(const Reading &reading);
     [[nodiscard]] bool wouldLose(const SavedWork &work) const;
     void changed();
@@ -125,7 +179,18 @@ private:
     bool m_started = false; // the file was read or set aside, and may be written
     bool m_stopped = false;
     bool m_dirty = false;
-    bool m_withholds = false;
+    bool m_hasStoredKubernetesSecrets = false;
+    bool m_hasAskedForKey = false;  // to encrypt with
+    bool m_isWaitingForKey = false; // the same; the log is held, and saves are deferred
+    bool m_hasLoadedKey = false;    // so time has passed since start()
+    bool m_hasReportedConflict = false;
+    QUuid m_missingKey;
+    QPointer<WorkKeySource> m_keys;
+    QTimer m_keyWait;
+    Call<void> m_keyCall;
+    Call<void> m_changingRules;
+    std::vector<Promise<void>> m_deferredSaves;
+    Withheld m_withheld;
     SecretFilter m_secrets;
     std::shared_ptr<File> m_file; // shared with the workers
     std::unique_ptr<WriteAheadLog> m_log;

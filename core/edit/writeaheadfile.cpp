@@ -5,6 +5,7 @@
 #include "core/base/owneronly.h"
 #include "core/base/varint.h"
 
+#include <QBuffer>
 #include <QFile>
 #include <QTemporaryFile>
 #include <QtEndian>
@@ -25,6 +26,7 @@ namespace etcdscope {
 namespace {
 
 constexpr QByteArrayView walMagic("etcdscope write-ahead log 1\n");
+constexpr QByteArrayView encryptedWalMagic("etcdscope write-ahead log 2\n"); // the id of its key follows
 constexpr size_t recordHead = 8;            // the size of the rest, and its CRC-32
 constexpr size_t recordBytes = 1024 * 1024; // the disk takes one record while the next is encoded
 
@@ -136,20 +138,60 @@ Result<void> writeAll(QFile &file, QByteArrayView bytes)
     return {};
 }
 
-Result<void> writeRecord(QFile &file, const WriteIntent &intent, qint64 missing, const std::string &entries)
+QByteArray walHeader(const std::optional<WorkKey> &key)
+{
+    return key ? encryptedWalMagic.toByteArray() + key->id().toRfc4122() : walMagic.toByteArray();
+}
+
+QByteArray framedRecord(QByteArrayView body, const std::optional<WorkKey> &key)
+{
+    const QByteArray encrypted = key ? key->encrypt(body, walHeader(key)) : QByteArray();
+    const QByteArrayView stored = key ? QByteArrayView(encrypted) : body;
+    QByteArray record(recordHead, '\0');
+    qToLittleEndian(quint32(stored.size()), record.data());
+    qToLittleEndian(crcOf(stored), record.data() + 4);
+    record.append(stored);
+    return record;
+}
+
+/// Returns the decrypted body of the next record, or nothing if there is no whole one.
+std::optional<QByteArray> readRecordBody(QIODevice &file, const std::optional<WorkKey> &key)
+{
+    const QByteArray head = file.read(recordHead);
+    if (size_t(head.size()) < recordHead)
+        return std::nullopt;
+    const auto size = qFromLittleEndian<quint32>(head.constData());
+    const QByteArray body = file.read(std::min<qint64>(size, file.size() - file.pos()));
+    if (body.size() != size || crcOf(body) != qFromLittleEndian<quint32>(head.constData() + 4))
+        return std::nullopt;
+    return key ? key->decrypt(body, walHeader(key)) : body;
+}
+
+/// `bytes` begins with the header.
+QByteArrayList recordBodies(QByteArray bytes, const std::optional<WorkKey> &key)
+{
+    QBuffer buffer(&bytes);
+    QByteArrayList bodies;
+    const QByteArray header = walHeader(key);
+    if (buffer.open(QIODevice::ReadOnly) && buffer.read(header.size()) == header) {
+        while (const std::optional<QByteArray> body = readRecordBody(buffer, key))
+            bodies += *body;
+    }
+    return bodies;
+}
+
+Result<void> writeRecord(QFile &file, const std::optional<WorkKey> &key, const WriteIntent &intent,
+                         qint64 missing, const std::string &entries)
 {
     quint64 number = intent.number;
     JournalRun run;
     run.tag = intent.tag;
     run.time = intent.time;
     run.missing = missing;
-    RecordEncoder record{std::string(recordHead, '\0')};
+    RecordEncoder record;
     codeHead(record, number, run);
     record.out += entries;
-    const QByteArrayView body = QByteArrayView(record.out).sliced(recordHead);
-    qToLittleEndian(quint32(body.size()), record.out.data());
-    qToLittleEndian(crcOf(body), record.out.data() + 4);
-    Result<void> written = writeAll(file, record.out);
+    Result<void> written = writeAll(file, framedRecord(record.out, key));
 #ifdef Q_OS_LINUX
     if (entries.size() >= recordBytes)
         ::sync_file_range(file.handle(), 0, 0, SYNC_FILE_RANGE_WRITE);
@@ -157,11 +199,11 @@ Result<void> writeRecord(QFile &file, const WriteIntent &intent, qint64 missing,
     return written;
 }
 
-Result<void> writeIntent(QFile &file, const WriteIntent &intent)
+Result<void> writeIntent(QFile &file, const std::optional<WorkKey> &key, const WriteIntent &intent)
 {
     const Writes &writes = *intent.writes;
     if (!writes.hasValues() || writes.size() == 0)
-        return writeRecord(file, intent, writes.size(), {});
+        return writeRecord(file, key, intent, writes.size(), {});
     RecordEncoder entries;
     qsizetype room = intent.maxBytes;
     qint64 missing = 0;
@@ -187,13 +229,13 @@ Result<void> writeIntent(QFile &file, const WriteIntent &intent)
             codeEntry(entries, *entry);
         }
         if (entries.out.size() >= recordBytes) {
-            if (Result<void> written = writeRecord(file, intent, 0, entries.out); !written)
+            if (Result<void> written = writeRecord(file, key, intent, 0, entries.out); !written)
                 return written;
             entries.out.clear();
         }
     }
     return entries.out.empty() && missing == 0 ? Result<void>()
-                                               : writeRecord(file, intent, missing, entries.out);
+                                               : writeRecord(file, key, intent, missing, entries.out);
 }
 
 std::optional<WriteAheadFile::Record> decodeRecord(QByteArrayView body)
@@ -216,11 +258,12 @@ WriteAheadFile::WriteAheadFile(const QString &workPath)
 {
 }
 
-Result<std::vector<WriteAheadFile::Record>> WriteAheadFile::read()
+Result<std::vector<WriteAheadFile::Record>> WriteAheadFile::read(WorkKeys *keys)
 {
     const QMutexLocker lock(&m_mutex);
     m_size = 0;
     m_lastNumber = 0;
+    m_key.reset();
     std::vector<Record> records;
     QFile file(m_path);
     if (!file.exists())
@@ -228,21 +271,25 @@ Result<std::vector<WriteAheadFile::Record>> WriteAheadFile::read()
     if (!openFile(file, QIODevice::ReadOnly))
         return Error::local(file.errorString());
     const QByteArray magic = file.read(walMagic.size());
-    if (QByteArrayView(magic) != walMagic) {
-        if (walMagic.startsWith(magic) || magic.count('\0') == magic.size()) // it had only been begun
+    if (QByteArrayView(magic) == encryptedWalMagic) {
+        const QUuid id = QUuid::fromRfc4122(file.read(WorkKey::idSize));
+        if (id.isNull() || file.atEnd()) // it had only been begun
+            return records;
+        WorkKeys none;
+        const Result<WorkKey> key = (keys ? *keys : none).require(id);
+        if (!key)
+            return key.error();
+        m_key = *key;
+    } else if (QByteArrayView(magic) != walMagic) {
+        if (walMagic.startsWith(magic) || encryptedWalMagic.startsWith(magic) ||
+            magic.count('\0') == magic.size())
             return records;
         return Error::local(QStringLiteral("this is no write-ahead log of this version of the program"));
     }
     for (;;) {
         m_size = file.pos();
-        const QByteArray head = file.read(recordHead);
-        if (size_t(head.size()) < recordHead)
-            return records;
-        const auto size = qFromLittleEndian<quint32>(head.constData());
-        const QByteArray body = file.read(std::min<qint64>(size, file.size() - file.pos()));
-        const bool isWhole =
-            body.size() == size && crcOf(body) == qFromLittleEndian<quint32>(head.constData() + 4);
-        std::optional<Record> record = isWhole ? decodeRecord(body) : std::nullopt;
+        const std::optional<QByteArray> body = readRecordBody(file, m_key);
+        std::optional<Record> record = body ? decodeRecord(*body) : std::nullopt;
         if (!record)
             return records;
         m_lastNumber = std::max(m_lastNumber, record->number);
@@ -250,11 +297,43 @@ Result<std::vector<WriteAheadFile::Record>> WriteAheadFile::read()
     }
 }
 
+Result<void> WriteAheadFile::encrypt(const WorkKey &key)
+{
+    const QMutexLocker lock(&m_mutex);
+    return encryptLocked(key);
+}
+
+Result<void> WriteAheadFile::encryptLocked(const WorkKey &key)
+{
+    if (m_key)
+        return {};
+    if (QFile file(m_path); m_size > 0 && file.exists()) {
+        const QByteArray plain = openFile(file, QIODevice::ReadOnly) ? file.read(m_size) : QByteArray();
+        if (plain.size() != m_size)
+            return Error::local(file.errorString());
+        file.close();
+        const QByteArrayList bodies = recordBodies(plain, std::nullopt);
+        QByteArray bytes = walHeader(key);
+        for (const QByteArray &body : bodies)
+            bytes += framedRecord(body, key);
+        const auto isSound = [&](const QByteArray &read) { return recordBodies(read, key) == bodies; };
+        if (Result<void> replaced = replaceAfterReadingBack(m_path, bytes, isSound); !replaced)
+            return replaced;
+        m_size = bytes.size();
+    }
+    m_key = key;
+    return {};
+}
+
 Result<void> WriteAheadFile::append(const WriteIntent &intent)
 {
     const QMutexLocker lock(&m_mutex);
     if (m_isDiscarded)
         return {};
+    if (intent.secrets.key) {
+        if (Result<void> encrypted = encryptLocked(*intent.secrets.key); !encrypted)
+            return encrypted;
+    }
     QFile file(m_path);
     if (Result<void> opened = openOwnerOnly(file, QIODevice::ReadWrite | QIODevice::Unbuffered); !opened)
         return opened;
@@ -262,9 +341,9 @@ Result<void> WriteAheadFile::append(const WriteIntent &intent)
         m_size = 0;
     if ((file.size() > m_size && !file.resize(m_size)) || !file.seek(m_size))
         return Error::local(file.errorString());
-    Result<void> written = m_size == 0 ? writeAll(file, walMagic) : Result<void>();
+    Result<void> written = m_size == 0 ? writeAll(file, walHeader(m_key)) : Result<void>();
     if (written)
-        written = writeIntent(file, intent);
+        written = writeIntent(file, m_key, intent);
     if (written)
         written = synchronizeFile(file);
     if (!written) {

@@ -20,7 +20,7 @@ struct WriteIntent
     qint64 time = 0; ///< milliseconds since 1970
     std::shared_ptr<const Writes> writes = {};
     qsizetype maxBytes = 0;    ///< as JournalEntry::bytes(); the keys beyond that are only counted
-    SecretFilter secrets = {}; ///< the keys that it withholds are only counted, too
+    SecretFilter secrets = {}; ///< the keys that it withholds are only counted, too; its key encrypts
 };
 
 /// The file of a WriteAheadLog. Intents are appended as records with a checksum each, so the end of the
@@ -42,8 +42,11 @@ public:
     explicit WriteAheadFile(const QString &workPath);
 
     [[nodiscard]] const QString &path() const { return m_path; }
-    /// Returns all whole records; none if there is no file. Call it before append().
-    [[nodiscard]] Result<std::vector<Record>> read();
+    /// Returns all whole records; none if there is no file. Call it before append() and encrypt(). An
+    /// encrypted file needs its key in `keys`; see WorkKeys::missing().
+    [[nodiscard]] Result<std::vector<Record>> read(WorkKeys *keys = nullptr);
+    /// Encrypts the records that are there, and all later ones. A file that has a key already keeps it.
+    [[nodiscard]] Result<void> encrypt(const WorkKey &key);
     /// Returns when the intent is on the disk. After an error the file is as before.
     [[nodiscard]] Result<void> append(const WriteIntent &intent);
     /// Removes the file, unless it has an intent with a greater number.
@@ -54,10 +57,13 @@ public:
     [[nodiscard]] Result<void> checkRoom(qsizetype bytes) const;
 
 private:
+    [[nodiscard]] Result<void> encryptLocked(const WorkKey &key);
+
     const QString m_path;
     QMutex m_mutex;
     qint64 m_size = 0; // of the whole records
     quint64 m_lastNumber = 0;
+    std::optional<WorkKey> m_key;
     bool m_isDiscarded = false;
 };
 

@@ -23,6 +23,22 @@ void WriteAheadLog::start(quint64 lastNumber)
 {
     m_isStarted = true;
     m_lastNumber = lastNumber;
+    appendWaiting();
+}
+
+void WriteAheadLog::setHeld(bool isHeld)
+{
+    m_isHeld = isHeld;
+    appendWaiting();
+}
+
+void WriteAheadLog::appendWaiting()
+{
+    if (!m_isStarted || m_isHeld || m_waiting.empty())
+        return;
+    emit aboutToAppend();
+    if (m_isHeld)
+        return;
     for (Waiting &waiting : std::exchange(m_waiting, {}))
         append(std::move(waiting));
 }
@@ -36,10 +52,8 @@ void WriteAheadLog::giveUp()
 Call<void> WriteAheadLog::begin(const WriteIntent &intent)
 {
     const Promise<void> promise;
-    if (m_isStarted)
-        append({intent, promise});
-    else
-        m_waiting.push_back({intent, promise});
+    m_waiting.push_back({intent, promise});
+    appendWaiting();
     return promise.call();
 }
 

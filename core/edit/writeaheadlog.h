@@ -32,6 +32,8 @@ public:
     void start(quint64 lastNumber);
     /// Answers the intents that wait with an error: the file is not this log's to write.
     void giveUp();
+    /// Intents also wait while the log is held.
+    void setHeld(bool isHeld);
 
     /// See Journal::beginWrites(). The log gives the intent its number and its filter. Cancelling only drops
     /// the answer.
@@ -45,6 +47,8 @@ public:
     [[nodiscard]] QList<quint64> openNumbers() const;
 
 signals:
+    /// Intents are about to be written. A receiver may still hold them.
+    void aboutToAppend();
     /// An intent has ended.
     void ended();
     /// An intent is not on the disk. `detail` is technical and untranslated.
@@ -57,13 +61,15 @@ private:
         Promise<void> promise;
     };
 
+    void appendWaiting();
     void append(Waiting waiting);
 
     const std::shared_ptr<WriteAheadFile> m_file;
     const SecretFilter &m_secrets;
     bool m_isStarted = false;
+    bool m_isHeld = false;
     quint64 m_lastNumber = 0;
-    std::vector<Waiting> m_waiting;              // for start()
+    std::vector<Waiting> m_waiting;              // for start(), or while held
     std::map<quint64, Promise<void>> m_underWay; // by number
     std::map<quint64, quint64> m_open;           // numbers by run
     QThreadPool m_thread;

@@ -3,6 +3,7 @@
 
 #include "core/edit/savedwork.h"
 #include "core/edit/workkeeper.h"
+#include "tests/support/memoryworkkeys.h"
 
 #include <QCoreApplication>
 #include <QTemporaryDir>
@@ -13,8 +14,8 @@
 
 namespace etcdscope {
 
-/// A journal that is kept on disk, as in a window. The files lie beside the benchmark, because the folder for
-/// temporary files may be in memory. A failure of the disk ends the benchmark.
+/// A journal that is kept encrypted on disk, as in a window. The files lie beside the benchmark, because the
+/// folder for temporary files may be in memory. A failure of the disk ends the benchmark.
 struct KeptWork
 {
     KeptWork()
@@ -25,6 +26,7 @@ struct KeptWork
                 QCoreApplication::exit(1);
             });
         }
+        keeper->useKeys(&keys);
         keeper->start();
     }
     ~KeptWork()
@@ -35,6 +37,7 @@ struct KeptWork
     Q_DISABLE_COPY_MOVE(KeptWork)
 
     QTemporaryDir folder{QCoreApplication::applicationDirPath() + QStringLiteral("/work-XXXXXX")};
+    MemoryWorkKeys keys;
     DraftStore drafts;
     Journal journal;
     Stage stage;

@@ -114,6 +114,62 @@ private slots:
         });
     }
 
+    void encryptedWork()
+    {
+        const WorkKey key = WorkKey::generate();
+        SavedWork work;
+        work.drafts += Draft{.key = "/d", .base = formerEntry("/d"), .isNew = false, .value = "new"};
+        work.origin.connection = u"lab"_s;
+        const QByteArray file = work.encrypted(work.toBytes(), key);
+        const QByteArray magic = firstLine(file);
+        const qsizetype headerSize = file.size() - key.encrypt(work.toBytes(), {}).size();
+        const auto isRead = [&](const QByteArray &bytes) {
+            WorkKeys keys;
+            keys.add(key);
+            (void)WorkSummary::ofFile(bytes);
+            return bool(SavedWork::fromFile(bytes, keys));
+        };
+        parseMutations(file.first(headerSize - 2).sliced(magic.size()), [&](const QByteArray &fields) {
+            QByteArray header = magic + fields;
+            const quint16 sum = qChecksum(header);
+            header.append(char(sum >> 8)).append(char(sum));
+            if (isRead(header + file.sliced(headerSize)) && header != file.first(headerSize))
+                QTest::qFail("a changed header was accepted", __FILE__, __LINE__);
+            if (isRead(header + fields))
+                QTest::qFail("a forged cipher text was accepted", __FILE__, __LINE__);
+            return isRead(header + key.encrypt(work.toBytes(), header));
+        });
+    }
+
+    void encryptedLog()
+    {
+        const WorkKey key = WorkKey::generate();
+        WorkKeys keys;
+        keys.add(key);
+        WriteAheadFile log(m_folder.filePath(u"encrypted.work"_s));
+        const std::vector<std::vector<Write>> groups{{Write::save(formerEntry("/b"), "new")}};
+        QVERIFY(log.append({.number = 1,
+                            .tag = {.id = 1},
+                            .writes = std::make_shared<WriteList>(groups),
+                            .maxBytes = 10'000,
+                            .secrets = {.key = key}}));
+        const QByteArray file = bytesIn(log.path());
+        const QByteArray head = file.first(firstLine(file).size() + WorkKey::idSize);
+        const auto recordsWith = [&](const QByteArray &body) {
+            const uLong crc = crc32_z(0, reinterpret_cast<const Bytef *>(body.data()), body.size());
+            replaceFile(log.path(), file + littleEndian(body.size()) + littleEndian(crc) + body);
+            const auto records = log.read(&keys);
+            return records ? records->size() : 0;
+        };
+        const QByteArray plain = key.decrypt(file.sliced(head.size() + 8), head).value_or(QByteArray());
+        QVERIFY(!plain.isEmpty());
+        parseMutations(plain, [&](const QByteArray &body) {
+            if (recordsWith(body) != 1)
+                QTest::qFail("a forged record was accepted, or the sound one is lost", __FILE__, __LINE__);
+            return recordsWith(key.encrypt(body, head)) == 2;
+        });
+    }
+
     void savedTimeline()
     {
         const QByteArray file = releasedFile(u"../timeline-1/cluster.timeline"_s);

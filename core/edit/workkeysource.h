@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/background.h"
+#include "core/base/chained.h"
+#include "core/edit/workkey.h"
+
+#include <QObject>
+#include <QPointer>
+
+#include <utility>
+
+namespace etcdscope {
+
+/// Provides the keys of work files. Both calls may make the desktop ask for the keychain's password, and then
+/// take as long as the user does. Use it on the GUI thread.
+class WorkKeySource : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(WorkKeySource)
+
+public:
+    WorkKeySource() = default;
+
+    [[nodiscard]] const WorkKeys &known() const { return m_known; }
+    /// Adds the key that a file names to known(). An error if the keychain is locked or absent, or lacks it.
+    [[nodiscard]] virtual Call<void> load(const QUuid &id) = 0;
+    /// Makes sure that known() has a key, and creates one if needed.
+    [[nodiscard]] virtual Call<void> provideKey() = 0;
+
+signals:
+    /// Emitted before the call that brought the key is answered.
+    void keyAdded();
+
+protected:
+    /// `key` must have been read from the keychain.
+    void add(const WorkKey &key)
+    {
+        if (m_known.contains(key.id()))
+            return;
+        m_known.add(key);
+        emit keyAdded();
+    }
+
+private:
+    WorkKeys m_known;
+};
+
+/// As inBackground(), for `work(WorkKeys &)` that reads work files. If it misses a key, that key is loaded,
+/// and it runs again. Ends with `done(result, isKeyMissing)`. `source` may be null.
+template<class Work, class Done>
+void withWorkKeys(WorkKeySource *source, QObject *context, const Work &work, const Done &done)
+{
+    inBackground(
+        context,
+        [work, keys = source ? source->known() : WorkKeys()]() mutable {
+            auto result = work(keys);
+            return std::pair(std::move(result), keys.missing());
+        },
+        [source = QPointer(source), context, work, done](const auto &outcome) {
+            if (outcome.second.isNull() || !source)
+                return done(outcome.first, !outcome.second.isNull());
+            letFinish(source->load(outcome.second), context,
+                      [source, context, work, done, result = outcome.first](const Result<void> &loaded) {
+                          if (loaded)
+                              withWorkKeys(source.data(), context, work, done);
+                          else
+                              done(result, true);
+                      });
+        });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/edit/workkeysource.h"
+
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+/// A keychain with one key, which it hands out in the next turn of the event loop.
+class MemoryWorkKeys final : public WorkKeySource
+{
+public:
+    enum class State { Open, Locked, Prompting };
+
+    WorkKey key = WorkKey::generate();
+    State state = State::Open;
+    int requests = 0;
+
+    [[nodiscard]] Call<void> load(const QUuid &id) override
+    {
+        return id == key.id() ? provideKey() : answered<void>(Error{.kind = ErrorKind::NotFound});
+    }
+    [[nodiscard]] Call<void> provideKey() override
+    {
+        ++requests;
+        if (state == State::Locked)
+            return answered<void>(Error{});
+        if (state == State::Open)
+            QMetaObject::invokeMethod(
+                this, [this] { unlock(); }, Qt::QueuedConnection);
+        return m_waiting.emplace_back().call();
+    }
+    void unlock()
+    {
+        state = State::Open;
+        add(key);
+        for (const Promise<void> &promise : std::exchange(m_waiting, {}))
+            promise.finish({});
+    }
+
+private:
+    std::vector<Promise<void>> m_waiting;
+};
+
+} // namespace etcdscope
