@@ -112,6 +112,8 @@ add_library(
   storage/healthstore.h
   storage/waitingwork.cpp
   storage/waitingwork.h
+  storage/workkeyring.cpp
+  storage/workkeyring.h
   storage/workoffer.cpp
   storage/workoffer.h
   storage/workshelf.cpp

@@ -9,6 +9,7 @@
 #include "app/verbs/verbs.h"
 #include "app/window/application.h"
 #include "core/base/owneronly.h"
+#include "core/keychain/keychainsecretstore.h"
 #include "core/net/tlsidentity.h"
 #include "core/tunnel/askpass.h"
 #include "ui/settings/programsettings.h"
@@ -92,7 +93,8 @@ int run(QApplication &application, const CommandLine &commandLine)
     const QString state = commandLine.runsAnErrand()
                               ? commandLine.measureState
                               : QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
-    Application program(commandLine, settings, state);
+    KeychainSecretStore keychain;
+    Application program(commandLine, settings, state, commandLine.runsAnErrand() ? nullptr : &keychain);
     if (!commandLine.measure.isEmpty())
         new Measurement(program, commandLine);
     program.start();

@@ -6,6 +6,7 @@
 #include "app/files/recentfiles.h"
 #include "app/storage/workshelf.h"
 #include "core/base/background.h"
+#include "core/edit/workkeysource.h"
 #include "core/net/unixendpoint.h"
 #include "core/profiles/profilejson.h"
 #include "core/session/profilesettings.h"
@@ -48,10 +49,12 @@ QString idOfAddress(const QString &address)
 
 } // namespace
 
-StartList::StartList(Connections &connections, QSettings &settings, const QString &stateFolder)
+StartList::StartList(Connections &connections, QSettings &settings, const QString &stateFolder,
+                     WorkKeySource *workKeys)
     : m_connections(connections)
     , m_settings(settings)
     , m_workFolder(stateFolder.isEmpty() ? QString() : QDir(stateFolder).filePath(QStringLiteral("work")))
+    , m_workKeys(workKeys)
     , m_health(stateFolder.isEmpty() ? QString() : QDir(stateFolder).filePath(QStringLiteral("health.json")))
     , m_checks(m_health, connections)
 {
@@ -310,13 +313,16 @@ void StartList::discardWork(const QString &id)
     if (const SessionView *const view = m_checks.tabOf(id);
         view && view->summary().level != SessionSummary::Level::Failed)
         return m_page->showProblem(isOpen);
-    inBackground(
-        this, [folder = m_workFolder, id] { return discardWaitingWork(folder, id); },
-        [this, isOpen](const Result<void> &discarded) {
+    withWorkKeys(
+        m_workKeys, this,
+        [folder = m_workFolder, id](WorkKeys &keys) { return discardWaitingWork(folder, id, keys); },
+        [this, isOpen](const Result<void> &discarded, bool isKeyMissing) {
             look();
             if (discarded || !m_page)
                 return;
-            if (discarded.error().kind == ErrorKind::Conflict)
+            if (isKeyMissing)
+                m_page->showProblem(WorkShelf::missingKeyText());
+            else if (discarded.error().kind == ErrorKind::Conflict)
                 m_page->showProblem(isOpen);
             else
                 m_page->showProblem(tr("The work could not be discarded: %1").arg(discarded.error().detail));

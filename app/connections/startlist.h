@@ -25,6 +25,7 @@ class Connections;
 class ConnectionsPage;
 class Session;
 class SessionView;
+class WorkKeySource;
 struct RecognisedFile;
 
 /// Fills the list of the start page with health, waiting work, addresses and recent files, and carries out
@@ -35,8 +36,10 @@ class StartList final : public QObject
     Q_DISABLE_COPY_MOVE(StartList)
 
 public:
-    /// `connections` and `settings` are borrowed. `stateFolder` is that of the Application.
-    StartList(Connections &connections, QSettings &settings, const QString &stateFolder);
+    /// `connections`, `settings` and `workKeys`, which may be null, are borrowed. `stateFolder` is that of
+    /// the Application.
+    StartList(Connections &connections, QSettings &settings, const QString &stateFolder,
+              WorkKeySource *workKeys = nullptr);
 
     /// Call this for the list of each new start page.
     void fill(ConnectionsPage &page);
@@ -82,6 +85,7 @@ private:
     Connections &m_connections;
     QSettings &m_settings;
     const QString m_workFolder; // empty = there is none
+    WorkKeySource *const m_workKeys;
     HealthStore m_health;
     HealthChecks m_checks;
     WorkFiles m_work;

@@ -11,26 +11,22 @@
 #include <QFile>
 #include <QFileInfo>
 
-#include <algorithm>
-
 namespace etcdscope {
 
 namespace {
 
 /// Takes no FileClaim, which could make a tab wait. A work file is always replaced as a whole.
-Result<SavedWork> readWorkFile(const QString &path)
+Result<QByteArray> readWorkFile(const QString &path)
 {
     QFile file(path);
     if (!openFile(file, QIODevice::ReadOnly))
         return Error::local(file.errorString());
-    return SavedWork::fromBytes(file.readAll());
+    return file.readAll();
 }
 
-/// The two halves of a renaming are one change.
-qsizetype stagedCount(const SavedWork &work)
+Result<WorkSummary> summaryOfWorkFile(const Result<QByteArray> &bytes)
 {
-    return std::ranges::count_if(work.staged,
-                                 [](const SharedChange &change) { return !change->isNewName(); });
+    return bytes ? WorkSummary::ofFile(*bytes) : bytes.error();
 }
 
 QFileInfoList workFilesIn(const QString &folder, const QString &start = {})
@@ -46,11 +42,11 @@ WorkFiles countWaitingWork(const QString &folder, const WorkFiles &known)
     for (const QFileInfo &file : workFilesIn(folder)) {
         WaitingWork work = known.value(file.filePath());
         if (work.changed != file.lastModified() || work.size != file.size()) {
-            const auto read = readWorkFile(file.filePath());
+            const auto read = summaryOfWorkFile(readWorkFile(file.filePath()));
             work = {.connection = WorkName::of(file.filePath()).connection,
-                    .name = read ? read->origin.connection : QString(),
-                    .staged = read ? stagedCount(*read) : 0,
-                    .edited = read ? read->editCount() : 0,
+                    .name = read ? read->connection : QString(),
+                    .staged = read ? read->staged : 0,
+                    .edited = read ? read->edited : 0,
                     .isUnreadable = !read,
                     .changed = file.lastModified(),
                     .size = file.size()};
@@ -60,21 +56,26 @@ WorkFiles countWaitingWork(const QString &folder, const WorkFiles &known)
     return found;
 }
 
-Result<void> discardWaitingWork(const QString &folder, const QString &connection)
+Result<void> discardWaitingWork(const QString &folder, const QString &connection, WorkKeys &keys)
 {
     for (const QFileInfo &file : workFilesIn(folder, connection + u'-')) {
         FileClaim claim(file.filePath());
         const bool isOpen = claim.take() == FileClaim::Outcome::Others;
-        auto work = readWorkFile(file.filePath());
-        if (!work || !work->hasUnwritten())
+        const Result<QByteArray> bytes = readWorkFile(file.filePath());
+        const Result<WorkSummary> summary = summaryOfWorkFile(bytes);
+        if (!summary || (summary->staged == 0 && summary->edited == 0))
             continue;
         if (isOpen)
             return Error{.kind = ErrorKind::Conflict};
+        auto work = SavedWork::fromFile(*bytes, keys);
+        if (!work)
+            return work.error();
         work->drafts = {};
         work->newKey = {};
         work->staged = {};
-        if (auto written = WholeFile(file.filePath(), WholeFile::Rights::Owner).writeDurably(work->toBytes());
-            !written)
+        const std::optional<WorkKey> &key = work->key;
+        const QByteArray rest = key ? work->encrypted(work->toBytes(), *key) : work->toBytes();
+        if (auto written = WholeFile(file.filePath(), WholeFile::Rights::Owner).writeDurably(rest); !written)
             return written;
     }
     return {};

@@ -10,6 +10,8 @@
 
 namespace etcdscope {
 
+class WorkKeys;
+
 /// The work in one file that its cluster does not have yet.
 struct WaitingWork
 {
@@ -28,11 +30,12 @@ struct WaitingWork
 using WorkFiles = QHash<QString, WaitingWork>;
 
 /// Counts the work in all files of `folder`, also in those of open tabs. Reads only the files that differ
-/// from `known`. Blocks.
+/// from `known`, and needs no key. Blocks.
 [[nodiscard]] WorkFiles countWaitingWork(const QString &folder, const WorkFiles &known);
 
 /// Removes the edits and staged changes from the files of a connection. The journal and the templates stay.
 /// An error of kind Conflict if a tab has such a file, else of kind Local. Blocks.
-[[nodiscard]] Result<void> discardWaitingWork(const QString &folder, const QString &connection);
+[[nodiscard]] Result<void> discardWaitingWork(const QString &folder, const QString &connection,
+                                              WorkKeys &keys);
 
 } // namespace etcdscope

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/storage/workoffer.h"
 
-#include "core/base/background.h"
 #include "core/base/chained.h"
 #include "core/base/fileaccess.h"
 #include "core/base/fileclaim.h"
 #include "core/edit/savedwork.h"
+#include "core/edit/workkeysource.h"
+#include "core/preferences/preferences.h"
 #include "core/session/session.h"
 #include "ui/text/format.h"
 #include "ui/window/messagestack.h"
@@ -63,11 +64,12 @@ bool WorkName::isFor(const QByteArray &name, const WorkOrigin &origin) const
     return origin.users.contains(name) || (user.isEmpty() ? origin.users.isEmpty() : user == tagOf(name));
 }
 
-WorkOffer::WorkOffer(SessionView &view, KeySpace &keys, const QString &ownPath)
+WorkOffer::WorkOffer(SessionView &view, KeySpace &keys, const QString &ownPath, WorkKeySource *workKeys)
     : QObject(&view)
     , m_view(view)
     , m_keys(keys)
     , m_ownPath(ownPath)
+    , m_workKeys(workKeys)
     , m_user(view.session().user())
 {
     m_again.setSingleShot(true);
@@ -95,15 +97,33 @@ void WorkOffer::look()
             (keeper && keeper->origin().otherClusters.contains(name.fileName())))
             continue;
         m_seen.insert(path);
-        inBackground(
-            this, [path] { return WorkKeeper::peek(path); },
-            [this, path](const std::optional<SavedWork> &work) {
+        withWorkKeys(
+            m_workKeys, this, [path](WorkKeys &keys) { return WorkKeeper::peek(path, &keys); },
+            [this, path](const std::optional<SavedWork> &work, bool isKeyMissing) {
+                if (isKeyMissing)
+                    return reportMissingKey(path);
                 if (work)
                     return consider(path, *work);
                 m_seen.remove(path);
                 m_again.start();
             });
     }
+}
+
+void WorkOffer::reportMissingKey(const QString &path)
+{
+    const auto retry = [this, path] {
+        m_view.messages().dismiss(topicOfWork(path));
+        m_seen.remove(path);
+        look();
+    };
+    m_view.messages().show(topicOfWork(path),
+                           {.text = tr("Other local data for a cluster with this ID cannot be decrypted, "
+                                       "because its key is not available."),
+                            .details = path,
+                            .buttons = {{.text = tr("Try Again"),
+                                         .objectName = QStringLiteral("session.retryOtherKey"),
+                                         .clicked = retry}}});
 }
 
 void WorkOffer::consider(const QString &path, const SavedWork &work)
@@ -154,9 +174,14 @@ void WorkOffer::offer(const QString &path, const SavedWork &work)
 void WorkOffer::takeOver(const QString &path)
 {
     m_view.messages().dismiss(topicOfWork(path));
-    inBackground(
-        this, [path] { return WorkKeeper::peek(path); },
-        [this, path](const std::optional<SavedWork> &work) {
+    withWorkKeys(
+        m_workKeys, this,
+        [path, rules = m_keys.preferences().rules().secrets()](WorkKeys &keys) {
+            return WorkKeeper::peek(path, &keys, rules);
+        },
+        [this, path](const std::optional<SavedWork> &work, bool isKeyMissing) {
+            if (isKeyMissing)
+                return reportMissingKey(path);
             if (!work) {
                 m_seen.remove(path);
                 m_again.start();

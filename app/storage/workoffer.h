@@ -12,6 +12,7 @@ namespace etcdscope {
 
 class KeySpace;
 class SessionView;
+class WorkKeySource;
 struct SavedWork;
 struct WorkOrigin;
 
@@ -42,12 +43,14 @@ class WorkOffer final : public QObject
 
 public:
     /// `view` becomes the parent. `ownPath` is the file of `keys`, also if the session keeps no work.
-    WorkOffer(SessionView &view, KeySpace &keys, const QString &ownPath);
+    /// `workKeys` is borrowed, and may be null.
+    WorkOffer(SessionView &view, KeySpace &keys, const QString &ownPath, WorkKeySource *workKeys);
 
     /// Looks for the work of the session's present user. The file of `keys` must have been read by now.
     void look();
 
 private:
+    void reportMissingKey(const QString &path);
     void consider(const QString &path, const SavedWork &work);
     void offer(const QString &path, const SavedWork &work);
     void takeOver(const QString &path);
@@ -56,6 +59,7 @@ private:
     SessionView &m_view;
     KeySpace &m_keys;
     const QString m_ownPath;
+    WorkKeySource *const m_workKeys;
     QByteArray m_user;
     QSet<QString> m_seen; // files that were read for this user, or are being read
     QTimer m_again;       // while a file has a keeper

@@ -3,10 +3,11 @@
 
 #include "app/common/connectionnames.h"
 #include "app/storage/workoffer.h"
-#include "core/base/background.h"
 #include "core/base/printable.h"
 #include "core/edit/savedwork.h"
+#include "core/edit/workkeysource.h"
 #include "core/preferences/preferences.h"
+#include "core/profiles/secretstore.h"
 #include "core/session/session.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/plaintext.h"
@@ -38,6 +39,11 @@ QString namesOf(const QByteArrayList &keys)
     return names.join(QStringLiteral(", "));
 }
 
+QByteArray topicOfKey(const QString &path)
+{
+    return "key " + path.toUtf8();
+}
+
 /// Whether the cluster may still turn out to need a login. Until then it is not known whose work is wanted.
 bool mayAskForLogin(KeySpace &keys)
 {
@@ -49,10 +55,11 @@ bool mayAskForLogin(KeySpace &keys)
 
 } // namespace
 
-WorkShelf::WorkShelf(SessionView &view, const QString &folder)
+WorkShelf::WorkShelf(SessionView &view, const QString &folder, WorkKeySource *workKeys)
     : QObject(&view)
     , m_view(view)
     , m_folder(folder)
+    , m_workKeys(workKeys)
 {
     m_clearing.setSingleShot(true);
     m_clearing.setInterval(clearingPause);
@@ -72,13 +79,22 @@ void WorkShelf::clear()
              {shelfName(m_view.session().settings()) + QLatin1String("-*.work.copy")}, QDir::Files))
         QFile::remove(shelf.filePath(copy)); // see CopyRun
     for (const QString &path : files) {
-        inBackground(
-            this, [path] { return WorkKeeper::removeJournal(path); },
-            [this, path](const std::optional<SavedWork> &left) {
-                if (!left)
+        if (m_locked.contains(path))
+            continue;
+        withWorkKeys(
+            m_workKeys, this, [path](WorkKeys &keys) { return WorkKeeper::removeJournal(path, &keys); },
+            [this, path](const std::optional<SavedWork> &left, bool isKeyMissing) {
+                if (isKeyMissing) {
+                    m_locked.insert(path);
+                    reportMissingKey(path, {}, [this, path] {
+                        m_locked.remove(path);
+                        clear();
+                    });
+                } else if (!left) {
                     m_clearing.start(); // another tab keeps its work there
-                else if (left->hasUnwritten())
+                } else if (left->hasUnwritten()) {
                     askAbout(*left, path);
+                }
             });
     }
 }
@@ -104,7 +120,7 @@ void WorkShelf::look()
             continue;
         m_done.insert(link);
         const QString path = pathFor(*link);
-        auto *const offer = new WorkOffer(m_view, keys, path);
+        auto *const offer = new WorkOffer(m_view, keys, path, m_workKeys);
         if (m_view.session().settings().keepWork) {
             keep(keys, path);
             connect(keys.workKeeper(), &WorkKeeper::restored, offer, &WorkOffer::look);
@@ -239,20 +255,81 @@ void WorkShelf::keep(KeySpace &space, const QString &path)
     connect(&space.drafts(), &DraftStore::newKeyChanged, &keeper, noteOrigin);
     connect(&space.stage(), &Stage::edited, &keeper, noteOrigin);
     noteOrigin();
+    followKey(keeper);
     followSecrets(keeper);
     keeper.start();
+}
+
+QString WorkShelf::missingKeyText()
+{
+    return hasCredentialManager ? tr("Local data cannot be decrypted, because the Credential Manager does "
+                                     "not provide its key. "
+                                     "The file stays unchanged, and opens once the key is back.")
+                                : tr("Local data cannot be decrypted, because the keychain is locked or does "
+                                     "not have its key. "
+                                     "The file stays unchanged, and opens once the key is back.");
+}
+
+void WorkShelf::reportMissingKey(const QString &path, const QString &effect,
+                                 const std::function<void()> &retry)
+{
+    const auto clicked = [this, path, retry] {
+        m_view.messages().dismiss(topicOfKey(path));
+        retry();
+    };
+    m_view.messages().show(
+        topicOfKey(path),
+        {.severity = Severity::Warning,
+         .text = effect.isEmpty() ? missingKeyText() : QString(missingKeyText() + u' ' + effect),
+         .details =
+             tr("If the key is lost for good, delete the local data in Settings. The file is %1").arg(path),
+         .buttons = {{.text = tr("Try Again"),
+                      .objectName = QStringLiteral("session.retryKey"),
+                      .clicked = clicked}}});
+}
+
+void WorkShelf::followKey(WorkKeeper &keeper)
+{
+    keeper.useKeys(m_workKeys);
+    const QByteArray topic = topicOfKey(keeper.path());
+    const QString effect = tr("Until then, edits and undo in this tab are not kept on disk.");
+    connect(&keeper, &WorkKeeper::keyMissing, this, [this, &keeper, effect] {
+        reportMissingKey(keeper.path(), effect, [&keeper] { keeper.retry(); });
+    });
+    connect(&keeper, &WorkKeeper::waitingForKey, this, [this, topic, effect] {
+        m_view.messages().show(topic,
+                               {.text = tr("Local data opens once its key is unlocked.") + u' ' + effect});
+    });
+    connect(&keeper, &WorkKeeper::editsConflict, this, [this, topic, effect] {
+        m_view.messages().show(topic,
+                               {.severity = Severity::Warning,
+                                .text = tr("Local data has other edits of keys that you have edited here. It "
+                                           "opens once you save or discard yours.") +
+                                        u' ' + effect});
+    });
+    connect(&keeper, &WorkKeeper::restored, this, [this, topic] { m_view.messages().dismiss(topic); });
+    connect(&keeper, &WorkKeeper::encrypted, this, [this] {
+        for (const char *outdated : {"secrets", "stored secrets"})
+            m_view.messages().dismiss(outdated);
+    });
 }
 
 void WorkShelf::followSecrets(WorkKeeper &keeper)
 {
     if (m_view.session().settings().keepSecrets)
         return keeper.keepSecrets();
-    connect(&keeper, &WorkKeeper::secretsWithheld, this, [this] {
+    connect(&keeper, &WorkKeeper::secretsWithheld, this, [this, &keeper] {
         m_view.messages().show(
             "secrets",
             {.text =
-                 tr("The values of unencrypted Secrets are not kept on disk. Their staged changes and their "
-                    "undo last until this tab is closed. Encrypted Secrets are kept as cipher text.")});
+                 keeper.secrets().key
+                     ? tr("The values of unencrypted Secrets are not kept on disk. Their staged changes and "
+                          "their "
+                          "undo last until this tab is closed. Encrypted Secrets are kept as cipher text.")
+                     : tr("Without an unlocked keychain, values with a secret are not kept on disk. Their "
+                          "staged changes and their "
+                          "undo last until this tab is closed. The options of a saved connection can allow "
+                          "storing them.")});
     });
     connect(&keeper, &WorkKeeper::storedSecretsFound, this, [this, &keeper] {
         const auto remove = [this, &keeper] {
@@ -262,7 +339,7 @@ void WorkShelf::followSecrets(WorkKeeper &keeper)
         m_view.messages().show(
             "stored secrets",
             {.severity = Severity::Warning,
-             .text = tr("Earlier work on disk has the values of Secrets. If you remove them, those edits and "
+             .text = tr("Earlier work on disk has values with secrets. If you remove them, those edits and "
                         "their undo last until this tab is closed."),
              .details = keeper.path(),
              .buttons = {{.text = tr("Remove from Disk"),

@@ -7,6 +7,8 @@
 #include <QSet>
 #include <QTimer>
 
+#include <functional>
+
 namespace etcdscope {
 
 class Journal;
@@ -14,6 +16,7 @@ class KeySpace;
 class Link;
 class SessionView;
 class WorkKeeper;
+class WorkKeySource;
 struct SavedWork;
 struct SessionSettings;
 
@@ -29,12 +32,17 @@ class WorkShelf final : public QObject
     Q_DISABLE_COPY_MOVE(WorkShelf)
 
 public:
-    /// `view` becomes the parent.
-    WorkShelf(SessionView &view, const QString &folder);
+    /// `view` becomes the parent. `workKeys` is borrowed; null = as without a keychain.
+    WorkShelf(SessionView &view, const QString &folder, WorkKeySource *workKeys = nullptr);
+
+    /// Says that a work file cannot be decrypted, and what the user can do.
+    [[nodiscard]] static QString missingKeyText();
 
 private:
     void look();
     void keep(KeySpace &space, const QString &path);
+    void followKey(WorkKeeper &keeper);
+    void reportMissingKey(const QString &path, const QString &effect, const std::function<void()> &retry);
     void followSecrets(WorkKeeper &keeper);
     void tellOfSettled(const Journal &journal, quint64 run);
     void keepPreferences(Link &link);
@@ -44,9 +52,11 @@ private:
 
     SessionView &m_view;
     const QString m_folder;
+    WorkKeySource *const m_workKeys;
     QSet<const Link *> m_followed; // their preferences are kept
     QSet<const Link *> m_done;
-    QSet<QString> m_asked; // files about whose edits the user was asked
+    QSet<QString> m_asked;  // files about whose edits the user was asked
+    QSet<QString> m_locked; // files that clear() could not decrypt
     QTimer m_clearing;
 };
 

@@ -33,8 +33,12 @@ bool moveWork(KeySpace &from, KeySpace &to)
     work.newKey = from.drafts().newKey();
     if (!restoreWork(work, to.drafts(), to.journal(), to.stage(), to.templates()))
         return false;
-    if (WorkKeeper *const keeper = to.workKeeper())
+    if (WorkKeeper *const keeper = to.workKeeper()) {
+        if (!from.workPath().isEmpty())
+            work.secrets = from.workKeeper()->secrets().stored;
+        keeper->addStoredSecrets(work);
         (void)keeper->save(); // the tab reports a failure
+    }
     from.stopKeepingWork();
     for (const Draft &draft : work.drafts)
         from.drafts().remove(draft.key);

@@ -6,6 +6,7 @@
 #include "app/files/fileopener.h"
 #include "app/files/filereopener.h"
 #include "app/storage/cacheshelf.h"
+#include "app/storage/workkeyring.h"
 #include "app/storage/workshelf.h"
 #include "app/tabs/arrival.h"
 #include "app/tabs/productionoffer.h"
@@ -67,7 +68,8 @@ void complain(const QString &text)
 
 } // namespace
 
-Application::Application(CommandLine commandLine, QSettings &settings, const QString &stateFolder)
+Application::Application(CommandLine commandLine, QSettings &settings, const QString &stateFolder,
+                         SecretStore *workKeychain)
     : m_commandLine(std::move(commandLine))
     , m_settings(settings)
     , m_stateFolder(stateFolder)
@@ -76,6 +78,8 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     m_theme.apply(theme);
     const ProgramSettings chosen = ProgramSettings::read(settings);
     setMonospaceFont(monospaceFont(chosen.fontFamily, chosen.fontSize));
+    if (workKeychain && !stateFolder.isEmpty())
+        m_workKeys = std::make_unique<WorkKeyring>(*workKeychain, stateFolder);
     m_profiles = std::make_unique<ProfileServices>(settings);
     m_loadProblem = m_profiles->loadProblem();
     m_window = std::make_unique<MainWindow>(
@@ -128,7 +132,8 @@ void Application::buildFiles()
 
 void Application::buildStartList()
 {
-    m_startList = std::make_unique<StartList>(m_profiles->connections, m_settings, m_stateFolder);
+    m_startList =
+        std::make_unique<StartList>(m_profiles->connections, m_settings, m_stateFolder, m_workKeys.get());
     connect(m_tabs.get(), &TabConnections::addressSaved, m_startList.get(),
             [this](SessionView *view) { m_startList->forgetAddress(view->session()); });
     StartList *const list = m_startList.get();
@@ -535,7 +540,7 @@ SessionView *Application::showSession(std::unique_ptr<Session> session, SessionV
     if (m_restore)
         m_restore->sessionShown(*view);
     if (isKept)
-        new WorkShelf(*view, QDir(m_stateFolder).filePath(QStringLiteral("work")));
+        new WorkShelf(*view, QDir(m_stateFolder).filePath(QStringLiteral("work")), m_workKeys.get());
     if (cache)
         CacheShelf::tellOf(*cache, *view);
     m_tabs->follow(view);

@@ -21,6 +21,7 @@ class PlaygroundLauncher;
 class ConnectionFinder;
 struct ProfileServices;
 class ProgramDialogs;
+class SecretStore;
 class Session;
 class SessionRestore;
 class SessionView;
@@ -31,6 +32,7 @@ struct EtcdLink;
 struct RememberedTab;
 class StartPage;
 class TabConnections;
+class WorkKeyring;
 struct SessionSettings;
 
 /// Creates all parts of the program and connects them. No other object knows all of them. Create it after the
@@ -42,8 +44,10 @@ class Application final : public QObject
 
 public:
     /// `settings` is borrowed and must outlive this object. `stateFolder` is for files that are kept between
-    /// runs, beside the settings; empty = no such files.
-    Application(CommandLine commandLine, QSettings &settings, const QString &stateFolder = {});
+    /// runs, beside the settings; empty = no such files. `workKeychain` is borrowed too, and holds the key
+    /// that encrypts the work files; null = as without a keychain.
+    Application(CommandLine commandLine, QSettings &settings, const QString &stateFolder = {},
+                SecretStore *workKeychain = nullptr);
     ~Application() override;
 
     /// Shows the window and does what the command line asks for. Call it once.
@@ -94,6 +98,7 @@ private:
     QSettings &m_settings;
     const QString m_stateFolder;
     Theme m_theme;
+    std::unique_ptr<WorkKeyring> m_workKeys; // may be null
     std::unique_ptr<ProfileServices> m_profiles;
     std::unique_ptr<ConnectionFinder> m_finder;
     std::unique_ptr<MainWindow> m_window;

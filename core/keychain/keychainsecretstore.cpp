@@ -47,6 +47,8 @@ QString keyOf(const SecretId &id)
         kind = "token";
     else if (id.kind == SecretKind::SshAnswers)
         kind = "ssh-answers";
+    else if (id.kind == SecretKind::WorkKey)
+        kind = "local-data-key";
     return id.profile.toString(QUuid::WithoutBraces) + QLatin1Char('/') + QLatin1String(kind);
 }
 

@@ -25,6 +25,7 @@ enum class SecretKind {
     ProxyPassword,
     Token,
     SshAnswers, ///< all that a profile keeps for ssh, in the keychain alone; see SshAnswerStore
+    WorkKey,    ///< encrypts local data; SecretId::profile is the id of the key
 };
 
 struct SecretId

@@ -36,6 +36,12 @@ RegisteredTest::RegisteredTest(const char *file, Run run)
 /// of the program's, so that each class has settings and temporary files of its own.
 int main(int argc, char **argv)
 {
+#ifndef Q_OS_WIN
+    // Neither a test nor a program that it starts may reach the user's keychain. A test that has started a
+    // session bus of its own says so with this argument.
+    if (argc < 3 || qstrcmp(argv[2], "on-a-bus") != 0)
+        qputenv("DBUS_SESSION_BUS_ADDRESS", "unix:path=/nowhere");
+#endif
     const auto &tests = etcdscope::registeredTests();
     const auto chosen = argc > 1 ? tests.find(argv[1]) : tests.end();
     if (chosen != tests.end()) {

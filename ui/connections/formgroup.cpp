@@ -7,6 +7,7 @@ std::optional<QString> &placeOf(ProfileSecrets &secrets, SecretKind kind)
 {
     switch (kind) {
     case SecretKind::Password:
+    case SecretKind::WorkKey:
     case SecretKind::SshAnswers:
         break;
     case SecretKind::Token:

@@ -33,6 +33,7 @@ const char *nameOf(SecretKind kind)
         return "secrets.proxyPassword";
     case SecretKind::Token:
         return "secrets.token";
+    case SecretKind::WorkKey:
     case SecretKind::SshAnswers:
         break;
     }
@@ -53,6 +54,7 @@ QString labelOf(SecretKind kind, const Profile &profile)
         return SecretDialog::tr("Proxy password for %1", "a user").arg(profile.proxy.user);
     case SecretKind::Token:
         return SecretDialog::tr("Token");
+    case SecretKind::WorkKey:
     case SecretKind::SshAnswers:
         break;
     }

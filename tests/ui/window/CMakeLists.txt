@@ -9,6 +9,7 @@ etcdscope_tests(
   keys
   edit
   profiles
+  keychain
   session
   timeline
   commands
@@ -88,6 +89,7 @@ etcdscope_test_classes(
   LABELS
   ui
   integration)
+etcdscope_test_classes(ui_window CLASSES encryptedwork LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES tour LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES startlist tabstorage LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES filterwindow LABELS ui integration TIMEOUT 400)

@@ -17,9 +17,10 @@ namespace etcdscope {
 /// A run of the whole program in this process, with what its folder holds.
 struct ProgramRun
 {
-    explicit ProgramRun(const QTemporaryDir &folder, const CommandLine &commandLine = {})
+    explicit ProgramRun(const QTemporaryDir &folder, const CommandLine &commandLine = {},
+                        SecretStore *keychain = nullptr)
         : settings(folder.filePath(QStringLiteral("window.ini")), QSettings::IniFormat)
-        , program(commandLine, settings, folder.path())
+        , program(commandLine, settings, folder.path(), keychain)
     {
         program.start();
         const auto windows = QApplication::topLevelWidgets();
