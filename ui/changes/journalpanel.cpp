@@ -162,7 +162,7 @@ void JournalPanel::showMatches(const Matches &matches)
     if (!m_keys.drafts().isKept())
         notes += tr("This list and the stage are kept until you close this tab.");
     else if (m_keys.workKeeper() && m_keys.workKeeper()->withholdsSecrets())
-        notes += tr("Changes of Secrets are kept until you close this tab.");
+        notes += tr("Changes with secrets are kept until you close this tab.");
     m_note->setText(notes.join(u' '));
     m_note->setVisible(!notes.isEmpty());
     emit refreshed();
@@ -182,10 +182,15 @@ ListCell JournalPanel::cell(const QByteArray &id, int column) const
                 .toolTip = formatExactTime(time),
                 .tone = Tone::Muted};
     }
-    case TitleColumn:
+    case TitleColumn: {
+        QStringList details{ChangeText::detail(*run, features, m_keys.preferences().rules())};
+        if (const WorkKeeper *const keeper = m_keys.workKeeper(); keeper && keeper->withholdsRun(run->tag.id))
+            details.prepend(tr("undo not saved on disk"));
+        details.removeAll(QString());
         return {.text = ChangeText::title(*run, m_keys.journal(), m_keys.index().separator()),
-                .second = ChangeText::detail(*run, features),
+                .second = details.join(QStringLiteral(" · ")),
                 .tone = run->isTakenBack() ? std::optional(Tone::Muted) : std::nullopt};
+    }
     case PositionColumn:
         return position == 0
                    ? ListCell()
@@ -208,9 +213,9 @@ void JournalPanel::fill(ReviewPage &review)
     review.setTitle(ChangeText::title(match.run, m_keys.journal(), m_keys.index().separator()));
     review.nothing().setContent(
         tr("The former values are not known"),
-        !match.run.withheld.isEmpty() ? tr("The values of Secrets were not kept on disk.")
-        : match.run.missing > 0 ? tr("They were too large to keep, were not read, or belong to a Secret.")
-                                : tr("No answer came. The transaction may have run."));
+        !match.run.withheld.isEmpty() ? tr("Values with secrets were not kept on disk.")
+        : match.run.missing > 0       ? tr("They were too large to keep, were not read, or have a secret.")
+                                      : tr("No answer came. The transaction may have run."));
     review.setItems(match.entries.size(), [this, match](qsizetype row) {
         ReviewItem item = ChangeText::item(match.run, match.entries[row]);
         item.encoding = m_keys.preferences().rules().ruleOf(item.key).encoding;

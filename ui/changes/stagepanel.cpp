@@ -53,6 +53,7 @@ StagePanel::StagePanel(Link &link, WriteTarget &target, SheetStack &sheets, QWid
     m_list->setObjectName(QStringLiteral("stageList"));
     m_list->setAccessibleName(tr("Staged changes"));
     connect(m_lines, &LineCache::decoded, m_list, &GroupedList::refresh);
+    connect(&m_keys.drafts(), &DraftStore::keptChanged, m_list, &GroupedList::refresh);
     m_list->setHeaderHidden(true);
     m_list->setUniformRowHeights(true);
     m_hint->setContentsMargins(12, 8, 12, 8);
@@ -166,7 +167,10 @@ ListCell StagePanel::cell(const QByteArray &key, int column) const
     if (trouble.isEmpty()) {
         const ChangeLine line =
             m_lines->line({key, item.before, item.after, m_keys.preferences().rules().ruleOf(key).encoding});
-        return {.text = ChangeText::effect(item, line), .tone = Tone::Muted};
+        QString text = ChangeText::effect(item, line);
+        if (const WorkKeeper *const keeper = m_keys.workKeeper(); keeper && keeper->withholdsChange(key))
+            text = tr("not saved on disk · %1", "a staged change").arg(text);
+        return {.text = text, .tone = Tone::Muted};
     }
     return {.text = trouble, .tone = Tone::Warning, .glyph = Glyph::Warning, .isBold = true};
 }

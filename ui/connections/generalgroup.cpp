@@ -52,8 +52,8 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
     , m_keepWork(named(new QCheckBox(tr("&Keep unsaved edits, undo history and key names on disk"), this),
                        "form.keepWork", tr("Keep unsaved edits, undo history and key names on disk")))
     , m_keepNote(new FieldNote(m_keepWork))
-    , m_keepSecrets(named(new QCheckBox(tr("Also keep the &values of Kubernetes Secrets"), this),
-                          "form.keepSecrets", tr("Also keep the values of Kubernetes Secrets")))
+    , m_keepSecrets(named(new QCheckBox(tr("Also keep the &values of secrets"), this), "form.keepSecrets",
+                          tr("Also keep the values of secrets")))
 {
     m_folder->setEditable(true);
     m_folder->setInsertPolicy(QComboBox::NoInsert);
@@ -77,9 +77,9 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
         "always kept."));
 
     auto *const secretsNote = new FieldNote(m_keepSecrets);
-    secretsNote->explain(
-        tr("The files are not encrypted. Without this, edits of a Secret and their undo last "
-           "until its tab is closed."));
+    secretsNote->explain(tr("Without this, Kubernetes Secrets are never stored, and other secrets only if "
+                            "the files are encrypted. "
+                            "Encryption needs a keychain."));
     m_keepSecrets->setEnabled(false);
 
     auto *environmentRow = new QHBoxLayout;

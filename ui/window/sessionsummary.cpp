@@ -323,7 +323,7 @@ void describeEdits(SessionSummary &summary, const Session &session)
     if (lost > 0) {
         summary.unsaved = SessionWords::tr("%n unsaved edit(s), only in this window", nullptr, kept + lost);
         summary.unsavedDetail = losesOnlySecrets
-                                    ? SessionWords::tr("Edits of Secrets are not kept on disk. They are lost "
+                                    ? SessionWords::tr("Edits with secrets are not kept on disk. They are lost "
                                                        "if Etcdscope or the computer crashes.")
                                     : SessionWords::tr("This session does not keep edits on disk. They are "
                                                        "lost if Etcdscope or the computer crashes.");
