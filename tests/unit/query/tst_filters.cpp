@@ -92,7 +92,8 @@ private slots:
         QTest::addColumn<QByteArray>("value");
         QTest::addColumn<QByteArray>("column");
         const auto row = [](const char *value, const char *column) {
-            QTest::newRow(value) << QByteArray(value) << QByteArray(column);
+            QTest::newRow(QByteArray(value).simplified().constData())
+                << QByteArray(value) << QByteArray(column);
         };
         row("# main\n[db]\nport = 5432\n", "db/port");
         row("[db]\nport = 5432 ; main\nhost = a b\n", "db/port");
