@@ -43,6 +43,9 @@ struct Write
     /// A renaming is two writes: one deletes the old key, one creates the new key. Each names the other key
     /// here.
     QByteArray partner = {};
+    /// The value is copied to a new key, or restored from an older version. The validator skips it on the
+    /// stage.
+    bool isVerbatim = false;
 
     /// Changes the value of a key. The key keeps its lease and its time to live.
     [[nodiscard]] static Write save(const Entry &base, const QByteArray &value);

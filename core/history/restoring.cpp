@@ -49,8 +49,10 @@ StagedChanges changesBetween(const std::vector<Entry> &present, const std::vecto
         const auto [now, then] = both;
         if (isLockKey(now) || isLockKey(then))
             continue;
-        if (std::optional<Write> write = writeTowards(now, then, match))
+        if (std::optional<Write> write = writeTowards(now, then, match)) {
+            write->isVerbatim = true;
             changes += sharedChange({std::move(*write)});
+        }
     }
     return changes;
 }

@@ -18,6 +18,7 @@
 #include "ui/workspace/effectsheet.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/sheetstack.h"
+#include "ui/workspace/stagedproblems.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QApplication>
@@ -25,6 +26,8 @@
 #include <QCheckBox>
 #include <QLabel>
 #include <QPushButton>
+
+#include <utility>
 
 namespace etcdscope {
 
@@ -45,11 +48,13 @@ bool stagesKubernetesObject(const StagedChanges &changes)
 
 } // namespace
 
-ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, QAction &apply)
+ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, StagedProblems &problems,
+                   QAction &apply)
     : FrameRow(Kind::Actions, &sheets)
     , m_keys(keys)
     , m_target(target)
     , m_sheets(sheets)
+    , m_problems(problems)
     , m_apply(apply)
     , m_text(makeSentences(QStringLiteral("applyText"), this))
     , m_leaveOut(new QPushButton(tr("Unstage Conflicts"), this))
@@ -80,7 +85,11 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, QAct
     connect(&keys.stage(), &Stage::changed, this, [this] { m_soon.start(2); });
     connect(&target, &WriteTarget::changed, this, &ApplyBar::follow);
     connect(&keys.apply(), &StageApply::stateChanged, this, &ApplyBar::follow);
-    connect(m_stop, &QPushButton::clicked, &keys.apply(), &Job::stop);
+    connect(&problems, &StagedProblems::validated, this,
+            [this] { std::exchange(m_isWaiting, false) ? ask() : follow(); });
+    connect(&keys.stage(), &Stage::edited, this, [this] { m_isWaiting = false; });
+    connect(m_stop, &QPushButton::clicked, this,
+            [this] { std::exchange(m_isWaiting, false) ? follow() : m_keys.apply().stop(); });
     connect(m_leaveOut, &QPushButton::clicked, this,
             [this] { StagePanel::unstageAndReport(m_keys, m_sheets.message(), &StagedChange::isOvertaken); });
     connect(&keys.apply(), &StageApply::finished, this, [this] {
@@ -126,7 +135,7 @@ void ApplyBar::follow()
 {
     const Stage::Counts counts = m_keys.stage().counts();
     const bool isBusy = m_keys.jobs().isRunning(Job::Type::Apply, &m_keys);
-    m_stop->setVisible(isBusy);
+    m_stop->setVisible(isBusy || m_isWaiting);
     m_leaveOut->setVisible(!isBusy && counts.conflicts > 1);
     ActionRegistry::setUnavailableIf(
         &m_apply,
@@ -138,13 +147,16 @@ void ApplyBar::follow()
     if (isBusy)
         return showProgress();
     m_parts = m_keys.apply().parts();
-    const bool asks = m_target.asksToType(std::max<qint64>(counts.deletions, 1));
+    const std::optional<ProblemReport> &report = m_problems.report();
+    const bool asks =
+        m_target.asksToType(std::max<qint64>(counts.deletions, 1)) || (report && report->interrupts());
     m_apply.setText(m_parts == 0  ? tr("&Apply")
                     : m_parts > 1 ? tr("&Apply in %Ln Part(s)…", nullptr, int(m_parts))
                     : asks        ? tr("&Apply %Ln Change(s)…", nullptr, int(counts.changes))
                                   : tr("&Apply %Ln Change(s)", nullptr, int(counts.changes)));
     m_text->setText(!m_target.refusal().isEmpty() ? m_target.refusal()
                     : counts.changes == 0         ? QString() // the page above says so
+                    : m_isWaiting                 ? tr("Checking the values…")
                     : m_apply.isEnabled()         ? promise()
                                                   : ActionRegistry::reasonOf(&m_apply));
 }
@@ -162,12 +174,22 @@ void ApplyBar::ask()
     const Stage::Counts counts = m_keys.stage().counts();
     if (!m_apply.isEnabled())
         return;
-    if (m_parts == 1 && !m_target.asksToType(std::max<qint64>(counts.deletions, 1)))
-        return start(StageApply::Manner::AtOnce, false);
+    m_problems.validate();
+    if (m_parts == 1 && !m_target.asksToType(std::max<qint64>(counts.deletions, 1))) {
+        const std::optional<ProblemReport> &report = m_problems.report();
+        m_isWaiting = !report;
+        if (!report) {
+            m_sheets.message().dismiss();
+            return follow();
+        }
+        if (!report->interrupts())
+            return start(StageApply::Manner::AtOnce, false);
+    }
 
     auto *const sheet = new EffectSheet(m_target, QStringLiteral("apply"), Sheet::Kind::Question);
     sheet->setWords(tr("Apply %Ln change(s) to %1?", nullptr, int(counts.changes)).arg(m_target.text()),
                     tr("Apply"));
+    listProblems(*sheet);
     const StoreFeatures &limits = m_keys.apply().check().limits();
     const QCheckBox *const tryOne =
         m_parts > 1 && limits.transactions && counts.changes <= 10'000
@@ -201,6 +223,17 @@ void ApplyBar::ask()
         start(isSplit() ? StageApply::Manner::InParts : StageApply::Manner::AtOnce, warnsOfApiServer);
     });
     m_sheets.present(sheet);
+}
+
+void ApplyBar::listProblems(EffectSheet &sheet)
+{
+    sheet.expectProblems();
+    const auto show = [this, &sheet] {
+        if (const std::optional<ProblemReport> &report = m_problems.report())
+            sheet.setProblems(*report, tr("Apply Anyway"));
+    };
+    connect(&m_problems, &StagedProblems::validated, &sheet, show);
+    show();
 }
 
 void ApplyBar::start(StageApply::Manner manner, bool isWarned)

@@ -13,7 +13,9 @@ class QPushButton;
 
 namespace etcdscope {
 
+class EffectSheet;
 class SheetStack;
+class StagedProblems;
 class WriteTarget;
 
 /// The row below the review of the stage. It says what Apply will do or why it cannot, asks where consent is
@@ -25,9 +27,10 @@ class ApplyBar final : public FrameRow
 
 public:
     /// All are borrowed. The bar names `apply` and enables it.
-    ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, QAction &apply);
+    ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, StagedProblems &problems,
+             QAction &apply);
 
-    /// Applies the stage, after a question if one is needed.
+    /// Applies the stage once it is validated, after a question if one is needed.
     void ask();
 
 protected:
@@ -36,6 +39,7 @@ protected:
 
 private:
     void follow();
+    void listProblems(EffectSheet &sheet);
     void showProgress();
     void start(StageApply::Manner manner, bool isWarned);
     [[nodiscard]] QString promise() const;
@@ -43,6 +47,7 @@ private:
     KeySpace &m_keys;
     WriteTarget &m_target;
     SheetStack &m_sheets;
+    StagedProblems &m_problems;
     QAction &m_apply;
     QLabel *m_text;
     QPushButton *m_leaveOut;
@@ -50,6 +55,7 @@ private:
     QDeadlineTimer m_unseen;
     QTimer m_soon;
     qsizetype m_parts = 0;
+    bool m_isWaiting = false; // ask() goes on when the stage is validated
 };
 
 } // namespace etcdscope

@@ -21,6 +21,7 @@
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/sheet.h"
 #include "ui/workspace/sheetstack.h"
+#include "ui/workspace/stagedproblems.h"
 #include "ui/workspace/undonote.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
@@ -149,10 +150,12 @@ void ChangesView::buildLayout()
         m_stage->addHeadButton(newHeadButton(action, this));
     m_journal->addHeadButton(newMoreButton(QStringLiteral("journalMore"), tr("More actions for the list"),
                                            {m_actions.undo, m_actions.forget}, this));
-    m_applyBar = new ApplyBar(m_keys, *m_target, *m_sheets, *m_actions.apply);
+    m_problems = new StagedProblems(m_keys, QStringLiteral("stage"), this);
+    m_applyBar = new ApplyBar(m_keys, *m_target, *m_sheets, *m_problems, *m_actions.apply);
 
     m_undoBar->parts().addWidget(m_undoText, 1);
     m_undoBar->parts().addWidget(newActionButton(m_actions.undo, m_undoBar));
+    m_review->addFooter(m_problems);
     m_review->addFooter(m_applyBar);
     m_review->addFooter(m_undoBar);
 
@@ -244,6 +247,7 @@ void ChangesView::fillReview()
 {
     const bool showsRun = m_journal->current() != 0;
     showsRun ? m_journal->fill(*m_review) : m_stage->fill(*m_review);
+    m_problems->setVisible(!showsRun);
     m_applyBar->setVisible(!showsRun);
     m_undoBar->setVisible(showsRun);
     updateActions();

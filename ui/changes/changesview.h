@@ -16,6 +16,7 @@ class QStackedWidget;
 namespace etcdscope {
 
 class ApplyBar;
+class StagedProblems;
 class FrameRow;
 class JournalPanel;
 class KeySpace;
@@ -76,6 +77,7 @@ private:
     UndoNote *m_undoNote;
     FrameRow *m_undoBar;
     QLabel *m_undoText;
+    StagedProblems *m_problems = nullptr;
     ApplyBar *m_applyBar = nullptr;
     TransactionPage *m_transaction = nullptr; // made when it is needed
     struct

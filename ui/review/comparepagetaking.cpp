@@ -4,10 +4,11 @@
 #include "core/base/onworker.h"
 #include "core/edit/keyspace.h"
 #include "core/kubernetes/secretmarks.h"
+#include "core/values/secret.h"
+#include "ui/text/decodingtext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
-#include "ui/values/decodingtext.h"
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
@@ -159,8 +160,15 @@ void ComparePage::takeTo(size_t target)
     if (!m_sides[1 - target].value())
         return stageIn(m_sides[target], std::nullopt);
     m_taking = onWorker(
-        this, [pair = m_pair, target, chosen = m_chosen] { return pair.take(target, chosen); },
-        [this, target](const std::optional<EncodedValue> &taken) {
+        this,
+        [pair = m_pair, target, chosen = m_chosen] {
+            const auto isSecret = [&pair](size_t side) {
+                return coveredSecret(pair.values[side], withoutSecretRules(pair.encodings[side])).has_value();
+            };
+            return std::pair(pair.take(target, chosen), isSecret(0) || isSecret(1));
+        },
+        [this, target](const std::pair<std::optional<EncodedValue>, bool> &result) {
+            const auto &[taken, hasSecretObject] = result;
             const Side &to = m_sides[target];
             QString refusal = objectionTo(target);
             if (!taken)
@@ -168,8 +176,7 @@ void ComparePage::takeTo(size_t target)
             else if (taken->error)
                 refusal = tr("Nothing was staged. %1. Select several changes to take them together.")
                               .arg(DecodingText::damage(*taken->error));
-            else if (!m_secret->isHidden() &&
-                     !isAnySecret(keyOf(to), taken->bytes)) // the stage would store it
+            else if (hasSecretObject && !isAnySecret(keyOf(to), taken->bytes)) // the stage would store it
                 refusal = tr("The data of a Secret can only be taken into another Secret.");
             else if (refusal.isEmpty())
                 refusal = valueProblem(keysOf(to)->store().features(), taken->bytes);
@@ -182,12 +189,16 @@ void ComparePage::stageIn(const Side &side, const std::optional<QByteArray> &val
 {
     const Source source = m_sources.value(side.source->currentIndex());
     Stage &stage = source.keys->stage();
-    if (value)
-        stage.put({side.entry ? Write::save(*side.entry, *value) : Write::create(keyOf(side), *value)});
-    else if (side.entry)
+    if (value) {
+        const std::optional<Entry> &other = m_sides[&side == m_sides.data() ? 1 : 0].entry;
+        Write write = side.entry ? Write::save(*side.entry, *value) : Write::create(keyOf(side), *value);
+        write.isVerbatim = !side.entry && other && other->value == *value;
+        stage.put({write});
+    } else if (side.entry) {
         stage.put({Write::remove(*side.entry)});
-    else
+    } else {
         stage.dropIf([&side](const StagedChange &change) { return &change == side.staged.get(); });
+    }
     m_message->showMessage(Severity::Note, tr("Staged in %1: %2").arg(source.name, shortName(keyOf(side))));
     connect(m_message->addButton(tr("Review and Apply"), QStringLiteral("compareReview")),
             &QPushButton::clicked, source.keys, source.showStage);

@@ -3,6 +3,7 @@
 
 #include "core/base/onworker.h"
 #include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
 #include "core/values/secret.h"
 #include "ui/query/queryfield.h"
 #include "ui/tables/tableactions.h"
@@ -10,16 +11,16 @@
 #include "ui/tables/tablequeryline.h"
 #include "ui/tables/tabletools.h"
 #include "ui/tables/tableview.h"
+#include "ui/text/decodingtext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
+#include "ui/text/formatname.h"
 #include "ui/text/keytext.h"
-#include "ui/values/decodingtext.h"
 #include "ui/values/secretbutton.h"
 #include "ui/values/valuereader.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/formatname.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
@@ -29,6 +30,7 @@
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/sheet.h"
 #include "ui/workspace/sheetstack.h"
+#include "ui/workspace/stagedproblems.h"
 #include "ui/workspace/transferrequest.h"
 #include "ui/workspace/workspace.h"
 
@@ -63,6 +65,7 @@ TablePanel::TablePanel(KeySpace &keys, WriteTarget &target, ActionRegistry &regi
     , m_progress(new NoteLine(Glyph::Information, QStringLiteral("tableProgress"), this))
     , m_indexNote(new NoteLine(Glyph::GoTo, QStringLiteral("tableIndex"), this))
     , m_staged(new NoteLine(Glyph::Changes, QStringLiteral("tableStaged"), this))
+    , m_problems(new StagedProblems(keys, QStringLiteral("table"), this))
     , m_model(new TableModel(keys, this))
     , m_view(new TableView(*m_model, this))
     , m_actions(new TableActions({keys, target, m_table, *m_model, *m_view, *m_sheets}, registry))
@@ -104,6 +107,7 @@ void TablePanel::buildLayout()
         note->setContentsMargins(16, 3, 12, 3);
         column->addWidget(note);
     }
+    column->addWidget(m_problems);
     (new QVBoxLayout(this))->addWidget(m_sheets);
     layout()->setContentsMargins(0, 0, 0, 0);
     m_sheets->setPage(page);
@@ -194,6 +198,7 @@ void TablePanel::open(const TableScope &scope)
     }
     m_awaited.clear();
     m_table.open(scope);
+    m_problems->setPrefix(scope.prefix);
     if (scope.isSlot)
         m_actions->stager().lookForIndexes();
 }
@@ -371,8 +376,10 @@ void TablePanel::showCurrent()
                                : std::nullopt;
     m_value->setVisible(previewed.has_value());
     const QByteArray key = row ? row->entry.key : QByteArray();
-    const bool isCoveredAgain = std::exchange(m_previewedKey, key) != key && m_secret->cover();
-    if (std::exchange(m_previewed, previewed) != previewed || isCoveredAgain)
+    const bool isOtherKey = std::exchange(m_previewedKey, key) != key;
+    if (isOtherKey)
+        m_secret->cover();
+    if (std::exchange(m_previewed, previewed) != previewed || isOtherKey)
         showValue();
 }
 
@@ -381,6 +388,8 @@ void TablePanel::showValue()
     m_covering.cancel();
     m_value->cancel();
     m_value->setBytes({});
+    if (m_previewed)
+        m_previewed->second.secrets = m_keys.preferences().rules().secrets();
     if (!m_previewed || m_secret->showsValues() || !mayBeSecret(m_previewed->first, m_previewed->second)) {
         m_secret->setVisible(m_secret->showsValues());
         if (m_previewed)

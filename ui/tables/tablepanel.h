@@ -21,6 +21,7 @@ class CutLabel;
 class NoteLine;
 class SecretButton;
 class SheetStack;
+class StagedProblems;
 class TableActions;
 class TableModel;
 class TableQueryLine;
@@ -79,6 +80,7 @@ private:
     NoteLine *m_progress;
     NoteLine *m_indexNote;
     NoteLine *m_staged;
+    StagedProblems *m_problems;
     TableModel *m_model;
     TableView *m_view;
     TableActions *m_actions;

@@ -26,7 +26,7 @@ EffectSheet::EffectSheet(WriteTarget &target, const QString &name, Kind kind)
 void EffectSheet::setWords(const QString &question, const QString &button, bool destroys)
 {
     title().setText(question);
-    confirmButton().setText(button);
+    confirmButton().setText(m_button = button);
     setButtonRole(confirmButton(), destroys ? ButtonRole::Danger : ButtonRole::Main);
 }
 
@@ -89,6 +89,20 @@ void EffectSheet::showEffect(std::function<Effect()> effect, QWidget *preview)
     follow();
 }
 
+ProblemList &EffectSheet::expectProblems()
+{
+    m_expectsProblems = true;
+    return addProblemList(m_name + QLatin1String("Value"));
+}
+
+void EffectSheet::setProblems(const ProblemReport &report, const QString &anyway)
+{
+    m_expectsProblems = false;
+    showProblems(report);
+    confirmButton().setText(hasProblems() ? anyway : m_button);
+    follow();
+}
+
 void EffectSheet::setSending(bool isSending)
 {
     m_isSending = isSending;
@@ -102,7 +116,9 @@ void EffectSheet::follow()
 {
     if (!m_effect)
         return;
-    const Effect now = m_isSending ? Effect{m_text->text(), tr("Waiting for the cluster…")} : m_effect();
+    Effect now = m_isSending ? Effect{m_text->text(), tr("Waiting for the cluster…")} : m_effect();
+    if (m_expectsProblems && now.problem.isEmpty())
+        now.problem = tr("Checking the values…");
     for (const auto &[label, text] : {std::pair{m_text, now.text}, {m_problem, now.problem}}) {
         label->setText(text);
         label->setVisible(!text.isEmpty());

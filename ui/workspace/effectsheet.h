@@ -40,6 +40,10 @@ public:
     void setWords(const QString &question, const QString &button, bool destroys = false);
     /// Call this once, after all fields were added. `preview` takes the room that is left.
     void showEffect(std::function<Effect()> effect, QWidget *preview = nullptr);
+    /// Adds a list, named `name` + "ValueProblems". The change cannot be confirmed before setProblems().
+    ProblemList &expectProblems();
+    /// `anyway` labels the button while a problem interrupts.
+    void setProblems(const ProblemReport &report, const QString &anyway);
     /// Shows the effect anew.
     void follow();
     /// While the change is under way, it cannot be confirmed again.
@@ -73,6 +77,8 @@ private:
     MessageBar *m_danger = nullptr;
     ConfirmationField *m_typedName = nullptr;
     bool m_isSending = false;
+    bool m_expectsProblems = false;
+    QString m_button;
 };
 
 } // namespace etcdscope

@@ -140,6 +140,7 @@ bool Stage::takeOver(const SharedChange &change, const StagedChanges &added, Edi
         Write to = newName->write;
         from.expected = staged->write.expected;
         to.value = *staged->write.valueAfter();
+        to.isVerbatim = staged->write.isVerbatim;
         to.lease = staged->write.changesExpiry() ? staged->write.lease : to.lease;
         to.timeToLive = staged->write.timeToLive;
         edits[from.key] = sharedChange({from});
@@ -195,6 +196,7 @@ bool Stage::rebase(const SharedChange &seen, const QByteArray &value)
             newName.write.lease = LeaseChoice::of(seen->theirs->lease);
         edits[write.partner] = sharedChange(newName);
     } else if (write.wanted == Write::Wanted::Value) {
+        write.isVerbatim = write.isVerbatim && write.value == value;
         write.value = value;
     }
     write.expected = seen->theirs;

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 namespace etcdscope {
 
@@ -97,11 +98,28 @@ StagedChanges copyOf(const std::shared_ptr<const BulkPlan> &plan, const BulkMapp
         if (std::ranges::binary_search(skipped, i))
             continue;
         for (Write &write : writes.at(i)) {
+            write.isVerbatim = true;
             if (!write.onlyCompares())
                 changes.append(sharedChange({std::move(write)}));
         }
     }
     return inOrder(std::move(changes));
+}
+
+std::vector<Write> writesToValidate(const StagedChanges &changes, const QByteArray &prefix)
+{
+    std::vector<Write> writes;
+    for (qsizetype i = placeOf(changes, prefix);
+         i < changes.size() && changes[i]->write.key.startsWith(prefix); ++i) {
+        const StagedChange &change = *changes[i];
+        if (change.write.wanted != Write::Wanted::Value || change.write.isVerbatim || change.undoes != 0 ||
+            !change.indexedRows.isEmpty())
+            continue;
+        Write &write = writes.emplace_back(change.write);
+        if (const SharedChange oldName = changeOf(changes, std::exchange(write.partner, {})))
+            write.expected = oldName->write.expected;
+    }
+    return writes;
 }
 
 } // namespace etcdscope

@@ -34,4 +34,10 @@ qsizetype addUnstaged(Stage &stage, StagedChanges &changes);
 [[nodiscard]] StagedChanges copyOf(const std::shared_ptr<const BulkPlan> &plan, const BulkMapping &mapping,
                                    bool removesOld, std::vector<quint32> skipped);
 
+/// Returns the staged writes below `prefix` for validateWrites(). Undo, verbatim values and the rows of
+/// indexes are left out. The new name of a renaming expects the old key, so that only an edit of its value
+/// counts.
+[[nodiscard]] std::vector<Write> writesToValidate(const StagedChanges &changes,
+                                                  const QByteArray &prefix = {});
+
 } // namespace etcdscope

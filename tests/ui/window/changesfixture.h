@@ -89,12 +89,18 @@ protected:
         return edit(key, value) && w->trigger("keys.save") && w->confirm("save") &&
                QTest::qWaitFor([&] { return !keys().drafts().contains(key); }, 30'000);
     }
+    /// Starts to apply the stage, and confirms the sheet if there is one.
+    [[nodiscard]] bool startApply() const
+    {
+        return w->trigger("view.changes") && w->trigger("changes.apply") &&
+               QTest::qWaitFor([this] { return !w->says("applyText", "Checking the values"); }, 30'000) &&
+               (!w->part("applyConfirm") || w->confirm("apply", w->part("applyTyped")));
+    }
+
     /// Applies the stage, and waits for this report.
     [[nodiscard]] bool apply(const QByteArray &report = "Applied") const
     {
-        return w->trigger("view.changes") && w->trigger("changes.apply") &&
-               (!w->part("applyConfirm") || w->confirm("apply", w->part("applyTyped"))) &&
-               QTest::qWaitFor([&] { return w->says("changesMessage", report); }, 30'000);
+        return startApply() && QTest::qWaitFor([&] { return w->says("changesMessage", report); }, 30'000);
     }
     [[nodiscard]] QByteArray textOf(const char *view) const
     {

@@ -46,7 +46,10 @@ class TestKubernetesGuard : public QObject, TransferFixture
             !(w->trigger("view.changes") && w->trigger("changes.transaction") && w->click("txnAsText")))
             return false;
         w->part("txnText")->setProperty("plainText", QString::fromUtf8(text));
-        return w->click("txnRun") &&
+        const auto isValidated = [this] {
+            return w->part("txnAskConfirm") || w->part("kubernetesConfirm") || w->part("txnOutcome");
+        };
+        return w->click("txnRun") && QTest::qWaitFor(isValidated, 30'000) &&
                (!w->part("txnAskConfirm") || w->confirm("txnAsk", text.contains("--prefix")));
     }
 
@@ -283,11 +286,7 @@ private slots:
         const SharedChange undo = sharedChange({Write::create("/w/shop/a", testing::storedWidget("a")), run});
         keys().stage().add({undo});
         keys().stage().put({Write::save(entry(web), "text")});
-        const auto start = [this] {
-            return w->trigger("view.changes") && w->trigger("changes.apply") &&
-                   (!w->part("applyConfirm") || w->confirm("apply", w->part("applyTyped")));
-        };
-        QVERIFY(start() && asks("The new value is not an object") &&
+        QVERIFY(startApply() && asks("The new value is not an object") &&
                 !w->says("kubernetesQuestion", "Widget"));
         QVERIFY(decline() && saysDeclined("changesMessage"));
         QCOMPARE(keys().stage().counts().changes, 2);

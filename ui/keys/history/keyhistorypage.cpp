@@ -543,14 +543,24 @@ void KeyHistoryPage::restore(bool stages)
     if (hasOtherLease()) {
         Write write = Write::create(m_key.key(), *chosen()->value, LeaseChoice::of(chosen()->lease));
         write.expected = m_key.current();
+        write.isVerbatim = true;
         m_key.keys().stage().put({write});
         return Workspace::lead(this, {"changes", {}, m_key.keys().store().api()});
     }
-    if (m_key.keys().drafts().restore({.key = m_key.key(),
-                                       .base = m_key.current().value_or(Entry{.key = m_key.key()}),
-                                       .isNew = !m_key.current(),
-                                       .value = *chosen()->value}))
-        emit restoreRequested(stages);
+    const QByteArray value = *chosen()->value;
+    if (!m_key.keys().drafts().restore({.key = m_key.key(),
+                                        .base = m_key.current().value_or(Entry{.key = m_key.key()}),
+                                        .isNew = !m_key.current(),
+                                        .value = value}))
+        return;
+    emit restoreRequested(stages);
+    // The value went to the stage as a draft, which does not know where it came from.
+    Stage &stage = m_key.keys().stage();
+    if (const SharedChange staged = stage.find(m_key.key()); staged && staged->write.value == value) {
+        StagedChange restored = *staged;
+        restored.write.isVerbatim = true;
+        stage.update({{staged, sharedChange(std::move(restored))}});
+    }
 }
 
 void KeyHistoryPage::showEvent(QShowEvent *)

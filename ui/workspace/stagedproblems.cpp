@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/workspace/stagedproblems.h"
+
+#include "core/base/chained.h"
+#include "core/base/onworker.h"
+#include "core/edit/guard/writevalidation.h"
+#include "core/edit/keyspace.h"
+#include "core/edit/stage/stageapply.h"
+#include "core/edit/stage/staging.h"
+#include "core/preferences/preferences.h"
+#include "ui/workspace/problemlist.h"
+
+#include <QVBoxLayout>
+
+#include <utility>
+#include <vector>
+
+namespace etcdscope {
+
+StagedProblems::StagedProblems(KeySpace &keys, const QString &name, QWidget *parent)
+    : QWidget(parent)
+    , m_keys(keys)
+    , m_list(new ProblemList(name, this))
+{
+    m_list->offerIgnoring(keys.preferences(), keys.index().separator());
+    m_list->setContentsMargins(16, 6, 12, 6);
+    auto *const layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(m_list);
+
+    m_soon.setSingleShot(true);
+    connect(&m_soon, &QTimer::timeout, this, &StagedProblems::start);
+    connect(&keys.preferences(), &Preferences::changed, this, &StagedProblems::invalidate);
+    connect(&keys.stage(), &Stage::edited, this, &StagedProblems::invalidate);
+    // A key that others keep rewriting changes the stage all the time, but not its values.
+    const auto followSize = [this] {
+        if (!m_keys.apply().isActive() && m_keys.stage().changes().size() != m_stageSize)
+            invalidate();
+    };
+    connect(&keys.stage(), &Stage::changed, this, followSize);
+    connect(&keys.apply(), &StageApply::finished, this, &StagedProblems::invalidate);
+    connect(&keys, &KeySpace::closing, this, [this] {
+        m_soon.stop();
+        m_validating.cancel();
+    });
+}
+
+void StagedProblems::setPrefix(const QByteArray &prefix)
+{
+    if (std::exchange(m_prefix, prefix) == prefix)
+        return;
+    m_list->setReport({});
+    invalidate();
+}
+
+void StagedProblems::showEvent(QShowEvent *)
+{
+    validate();
+}
+
+void StagedProblems::invalidate()
+{
+    const bool isWanted = isVisible() || m_validating.isActive();
+    m_validating.cancel();
+    m_report.reset();
+    if (isWanted)
+        validate();
+    else
+        m_list->setReport({});
+}
+
+void StagedProblems::validate()
+{
+    if (!m_report && !m_validating.isActive())
+        m_soon.start(0);
+}
+
+void StagedProblems::start()
+{
+    const StagedChanges changes = m_keys.stage().changes();
+    m_stageSize = changes.size();
+    m_validating = chained<ProblemReport>(
+        onWorker<std::vector<Write>>(
+            this, [changes, prefix = m_prefix] { return writesToValidate(changes, prefix); }),
+        this,
+        [this](Result<std::vector<Write>> writes) { return validateWrites(m_keys, std::move(*writes)); });
+    m_validating.then(this, [this](const Result<ProblemReport> &report) {
+        m_report = *report;
+        m_list->setReport(*report);
+        emit validated();
+    });
+}
+
+} // namespace etcdscope

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/validation/problem.h"
+
+#include <QTimer>
+#include <QWidget>
+
+#include <optional>
+
+namespace etcdscope {
+
+class KeySpace;
+class ProblemList;
+
+/// Lists the new problems of the staged values. It follows the stage while it is visible, and has no height
+/// without problems.
+class StagedProblems final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(StagedProblems)
+
+public:
+    /// Borrows `keys`. `name` is that of its ProblemList.
+    StagedProblems(KeySpace &keys, const QString &name, QWidget *parent);
+
+    /// Limits the list to the keys with this prefix.
+    void setPrefix(const QByteArray &prefix);
+    /// Empty until the present stage is validated.
+    [[nodiscard]] const std::optional<ProblemReport> &report() const { return m_report; }
+    /// If there is no report(), makes one even while the list is hidden. validated() follows.
+    void validate();
+
+signals:
+    void validated();
+
+protected:
+    void showEvent(QShowEvent *event) override;
+
+private:
+    void invalidate();
+    void start();
+
+    KeySpace &m_keys;
+    ProblemList *m_list;
+    QByteArray m_prefix;
+    std::optional<ProblemReport> m_report;
+    qsizetype m_stageSize = 0; // when the validation began
+    QTimer m_soon;
+    Call<ProblemReport> m_validating;
+};
+
+} // namespace etcdscope
