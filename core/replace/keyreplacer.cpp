@@ -62,6 +62,7 @@ std::optional<KeyMatches> KeyReplacer::examine(const EntryBatch &batch, qsizetyp
     const Entry entry = batch.entry(i);
     found->write = stagedValue ? staged->write : Write::save(entry, {});
     found->write.wanted = Write::Wanted::Value;
+    found->write.isVerbatim = false;
     found->write.value = stagedValue.value_or(entry.value);
     if (found->text == found->write.value)
         found->text = found->write.value; // shares the memory

@@ -3,7 +3,7 @@
 
 #include "core/base/onworker.h"
 #include "ui/keys/replace/replacemodel.h"
-#include "ui/values/decodingtext.h"
+#include "ui/text/decodingtext.h"
 #include "ui/values/valuechangeview.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/keylabel.h"
@@ -36,7 +36,7 @@ ReplaceDiff::ReplaceDiff(char separator, QWidget *parent)
     present(nullptr);
 }
 
-void ReplaceDiff::present(const KeyMatches *key)
+void ReplaceDiff::present(const KeyMatches *key, const std::shared_ptr<const SecretRules> &secrets)
 {
     m_replacing.cancel();
     m_key->setVisible(key != nullptr);
@@ -48,9 +48,7 @@ void ReplaceDiff::present(const KeyMatches *key)
     if (key->skip)
         return m_change->showNothing(tr("Skipped"), ReplaceModel::skipReason(*key));
     const auto replace = [found = *key] {
-        EncodedValue value = found.replacedValue();
-        if (!value.error)
-            value.error = damageOf(found.write.value, value.bytes, found.encoding);
+        const EncodedValue value = found.replacedValue();
         QStringList facts{tr("%Ln replacement(s)", nullptr, int(found.checkedCount()))};
         const DecodedValue decoded = decodeValue(value.bytes, found.encoding, {.needsTree = false});
         if (value.error)
@@ -59,9 +57,13 @@ void ReplaceDiff::present(const KeyMatches *key)
             facts += encodingName(decoded.encoding);
         return std::pair(facts.join(QStringLiteral(" · ")), value.bytes);
     };
-    m_replacing = onWorker(this, replace, [this, found = *key](const std::pair<QString, QByteArray> &result) {
-        m_change->present(result.first, found.write.value, result.second, found.encoding);
-    });
+    m_replacing =
+        onWorker(this, replace, [this, found = *key, secrets](const std::pair<QString, QByteArray> &result) {
+            Encoding encoding = found.encoding;
+            encoding.key = found.write.key;
+            encoding.secrets = secrets;
+            m_change->present(result.first, found.write.value, result.second, encoding);
+        });
 }
 
 } // namespace etcdscope

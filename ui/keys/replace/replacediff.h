@@ -4,16 +4,18 @@
 #include "core/base/call.h"
 
 #include <QWidget>
+#include <memory>
 
 class QToolButton;
 
 namespace etcdscope {
 
 class KeyLabel;
+class SecretRules;
 class ValueChangeView;
 struct KeyMatches;
 
-/// The right side of Replace in Keys: the diff of one key, and whether its value stays valid.
+/// The right side of Replace in Keys: the diff of one key.
 class ReplaceDiff final : public QWidget
 {
     Q_OBJECT
@@ -23,7 +25,7 @@ public:
     ReplaceDiff(char separator, QWidget *parent);
 
     /// Null = no key is selected.
-    void present(const KeyMatches *key);
+    void present(const KeyMatches *key, const std::shared_ptr<const SecretRules> &secrets = {});
 
 signals:
     void openRequested(const QByteArray &key);

@@ -1,22 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/replace/replacepage.h"
 
+#include "core/base/chained.h"
 #include "core/base/onworker.h"
 #include "core/base/printable.h"
+#include "core/edit/guard/writevalidation.h"
 #include "core/edit/keyspace.h"
+#include "core/edit/stage/staging.h"
+#include "core/preferences/preferences.h"
 #include "core/session/link.h"
 #include "core/session/sessionrights.h"
 #include "ui/keys/replace/replacediff.h"
 #include "ui/keys/replace/replacelist.h"
+#include "ui/text/decodingtext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/query/rightstext.h"
-#include "ui/values/decodingtext.h"
 #include "ui/values/valuefinder.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/patternfield.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/problemlist.h"
 
 #include <QCheckBox>
 #include <QKeyEvent>
@@ -73,7 +78,21 @@ void ReplacePage::connectParts()
     connect(m_limited, &QCheckBox::toggled, this, &ReplacePage::invalidate);
     connect(&m_keys.stage(), &Stage::changed, this, &ReplacePage::invalidate);
     connect(&m_keys.drafts(), &DraftStore::changed, this, &ReplacePage::invalidate);
-    connect(&m_keys, &KeySpace::closing, this, [this] { m_scan.reset(); });
+    connect(&m_keys, &KeySpace::closing, this, [this] {
+        m_scan.reset();
+        cancelStaging();
+    });
+    connect(&m_keys.preferences(), &Preferences::changed, this, &ReplacePage::validate);
+    const auto takeSecrets = [this] { m_matches->keys().setSecrets(m_keys.preferences().rules().secrets()); };
+    connect(&m_keys.preferences(), &Preferences::changed, this, takeSecrets);
+    takeSecrets();
+    connect(&m_matches->keys(), &ReplaceModel::dataChanged, this, &ReplacePage::validate);
+    // Expanding a key moves the rows that are being collected.
+    for (const auto signal : {&ReplaceModel::rowsInserted, &ReplaceModel::rowsRemoved})
+        connect(&m_matches->keys(), signal, this, [this] {
+            if (m_collectingToValidate.isActive())
+                validate();
+        });
     for (const ReplaceList *const list : {m_matches, m_skipped})
         connect(list->selectionModel(), &QItemSelectionModel::currentChanged, this,
                 &ReplacePage::showCurrent);
@@ -182,6 +201,7 @@ void ReplacePage::search()
         m_scan = std::make_unique<ReplaceScan>(m_keys, scope, wanted, m_link.rights().rights());
         connect(m_scan.get(), &ReplaceScan::found, this, &ReplacePage::take);
         connect(m_scan.get(), &ReplaceScan::finished, this, &ReplacePage::updateStatus);
+        connect(m_scan.get(), &ReplaceScan::finished, this, &ReplacePage::validate);
         m_progress.start();
         m_scanning.start();
     }
@@ -206,7 +226,8 @@ ReplaceList &ReplacePage::shownList() const
 void ReplacePage::showCurrent()
 {
     const QModelIndex current = shownList().currentIndex();
-    m_diff->present(current.isValid() ? &shownList().keys().keyAt(current.row()) : nullptr);
+    m_diff->present(current.isValid() ? &shownList().keys().keyAt(current.row()) : nullptr,
+                    m_keys.preferences().rules().secrets());
 }
 
 QString ReplacePage::problem() const
@@ -271,18 +292,44 @@ void ReplacePage::updateStatus()
     m_stage->setEnabled(m_scan && !isRunning && !isStaging && counts.checkedKeys > 0);
 }
 
-void ReplacePage::stage()
+void ReplacePage::collectChecked(Slicer &slicer,
+                                 const std::function<void(std::shared_ptr<std::deque<KeyMatches>>)> &done)
 {
-    m_collecting.start([this, checked = std::make_shared<std::deque<KeyMatches>>(), row = 0]() mutable {
+    slicer.start([this, done, checked = std::make_shared<std::deque<KeyMatches>>(), row = 0]() mutable {
         const ReplaceModel &model = m_matches->keys();
+        if (row >= model.rowCount()) {
+            done(checked);
+            return false;
+        }
         if (model.matchAt(row) < 0 && model.keyAt(row).checkedCount() > 0)
             checked->push_back(model.keyAt(row));
-        if (++row < model.rowCount())
-            return true;
+        ++row;
+        return true;
+    });
+}
+
+void ReplacePage::validate()
+{
+    m_collectingToValidate.cancel();
+    m_validating.cancel();
+    if (!m_scan || m_scan->state() == ReplaceScan::State::Running)
+        return m_problems->setReport({});
+    collectChecked(m_collectingToValidate, [this](const auto &checked) {
+        const auto replace = [checked] { return writesToValidate(replaceChecked(*checked).changes); };
+        m_validating = chained<ProblemReport>(
+            onWorker<std::vector<Write>>(this, replace), this,
+            [this](Result<std::vector<Write>> writes) { return validateWrites(m_keys, std::move(*writes)); });
+        m_validating.then(this,
+                          [this](const Result<ProblemReport> &report) { m_problems->setReport(*report); });
+    });
+}
+
+void ReplacePage::stage()
+{
+    collectChecked(m_collecting, [this](const auto &checked) {
         m_staging = onWorker(
             this, [checked] { return replaceChecked(*checked); },
             [this](const ReplacedKeys &result) { finishStaging(result.changes, result.refusal); });
-        return false;
     });
     updateStatus();
 }
@@ -291,6 +338,7 @@ void ReplacePage::cancelStaging()
 {
     m_collecting.cancel();
     m_staging.cancel();
+    validate(); // there is no scan now, so this only ends the validation
 }
 
 void ReplacePage::finishStaging(const StagedChanges &changes, const QString &refusal)

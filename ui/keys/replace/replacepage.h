@@ -3,11 +3,14 @@
 
 #include "core/base/slicer.h"
 #include "core/replace/replacescan.h"
+#include "core/validation/problem.h"
 
 #include <QElapsedTimer>
 #include <QTimer>
 #include <QWidget>
 
+#include <deque>
+#include <functional>
 #include <memory>
 
 class QCheckBox;
@@ -20,6 +23,7 @@ namespace etcdscope {
 class CutLabel;
 class Link;
 class PatternField;
+class ProblemList;
 class ReplaceDiff;
 class ReplaceList;
 
@@ -61,6 +65,10 @@ private:
     void showCurrent();
     [[nodiscard]] QString problem() const;
     void updateStatus();
+    /// Copies the checked keys in slices, and passes them to `done`.
+    void collectChecked(Slicer &slicer,
+                        const std::function<void(std::shared_ptr<std::deque<KeyMatches>>)> &done);
+    void validate();
     void stage();
     void cancelStaging();
     void finishStaging(const StagedChanges &changes, const QString &refusal);
@@ -81,6 +89,7 @@ private:
     QPushButton *m_cancel;
     QPushButton *m_stage;
     ReplaceDiff *m_diff;
+    ProblemList *m_problems;
     ReplaceScope m_limit;
     QString m_problem; // with the fields, or with staging
     QTimer m_pause;    // until typing pauses
@@ -90,6 +99,8 @@ private:
     std::unique_ptr<ReplaceScan> m_scan; // null = the lists are outdated
     Slicer m_collecting;                 // copies the checked keys for m_staging
     Call<void> m_staging;
+    Slicer m_collectingToValidate;
+    Call<ProblemReport> m_validating;
 };
 
 } // namespace etcdscope

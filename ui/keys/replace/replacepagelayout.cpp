@@ -10,6 +10,7 @@
 #include "ui/widgets/patternfield.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/problemlist.h"
 #include "ui/workspace/stagekey.h"
 
 #include <QCheckBox>
@@ -39,6 +40,7 @@ ReplacePage::ReplacePage(Link &link, QWidget *parent)
     , m_cancel(new QPushButton(tr("Cancel"), this))
     , m_stage(new QPushButton(this))
     , m_diff(new ReplaceDiff(m_keys.index().separator(), this))
+    , m_problems(new ProblemList(QStringLiteral("replaceValue"), this))
 {
     setObjectName(QStringLiteral("replacePage"));
     m_text->pairWith(*m_replacement, QStringLiteral("replace"));
@@ -52,6 +54,8 @@ ReplacePage::ReplacePage(Link &link, QWidget *parent)
     m_all->setObjectName(QStringLiteral("replaceSelectAll"));
     m_cancel->setObjectName(QStringLiteral("replaceCancel"));
     m_stage->setObjectName(QStringLiteral("replaceStage"));
+    m_problems->offerIgnoring(m_keys.preferences(), m_keys.index().separator());
+    m_problems->setContentsMargins(8, 6, 8, 6);
     setButtonRole(*m_stage, ButtonRole::Main);
     new StageKey(*this, *m_stage);
     buildLayout();
@@ -96,6 +100,7 @@ void ReplacePage::buildLayout()
     column->addWidget(status);
     column->addWidget(m_matches, 1);
     column->addWidget(m_skipped, 1);
+    column->addWidget(m_problems);
     column->addWidget(buttons);
     m_skipped->hide();
     auto *const splitter = new QSplitter(this);
