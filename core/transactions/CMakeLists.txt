@@ -5,6 +5,8 @@ etcdscope_room(
   handtransaction.h
   transactioncheck.cpp
   transactioncheck.h
+  transactionvalidation.cpp
+  transactionvalidation.h
   txncommand.cpp
   txncommand.h
   txnparser.cpp
@@ -12,5 +14,6 @@ etcdscope_room(
   USES
   base
   text
+  validation
   store
   edit)

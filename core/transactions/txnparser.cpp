@@ -20,7 +20,7 @@ namespace etcdscope {
 
 namespace {
 
-using Problem = ParsedTxn::Problem;
+using ParseProblem = ParsedTxn::Problem;
 
 constexpr int deepestNesting = 16;
 constexpr const char *typographicSigns[] = {"“", "”", "„", "‘", "’", "‚", "–", "—"};
@@ -29,7 +29,7 @@ constexpr const char *typographicSigns[] = {"“", "”", "„", "‘", "’", "
 class TxnLine
 {
 public:
-    TxnLine(QByteArray text, Problem &problem)
+    TxnLine(QByteArray text, ParseProblem &problem)
         : m_text(std::move(text))
         , m_problem(problem)
     {
@@ -39,9 +39,9 @@ public:
     [[nodiscard]] Step step();
 
 private:
-    void require(bool holds, Problem problem)
+    void require(bool holds, ParseProblem problem)
     {
-        if (!holds && m_problem == Problem::None)
+        if (!holds && m_problem == ParseProblem::None)
             m_problem = problem;
     }
     /// Skips blanks first.
@@ -60,7 +60,7 @@ private:
     qint64 number(const QByteArray &digits, int base = 10)
     {
         const auto value = (base == 16 ? readLeaseId : readWholeNumber)(QString::fromUtf8(digits));
-        require(value.has_value(), Problem::Number);
+        require(value.has_value(), ParseProblem::Number);
         return value.value_or(0);
     }
     bool atComment() { return !atEnd() && QByteArrayView(m_text).sliced(m_at).startsWith("# "); }
@@ -72,7 +72,7 @@ private:
     KeyRange range();
 
     const QByteArray m_text;
-    Problem &m_problem;
+    ParseProblem &m_problem;
     qsizetype m_at = 0;
     QList<QByteArray> m_arguments;
     QMap<QByteArray, QByteArray> m_options; // those that were not used yet
@@ -86,13 +86,13 @@ QByteArray TxnLine::word(QByteArrayView ends)
         const char next = m_text[m_at++];
         next == '\\' && quote == '"' ? bytes.append(escape()) : bytes.append(next);
     }
-    require(!quote || m_at++ < m_text.size(), Problem::Quotes);
+    require(!quote || m_at++ < m_text.size(), ParseProblem::Quotes);
     // In `put "a b "c"`, the quote before c was meant to open a word.
     require(!quote || m_at >= m_text.size() || QByteArrayView(" \t,)").contains(m_text[m_at]),
-            Problem::Quotes);
+            ParseProblem::Quotes);
     // `del a —prefix` would delete the range from "a" to "—prefix".
     const auto begins = [&bytes](const char *sign) { return bytes.startsWith(sign); };
-    require(quote || std::ranges::none_of(typographicSigns, begins), Problem::Typography);
+    require(quote || std::ranges::none_of(typographicSigns, begins), ParseProblem::Typography);
     return bytes;
 }
 
@@ -112,7 +112,7 @@ QByteArray TxnLine::escape()
     const char32_t code = digits.toUInt(&isNumber, length == 3 ? 8 : 16);
     require(isNumber && std::ranges::all_of(digits, [](uchar c) { return std::isxdigit(c) != 0; }) &&
                 code <= (length <= 3 ? 0xffU : 0x10ffffU) && !QChar::isSurrogate(code),
-            Problem::Quotes);
+            ParseProblem::Quotes);
     return length <= 3 ? QByteArray(1, char(code)) : QStringView(QChar::fromUcs4(code)).toUtf8();
 }
 
@@ -125,18 +125,18 @@ Condition TxnLine::condition()
         {"version", Version}, {"c", CreateRevision}, {"create", CreateRevision},
         {"m", ModRevision},   {"mod", ModRevision},  {"lease", Lease}};
     const QByteArray target = word("( ");
-    require(targets.contains(target) && take("("), Problem::Compare);
+    require(targets.contains(target) && take("("), ParseProblem::Compare);
     Condition condition{.key = word(",)"), .target = targets.value(target)};
     if (take(","))
         condition.rangeEnd = word(")");
-    require(take(")"), Problem::Compare);
+    require(take(")"), ParseProblem::Compare);
     condition.relation = take("!=") ? NotEqual : take("<") ? Less : take(">") ? Greater : Equal;
-    require((condition.relation != Equal || take("=")) && !take("=") && !atEnd(), Problem::Compare);
+    require((condition.relation != Equal || take("=")) && !take("=") && !atEnd(), ParseProblem::Compare);
     if (condition.target == Value)
         condition.value = word();
     else
         condition.number = number(word(), condition.target == Lease ? 16 : 10);
-    require(atEnd() || atComment(), Problem::Compare);
+    require(atEnd() || atComment(), ParseProblem::Compare);
     if (condition.target == CreateRevision && condition.number == 0 &&
         (condition.relation == Equal || condition.relation == Greater)) {
         condition.target = Existence;
@@ -164,7 +164,7 @@ void TxnLine::readArguments(qsizetype least)
 bool TxnLine::flag(const char *name)
 {
     const QByteArray value = m_options.take(name);
-    require(value.isEmpty() || value == "true" || value == "false", Problem::Option);
+    require(value.isEmpty() || value == "true" || value == "false", ParseProblem::Option);
     return value == "true";
 }
 
@@ -175,7 +175,7 @@ qint64 TxnLine::option(const char *name, int base)
 
 KeyRange TxnLine::range()
 {
-    require(m_arguments.size() == 1 || m_arguments.size() == 2, Problem::Operation);
+    require(m_arguments.size() == 1 || m_arguments.size() == 2, ParseProblem::Operation);
     const QByteArray key = m_arguments.value(0);
     if (const QByteArray end = m_arguments.value(1); !end.isEmpty())
         return end == QByteArray(1, '\0') ? KeyRange::from(key) : KeyRange::span(key, end);
@@ -199,7 +199,7 @@ Step TxnLine::step()
         step = RemoveStep{.range = range(), .wantPrevious = flag("--prev-kv")};
     } else {
         const bool keepsValue = flag("--ignore-value");
-        require(verb == "put" && m_arguments.size() == (keepsValue ? 1 : 2), Problem::Operation);
+        require(verb == "put" && m_arguments.size() == (keepsValue ? 1 : 2), ParseProblem::Operation);
         step = PutStep{.key = m_arguments.value(0),
                        .value = m_arguments.value(1),
                        .lease = flag("--ignore-lease") ? LeaseChoice::keep()
@@ -207,7 +207,7 @@ Step TxnLine::step()
                        .keepValue = keepsValue,
                        .wantPrevious = flag("--prev-kv")};
     }
-    require(m_options.isEmpty(), Problem::Option);
+    require(m_options.isEmpty(), ParseProblem::Option);
     return step;
 }
 
@@ -302,7 +302,7 @@ Transaction readLists(const QList<QByteArray> &lines, ParsedTxn &parsed, int dep
     Transaction transaction;
     TxnPlace place;
     bool isClosed = depth == 0;
-    while (parsed.problem == Problem::None && parsed.line < lines.size()) {
+    while (parsed.problem == ParseProblem::None && parsed.line < lines.size()) {
         QByteArray line = lines[parsed.line++].trimmed();
         if (line == "}" && depth > 0) {
             isClosed = true;
@@ -311,15 +311,15 @@ Transaction readLists(const QList<QByteArray> &lines, ParsedTxn &parsed, int dep
         if (line.isEmpty())
             place.passEmptyLine();
         else if (const auto heading = takeHeading(line); heading && !place.passHeading(*heading))
-            parsed.problem = Problem::Heading;
+            parsed.problem = ParseProblem::Heading;
         if (line.startsWith('#'))
             place.passComment(line);
-        if (line.isEmpty() || line.startsWith('#') || parsed.problem != Problem::None)
+        if (line.isEmpty() || line.startsWith('#') || parsed.problem != ParseProblem::None)
             continue;
         place.passStatement(parsed.line, line);
         std::vector<Step> &steps = place.list() == Success ? transaction.success : transaction.failure;
         if (place.list() > Failure || line == "}" || depth > deepestNesting)
-            parsed.problem = Problem::Structure;
+            parsed.problem = ParseProblem::Structure;
         else if (place.list() == Compares)
             transaction.conditions.push_back(TxnLine(line, parsed.problem).condition());
         else if (line == "txn {")
@@ -328,10 +328,10 @@ Transaction readLists(const QList<QByteArray> &lines, ParsedTxn &parsed, int dep
         else
             steps.push_back(TxnLine(line, parsed.problem).step());
     }
-    if (parsed.problem == Problem::None && !isClosed) {
-        parsed.problem = Problem::Structure;
-    } else if (parsed.problem == Problem::None && place.doubtfulLine() != 0) {
-        parsed.problem = Problem::NoHeading;
+    if (parsed.problem == ParseProblem::None && !isClosed) {
+        parsed.problem = ParseProblem::Structure;
+    } else if (parsed.problem == ParseProblem::None && place.doubtfulLine() != 0) {
+        parsed.problem = ParseProblem::NoHeading;
         parsed.line = place.doubtfulLine();
     }
     return transaction;
@@ -358,10 +358,10 @@ ParsedTxn parseTxn(const QString &text)
                             : 0;
     ParsedTxn parsed = parseAfter(skipped, content.section(u'\n', skipped));
     const std::optional<TxnCommand> command =
-        parsed.problem == Problem::None ? std::nullopt : readTxnCommand(content);
+        parsed.problem == ParseProblem::None ? std::nullopt : readTxnCommand(content);
     if (!command)
         return parsed;
-    if (command->problem != Problem::None)
+    if (command->problem != ParseProblem::None)
         return {.transaction = {}, .problem = command->problem, .line = command->linesBefore + 1};
     parsed = parseAfter(command->linesBefore, command->input);
     parsed.input = command->input;

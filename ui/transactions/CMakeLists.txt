@@ -17,6 +17,8 @@ etcdscope_room(
   txnwords.h
   USES
   base
+  preferences
+  validation
   values
   net
   store

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transactions/runsheet.h"
 
+#include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
 #include "core/transactions/handtransaction.h"
+#include "core/transactions/transactionvalidation.h"
 #include "ui/text/errortext.h"
 #include "ui/text/keytext.h"
 #include "ui/transactions/txnwords.h"
+#include "ui/workspace/problemlist.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QFrame>
@@ -15,15 +19,16 @@
 
 namespace etcdscope {
 
-RunSheet::RunSheet(WriteTarget &target, KeyStore &store, const Transaction &transaction, bool keepsFormer)
+RunSheet::RunSheet(WriteTarget &target, KeySpace &keys, const Transaction &transaction, bool keepsFormer,
+                   const std::optional<ProblemReport> &report)
     : EffectSheet(target, QStringLiteral("txnAsk"), Kind::Question)
-    , m_store(store)
+    , m_store(keys.store())
     , m_wantsFormer(keepsFormer)
     , m_ranges(factsOf(transaction).deletedRanges)
 {
     setWords(tr("Run this transaction on %1?").arg(target.text()), tr("Run"), !m_ranges.empty());
     constexpr qsizetype maxLines = 8; // a longer text scrolls
-    const QStringList lines = TxnWords(store.features()).lines(transaction);
+    const QStringList lines = TxnWords(m_store.features(), keys.preferences().rules()).lines(transaction);
     auto *const words = new QPlainTextEdit(lines.join(u'\n'), this);
     words->document()->setDocumentMargin(0);
     words->setReadOnly(true);
@@ -31,7 +36,15 @@ RunSheet::RunSheet(WriteTarget &target, KeyStore &store, const Transaction &tran
     words->setAccessibleName(tr("In words"));
     words->setFixedHeight(int(std::min(lines.size() + 1, maxLines)) * fontMetrics().lineSpacing() + 4);
     add(words);
+    expectProblems().offerIgnoring(keys.preferences(), keys.index().separator());
     showEffect([this] { return effect(); });
+
+    const auto show = [this](const Result<ProblemReport> &found) { setProblems(*found, tr("Run Anyway")); };
+    const auto validate = [this, &keys, transaction, show] {
+        m_validating = validateTransaction(keys, transaction).then(this, show);
+    };
+    connect(&keys.preferences(), &Preferences::changed, this, validate);
+    report ? show(*report) : validate();
     countNext();
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/store/keystore.h"
+#include "core/validation/problem.h"
 #include "ui/workspace/effectsheet.h"
 
 #include <QStringList>
@@ -11,17 +12,22 @@
 
 namespace etcdscope {
 
-/// Asks before a transaction runs that deletes ranges, or that writes in production. It counts the keys of
-/// the ranges.
+class KeySpace;
+
+/// Asks before a transaction runs that deletes ranges, writes in production, or writes a value with a new
+/// problem. It counts the keys of the ranges, and validates the values.
 class RunSheet final : public EffectSheet
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(RunSheet)
 
 public:
-    /// `store` is borrowed. `keepsFormer` is what the person wants, see runByHand().
-    RunSheet(WriteTarget &target, KeyStore &store, const Transaction &transaction, bool keepsFormer);
+    /// `keys` is borrowed. `keepsFormer` is what the person wants, see runByHand(). `report` is that of
+    /// validateTransaction(), if the caller has it.
+    RunSheet(WriteTarget &target, KeySpace &keys, const Transaction &transaction, bool keepsFormer,
+             const std::optional<ProblemReport> &report);
 
+    /// Whether the sheet is needed whatever the values are.
     [[nodiscard]] static bool isNeeded(const WriteTarget &target, const Transaction &transaction);
     /// False if the former values are too many for one answer.
     [[nodiscard]] bool keepsFormer() const;
@@ -34,6 +40,7 @@ private:
     const bool m_wantsFormer;
     std::vector<KeyRange> m_ranges; // that are not counted yet
     std::unique_ptr<Listing> m_counting;
+    Call<ProblemReport> m_validating;
     QStringList m_counted;
     qint64 m_keys = 0;
     bool m_isUncounted = false;

@@ -4,7 +4,9 @@
 #include "core/commands/txnsource.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/stageapply.h"
+#include "core/preferences/preferences.h"
 #include "core/transactions/handtransaction.h"
+#include "core/transactions/transactionvalidation.h"
 #include "ui/text/errortext.h"
 #include "ui/text/storetext.h"
 #include "ui/transactions/runsheet.h"
@@ -222,7 +224,7 @@ void TransactionPage::replaceText(const QString &text)
 
 void TransactionPage::follow()
 {
-    const TxnWords words(m_keys.apply().check().limits());
+    const TxnWords words(m_keys.apply().check().limits(), m_keys.preferences().rules());
     QString problem;
     const Transaction transaction = m_editor->transaction(problem);
     m_words->setPlainText(problem.isEmpty() ? words.lines(transaction).join(u'\n') : QString());
@@ -230,7 +232,7 @@ void TransactionPage::follow()
         problem = words.problem(transaction);
     if (problem.isEmpty() && transaction.mutates())
         problem = m_target.refusal();
-    if (m_running.isActive())
+    if (m_validating.isActive() || m_running.isActive())
         problem = tr("Waiting for the cluster…");
     m_state->setText(problem.isEmpty() ? words.size(transaction) : problem);
     const TransactionFacts facts = factsOf(transaction);
@@ -250,33 +252,53 @@ void TransactionPage::askToRun()
 {
     QString problem;
     const Transaction transaction = m_editor->transaction(problem);
-    if (!RunSheet::isNeeded(m_target, transaction))
-        return run(transaction, m_keepFormer->isChecked());
-    auto *const sheet = new RunSheet(m_target, m_keys.store(), transaction, m_keepFormer->isChecked());
-    connect(sheet, &RunSheet::confirmed, this, [this, sheet, transaction] {
+    const QString text = m_editor->text();
+    if (RunSheet::isNeeded(m_target, transaction))
+        return ask(transaction, text, std::nullopt);
+    if (putsOf(transaction).empty())
+        return run(transaction, text, m_keepFormer->isChecked());
+    clearAnswer();
+    m_validating = validateTransaction(m_keys, transaction);
+    m_validating.then(this, [this, transaction, text](const Result<ProblemReport> &report) {
+        follow();
+        report->interrupts() ? ask(transaction, text, *report)
+                             : run(transaction, text, m_keepFormer->isChecked());
+    });
+    follow();
+}
+
+void TransactionPage::ask(const Transaction &transaction, const QString &text,
+                          const std::optional<ProblemReport> &report)
+{
+    auto *const sheet = new RunSheet(m_target, m_keys, transaction, m_keepFormer->isChecked(), report);
+    connect(sheet, &RunSheet::confirmed, this, [this, sheet, transaction, text] {
         m_sheets->closeSheet();
-        run(transaction, sheet->keepsFormer());
+        run(transaction, text, sheet->keepsFormer());
     });
     m_sheets->present(sheet);
 }
 
-void TransactionPage::run(Transaction transaction, bool keepsFormer)
+void TransactionPage::clearAnswer()
 {
-    if (!m_keys.store().features().transactions && !transaction.conditions.empty())
-        transaction.failure = {ReadStep{rangeOf(transaction.conditions.front())}}; // to show why it failed
-    if (m_run->hasFocus())
+    if (m_run->hasFocus()) // it is about to be disabled
         m_responses->setFocus(Qt::OtherFocusReason);
     m_outcome->dismiss();
     m_responses->setRows({});
+}
+
+void TransactionPage::run(Transaction transaction, const QString &text, bool keepsFormer)
+{
+    if (!m_keys.store().features().transactions && !transaction.conditions.empty())
+        transaction.failure = {ReadStep{rangeOf(transaction.conditions.front())}}; // to show why it failed
+    clearAnswer();
     m_running =
         m_keys.jobs().run(Job::Type::Transaction,
                           runByHand(m_keys.store(), m_keys.journal(), transaction, keepsFormer), &m_keys);
-    m_running.then(this,
-                   [this, transaction, text = m_editor->text()](const Result<TransactionResult> &result) {
-                       m_settled = result ? text : m_settled;
-                       showAnswer(transaction, result);
-                       follow();
-                   });
+    m_running.then(this, [this, transaction, text](const Result<TransactionResult> &result) {
+        m_settled = result ? text : m_settled;
+        showAnswer(transaction, result);
+        follow();
+    });
     follow();
 }
 
@@ -304,7 +326,8 @@ void TransactionPage::showAnswer(const Transaction &transaction, const Result<Tr
                                                  : tr("A comparison failed at %1. Nothing was written.");
     m_outcome->showMessage(result->succeeded ? Note : Warning,
                            text.arg(positionText(features, result->position.value)));
-    m_responses->setRows(TxnWords(features).responses(transaction, result->succeeded, result->steps));
+    m_responses->setRows(TxnWords(features, m_keys.preferences().rules())
+                             .responses(transaction, result->succeeded, result->steps));
 }
 
 void TransactionPage::keyPressEvent(QKeyEvent *event)

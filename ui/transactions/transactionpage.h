@@ -3,6 +3,7 @@
 
 #include "core/commands/shellcommand.h"
 #include "core/store/keystore.h"
+#include "core/validation/problem.h"
 
 #include <QWidget>
 
@@ -53,7 +54,9 @@ private:
     void replaceText(const QString &text);
     void follow();
     void askToRun();
-    void run(Transaction transaction, bool keepsFormer);
+    void ask(const Transaction &transaction, const QString &text, const std::optional<ProblemReport> &report);
+    void clearAnswer();
+    void run(Transaction transaction, const QString &text, bool keepsFormer);
     void showAnswer(const Transaction &transaction, const Result<TransactionResult> &result);
 
     KeySpace &m_keys;
@@ -69,6 +72,7 @@ private:
     UndoNote *m_undoNote;
     QPushButton *m_run;
     QString m_settled; // the text that was last run or chosen
+    Call<ProblemReport> m_validating;
     Call<TransactionResult> m_running;
 };
 
