@@ -7,6 +7,8 @@ etcdscope_room(
   copyjob.h
   copyrun.cpp
   copyrun.h
+  copyvalidation.cpp
+  copyvalidation.h
   exportformat.cpp
   exportformat.h
   exportlines.cpp
@@ -80,6 +82,7 @@ etcdscope_room(
   survey.h
   USES
   base
+  validation
   text
   values
   preferences

@@ -22,6 +22,12 @@ StagedChanges sortedByKey(StagedChanges changes)
     return changes;
 }
 
+SharedChange copiedChange(Write write, ValueOrigin origin)
+{
+    write.isVerbatim = isVerbatim(origin, write.expected.has_value());
+    return sharedChange({std::move(write)});
+}
+
 /// Makes one side like the other. A lease that has ended has no time to copy.
 Write writeOfDifference(const KeyPair &pair, bool isForSource)
 {
@@ -203,7 +209,7 @@ void Survey::follow(std::unique_ptr<Pairing> pairing)
 {
     m_pairing = std::move(pairing);
     connect(m_pairing.get(), &Pairing::paired, this, &Survey::take);
-    connect(m_pairing.get(), &Pairing::ended, this, &Survey::endPass);
+    connect(m_pairing.get(), &Pairing::ended, this, [this] { afterValidation(0, [this] { endPass(); }); });
     connect(m_pairing.get(), &Pairing::failed, this, &Survey::end);
     m_pairing->next();
 }
@@ -218,6 +224,8 @@ void Survey::take(std::vector<KeyPair> &pairs)
         m_leftOutFiles.insert(m_mapping.to + file.mid(m_mapping.from.size()));
     const bool keepsNames = m_pass == Pass::Source &&
                             (comparesFolder() || (m_extent == Extent::BothWays && m_choice.isFiltered()));
+    if (m_validation && m_to)
+        m_validation->add(*m_to, pairs);
     for (KeyPair &pair : pairs) {
         if (!isCounted(pair))
             continue;
@@ -248,7 +256,13 @@ void Survey::take(std::vector<KeyPair> &pairs)
         m_journalBytes += Journal::bytesFor(pair.name.size(), before, pair.source.value.size());
         keepRow(std::move(pair));
     }
-    m_pairing->next();
+    constexpr int maxPending = 4; // bounds the memory when reading is faster than validating
+    afterValidation(maxPending, [this] { m_pairing->next(); });
+}
+
+void Survey::afterValidation(int maxPending, const std::function<void()> &next)
+{
+    m_validation ? m_validation->whenPending(maxPending, next) : next();
 }
 
 /// False for a pair that an earlier pass has counted, that is not selected, or that the query matches on
@@ -390,29 +404,32 @@ void Survey::end(std::optional<TransferFailure> failure)
     if (failure && areSidesExchanged && failure->cause <= Destination)
         failure->cause = failure->cause == Source ? Destination : Source;
     m_pairing.reset();
+    if (failure)
+        m_validation.reset();
     m_failure = std::move(failure);
     setState(m_failure ? State::Failed : State::Finished);
 }
 
-StagedChanges changesOfCopy(const QList<SharedPair> &rows, const CopyChoices &choices)
+StagedChanges changesOfCopy(const QList<SharedPair> &rows, const CopyChoices &choices, ValueOrigin origin)
 {
     StagedChanges changes;
     for (const SharedPair &row : rows) {
         if (choices.takes(row->standing, row->sort))
-            changes += sharedChange({choices.writeOf(*row)});
+            changes += copiedChange(choices.writeOf(*row), origin);
     }
     return sortedByKey(std::move(changes));
 }
 
-StagedChanges changesOfComparison(const QList<SharedPair> &rows, bool isForSource, bool deletes)
+StagedChanges changesOfComparison(const QList<SharedPair> &rows, bool isForSource, bool deletes,
+                                  ValueOrigin origin)
 {
     const CopyChoices newKeys{.keepsDirectories = true};
     StagedChanges changes;
     for (const SharedPair &row : rows) {
         if (row->there)
-            changes += sharedChange({writeOfDifference(*row, isForSource)});
+            changes += copiedChange(writeOfDifference(*row, isForSource), origin);
         else if (row->isReversed == isForSource && newKeys.takes(row->standing, row->sort))
-            changes += sharedChange({newKeys.writeOf(*row)});
+            changes += copiedChange(newKeys.writeOf(*row), origin);
         else if (row->isReversed != isForSource && deletes && row->standing != KeyPair::Standing::Unfit)
             changes += sharedChange({Write::remove(row->source)});
     }

@@ -3,6 +3,7 @@
 
 #include "core/base/job.h"
 #include "core/edit/stage/stagedchange.h"
+#include "core/transfer/copyvalidation.h"
 #include "core/transfer/pairing.h"
 
 #include <QList>
@@ -46,6 +47,9 @@ public:
            qint64 expectedKeys = 0, const SourceChoice &ofDestination = {});
     ~Survey() override;
 
+    /// Also validates the values that a copy may write. Only for Extent::Source, right after the constructor.
+    void validateValues(ValueOrigin origin) { m_validation = std::make_unique<CopyValidation>(origin); }
+
     [[nodiscard]] const PairCounts &counts() const { return m_counts; }
     [[nodiscard]] qint64 onlyInDestination() const { return m_onlyInDestination; }
     /// Keys of the destination for which a folder may have a file among those that it has skipped. They are
@@ -78,6 +82,11 @@ public:
     [[nodiscard]] bool hasAllRows() const { return m_hasAllRows; }
 
     // After finished() without a failure.
+    /// Of the keys that a copy with these choices writes. Empty without validateValues().
+    [[nodiscard]] ProblemReport problems(const CopyChoices &choices) const
+    {
+        return m_validation ? m_validation->report(choices) : ProblemReport();
+    }
     [[nodiscard]] const SourceFacts &sourceFacts() const { return m_facts; }
     /// Of the query, on all sides to which it was applied.
     [[nodiscard]] const QueryTally &tally() const { return m_tally; }
@@ -103,6 +112,7 @@ private:
     void take(std::vector<KeyPair> &pairs);
     [[nodiscard]] bool isCounted(const KeyPair &pair) const;
     void keepRow(KeyPair pair);
+    void afterValidation(int maxPending, const std::function<void()> &next);
     void endPass();
     void turnRound();
     [[nodiscard]] bool comparesFolder() const;
@@ -124,6 +134,7 @@ private:
     QByteArrayList m_firstNotInSource;
     std::optional<TransferFailure> m_failure;
     std::unique_ptr<Pairing> m_pairing;
+    std::unique_ptr<CopyValidation> m_validation;
     // Keys cannot be looked up in a folder. So its names are kept, and the destination is read beside them.
     // With a query, the names tell which keys were compared already. All are as in the destination.
     std::set<QByteArray> m_sourceNames;
@@ -155,11 +166,12 @@ private:
 // These make changes for Stage::add(). They may be called on any thread.
 
 /// Returns the changes that a copy with these choices would write.
-[[nodiscard]] StagedChanges changesOfCopy(const QList<SharedPair> &rows, const CopyChoices &choices);
+[[nodiscard]] StagedChanges changesOfCopy(const QList<SharedPair> &rows, const CopyChoices &choices,
+                                          ValueOrigin origin);
 /// Returns the changes that give one side of a comparison the values of the other. A key that exists keeps
 /// its lease, and a new one gets the time to live of the other side. With `deletes`, a key that the other
 /// side lacks is deleted.
 [[nodiscard]] StagedChanges changesOfComparison(const QList<SharedPair> &rows, bool isForSource,
-                                                bool deletes = false);
+                                                bool deletes = false, ValueOrigin origin = ValueOrigin::File);
 
 } // namespace etcdscope

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/keyspace.h"
+#include "core/transfer/survey.h"
 #include "tests/bench/workspacebench.h"
 #include "ui/transfer/openplaces.h"
 #include "ui/transfer/transferworkspace.h"
@@ -10,6 +11,10 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QLineEdit>
+
+#include <algorithm>
+#include <array>
+#include <vector>
 
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
@@ -55,10 +60,32 @@ void measureCopy(WorkspaceBench &bench, QWidget &page, qint64 keys, QJsonObject 
         bench.waitFor([&] { return bench.link().keys().index().keyCount() == keys; });
 }
 
+/// The preview of an import with and without validation, in turns. The figures are medians.
+void measureValidation(WorkspaceBench &bench, const QString &path, QJsonObject &figures)
+{
+    std::array<std::vector<double>, 2> times;
+    for (size_t round = 0; round < 14; ++round) {
+        bench.live(100);
+        bench.begin();
+        Survey survey({.file = path}, nullptr, bench.link().keys(), {}, Survey::Extent::Source);
+        if (round % 2 == 0)
+            survey.validateValues(ValueOrigin::File);
+        times[round % 2].push_back(bench.waitFor([&survey] { return !survey.isActive(); }));
+        figures[u"keys"] = survey.counts().all();
+        if (survey.failure())
+            figures[u"error"] = u"the preview failed"_s;
+    }
+    for (std::vector<double> &some : times)
+        std::ranges::sort(some);
+    figures[u"ms"] = times[0][3];
+    figures[u"unvalidated_ms"] = times[1][3];
+    figures[u"ratio"] = times[0][3] / times[1][3];
+}
+
 } // namespace
 
-/// Takes `export ENDPOINT FILE`; or `copy ENDPOINT ENDPOINT` or `import ENDPOINT FILE KEYS` with an empty
-/// destination.
+/// Takes `export ENDPOINT FILE`; or `copy ENDPOINT ENDPOINT`, `import ENDPOINT FILE KEYS` or
+/// `validation ENDPOINT FILE` with an empty destination.
 int main(int argc, char **argv)
 {
     const QApplication application(argc, argv);
@@ -71,6 +98,8 @@ int main(int argc, char **argv)
         sourcePage.show();
         measureExport(source, sourcePage, arguments.value(3), figures);
         figures[u"longest_gap_ms"] = source.longestGap();
+    } else if (arguments.value(1) == u"validation") {
+        measureValidation(source, arguments.value(3), figures);
     } else if (arguments.value(1) == u"import") {
         sourcePage.resize(1'100, 700);
         sourcePage.show();

@@ -2,6 +2,7 @@
 #include "ui/transfer/copypage.h"
 
 #include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/query/querysentences.h"
@@ -17,6 +18,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/workspace/effectsheet.h"
+#include "ui/workspace/problemlist.h"
 #include "ui/workspace/transferrequest.h"
 #include "ui/workspace/undonote.h"
 #include "ui/workspace/writetarget.h"
@@ -44,6 +46,7 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
     , m_querySide(new NoteLine(Glyph::Information, QStringLiteral("copyQuerySide"), this))
     , m_effect(new NoteLine(Glyph::Information, QStringLiteral("copyEffect"), this))
     , m_warning(new NoteLine(Glyph::Warning, QStringLiteral("copyWarning"), this))
+    , m_problems(new ProblemList(QStringLiteral("copy"), this))
     , m_preview(addButton(tr("Preview"), "Preview"))
     , m_stage(addButton(tr("Stage"), "Stage"))
     , m_copy(addButton(tr("Copy…"), "Start"))
@@ -66,6 +69,7 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
     notes->setSpacing(0);
     notes->addWidget(m_warning);
     notes->addWidget(m_effect);
+    notes->addWidget(m_problems);
     card().add(notes);
     setButtonRole(*m_copy, ButtonRole::Main);
     for (const PlaceForm *const side : {m_source, m_destination})
@@ -83,7 +87,9 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
     });
     connect(m_stage, &QPushButton::clicked, this, [this] {
         stage(*m_destination->place(),
-              [rows = survey()->rows(), chosen = choices()] { return changesOfCopy(rows, chosen); });
+              [rows = survey()->rows(), chosen = choices(), origin = originOf(*m_source)] {
+                  return changesOfCopy(rows, chosen, origin);
+              });
     });
     followCard();
     connect(m_copy, &QPushButton::clicked, this, [this] { needsQuestion() ? ask() : start(); });
@@ -152,11 +158,24 @@ void CopyPage::preview()
 void CopyPage::surveyEnded(const Survey &ended)
 {
     const std::optional<TransferFailure> &failure = ended.failure();
+    if (!failure && m_destination->keys())
+        followIgnoredChecks(ended);
     m_showsEndOfCard = !failure;
     showEndOfCard();
     if (failure && failure->cause == TransferFailure::Cause::Import &&
         message().severity() == Severity::Critical)
         offerAnswers(failure->import);
+}
+
+/// The preview is repeated when the user turns a check off, because it does not keep all values.
+void CopyPage::followIgnoredChecks(const Survey &ended)
+{
+    Preferences &preferences = m_destination->keys()->preferences();
+    const auto repeat = [this, &preferences, ignored = preferences.rules().ignoredChecks()] {
+        if (survey() && preferences.rules().ignoredChecks() != ignored) // queued, as it destroys `ended`
+            QMetaObject::invokeMethod(this, &CopyPage::preview, Qt::QueuedConnection);
+    };
+    connect(&preferences, &Preferences::changed, &ended, repeat);
 }
 
 void CopyPage::followCard()
@@ -256,6 +275,9 @@ void CopyPage::refresh()
     m_warning->setText(
         found ? TransferText::warnings(*found, choices(), m_destination->keys()->journal().byteLimit())
               : QString());
+    if (KeySpace *const keys = m_destination->keys())
+        m_problems->offerIgnoring(keys->preferences(), keys->index().separator());
+    m_problems->setReport(found ? found->problems(choices()) : ProblemReport());
     if (!isWorking())
         status().setText(found   ? TransferText::counts(*found)
                          : m_run ? TransferText::mapping(m_run->job().mapping)
@@ -345,7 +367,8 @@ bool CopyPage::needsQuestion() const
 {
     const WriteTarget &target = *m_destination->place()->target;
     return !m_isPaste || overwrittenKeys() > 0 || choices().existing == CopyChoices::Existing::Overwrite ||
-           !target.refusal().isEmpty() || target.asksToType(survey()->counts().taken(choices()));
+           m_problems->interrupts() || !target.refusal().isEmpty() ||
+           target.asksToType(survey()->counts().taken(choices()));
 }
 
 void CopyPage::ask()
@@ -380,6 +403,8 @@ void CopyPage::ask()
             TransferText::warnings(*survey(), choices(), m_destination->keys()->journal().byteLimit())};
     auto *const sheet = new EffectSheet(target, QStringLiteral("copying"), Sheet::Kind::Question);
     sheet->setWords(question(), tr("Copy"), overwritten > 0);
+    sheet->expectProblems();
+    sheet->setProblems(survey()->problems(choices()), tr("Copy Anyway"));
     auto *const undoNote = new UndoNote(m_destination->keys()->journal(), QStringLiteral("copying"), sheet);
     sheet->addRow({}, "copyingUndo", undoNote);
     undoNote->expect(survey()->journalBytes() /

@@ -13,6 +13,7 @@ class QScrollArea;
 namespace etcdscope {
 
 class NoteLine;
+class ProblemList;
 class Session;
 class Sheet;
 struct TransferRequest;
@@ -48,6 +49,7 @@ private:
     void refresh() override;
     void showNoRows(const Survey &found);
     void surveyEnded(const Survey &ended) override;
+    void followIgnoredChecks(const Survey &ended);
     void followCard();
     void showEndOfCard();
     void offerAnswers(const ImportFault &fault);
@@ -84,6 +86,7 @@ private:
     NoteLine *m_querySide;
     NoteLine *m_effect;
     NoteLine *m_warning;
+    ProblemList *m_problems;
     QPushButton *m_preview;
     QPushButton *m_stage;
     QPushButton *m_copy;

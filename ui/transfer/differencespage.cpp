@@ -130,9 +130,7 @@ void DifferencesPage::refresh()
             status().setText(problem());
         return offerStaging();
     }
-    const auto isPast = [](const PlaceForm &side) {
-        return side.keys() && (side.choice().at.isValid() || !side.keys()->store().features().changes);
-    };
+    const auto isPast = [](const PlaceForm &side) { return originOf(side) == ValueOrigin::Past; };
     m_list->setRightOlder(isPast(*m_destination) && !isPast(*m_source));
     const PairCounts &counts = found->counts();
     const bool isSwapped = m_destination->isFolder();
@@ -244,8 +242,9 @@ void DifferencesPage::showSideBySide(bool isShown)
 void DifferencesPage::stageFor(const PlaceForm &side)
 {
     const auto changes = [rows = m_list->selected(), isForSource = &side == m_source && !hasFolder(),
-                          deletes = m_deletes->isChecked()] {
-        return changesOfComparison(rows, isForSource, deletes);
+                          deletes = m_deletes->isChecked(),
+                          origin = originOf(&side == m_source ? *m_destination : *m_source)] {
+        return changesOfComparison(rows, isForSource, deletes, origin);
     };
     stage(*side.place(), changes,
           hasFolder()

@@ -53,6 +53,14 @@ QString SurveyPage::problem() const
     return m_source->problem().isEmpty() ? m_destination->problem() : m_source->problem();
 }
 
+ValueOrigin SurveyPage::originOf(const PlaceForm &side)
+{
+    if (!side.keys())
+        return ValueOrigin::File;
+    const bool isPast = side.choice().at.isValid() || !side.keys()->store().features().changes;
+    return isPast ? ValueOrigin::Past : ValueOrigin::Cluster;
+}
+
 void SurveyPage::startSurvey(Survey::Extent extent, Position unchangedSince)
 {
     if (!problem().isEmpty() || isWorking())
@@ -75,7 +83,13 @@ void SurveyPage::startSurvey(Survey::Extent extent, Position unchangedSince)
     m_survey = std::make_unique<Survey>(choice, from, *to,
                                         Mapping{source.prefix(), destination.prefix(), unchangedSince},
                                         extent, expected, ofDestination);
-    m_list->setFormats(from ? from->preferences().rules() : FormatRules(), to->preferences().rules());
+    if (extent == Survey::Extent::Source)
+        m_survey->validateValues(originOf(source));
+    const auto takeRules = [this, from = QPointer<KeySpace>(from), to = QPointer<KeySpace>(to)] {
+        m_list->setFormats(from ? from->preferences().rules() : FormatRules(),
+                           to ? to->preferences().rules() : FormatRules());
+    };
+    takeRules();
     m_extent = extent;
     const bool isOverSlowLink =
         to->store().linkSpeed().isSlow() || (from && from->store().linkSpeed().isSlow());
@@ -86,6 +100,10 @@ void SurveyPage::startSurvey(Survey::Extent extent, Position unchangedSince)
             connect(
                 &keys->journal(), &Journal::added, m_survey.get(), [this] { noteWrite(); },
                 Qt::QueuedConnection);
+    }
+    for (KeySpace *const keys : {from, to}) {
+        if (keys)
+            connect(&keys->preferences(), &Preferences::changed, m_survey.get(), takeRules);
     }
     connect(m_survey.get(), &Survey::finished, this, &SurveyPage::takeSurvey);
     beginWork(*m_survey, tr("Comparing: %1"));

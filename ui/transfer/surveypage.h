@@ -34,8 +34,10 @@ protected:
     [[nodiscard]] virtual bool sharesPrefix() const { return true; }
     /// Why the sides cannot be compared; empty when they can.
     [[nodiscard]] virtual QString problem() const;
+    /// Of the values that are copied from this side.
+    [[nodiscard]] static ValueOrigin originOf(const PlaceForm &side);
     /// Does nothing if there is a problem(). A folder is the survey's source, whichever form has it.
-    /// For `unchangedSince`, see Mapping.
+    /// For `unchangedSince`, see Mapping. With Extent::Source, the values are validated too.
     void startSurvey(Survey::Extent extent, Position unchangedSince = {});
     void forgetSurvey();
     /// Null unless one has finished.
