@@ -2,6 +2,9 @@ etcdscope_tests(
   ui_review
   USES
   values
+  validation
+  preferences
+  ui_workspace
   edit
   session
   playground
@@ -18,3 +21,4 @@ etcdscope_tests(
   Qt6::Network
   Qt6::Widgets)
 etcdscope_test_classes(ui_review CLASSES resolving takingacross LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_review CLASSES writepaths LABELS ui integration TIMEOUT 400)
