@@ -44,7 +44,7 @@ struct RowStager::Plan
         }
         const DecodedValue former = before ? edit.layout.decode(row.key, *before) : DecodedValue();
         const EncodedValue after = edit.kind == Edit::Kind::SetField
-                                       ? withField(former, edit.path, edit.typed, edit.isText)
+                                       ? edit.layout.withCell(former, edit.path, edit.typed, edit.isText)
                                        : EncodedValue{row.value};
         if (after.error) {
             refusal = {row.key, after.error};
