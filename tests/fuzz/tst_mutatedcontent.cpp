@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/richcontent.h"
+#include "core/values/secretrules.h"
 #include "tests/fuzz/mutations.h"
 #include "tests/support/samplecredentials.h"
 #include "tests/support/testclass.h"
@@ -75,5 +76,4 @@ private slots:
 };
 
 ETCDSCOPE_TEST_MAIN(TestMutatedContent, QCoreApplication)
-#include "core/values/secretrules.h"
 #include "tst_mutatedcontent.moc"

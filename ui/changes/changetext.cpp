@@ -99,7 +99,7 @@ QString ChangeText::title(const JournalRun &run, const Journal &journal, char se
         .arg(what);
 }
 
-QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features)
+QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features, const FormatRules &rules)
 {
     const JournalRun::Summary &sum = run.summary();
     QStringList parts;
@@ -112,7 +112,9 @@ QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features)
     QString onlyEffect;
     if (run.size() == 1) {
         const ReviewItem only = item(run, 0);
-        onlyEffect = effect(only, quickChangeLine(only.before, only.after).value_or(ChangeLine()));
+        onlyEffect = effect(
+            only,
+            quickChangeLine(only.before, only.after, rules.ruleOf(only.key).encoding).value_or(ChangeLine()));
     }
     if (sum.hasUnknownLease && !onlyEffect.contains(tr("lease not known")))
         parts += tr("lease not known");
@@ -125,7 +127,7 @@ QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features)
     if (run.missing > 0)
         parts += tr("%1 cannot be undone").arg(keysText(run.missing));
     if (!run.withheld.isEmpty())
-        parts += tr("%Ln Secret(s) not on disk", nullptr, int(run.withheld.size()));
+        parts += tr("%Ln secret(s) not on disk", nullptr, int(run.withheld.size()));
     if (run.size() == 1)
         parts += onlyEffect;
     for (const auto &[count, words] : {std::pair{sum.created, tr("%1 created")},

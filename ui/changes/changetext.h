@@ -3,6 +3,7 @@
 
 #include "core/edit/journal.h"
 #include "core/edit/stage/stageapply.h"
+#include "core/preferences/formatrules.h"
 #include "core/values/changeline.h"
 #include "ui/review/reviewitem.h"
 
@@ -19,7 +20,8 @@ public:
     /// False for the undo of an undo, and so on.
     [[nodiscard]] static bool isUndo(const JournalRun &run, const Journal &journal);
     /// "3 created, 1 deleted · undone at revision 47,120".
-    [[nodiscard]] static QString detail(const JournalRun &run, const StoreFeatures &features);
+    [[nodiscard]] static QString detail(const JournalRun &run, const StoreFeatures &features,
+                                        const FormatRules &rules);
     /// "3 older changes were forgotten to make room".
     [[nodiscard]] static QString displaced(const JournalRun &run);
     /// "port: 8080 → 8081" if `line` names a field; otherwise "1 line", "new, 96 B", "deleted".

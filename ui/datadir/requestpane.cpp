@@ -81,6 +81,7 @@ RequestPane::RequestPane(std::shared_ptr<const MemberFiles> files, Preferences &
     , m_bar(new RecoveredKeysBar(QStringLiteral("request"), m_files->clusterId, this))
 {
     setObjectName(QStringLiteral("requestPane"));
+    m_cover->maskAllSecrets();
     makeActions(registry);
     buildLayout();
     connectParts();
@@ -197,10 +198,9 @@ void RequestPane::connectParts()
         if (!m_key || !m_value)
             return;
         const Encoding encoding = m_preferences.rules().ruleOf(*m_key).encoding;
-        if (encoding.encryptionKeys == m_editor->encoding().encryptionKeys)
-            return;
         m_cover->present(*m_value, encoding);
-        m_editor->setEncoding(encoding);
+        if (encoding.encryptionKeys != m_editor->encoding().encryptionKeys)
+            m_editor->setEncoding(encoding);
     });
 }
 

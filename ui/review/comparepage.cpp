@@ -73,10 +73,18 @@ KeyComparison compareValues(const ValuePair &pair, bool showsSecret, bool isRigh
             clearValue(values[side], encodings[side].key, encodings[side].encryptionKeys.get());
         return value.problem ? values[side] : value.bytes;
     };
-    std::optional<Difference> covered = coveredDifference(clear(0), clear(1), encodings[0]);
+    const bool isMasking =
+        std::ranges::any_of(encodings, &maskingRules) || (!encodings[0].secrets && !encodings[1].secrets);
+    const auto coveredSecrets = [&](const Encoding &encoding) {
+        return isMasking ? coveredDifference(clear(0), clear(1), withoutSecretRules(encoding)) : std::nullopt;
+    };
+    const Difference plain = pair.difference();
+    std::optional<Difference> covered = coveredSecrets(encodings[0]);
     if (!covered && encodings[1] != encodings[0])
-        covered = coveredDifference(clear(0), clear(1), encodings[1]);
-    const Difference difference = covered && !showsSecret ? *covered : pair.difference();
+        covered = coveredSecrets(encodings[1]);
+    if (!covered)
+        covered = maskedDifference(plain, pair);
+    const Difference difference = covered && !showsSecret ? *covered : plain;
     KeyComparison compared{
         values[0] == values[1] ? ComparePage::tr("The values are identical, byte for byte.")
         : difference.isEmpty() ? ComparePage::tr("Same decoded values, different bytes.")

@@ -6,10 +6,10 @@
 #include "core/values/syntaxdetection.h"
 #include "ui/review/conflictrows.h"
 #include "ui/review/resulteditor.h"
+#include "ui/text/decodingtext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
-#include "ui/values/decodingtext.h"
 #include "ui/values/secretbutton.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/cutlabel.h"
@@ -93,7 +93,7 @@ ResolvePage::ResolvePage(const StoreFeatures &features, QWidget *parent)
     connect(m_result, &ResultEditor::changed, this, [this] {
         m_isBegun = true;
         m_message->dismiss();
-        m_result->markError(0, 0);
+        m_result->markProblems({});
         if (m_hasTyped && !m_pause.isActive())
             m_pause.start();
         updateState();
@@ -223,7 +223,7 @@ void ResolvePage::present(const Draft &mine, const Entry &theirs, const Encoding
         this,
         [base = mine.base.value, value = mine.value, now = theirs.value, encoding] {
             return std::pair(findConflicts(base, value, now, encoding),
-                             coveredVersions({base, value, now}, encoding).has_value());
+                             coveredMerge(base, value, now, encoding).has_value());
         },
         [this, theirs](const std::pair<Conflicts, bool> &found) {
             if (m_isBegun) // with the version that is on screen
@@ -256,7 +256,7 @@ void ResolvePage::updateCover()
     const bool wasShown = m_stack->currentIndex() == 1;
     const bool isShown = !m_isMerging && !isMasked;
     const bool hadFocus = isVisible() && isAncestorOf(window()->focusWidget());
-    m_notice->setContent(m_isMerging ? tr("Comparing…") : tr("The values of this Secret are hidden"),
+    m_notice->setContent(m_isMerging ? tr("Comparing…") : tr("This value contains secrets"),
                          m_isMerging ? QString() : tr("Choose Show Values to resolve its conflicts."));
     m_stack->setCurrentIndex(isShown ? 1 : 0);
     QWidget *first = m_back;
@@ -371,7 +371,7 @@ void ResolvePage::finish(bool stages)
         return m_message->showMessage(Severity::Note, tr("Resolve all conflicts first."));
     const EncodedValue encoded = m_conflicts.encode(result.text());
     if (const auto &error = encoded.error) {
-        m_result->markError(error->line, error->column);
+        m_result->markProblems({{error->line, error->column}});
         m_result->goTo(error->line, error->column);
         return m_message->showMessage(Severity::Critical, DecodingText::notEncoded(*error));
     }

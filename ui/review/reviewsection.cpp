@@ -53,6 +53,7 @@ ReviewSection::ReviewSection(QWidget *parent)
     layout->addWidget(newLine(this));
     connect(m_act, &QPushButton::clicked, this, [this] { std::function(m_item.headAct.run)(); });
     m_act->installEventFilter(this);
+    m_secret->follow(m_source.encoding);
     connect(m_secret, &SecretButton::switched, this, [this] { compare(false); });
 }
 
@@ -75,7 +76,8 @@ void ReviewSection::present(const ReviewItem &item, bool isSideBySide)
                                     isSideBySide,
                                     item.encoding,
                                     m_secret->showsValues()};
-    std::exchange(m_source, source) == source ? showAlert() : compare(isOtherKey);
+    const bool hasSameMasks = !isOtherKey && m_source.encoding.secrets == source.encoding.secrets;
+    std::exchange(m_source, source) == source &&hasSameMasks ? showAlert() : compare(isOtherKey);
 }
 
 void ReviewSection::cover()

@@ -48,6 +48,7 @@ ThreeSides::ThreeSides(const QString &name, const StoreFeatures &features, QWidg
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(m_secret, 0, Qt::AlignRight);
     layout->addWidget(m_stack);
+    m_secret->follow(m_encoding);
     connect(m_secret, &SecretButton::switched, this, &ThreeSides::compare);
     setFirstFocus(*this, m_view);
 }

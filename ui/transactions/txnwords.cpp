@@ -4,6 +4,7 @@
 #include "core/commands/quoting.h"
 #include "core/transactions/handtransaction.h"
 #include "core/values/secret.h"
+#include "core/values/textconversion.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
@@ -23,9 +24,18 @@ QString shortLiteral(const QByteArray &bytes, qsizetype most = 80)
                : QStringLiteral("%1… (%2)").arg(goLiteral(bytes.first(most)), formatSize(bytes.size()));
 }
 
-QString valueLiteral(const QByteArray &value, qsizetype most = 80)
+QString valueLiteral(const QByteArray &value, const Encoding &encoding, qsizetype most = 80)
 {
-    return looksLikeSecret(value) ? QString::fromUtf8(secretMask) : shortLiteral(value, most);
+    const bool isRevealed = encoding.secrets && maskingRules(encoding) == nullptr;
+    if (!isRevealed && looksLikeSecret(value))
+        return QString::fromUtf8(secretMask);
+    // Only the start is shown, and this runs while the user types.
+    const QByteArray start = value.left(4'096);
+    const QByteArray masked = maskedText(start, encoding);
+    if (masked == start)
+        return shortLiteral(value, most);
+    return goLiteral(utf8Prefix(masked, 2 * most).toByteArray()) +
+           (masked.size() > 2 * most ? QStringLiteral("…") : QString());
 }
 
 } // namespace
@@ -61,9 +71,10 @@ QString TxnWords::condition(const Condition &condition) const
         tr("%1 is %2"), condition.target == Value ? tr("%1 exists and is not %2") : tr("%1 is not %2"),
         tr("%1 is less than %2"), tr("%1 is greater than %2")};
     return relations[int(condition.relation)].arg(
-        subjects[condition.target].arg(key), condition.target == Value   ? valueLiteral(condition.value)
-                                             : condition.target == Lease ? leaseText(condition.number)
-                                                                         : formatNumber(condition.number));
+        subjects[condition.target].arg(key),
+        condition.target == Value   ? valueLiteral(condition.value, m_rules.ruleOf(condition.key).encoding)
+        : condition.target == Lease ? leaseText(condition.number)
+                                    : formatNumber(condition.number));
 }
 
 QString TxnWords::step(const Step &step) const
@@ -78,9 +89,10 @@ QString TxnWords::step(const Step &step) const
     if (const auto *const removal = std::get_if<RemoveStep>(&step))
         return tr("delete %1").arg(keys(removal->range));
     const auto &put = std::get<PutStep>(step);
-    const QString text = put.keepValue
-                             ? tr("write %1 with its present value").arg(shortLiteral(put.key))
-                             : tr("set %1 to %2").arg(shortLiteral(put.key), valueLiteral(put.value));
+    const QString text = put.keepValue ? tr("write %1 with its present value").arg(shortLiteral(put.key))
+                                       : tr("set %1 to %2")
+                                             .arg(shortLiteral(put.key),
+                                                  valueLiteral(put.value, m_rules.ruleOf(put.key).encoding));
     if (!m_features.leases)
         return tr("%1, and keep its TTL").arg(text);
     return put.lease.id != 0 ? tr("%1, with lease %2").arg(text, leaseText(put.lease.id))
@@ -138,10 +150,12 @@ QList<TextRow> TxnWords::responses(const Transaction &transaction, bool succeede
         qint64 shown = 0;
         for (; shown < qint64(result.entries.size()) && rows.size() < mostRows; ++shown) {
             const Entry &entry = result.entries[size_t(shown)];
-            add(read && read->keysOnly ? shortName(entry.key)
-                                       : (read ? tr("%1 is %2 (%3)") : tr("%1 was %2 (%3)"))
-                                             .arg(shortName(entry.key), valueLiteral(entry.value, 200),
-                                                  positionText(m_features, entry.modRevision)));
+            add(read && read->keysOnly
+                    ? shortName(entry.key)
+                    : (read ? tr("%1 is %2 (%3)") : tr("%1 was %2 (%3)"))
+                          .arg(shortName(entry.key),
+                               valueLiteral(entry.value, m_rules.ruleOf(entry.key).encoding, 200),
+                               positionText(m_features, entry.modRevision)));
         }
         if (shown < all && !result.entries.empty())
             add(tr("%1 not shown").arg(keysText(all - shown)));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/preferences/formatrules.h"
 #include "core/store/keystore.h"
 #include "core/transactions/txnparser.h"
 #include "ui/widgets/rowtextview.h"
@@ -8,6 +9,7 @@
 #include <QList>
 #include <QStringList>
 
+#include <utility>
 #include <vector>
 
 namespace etcdscope {
@@ -18,8 +20,10 @@ class TxnWords
     Q_DECLARE_TR_FUNCTIONS(TxnWords)
 
 public:
-    explicit TxnWords(const StoreFeatures &features)
+    /// Values are masked by `rules`.
+    TxnWords(const StoreFeatures &features, FormatRules rules)
         : m_features(features)
+        , m_rules(std::move(rules))
     {
     }
 
@@ -41,6 +45,7 @@ private:
     [[nodiscard]] QString problemWithoutTransactions(const Transaction &transaction) const;
 
     const StoreFeatures m_features;
+    const FormatRules m_rules;
 };
 
 } // namespace etcdscope

@@ -21,8 +21,9 @@ ChangeLine LineCache::line(const Row &row)
     // Both are more rows than a screen has.
     constexpr qsizetype maxLines = 4'000;
     constexpr size_t maxWaiting = 200;
-    if (const auto known = m_lines.constFind(row.id);
-        known != m_lines.cend() && known->encoding == row.encoding)
+    if (const auto known = m_lines.constFind(row.id); known != m_lines.cend() &&
+                                                      known->encoding == row.encoding &&
+                                                      known->encoding.secrets == row.encoding.secrets)
         return known->line;
     if (m_lines.size() >= maxLines)
         clear();

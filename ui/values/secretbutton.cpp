@@ -9,7 +9,7 @@ SecretButton::SecretButton(const QString &name, QWidget *parent)
     : QPushButton(parent)
 {
     setObjectName(name + QStringLiteral("ShowValues"));
-    setToolTip(tr("The data of a Kubernetes Secret is hidden again when you select something else."));
+    setToolTip(tr("Secrets are masked again when you select something else."));
     setButtonRole(*this, ButtonRole::Link);
     setShowsValues(false);
     hide();
@@ -24,6 +24,17 @@ bool SecretButton::cover()
     const bool wasShown = m_showsValues;
     setShowsValues(false);
     return wasShown;
+}
+
+void SecretButton::replaceRules(const std::shared_ptr<const SecretRules> &former,
+                                const std::shared_ptr<const SecretRules> &present)
+{
+    if (m_followed != nullptr ? m_followed->secrets != former : !parentWidget()->isVisible())
+        return;
+    if (m_followed != nullptr)
+        m_followed->secrets = present;
+    setShowsValues(false);
+    emit switched();
 }
 
 void SecretButton::setShowsValues(bool shows)

@@ -54,14 +54,18 @@ SecretCover::SecretCover(const QString &name, QWidget *editor, QWidget *parent)
     arrange();
 }
 
-void SecretCover::present(const QByteArray &value, const Encoding &encoding)
+void SecretCover::present(const QByteArray &value, const Encoding &chosen)
 {
+    const bool masksParts = m_masksParts && maskingRules(chosen) != nullptr;
+    const Encoding encoding =
+        masksParts || maskingRules(chosen) == nullptr ? chosen : withoutSecretRules(chosen);
     // A value that the user is typing may become a Secret.
     const bool hadMarks = std::exchange(m_hasMarks, isAnySecret(encoding.key, value));
-    if (!hadMarks && m_editor->isVisible() && m_editor->isAncestorOf(window()->focusWidget()))
+    if (!hadMarks && !m_masksParts && m_editor->isVisible() &&
+        m_editor->isAncestorOf(window()->focusWidget()))
         uncover();
     m_covering.cancel();
-    m_isSecret = m_hasMarks && mayBeSecret(value, encoding);
+    m_isSecret = (m_hasMarks || masksParts) && mayBeSecret(value, encoding);
     arrange();
     if (!m_isSecret)
         return;

@@ -16,7 +16,7 @@ namespace etcdscope {
 class FrameRow;
 class SecretButton;
 
-/// The lines of a Secret with masks, and with managedFields folded; none for any other value. Call it on a
+/// The lines of a value with masks, and with managedFields folded; none if it has no secret. Call it on a
 /// worker.
 [[nodiscard]] QList<TextRow> coveredRows(const QByteArray &value, const Encoding &encoding);
 
@@ -32,7 +32,9 @@ public:
     SecretCover(const QString &name, QWidget *editor, QWidget *parent);
 
     /// Call it before the editor gets this value or this encoding, which has the key.
-    void present(const QByteArray &value, const Encoding &encoding);
+    void present(const QByteArray &value, const Encoding &chosen);
+    /// For a preview: the secrets of other applications are masked too.
+    void maskAllSecrets() { m_masksParts = true; }
     /// The user wants the editor.
     void uncover();
     /// Gives the focus to the masked lines. False if the editor is shown instead.
@@ -50,6 +52,7 @@ private:
     SecretButton *m_button;
     QStackedWidget *m_stack;
     RowTextView *m_rows;
+    bool m_masksParts = false;
     bool m_hasMarks = false; // as isAnySecret()
     bool m_isSecret = false; // and it can be read
     Call<void> m_covering;

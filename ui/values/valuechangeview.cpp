@@ -58,6 +58,7 @@ ValueChangeView::ValueChangeView(const QString &name, QWidget *parent)
         m_wantsValue = id == 1;
         arrange();
     });
+    m_secret->follow(m_encoding);
     connect(m_secret, &SecretButton::switched, this, &ValueChangeView::arrange);
     connect(m_rows, &RowTextView::changeRequested, this, [this](bool forward) {
         if (const int row = m_rows->nextChange(forward); row >= 0)
@@ -77,8 +78,9 @@ void ValueChangeView::present(const QString &title, const std::optional<QByteArr
 {
     m_title->setText(title);
     m_nothing->setContent(tr("No value"), {});
-    const bool hasSameValues =
-        before == m_before && after == m_after && encoding == m_encoding && isReversed == m_isReversed;
+    const bool hasSameValues = before == m_before && after == m_after && encoding == m_encoding &&
+                               encoding.key == m_encoding.key && encoding.secrets == m_encoding.secrets &&
+                               isReversed == m_isReversed;
     const bool hasMoved = std::exchange(m_subject, title) != title || !hasSameValues;
     const bool isCoveredAgain = hasMoved && m_secret->cover();
     if (hasSameValues && !isCoveredAgain)

@@ -49,6 +49,10 @@ public:
     /// Returns a function that encodes the text as it is now. It may run on any thread.
     [[nodiscard]] std::function<Edit()> encoder() const;
 
+protected:
+    /// The masks of coveredText() are not copied.
+    [[nodiscard]] QMimeData *createMimeDataFromSelection() const override;
+
 private:
     void foldManagedFields();
 

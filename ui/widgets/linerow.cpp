@@ -2,6 +2,7 @@
 #include "ui/widgets/linerow.h"
 
 #include "core/base/utf8.h"
+#include "core/values/visibletext.h"
 #include "ui/text/format.h"
 
 #include <QCoreApplication>
@@ -52,6 +53,36 @@ QString signOf(QChar c)
     return QStringLiteral("‹%1›").arg(c.unicode(), c.unicode() < 0x100 ? 2 : 4, 16, QLatin1Char('0'));
 }
 
+/// Marks tabs, invisible characters, spaces at the end, and a change that consists of whitespace.
+void markInvisible(TextRow &row, qsizetype begin, bool hasEnd)
+{
+    const QString text = row.text;
+    const qsizetype end = text.size() - (text.endsWith(u"‹CR›") ? 4 : 0);
+    qsizetype trailing = end;
+    while (hasEnd && trailing > begin && text[trailing - 1].isSpace())
+        --trailing;
+    const qsizetype from = row.emphasisStart;
+    const qsizetype to = from + row.emphasisLength;
+    const bool isBlankChange = QStringView(text).mid(from, to - from).trimmed().isEmpty();
+    row.text.truncate(begin);
+    for (qsizetype i = begin; i < text.size(); ++i) {
+        const QChar c = text[i];
+        const bool isChanged = i >= from && i < to;
+        if (c == u'\t' || (c == u' ' && (i >= trailing || (isBlankChange && isChanged)))) {
+            row.marks += int(row.text.size());
+            row.text += c == u'\t' ? u'⇥' : u'␣';
+        } else if (isInvisibleCharacter(c.unicode())) {
+            const QString sign = signOf(c);
+            row.marks += int(row.text.size());
+            row.text += sign;
+            row.emphasisStart += i < from ? int(sign.size()) - 1 : 0;
+            row.emphasisLength += isChanged ? int(sign.size()) - 1 : 0;
+        } else {
+            row.text += c;
+        }
+    }
+}
+
 } // namespace
 
 QString visibleLine(QByteArrayView line)
@@ -77,6 +108,7 @@ TextRow lineRow(QByteArrayView line, QChar sign, RowKind kind, qsizetype from, q
     TextRow row;
     row.kind = kind;
     row.text = sign.isNull() ? QString() : QString(sign) + u' ';
+    const qsizetype begin = row.text.size();
     const qsizetype start =
         line.size() > longestShownLine ? sequenceStart(line, std::max<qsizetype>(0, from - contextShown)) : 0;
     const qsizetype end = line.size() > longestShownLine
@@ -91,6 +123,8 @@ TextRow lineRow(QByteArrayView line, QChar sign, RowKind kind, qsizetype from, q
     row.text += visibleLine(line.sliced(emphasisFrom, emphasisTo - emphasisFrom));
     row.emphasisLength = changed > 0 ? int(row.text.size()) - row.emphasisStart : 0;
     row.text += visibleLine(line.sliced(emphasisTo, end - emphasisTo));
+    if (kind > RowKind::Heading)
+        markInvisible(row, begin, end == line.size());
     if (end < line.size())
         row.text += cutMark(line.size() - end);
     return row;

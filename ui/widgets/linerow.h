@@ -17,7 +17,8 @@ constexpr qsizetype mostShownText = 1 << 19;
 [[nodiscard]] QString visibleLine(QByteArrayView line);
 
 /// Returns the row for one line. `sign`, if any, stands before the line. The `changed` bytes from `from` on
-/// are marked. A line longer than longestShownLine is cut around them.
+/// are marked. A line longer than longestShownLine is cut around them. In a changed line, tabs, spaces at the
+/// end and invisible characters have marks.
 [[nodiscard]] TextRow lineRow(QByteArrayView line, QChar sign, RowKind kind, qsizetype from = 0,
                               qsizetype changed = 0);
 

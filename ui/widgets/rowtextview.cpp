@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/rowtextview.h"
 
+#include "core/values/secret.h"
 #include "core/values/textconversion.h"
 #include "ui/widgets/gutter.h"
 #include "ui/widgets/palette.h"
@@ -11,6 +12,7 @@
 #include <QScrollBar>
 #include <QTextBlock>
 #include <QTextLayout>
+#include <QToolTip>
 
 #include <algorithm>
 #include <optional>
@@ -19,6 +21,11 @@
 namespace etcdscope {
 
 namespace {
+
+bool hasMask(const QTextCursor &selection)
+{
+    return selection.selectedText().contains(QString::fromUtf8(secretMask));
+}
 
 std::optional<Tone> toneOf(RowKind kind)
 {
@@ -147,13 +154,38 @@ void RowTextView::keyPressEvent(QKeyEvent *event)
     const bool vertical = event->key() == Qt::Key_Down || event->key() == Qt::Key_Up;
     if (vertical && event->modifiers() == Qt::AltModifier)
         emit changeRequested(event->key() == Qt::Key_Down);
+    else if (event->matches(QKeySequence::Copy) && hasMask(textCursor()))
+        QToolTip::showText(viewport()->mapToGlobal(cursorRect().bottomLeft()),
+                           tr("Masked text is not copied. Choose Show Values first."), this);
     else
         QPlainTextEdit::keyPressEvent(event);
 }
 
 QMimeData *RowTextView::createMimeDataFromSelection() const
 {
-    return newValueMimeData(fromDocumentText(textCursor().selectedText()));
+    const QTextCursor cursor = textCursor();
+    if (hasMask(cursor))
+        return newValueMimeData({});
+    const QString shown = cursor.selectedText();
+    QString text;
+    qsizetype done = 0;
+    for (QTextBlock block = document()->findBlock(cursor.selectionStart());
+         block.isValid() && block.position() < cursor.selectionEnd(); block = block.next()) {
+        const TextRow row = m_rows.value(block.blockNumber());
+        for (const int mark : row.marks) {
+            const qsizetype at = block.position() + mark - cursor.selectionStart();
+            if (at < 0 || at >= shown.size())
+                continue;
+            text += QStringView(shown).sliced(done, at - done);
+            // The mark of an invisible character has its code: ‹a0›.
+            const qsizetype length = shown[at] == u'‹' ? row.text.indexOf(u'›', mark) + 1 - mark : 1;
+            text += length > 1 ? QChar(row.text.mid(mark + 1, length - 2).toUShort(nullptr, 16))
+                               : QChar(shown[at] == u'⇥' ? u'\t' : u' ');
+            done = std::min(at + length, shown.size());
+        }
+    }
+    text += QStringView(shown).sliced(done);
+    return newValueMimeData(fromDocumentText(text));
 }
 
 void RowTextView::paintEvent(QPaintEvent *event)

@@ -21,10 +21,11 @@ struct TextRow
     RowKind kind = RowKind::Plain;
     int emphasisStart = 0; ///< the changed part of the text
     int emphasisLength = 0;
+    QList<int> marks = {}; ///< where "␣" and "⇥" stand for a space and a tab, which are copied instead
 };
 
 /// Read-only text in rows, each with a gutter and a colour. The user can move through the rows with the
-/// keyboard and copy them.
+/// keyboard and copy them. A selection with the mask of a secret is not copied.
 class RowTextView final : public SpacedTextEdit
 {
     Q_OBJECT

@@ -46,6 +46,8 @@ etcdscope_room(
   recoverybars.h
   restoredpage.cpp
   restoredpage.h
+  secretactions.cpp
+  secretactions.h
   sessionmessages.cpp
   sessionsummary.cpp
   sessionsummary.h
@@ -69,6 +71,7 @@ etcdscope_room(
   workspacerail.h
   USES
   base
+  validation
   text
   values
   preferences

@@ -22,6 +22,7 @@
 #include "ui/window/messagestack.h"
 #include "ui/window/readonlyswitch.h"
 #include "ui/window/recoverybars.h"
+#include "ui/window/secretactions.h"
 #include "ui/window/statusline.h"
 #include "ui/window/unsavededits.h"
 #include "ui/window/workspacerail.h"
@@ -99,6 +100,7 @@ SessionView::SessionView(std::unique_ptr<Session> session, std::vector<Workspace
     buildEntries(std::move(workspaces), actions);
     buildSessionActions(actions);
     new DecryptionAction(*this, actions);
+    new SecretActions(*this, actions);
     followSession();
     markDamage();
     if (m_session->state() == Session::State::Open)
@@ -240,6 +242,7 @@ void SessionView::setSecret(SecretKind kind, const QString &secret)
     case SecretKind::Token:
         setLogin({.user = {}, .password = {}, .token = secret});
         break;
+    case SecretKind::WorkKey:
     case SecretKind::SshAnswers: // they go to ssh, never to the session
         break;
     }

@@ -15,9 +15,11 @@
 #include <QApplication>
 #include <QByteArray>
 #include <QClipboard>
+#include <QDialog>
 #include <QGuiApplication>
 #include <QObject>
 #include <QPlainTextEdit>
+#include <QPushButton>
 #include <QString>
 #include <QTest>
 
@@ -70,6 +72,59 @@ private slots:
         QVERIFY(!isRevealed() && w->trigger("watch.copy"));
         ETCDSCOPE_SOON(
             QGuiApplication::clipboard()->text().toUtf8().contains(protobufSecret("hunter3").toBase64()));
+    }
+
+    void oneSwitchRevealsThePasswordsOfAnApplication()
+    {
+        put("/a/db", "host: one\npassword: hunter2\n");
+        open({watchWorkspace()});
+        QVERIFY(goTo("/a/db"));
+        ETCDSCOPE_SOON(inTree("/a/db") == "host: one password: ••••••••");
+        ETCDSCOPE_SOON(isRevealed()); // in the editor
+        QVERIFY(goTo("/a/") && w->trigger("keys.watch") && w->select("watchList", "watching"));
+        put("/a/db", "host: one\npassword: hunter3\n");
+        QVERIFY(w->select("eventTable", "password: •••••••• → ••••••••"));
+        ETCDSCOPE_SOON(textOf("eventRows").contains("host: one\n- password: ••••••••\n+ password: ••••••••"));
+        QVERIFY(!isRevealed() && copiedFrom("eventRows").isEmpty());
+
+        QVERIFY(w->trigger("view.revealSecrets") && w->select("eventTable", "password: hunter2 → hunter3"));
+        ETCDSCOPE_SOON(copiedFrom("eventRows").contains(u"+ password: hunter3"));
+        QVERIFY(w->trigger("view.revealSecrets"));
+        ETCDSCOPE_SOON(textOf("eventRows").contains("+ password: ••••••••") && !isRevealed());
+
+        put("/a/db", "host: o\tne \npassword: hunter3\n");
+        QVERIFY(w->trigger("view.revealSecrets") && w->select("eventTable", "host: one → o⇥ne"));
+        ETCDSCOPE_SOON(textOf("eventRows").contains("+ host: o⇥ne␣\n"));
+        QVERIFY(copiedFrom("eventRows").contains(u"+ host: o\tne \n"));
+    }
+
+    void patternsAddAndExemptSecrets()
+    {
+        put("/a/card", R"({"pin":"1234","next_token":"abc"})");
+        open();
+        QVERIFY(goTo("/a/card"));
+        ETCDSCOPE_SOON(inTree("/a/card") == R"({"pin":"1234","next_token":"••••••••"})");
+        QVERIFY(w->trigger("view.secretPatterns"));
+        auto *const dialog = w->view->findChild<QDialog *>(u"secretPatternsDialog"_s);
+        QVERIFY(dialog);
+        dialog->findChild<QPlainTextEdit *>(u"secretFields"_s)->setPlainText(u" PIN\n\n"_s);
+        dialog->findChild<QPlainTextEdit *>(u"exemptFields"_s)->setPlainText(u"next_*"_s);
+        dialog->findChild<QPushButton *>(u"secretPatternsSave"_s)->click();
+        ETCDSCOPE_SOON(inTree("/a/card") == R"({"pin":"••••••••","next_token":"abc"})");
+    }
+
+    void theStageAndTheHistoryMaskPasswordsAndWriteTheBytes()
+    {
+        const QByteArray edited = "{\"dsn\":\"db://app:hunter3@host\"}";
+        put("/a/db", "{\"dsn\":\"db://app:hunter2@host\"}");
+        open();
+        QVERIFY(goTo("/a/db"));
+        keys().stage().put({Write::save(entry("/a/db"), edited)});
+        QVERIFY(w->trigger("view.changes") && w->select("stageList", "dsn: db://app:••••••••@host →"));
+        ETCDSCOPE_SOON(textOf("reviewRows").contains("db://app:••••••••@host"));
+        QVERIFY(!isRevealed() && apply());
+        QCOMPARE(entry("/a/db").value, edited);
+        QVERIFY(w->select("journalList", "dsn: db://app:••••••••@host →") && !isRevealed());
     }
 
     void aSearchHitIsCovered()
@@ -192,6 +247,14 @@ private:
             }
         }
         return revealsPassword(shown.toUtf8(), "hunter");
+    }
+
+    [[nodiscard]] QString copiedFrom(const char *view) const
+    {
+        auto *const text = w->view->findChild<QPlainTextEdit *>(QLatin1String(view));
+        text->selectAll();
+        text->copy();
+        return QGuiApplication::clipboard()->text();
     }
 
     void verifyCovered(const char *view, const char *button) const

@@ -38,6 +38,10 @@ PastTree::PastTree(KeySpace &present, Position at, const RestoreModel &marks, Pl
     const auto takeKeys = [&own = m_keys.preferences(), &chosen = present.preferences()] {
         if (own.rules().encryptionKeys() != chosen.rules().encryptionKeys())
             own.setEncryptionKeys(chosen.rules().encryptionKeys());
+        if (own.secretPatterns() != chosen.secretPatterns())
+            own.setSecretPatterns(chosen.secretPatterns());
+        if (const auto &secrets = chosen.rules().secrets())
+            own.useSecretRules(secrets->revealsAll());
     };
     connect(&present.preferences(), &Preferences::changed, &m_keys.preferences(), takeKeys);
     takeKeys();

@@ -2,6 +2,7 @@
 #include "ui/keys/replace/replacemodel.h"
 
 #include "core/base/printable.h"
+#include "core/values/secret.h"
 #include "core/values/textconversion.h"
 #include "ui/widgets/plaintext.h"
 
@@ -62,6 +63,7 @@ void ReplaceModel::clear()
     }
     beginResetModel();
     m_rows.clear();
+    m_secretSpans.clear();
     m_counts = {};
     // Freeing 100,000 values would stall the window.
     QThreadPool::globalInstance()->start(
@@ -127,6 +129,26 @@ void ReplaceModel::setExpanded(int row, bool isExpanded)
     }
 }
 
+void ReplaceModel::setSecrets(std::shared_ptr<const SecretRules> secrets)
+{
+    m_secrets = std::move(secrets);
+    m_secretSpans.clear();
+}
+
+QByteArray ReplaceModel::maskedPart(const KeyMatches &key, qsizetype begin, qsizetype end) const
+{
+    if (m_secrets && !m_secrets->revealsAll() && !m_secretSpans.contains(&key))
+        m_secretSpans.insert(&key, m_secrets->secretsIn(key.write.key, {}, key.text));
+    const std::vector<SecretSpan> &spans = m_secretSpans[&key];
+    QByteArray part;
+    for (auto span = std::ranges::upper_bound(spans, begin, {}, &SecretSpan::end);
+         span != spans.end() && std::max(begin, span->begin) < end; ++span) {
+        part += key.text.sliced(begin, std::max<qsizetype>(span->begin - begin, 0)) + secretMask;
+        begin = std::min(span->end, end);
+    }
+    return part + key.text.sliced(begin, end - begin);
+}
+
 ReplaceModel::Excerpt ReplaceModel::excerptAt(int row) const
 {
     constexpr qsizetype maxBefore = 28;
@@ -146,10 +168,12 @@ ReplaceModel::Excerpt ReplaceModel::excerptAt(int row) const
     qsizetype end = match.to;
     while (end < match.to + maxAfter && isInLine(end))
         ++end;
-    return {ellipsis + excerptText(text.sliced(begin, match.from - begin)),
-            excerptText(text.sliced(match.from, match.to - match.from)),
-            excerptText(match.text.left(maxAfter).toUtf8()),
-            excerptText(text.sliced(match.to, end - match.to))};
+    const QByteArray matched = maskedPart(keyAt(row), match.from, match.to);
+    // The replacement of a secret is a secret too.
+    const bool isSecret = QByteArrayView(matched) != text.sliced(match.from, match.to - match.from);
+    return {ellipsis + excerptText(maskedPart(keyAt(row), begin, match.from)), excerptText(matched),
+            excerptText(isSecret ? QByteArray(secretMask) : match.text.left(maxAfter).toUtf8()),
+            excerptText(maskedPart(keyAt(row), match.to, end))};
 }
 
 QString ReplaceModel::skipReason(const KeyMatches &key)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/replace/keyreplacer.h"
+#include "core/values/secretrules.h"
 
 #include <QAbstractListModel>
 #include <QHash>
@@ -43,6 +44,8 @@ public:
     /// another text by then, all matches of that key are.
     void clear();
     void forgetUnchecked() { m_unchecked.clear(); }
+    /// The excerpts are masked by these rules; null = not at all.
+    void setSecrets(std::shared_ptr<const SecretRules> secrets);
     void setAllChecked(bool isChecked);
     /// `row` is that of a key.
     void setExpanded(int row, bool isExpanded);
@@ -72,6 +75,7 @@ private:
         QList<KeyMatches::Match> matches;
     };
 
+    [[nodiscard]] QByteArray maskedPart(const KeyMatches &key, qsizetype begin, qsizetype end) const;
     void restoreChecks(KeyMatches &key);
     void check(const Row &row, bool isChecked);
     void countChecked(const KeyMatches &key, int sign);
@@ -80,6 +84,8 @@ private:
     std::deque<KeyMatches> m_keys; // in the order of arrival
     std::vector<Row> m_rows;
     QHash<QByteArray, Unchecked> m_unchecked;
+    std::shared_ptr<const SecretRules> m_secrets;
+    mutable QHash<const KeyMatches *, std::vector<SecretSpan>> m_secretSpans; // of the keys that were shown
     Counts m_counts;
 };
 

@@ -89,9 +89,11 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueMatches &values,
     connect(&values.search(), &QuerySearch::progressed, this, progressed);
     connect(&conditions, &ConditionSearch::restarted, this, &SearchBar::startValueSearch);
     connect(&m_keys.preferences(), &Preferences::changed, this,
-            [this, used = m_keys.preferences().rules().encryptionKeys()]() mutable {
-                const auto &chosen = m_keys.preferences().rules().encryptionKeys();
-                if (std::exchange(used, chosen) == chosen)
+            [this, used = m_keys.preferences().rules()]() mutable {
+                const FormatRules &chosen = m_keys.preferences().rules();
+                const FormatRules former = std::exchange(used, chosen);
+                if (former.encryptionKeys() == chosen.encryptionKeys() &&
+                    former.secrets() == chosen.secrets())
                     return;
                 m_valuePattern = {};
                 startValueSearch();
