@@ -706,10 +706,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln Secret(s) not on disk</source>
+        <source>%Ln secret(s) not on disk</source>
         <translation>
-            <numerusform>%Ln Secret nicht gesichert</numerusform>
-            <numerusform>%Ln Secrets nicht gesichert</numerusform>
+            <numerusform>%Ln Geheimnis nicht auf der Festplatte</numerusform>
+            <numerusform>%Ln Geheimnisse nicht auf der Festplatte</numerusform>
         </translation>
     </message>
 </context>
@@ -788,6 +788,10 @@
     <message>
         <source>Writer</source>
         <translation>Schreiber</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>Problem</translation>
     </message>
 </context>
 <context>
@@ -1870,6 +1874,22 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Not a valid Kubernetes object (%1: %2).</source>
         <translation>Kein gültiges Kubernetes-Objekt (%1: %2).</translation>
+    </message>
+    <message>
+        <source>“=” expected</source>
+        <translation>„=“ erwartet</translation>
+    </message>
+    <message>
+        <source>closing quote is missing</source>
+        <translation>schließendes Anführungszeichen fehlt</translation>
+    </message>
+    <message>
+        <source>“]” expected</source>
+        <translation>„]“ erwartet</translation>
+    </message>
+    <message>
+        <source>alias without an anchor</source>
+        <translation>Alias ohne Anker</translation>
     </message>
 </context>
 <context>
@@ -7450,6 +7470,195 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     </message>
 </context>
 <context>
+    <name>ProblemText</name>
+    <message>
+        <source>a number</source>
+        <translation>eine Zahl</translation>
+    </message>
+    <message>
+        <source>a boolean</source>
+        <translation>ein Boolean</translation>
+    </message>
+    <message>
+        <source>a list</source>
+        <translation>eine Liste</translation>
+    </message>
+    <message>
+        <source>an object</source>
+        <translation>ein Objekt</translation>
+    </message>
+    <message>
+        <source>a string</source>
+        <translation>ein String</translation>
+    </message>
+    <message>
+        <source>The value is %1 here, but %2 in similar entries.</source>
+        <translation>Der Wert ist hier %1, in ähnlichen Einträgen aber %2.</translation>
+    </message>
+    <message>
+        <source>The value was %1 and is now %2.</source>
+        <translation>Der Wert war %1 und ist jetzt %2.</translation>
+    </message>
+    <message>
+        <source>“%1” is %2 here, but %3 in similar entries.</source>
+        <translation>„%1“ ist hier %2, in ähnlichen Einträgen aber %3.</translation>
+    </message>
+    <message>
+        <source>“%1” was %2 and is now %3.</source>
+        <translation>„%1“ war %2 und ist jetzt %3.</translation>
+    </message>
+    <message>
+        <source>“%1” begins with whitespace.</source>
+        <translation>„%1“ beginnt mit Leerraum.</translation>
+    </message>
+    <message>
+        <source>“%1” ends with whitespace.</source>
+        <translation>„%1“ endet mit Leerraum.</translation>
+    </message>
+    <message>
+        <source>The value begins with whitespace.</source>
+        <translation>Der Wert beginnt mit Leerraum.</translation>
+    </message>
+    <message>
+        <source>The value ends with a line break.</source>
+        <translation>Der Wert endet mit einem Zeilenumbruch.</translation>
+    </message>
+    <message>
+        <source>The value ends with whitespace.</source>
+        <translation>Der Wert endet mit Leerraum.</translation>
+    </message>
+    <message>
+        <source>Not checked: the value looks like a template.</source>
+        <translation>Nicht geprüft: Der Wert sieht wie ein Template aus.</translation>
+    </message>
+    <message>
+        <source>Not checked: the value has more than %1 levels.</source>
+        <translation>Nicht geprüft: Der Wert hat mehr als %1 Ebenen.</translation>
+    </message>
+    <message>
+        <source>Not checked: the value has more than %1 or %2 items.</source>
+        <translation>Nicht geprüft: Der Wert hat mehr als %1 oder %2 Elemente.</translation>
+    </message>
+    <message>
+        <source>Not checked: %1.</source>
+        <translation>Nicht geprüft: %1.</translation>
+    </message>
+    <message>
+        <source>Cannot be saved: %1.</source>
+        <translation>Speichern nicht möglich: %1.</translation>
+    </message>
+    <message>
+        <source>Not valid %1, unlike the other keys in this folder: %2.</source>
+        <translation>Kein gültiges %1, anders als die übrigen Schlüssel im Ordner: %2.</translation>
+    </message>
+    <message>
+        <source>Not valid %1: %2.</source>
+        <translation>Kein gültiges %1: %2.</translation>
+    </message>
+    <message>
+        <source>Duplicate key.</source>
+        <translation>Doppelter Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Duplicate key “%1”.</source>
+        <translation>Doppelter Schlüssel „%1“.</translation>
+    </message>
+    <message>
+        <source>Duplicate key “%1”, first set on line %2.</source>
+        <translation>Doppelter Schlüssel „%1“, zuerst in Zeile %2.</translation>
+    </message>
+    <message>
+        <source>“%1” may be a typo of “%2”.</source>
+        <translation>„%1“ ist vielleicht ein Tippfehler für „%2“.</translation>
+    </message>
+    <message>
+        <source>Invisible character U+%1.</source>
+        <translation>Unsichtbares Zeichen U+%1.</translation>
+    </message>
+    <message>
+        <source>Smart quotes in place of straight quotes.</source>
+        <translation>Typografische statt gerader Anführungszeichen.</translation>
+    </message>
+    <message>
+        <source>line %1</source>
+        <translation>Zeile %1</translation>
+    </message>
+    <message>
+        <source>Remove Quotes</source>
+        <translation>Quotes entfernen</translation>
+    </message>
+    <message>
+        <source>Add Quotes</source>
+        <translation>Quotes einfügen</translation>
+    </message>
+    <message>
+        <source>Replace Quotes</source>
+        <translation>Quotes ersetzen</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>Umbenennen</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Replace with Space</source>
+        <translation>Durch Leerzeichen ersetzen</translation>
+    </message>
+    <message>
+        <source>Remove Comma</source>
+        <translation>Komma entfernen</translation>
+    </message>
+    <message>
+        <source>Add Comma</source>
+        <translation>Komma einfügen</translation>
+    </message>
+    <message>
+        <source>Syntax errors</source>
+        <translation>Syntaxfehler</translation>
+    </message>
+    <message>
+        <source>Duplicate keys</source>
+        <translation>Doppelte Schlüssel</translation>
+    </message>
+    <message>
+        <source>Changed types</source>
+        <translation>Geänderte Typen</translation>
+    </message>
+    <message>
+        <source>Misspelled field names</source>
+        <translation>Tippfehler in Feldnamen</translation>
+    </message>
+    <message>
+        <source>Leading or trailing whitespace</source>
+        <translation>Leerraum am Anfang oder Ende</translation>
+    </message>
+    <message>
+        <source>Invisible characters</source>
+        <translation>Unsichtbare Zeichen</translation>
+    </message>
+    <message>
+        <source>Smart quotes</source>
+        <translation>Typografische Anführungszeichen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n key(s) with new problems.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel mit neuen Problemen.</numerusform>
+            <numerusform>%Ln Schlüssel mit neuen Problemen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n key(s) not checked.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel nicht geprüft.</numerusform>
+            <numerusform>%Ln Schlüssel nicht geprüft.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ProfileServices</name>
     <message>
         <source>The connections were saved by a newer version of Etcdscope. The file is not changed: %1</source>
@@ -7803,6 +8012,28 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>%1 has the letters %2 in this order</source>
         <translation>%1 hat die Buchstaben %2 in dieser Reihenfolge</translation>
+    </message>
+    <message>
+        <source>a problem of the value</source>
+        <translation>ein Problem des Werts</translation>
+    </message>
+    <message>
+        <source>the value has a problem</source>
+        <translation>der Wert hat ein Problem</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) were not checked because of their size or nesting: %1.</source>
+        <translation>
+            <numerusform>%Ln Wert wurde wegen seiner Größe oder Verschachtelung nicht geprüft: %1.</numerusform>
+            <numerusform>%Ln Werte wurden wegen ihrer Größe oder Verschachtelung nicht geprüft: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln template(s) were not checked.</source>
+        <translation>
+            <numerusform>%Ln Vorlage wurde nicht geprüft.</numerusform>
+            <numerusform>%Ln Vorlagen wurden nicht geprüft.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10599,10 +10830,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Der Cluster akzeptiert die Anmeldung nicht mehr. Melden Sie sich neu an.</translation>
     </message>
     <message>
-        <source>Edits of Secrets are not kept on disk. They are lost if Etcdscope or the computer crashes.</source>
-        <translation>Änderungen an Secrets werden nicht auf der Festplatte gesichert. Sie gehen verloren, wenn Etcdscope oder der Rechner abstürzt.</translation>
-    </message>
-    <message>
         <source>data directory at r %1</source>
         <translation>Datenverzeichnis bei r %1</translation>
     </message>
@@ -10650,6 +10877,10 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <source>polling at r %1, %2 old</source>
         <comment>a revision, a duration</comment>
         <translation>Polling bei r %1, %2 alt</translation>
+    </message>
+    <message>
+        <source>Edits with secrets are not kept on disk. They are lost if Etcdscope or the computer crashes.</source>
+        <translation>Änderungen mit Geheimnissen werden nicht auf der Festplatte gesichert. Sie gehen verloren, wenn Etcdscope oder der Rechner abstürzt.</translation>
     </message>
 </context>
 <context>
@@ -14483,6 +14714,14 @@ Nicht verfügbar: %2</translation>
         <source>Unstage Conflicts</source>
         <translation>Konflikte herausnehmen</translation>
     </message>
+    <message>
+        <source>Checking the values…</source>
+        <translation>Werte werden geprüft…</translation>
+    </message>
+    <message>
+        <source>Apply Anyway</source>
+        <translation>Trotzdem anwenden</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::AuthenticationGroup</name>
@@ -15844,6 +16083,10 @@ Nicht verfügbar: %2</translation>
         <source>last writer of a Kubernetes object</source>
         <translation>letzter Schreiber eines Kubernetes-Objekts</translation>
     </message>
+    <message>
+        <source>a syntax error or a likely mistake</source>
+        <translation>ein Syntaxfehler oder ein wahrscheinlicher Fehler</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ConfirmationField</name>
@@ -16753,6 +16996,10 @@ Nicht verfügbar: %2</translation>
         <source>Delete Originals…</source>
         <translation>Originale löschen…</translation>
     </message>
+    <message>
+        <source>Copy Anyway</source>
+        <translation>Trotzdem kopieren</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CredentialView</name>
@@ -17422,10 +17669,6 @@ Nicht verfügbar: %2</translation>
         <translation>Gehe zu &amp;Zeile…</translation>
     </message>
     <message>
-        <source>Go to &amp;Error</source>
-        <translation>Gehe zu &amp;Fehler</translation>
-    </message>
-    <message>
         <source>Go to &amp;Bracket</source>
         <translation>Gehe zu K&amp;lammer</translation>
     </message>
@@ -17493,6 +17736,10 @@ Nicht verfügbar: %2</translation>
         <source>No value is open.</source>
         <translation>Kein Wert ist geöffnet.</translation>
     </message>
+    <message>
+        <source>Go to Next &amp;Problem</source>
+        <translation>Zum nächsten &amp;Problem</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::EffectSheet</name>
@@ -17511,6 +17758,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Your entry “%1” is kept.</source>
         <translation>Ihre Eingabe „%1“ bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Checking the values…</source>
+        <translation>Werte werden geprüft…</translation>
     </message>
 </context>
 <context>
@@ -19082,16 +19333,16 @@ Nicht verfügbar: %2</translation>
         <translation>Optionen</translation>
     </message>
     <message>
-        <source>Also keep the &amp;values of Kubernetes Secrets</source>
-        <translation>Auch die &amp;Werte von Kubernetes-Secrets behalten</translation>
+        <source>Also keep the &amp;values of secrets</source>
+        <translation>Auch die &amp;Werte von Geheimnissen behalten</translation>
     </message>
     <message>
-        <source>Also keep the values of Kubernetes Secrets</source>
-        <translation>Auch die Werte von Kubernetes-Secrets behalten</translation>
+        <source>Also keep the values of secrets</source>
+        <translation>Auch die Werte von Geheimnissen behalten</translation>
     </message>
     <message>
-        <source>The files are not encrypted. Without this, edits of a Secret and their undo last until its tab is closed.</source>
-        <translation>Die Dateien sind nicht verschlüsselt. Ohne diese Wahl bleiben Änderungen an einem Secret und ihr Rückgängig-Verlauf, bis der Tab geschlossen wird.</translation>
+        <source>Without this, Kubernetes Secrets are never stored, and other secrets only if the files are encrypted. Encryption needs a keychain.</source>
+        <translation>Ohne diese Wahl werden Kubernetes-Secrets nie gespeichert und andere Geheimnisse nur in verschlüsselten Dateien. Das erfordert einen Schlüsselbund.</translation>
     </message>
 </context>
 <context>
@@ -19285,6 +19536,29 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 at %2. Load again to see changes.</source>
         <translation>%1 bei %2. Neu laden, um Änderungen zu sehen.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::IgnoredChecksDialog</name>
+    <message>
+        <source>Ignored Checks</source>
+        <translation>Ignorierte Prüfungen</translation>
+    </message>
+    <message>
+        <source>Key pattern</source>
+        <translation>Schlüsselmuster</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>Prüfung</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>Hinzufügen</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
     </message>
 </context>
 <context>
@@ -19760,16 +20034,20 @@ Nicht verfügbar: %2</translation>
         <translation>Keiner der geänderten Schlüssel passt.</translation>
     </message>
     <message>
-        <source>Changes of Secrets are kept until you close this tab.</source>
-        <translation>Änderungen an Secrets bleiben, bis Sie den Tab schließen.</translation>
+        <source>Changes with secrets are kept until you close this tab.</source>
+        <translation>Änderungen mit Geheimnissen bleiben, bis Sie den Tab schließen.</translation>
     </message>
     <message>
-        <source>The values of Secrets were not kept on disk.</source>
-        <translation>Die Werte von Secrets wurden nicht auf der Festplatte behalten.</translation>
+        <source>undo not saved on disk</source>
+        <translation>Rückgängig nicht auf der Festplatte gesichert</translation>
     </message>
     <message>
-        <source>They were too large to keep, were not read, or belong to a Secret.</source>
-        <translation>Sie waren zu groß zum Aufbewahren, wurden nicht gelesen oder gehören zu einem Secret.</translation>
+        <source>Values with secrets were not kept on disk.</source>
+        <translation>Werte mit Geheimnissen wurden nicht auf der Festplatte behalten.</translation>
+    </message>
+    <message>
+        <source>They were too large to keep, were not read, or have a secret.</source>
+        <translation>Sie waren zu groß zum Aufbewahren, wurden nicht gelesen oder enthalten ein Geheimnis.</translation>
     </message>
 </context>
 <context>
@@ -20346,6 +20624,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Schema and Key Pattern…</source>
         <translation>Schema und Schlüsselmuster…</translation>
+    </message>
+    <message>
+        <source>Ignored Checks…</source>
+        <translation>Ignorierte Prüfungen…</translation>
     </message>
 </context>
 <context>
@@ -24357,6 +24639,10 @@ Nicht verfügbar: %2</translation>
         <source>Undo Discard</source>
         <translation>Verwerfen rückgängig machen</translation>
     </message>
+    <message>
+        <source>Create Anyway</source>
+        <translation>Trotzdem anlegen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NoKeysNotice</name>
@@ -25435,10 +25721,38 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::ProblemRow</name>
+    <name>etcdscope::ProblemList</name>
     <message>
-        <source>Go to Error (F8)</source>
-        <translation>Zum Fehler (F8)</translation>
+        <source>Problems</source>
+        <translation>Probleme</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>The first %1 problems are shown.</source>
+        <translation>Die ersten %1 Probleme werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>Ignore This Problem</source>
+        <translation>Dieses Problem ignorieren</translation>
+    </message>
+    <message>
+        <source>Ignore for This Key</source>
+        <translation>Für diesen Schlüssel ignorieren</translation>
+    </message>
+    <message>
+        <source>Ignore for %1</source>
+        <translation>Für %1 ignorieren</translation>
+    </message>
+    <message>
+        <source>Ignored Checks…</source>
+        <translation>Ignorierte Prüfungen…</translation>
+    </message>
+    <message>
+        <source>Ignore</source>
+        <translation>Ignorieren</translation>
     </message>
 </context>
 <context>
@@ -27253,10 +27567,6 @@ Nicht verfügbar: %2</translation>
         <translation>Vergleicht…</translation>
     </message>
     <message>
-        <source>The values of this Secret are hidden</source>
-        <translation>Die Werte dieses Secrets sind verborgen</translation>
-    </message>
-    <message>
         <source>Choose Show Values to resolve its conflicts.</source>
         <translation>Wählen Sie „Werte zeigen“, um die Konflikte zu lösen.</translation>
     </message>
@@ -27282,6 +27592,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Resolve all conflicts first.</source>
         <translation>Lösen Sie zuerst alle Konflikte.</translation>
+    </message>
+    <message>
+        <source>This value contains secrets</source>
+        <translation>Dieser Wert enthält Geheimnisse</translation>
     </message>
 </context>
 <context>
@@ -27818,6 +28132,13 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::RowTextView</name>
+    <message>
+        <source>Masked text is not copied. Choose Show Values first.</source>
+        <translation>Maskierter Text wird nicht kopiert. Wählen Sie zuerst „Werte zeigen“.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::RunPage</name>
     <message>
         <source>Stop Waiting</source>
@@ -27918,6 +28239,10 @@ Nicht verfügbar: %2</translation>
         <source>It may delete %1. At present that is %2.</source>
         <translation>Sie kann %1 löschen. Derzeit betrifft das %2.</translation>
     </message>
+    <message>
+        <source>Run Anyway</source>
+        <translation>Trotzdem ausführen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SaveReportDialog</name>
@@ -28012,14 +28337,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Save Anyway</source>
         <translation>Trotzdem speichern</translation>
-    </message>
-    <message>
-        <source>%1, counted in the stored value. Click twice to save it anyway.</source>
-        <translation>%1, gezählt im gespeicherten Wert. Zweimal klicken, um trotzdem zu speichern.</translation>
-    </message>
-    <message>
-        <source>One mask stands for the whole edit, because it cannot be read as a Secret.</source>
-        <translation>Eine Maske steht für die ganze Änderung, weil sie nicht als Secret lesbar ist.</translation>
     </message>
 </context>
 <context>
@@ -28333,11 +28650,46 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::SecretButton</name>
+    <name>etcdscope::SecretActions</name>
     <message>
-        <source>The data of a Kubernetes Secret is hidden again when you select something else.</source>
-        <translation>Die Daten eines Kubernetes-Secrets werden wieder verborgen, sobald Sie etwas anderes auswählen.</translation>
+        <source>Reveal Secrets</source>
+        <translation>Geheimnisse zeigen</translation>
     </message>
+    <message>
+        <source>Secret Patterns…</source>
+        <translation>Muster für Geheimnisse…</translation>
+    </message>
+    <message>
+        <source>The cluster is not open yet.</source>
+        <translation>Der Cluster ist noch nicht geöffnet.</translation>
+    </message>
+    <message>
+        <source>Also mask these keys</source>
+        <translation>Auch diese Schlüssel maskieren</translation>
+    </message>
+    <message>
+        <source>Also mask these fields</source>
+        <translation>Auch diese Felder maskieren</translation>
+    </message>
+    <message>
+        <source>Never mask these keys</source>
+        <translation>Diese Schlüssel nie maskieren</translation>
+    </message>
+    <message>
+        <source>Never mask these fields</source>
+        <translation>Diese Felder nie maskieren</translation>
+    </message>
+    <message>
+        <source>Secret Patterns</source>
+        <translation>Muster für Geheimnisse</translation>
+    </message>
+    <message>
+        <source>Passwords, tokens and private keys are masked automatically. Enter one pattern per line, in which * stands for any text. The patterns apply to this connection.</source>
+        <translation>Passwörter, Tokens und private Schlüssel werden automatisch maskiert. Geben Sie ein Muster pro Zeile ein; * steht für beliebigen Text. Die Muster gelten für diese Verbindung.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SecretButton</name>
     <message>
         <source>Hide Values</source>
         <translation>Werte verbergen</translation>
@@ -28345,6 +28697,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Show Values</source>
         <translation>Werte zeigen</translation>
+    </message>
+    <message>
+        <source>Secrets are masked again when you select something else.</source>
+        <translation>Geheimnisse werden wieder maskiert, wenn Sie etwas anderes auswählen.</translation>
     </message>
 </context>
 <context>
@@ -29603,6 +29959,11 @@ Diese Schritte stellen sie wieder her:</translation>
     <message>
         <source>Unstage these keys</source>
         <translation>Vormerkung dieser Schlüssel aufheben</translation>
+    </message>
+    <message>
+        <source>not saved on disk · %1</source>
+        <comment>a staged change</comment>
+        <translation>nicht auf der Festplatte · %1</translation>
     </message>
 </context>
 <context>
@@ -32406,8 +32767,8 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Dieser Text ist schreibgeschützt.</translation>
     </message>
     <message>
-        <source>No syntax error is known. XML, TOML and INI are not checked.</source>
-        <translation>Kein Syntaxfehler bekannt. XML, TOML und INI werden nicht geprüft.</translation>
+        <source>No problems were found in this value.</source>
+        <translation>In diesem Wert wurden keine Probleme gefunden.</translation>
     </message>
 </context>
 <context>
@@ -33161,6 +33522,14 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>The work was taken over. Nothing was written to the cluster.</source>
         <translation>Die Arbeit wurde übernommen. In den Cluster wurde nichts geschrieben.</translation>
     </message>
+    <message>
+        <source>Other local data for a cluster with this ID cannot be decrypted, because its key is not available.</source>
+        <translation>Weitere lokale Daten für einen Cluster mit dieser ID lassen sich nicht entschlüsseln, weil ihr Schlüssel nicht verfügbar ist.</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>Erneut versuchen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::WorkShelf</name>
@@ -33235,16 +33604,48 @@ Diese Sitzung speichert Änderungen nicht auf der Festplatte. Bearbeiten Sie sie
         <translation>Die alten Werte ließen sich nicht auf der Festplatte ablegen. Die Änderung lief weiter, aber „Rückgängig“ geht vielleicht nur, bis Sie diesen Tab schließen.</translation>
     </message>
     <message>
-        <source>Earlier work on disk has the values of Secrets. If you remove them, those edits and their undo last until this tab is closed.</source>
-        <translation>Frühere Arbeit auf der Festplatte enthält Werte von Secrets. Wenn Sie sie entfernen, bleiben diese Änderungen und ihr Rückgängig-Verlauf, bis Sie diesen Tab schließen.</translation>
-    </message>
-    <message>
         <source>Remove from Disk</source>
         <translation>Von der Festplatte entfernen</translation>
     </message>
     <message>
         <source>The values of unencrypted Secrets are not kept on disk. Their staged changes and their undo last until this tab is closed. Encrypted Secrets are kept as cipher text.</source>
         <translation>Die Werte unverschlüsselter Secrets werden nicht auf der Festplatte behalten. Ihre vorgemerkten Änderungen und ihr Rückgängig-Verlauf bleiben, bis Sie diesen Tab schließen. Verschlüsselte Secrets werden verschlüsselt behalten.</translation>
+    </message>
+    <message>
+        <source>Local data cannot be decrypted, because the Credential Manager does not provide its key. The file stays unchanged, and opens once the key is back.</source>
+        <translation>Die lokalen Daten lassen sich nicht entschlüsseln, weil die Anmeldeinformationsverwaltung ihren Schlüssel nicht liefert. Die Datei bleibt unverändert und öffnet sich, sobald der Schlüssel wieder da ist.</translation>
+    </message>
+    <message>
+        <source>Local data cannot be decrypted, because the keychain is locked or does not have its key. The file stays unchanged, and opens once the key is back.</source>
+        <translation>Die lokalen Daten lassen sich nicht entschlüsseln, weil der Schlüsselbund gesperrt ist oder ihren Schlüssel nicht enthält. Die Datei bleibt unverändert und öffnet sich, sobald der Schlüssel wieder da ist.</translation>
+    </message>
+    <message>
+        <source>If the key is lost for good, delete the local data in Settings. The file is %1</source>
+        <translation>Wenn der Schlüssel endgültig verloren ist, löschen Sie die lokalen Daten in den Einstellungen. Die Datei ist %1</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>Until then, edits and undo in this tab are not kept on disk.</source>
+        <translation>Bis dahin werden Änderungen und Rückgängig-Verlauf dieses Tabs nicht auf der Festplatte behalten.</translation>
+    </message>
+    <message>
+        <source>Local data opens once its key is unlocked.</source>
+        <translation>Die lokalen Daten öffnen sich, sobald ihr Schlüssel entsperrt ist.</translation>
+    </message>
+    <message>
+        <source>Local data has other edits of keys that you have edited here. It opens once you save or discard yours.</source>
+        <translation>Die lokalen Daten enthalten andere Änderungen an Schlüsseln, die Sie hier bearbeitet haben. Sie öffnen sich, sobald Sie Ihre Änderungen speichern oder verwerfen.</translation>
+    </message>
+    <message>
+        <source>Without an unlocked keychain, values with a secret are not kept on disk. Their staged changes and their undo last until this tab is closed. The options of a saved connection can allow storing them.</source>
+        <translation>Ohne entsperrten Schlüsselbund werden Werte mit einem Geheimnis nicht auf der Festplatte behalten. Ihre vorgemerkten Änderungen und ihr Rückgängig-Verlauf bleiben, bis Sie diesen Tab schließen. In den Optionen einer gespeicherten Verbindung können Sie das Speichern erlauben.</translation>
+    </message>
+    <message>
+        <source>Earlier work on disk has values with secrets. If you remove them, those edits and their undo last until this tab is closed.</source>
+        <translation>Frühere Arbeit auf der Festplatte enthält Werte mit Geheimnissen. Wenn Sie sie entfernen, bleiben diese Änderungen und ihr Rückgängig-Verlauf, bis Sie diesen Tab schließen.</translation>
     </message>
 </context>
 <context>

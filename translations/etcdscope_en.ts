@@ -56,10 +56,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln Secret(s) not on disk</source>
+        <source>%Ln secret(s) not on disk</source>
         <translation>
-            <numerusform>%Ln Secret not on disk</numerusform>
-            <numerusform>%Ln Secrets not on disk</numerusform>
+            <numerusform>%Ln secret not on disk</numerusform>
+            <numerusform>%Ln secrets not on disk</numerusform>
         </translation>
     </message>
 </context>
@@ -413,6 +413,23 @@
     </message>
 </context>
 <context>
+    <name>ProblemText</name>
+    <message numerus="yes">
+        <source>%n key(s) with new problems.</source>
+        <translation>
+            <numerusform>%Ln key has new problems.</numerusform>
+            <numerusform>%Ln keys have new problems.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n key(s) not checked.</source>
+        <translation>
+            <numerusform>%Ln key was not checked.</numerusform>
+            <numerusform>%Ln keys were not checked.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ProfileServices</name>
     <message numerus="yes">
         <source>%n connection setting(s) could not be read and were reset to safe defaults.</source>
@@ -468,6 +485,20 @@
         <translation>
             <numerusform>%Ln key was skipped, because %1 is not known here.</numerusform>
             <numerusform>%Ln keys were skipped, because %1 is not known here.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) were not checked because of their size or nesting: %1.</source>
+        <translation>
+            <numerusform>%Ln value was not checked because of its size or nesting: %1.</numerusform>
+            <numerusform>%Ln values were not checked because of their size or nesting: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln template(s) were not checked.</source>
+        <translation>
+            <numerusform>%Ln template was not checked.</numerusform>
+            <numerusform>%Ln templates were not checked.</numerusform>
         </translation>
     </message>
 </context>

@@ -699,9 +699,9 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln Secret(s) not on disk</source>
+        <source>%Ln secret(s) not on disk</source>
         <translation>
-            <numerusform>%Ln 个 Secret 未存盘</numerusform>
+            <numerusform>%Ln 个机密不在磁盘上</numerusform>
         </translation>
     </message>
 </context>
@@ -780,6 +780,10 @@
     <message>
         <source>Writer</source>
         <translation>写入者</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>问题</translation>
     </message>
 </context>
 <context>
@@ -1858,6 +1862,22 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Not a valid Kubernetes object (%1: %2).</source>
         <translation>不是有效的 Kubernetes 对象（%1：%2）。</translation>
+    </message>
+    <message>
+        <source>“=” expected</source>
+        <translation>应为“=”</translation>
+    </message>
+    <message>
+        <source>closing quote is missing</source>
+        <translation>缺少右引号</translation>
+    </message>
+    <message>
+        <source>“]” expected</source>
+        <translation>应为“]”</translation>
+    </message>
+    <message>
+        <source>alias without an anchor</source>
+        <translation>别名没有对应的锚点</translation>
     </message>
 </context>
 <context>
@@ -7400,6 +7420,193 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     </message>
 </context>
 <context>
+    <name>ProblemText</name>
+    <message>
+        <source>a number</source>
+        <translation>数字</translation>
+    </message>
+    <message>
+        <source>a boolean</source>
+        <translation>布尔值</translation>
+    </message>
+    <message>
+        <source>a list</source>
+        <translation>列表</translation>
+    </message>
+    <message>
+        <source>an object</source>
+        <translation>对象</translation>
+    </message>
+    <message>
+        <source>a string</source>
+        <translation>字符串</translation>
+    </message>
+    <message>
+        <source>The value is %1 here, but %2 in similar entries.</source>
+        <translation>此处的值是%1，而类似条目中是%2。</translation>
+    </message>
+    <message>
+        <source>The value was %1 and is now %2.</source>
+        <translation>值原为%1，现在是%2。</translation>
+    </message>
+    <message>
+        <source>“%1” is %2 here, but %3 in similar entries.</source>
+        <translation>“%1”在此处是%2，而类似条目中是%3。</translation>
+    </message>
+    <message>
+        <source>“%1” was %2 and is now %3.</source>
+        <translation>“%1”原为%2，现在是%3。</translation>
+    </message>
+    <message>
+        <source>“%1” begins with whitespace.</source>
+        <translation>“%1”以空白字符开头。</translation>
+    </message>
+    <message>
+        <source>“%1” ends with whitespace.</source>
+        <translation>“%1”以空白字符结尾。</translation>
+    </message>
+    <message>
+        <source>The value begins with whitespace.</source>
+        <translation>值以空白字符开头。</translation>
+    </message>
+    <message>
+        <source>The value ends with a line break.</source>
+        <translation>值以换行符结尾。</translation>
+    </message>
+    <message>
+        <source>The value ends with whitespace.</source>
+        <translation>值以空白字符结尾。</translation>
+    </message>
+    <message>
+        <source>Not checked: the value looks like a template.</source>
+        <translation>未检查：该值似乎是模板。</translation>
+    </message>
+    <message>
+        <source>Not checked: the value has more than %1 levels.</source>
+        <translation>未检查：该值的嵌套超过 %1 层。</translation>
+    </message>
+    <message>
+        <source>Not checked: the value has more than %1 or %2 items.</source>
+        <translation>未检查：该值超过 %1 或 %2 个元素。</translation>
+    </message>
+    <message>
+        <source>Not checked: %1.</source>
+        <translation>未检查：%1。</translation>
+    </message>
+    <message>
+        <source>Cannot be saved: %1.</source>
+        <translation>无法保存：%1。</translation>
+    </message>
+    <message>
+        <source>Not valid %1, unlike the other keys in this folder: %2.</source>
+        <translation>不是有效的 %1，与此文件夹中的其他键不同：%2。</translation>
+    </message>
+    <message>
+        <source>Not valid %1: %2.</source>
+        <translation>不是有效的 %1：%2。</translation>
+    </message>
+    <message>
+        <source>Duplicate key.</source>
+        <translation>键重复。</translation>
+    </message>
+    <message>
+        <source>Duplicate key “%1”.</source>
+        <translation>键“%1”重复。</translation>
+    </message>
+    <message>
+        <source>Duplicate key “%1”, first set on line %2.</source>
+        <translation>键“%1”重复，首次出现在第 %2 行。</translation>
+    </message>
+    <message>
+        <source>“%1” may be a typo of “%2”.</source>
+        <translation>“%1”可能是“%2”的拼写错误。</translation>
+    </message>
+    <message>
+        <source>Invisible character U+%1.</source>
+        <translation>不可见字符 U+%1。</translation>
+    </message>
+    <message>
+        <source>Smart quotes in place of straight quotes.</source>
+        <translation>使用了弯引号而不是直引号。</translation>
+    </message>
+    <message>
+        <source>line %1</source>
+        <translation>第 %1 行</translation>
+    </message>
+    <message>
+        <source>Remove Quotes</source>
+        <translation>删除引号</translation>
+    </message>
+    <message>
+        <source>Add Quotes</source>
+        <translation>添加引号</translation>
+    </message>
+    <message>
+        <source>Replace Quotes</source>
+        <translation>替换引号</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>重命名</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>移除</translation>
+    </message>
+    <message>
+        <source>Replace with Space</source>
+        <translation>替换为空格</translation>
+    </message>
+    <message>
+        <source>Remove Comma</source>
+        <translation>删除逗号</translation>
+    </message>
+    <message>
+        <source>Add Comma</source>
+        <translation>添加逗号</translation>
+    </message>
+    <message>
+        <source>Syntax errors</source>
+        <translation>语法错误</translation>
+    </message>
+    <message>
+        <source>Duplicate keys</source>
+        <translation>重复的键</translation>
+    </message>
+    <message>
+        <source>Changed types</source>
+        <translation>类型改变</translation>
+    </message>
+    <message>
+        <source>Misspelled field names</source>
+        <translation>字段名拼写错误</translation>
+    </message>
+    <message>
+        <source>Leading or trailing whitespace</source>
+        <translation>首尾空白字符</translation>
+    </message>
+    <message>
+        <source>Invisible characters</source>
+        <translation>不可见字符</translation>
+    </message>
+    <message>
+        <source>Smart quotes</source>
+        <translation>弯引号</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n key(s) with new problems.</source>
+        <translation>
+            <numerusform>%Ln 个键有新问题。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n key(s) not checked.</source>
+        <translation>
+            <numerusform>%Ln 个键未检查。</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>ProfileServices</name>
     <message>
         <source>The connections were saved by a newer version of Etcdscope. The file is not changed: %1</source>
@@ -7746,6 +7953,26 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>%1 has the letters %2 in this order</source>
         <translation>%1 按此顺序包含字母 %2</translation>
+    </message>
+    <message>
+        <source>a problem of the value</source>
+        <translation>值的某个问题</translation>
+    </message>
+    <message>
+        <source>the value has a problem</source>
+        <translation>值有问题</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) were not checked because of their size or nesting: %1.</source>
+        <translation>
+            <numerusform>%Ln 个值因大小或嵌套深度而未检查：%1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln template(s) were not checked.</source>
+        <translation>
+            <numerusform>%Ln 个模板未检查。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10524,10 +10751,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>集群不再接受此登录。请重新登录。</translation>
     </message>
     <message>
-        <source>Edits of Secrets are not kept on disk. They are lost if Etcdscope or the computer crashes.</source>
-        <translation>对 Secret 的编辑不会保留在磁盘上。Etcdscope 或计算机崩溃时它们会丢失。</translation>
-    </message>
-    <message>
         <source>data directory at r %1</source>
         <translation>数据目录，r %1</translation>
     </message>
@@ -10573,6 +10796,10 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <source>polling at r %1, %2 old</source>
         <comment>a revision, a duration</comment>
         <translation>轮询中，r %1，%2 前的数据</translation>
+    </message>
+    <message>
+        <source>Edits with secrets are not kept on disk. They are lost if Etcdscope or the computer crashes.</source>
+        <translation>含机密的编辑不会保留在磁盘上。Etcdscope 或计算机崩溃时它们会丢失。</translation>
     </message>
 </context>
 <context>
@@ -14354,6 +14581,14 @@ Not available: %2</source>
         <source>Unstage Conflicts</source>
         <translation>取消暂存冲突项</translation>
     </message>
+    <message>
+        <source>Checking the values…</source>
+        <translation>正在检查值…</translation>
+    </message>
+    <message>
+        <source>Apply Anyway</source>
+        <translation>仍然应用</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::AuthenticationGroup</name>
@@ -15699,6 +15934,10 @@ Not available: %2</source>
         <source>last writer of a Kubernetes object</source>
         <translation>Kubernetes 对象的最后写入者</translation>
     </message>
+    <message>
+        <source>a syntax error or a likely mistake</source>
+        <translation>语法错误或可能的失误</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ConfirmationField</name>
@@ -16598,6 +16837,10 @@ Not available: %2</source>
         <source>Delete Originals…</source>
         <translation>删除原键…</translation>
     </message>
+    <message>
+        <source>Copy Anyway</source>
+        <translation>仍然复制</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CredentialView</name>
@@ -17266,10 +17509,6 @@ Not available: %2</source>
         <translation>转到行(&amp;L)…</translation>
     </message>
     <message>
-        <source>Go to &amp;Error</source>
-        <translation>转到错误处(&amp;E)</translation>
-    </message>
-    <message>
         <source>Go to &amp;Bracket</source>
         <translation>转到括号(&amp;B)</translation>
     </message>
@@ -17337,6 +17576,10 @@ Not available: %2</source>
         <source>No value is open.</source>
         <translation>没有打开的值。</translation>
     </message>
+    <message>
+        <source>Go to Next &amp;Problem</source>
+        <translation>转到下一个问题(&amp;P)</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::EffectSheet</name>
@@ -17355,6 +17598,10 @@ Not available: %2</source>
     <message>
         <source>Your entry “%1” is kept.</source>
         <translation>你输入的“%1”已保留。</translation>
+    </message>
+    <message>
+        <source>Checking the values…</source>
+        <translation>正在检查值…</translation>
     </message>
 </context>
 <context>
@@ -18911,16 +19158,16 @@ Not available: %2</source>
         <translation>选项</translation>
     </message>
     <message>
-        <source>Also keep the &amp;values of Kubernetes Secrets</source>
-        <translation>同时保留 Kubernetes Secret 的值(&amp;V)</translation>
+        <source>Also keep the &amp;values of secrets</source>
+        <translation>同时保留机密的值(&amp;V)</translation>
     </message>
     <message>
-        <source>Also keep the values of Kubernetes Secrets</source>
-        <translation>同时保留 Kubernetes Secret 的值</translation>
+        <source>Also keep the values of secrets</source>
+        <translation>同时保留机密的值</translation>
     </message>
     <message>
-        <source>The files are not encrypted. Without this, edits of a Secret and their undo last until its tab is closed.</source>
-        <translation>这些文件未加密。不选此项时，对 Secret 的编辑及其撤销仅保留到标签页关闭。</translation>
+        <source>Without this, Kubernetes Secrets are never stored, and other secrets only if the files are encrypted. Encryption needs a keychain.</source>
+        <translation>不选此项时，Kubernetes Secret 从不存储，其他机密仅在文件已加密时存储。加密需要密钥环。</translation>
     </message>
 </context>
 <context>
@@ -19114,6 +19361,29 @@ Not available: %2</source>
     <message>
         <source>%1 at %2. Load again to see changes.</source>
         <translation>%1（%2）。重新加载可查看变化。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::IgnoredChecksDialog</name>
+    <message>
+        <source>Ignored Checks</source>
+        <translation>已忽略的检查</translation>
+    </message>
+    <message>
+        <source>Key pattern</source>
+        <translation>键模式</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>添加</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>移除</translation>
     </message>
 </context>
 <context>
@@ -19586,16 +19856,20 @@ Not available: %2</source>
         <translation>你修改过的键中没有匹配项。</translation>
     </message>
     <message>
-        <source>Changes of Secrets are kept until you close this tab.</source>
-        <translation>对 Secret 的变更仅保留到本标签页关闭。</translation>
+        <source>Changes with secrets are kept until you close this tab.</source>
+        <translation>含机密的变更仅保留到本标签页关闭。</translation>
     </message>
     <message>
-        <source>The values of Secrets were not kept on disk.</source>
-        <translation>Secret 的值未保留在磁盘上。</translation>
+        <source>undo not saved on disk</source>
+        <translation>撤销记录未保存到磁盘</translation>
     </message>
     <message>
-        <source>They were too large to keep, were not read, or belong to a Secret.</source>
-        <translation>旧值太大未能保留、未曾读取，或属于 Secret。</translation>
+        <source>Values with secrets were not kept on disk.</source>
+        <translation>含机密的值未保留在磁盘上。</translation>
+    </message>
+    <message>
+        <source>They were too large to keep, were not read, or have a secret.</source>
+        <translation>旧值太大未能保留、未曾读取，或含有机密。</translation>
     </message>
 </context>
 <context>
@@ -20163,6 +20437,10 @@ Not available: %2</source>
     <message>
         <source>Schema and Key Pattern…</source>
         <translation>Schema 与键模式…</translation>
+    </message>
+    <message>
+        <source>Ignored Checks…</source>
+        <translation>已忽略的检查…</translation>
     </message>
 </context>
 <context>
@@ -24156,6 +24434,10 @@ Not available: %2</source>
         <source>Undo Discard</source>
         <translation>撤销丢弃</translation>
     </message>
+    <message>
+        <source>Create Anyway</source>
+        <translation>仍然创建</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NoKeysNotice</name>
@@ -25229,10 +25511,38 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::ProblemRow</name>
+    <name>etcdscope::ProblemList</name>
     <message>
-        <source>Go to Error (F8)</source>
-        <translation>转到错误处（F8）</translation>
+        <source>Problems</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>The first %1 problems are shown.</source>
+        <translation>仅显示前 %1 个问题。</translation>
+    </message>
+    <message>
+        <source>Ignore This Problem</source>
+        <translation>忽略此问题</translation>
+    </message>
+    <message>
+        <source>Ignore for This Key</source>
+        <translation>对此键忽略</translation>
+    </message>
+    <message>
+        <source>Ignore for %1</source>
+        <translation>对 %1 忽略</translation>
+    </message>
+    <message>
+        <source>Ignored Checks…</source>
+        <translation>已忽略的检查…</translation>
+    </message>
+    <message>
+        <source>Ignore</source>
+        <translation>忽略</translation>
     </message>
 </context>
 <context>
@@ -27023,10 +27333,6 @@ Not available: %2</source>
         <translation>正在比较…</translation>
     </message>
     <message>
-        <source>The values of this Secret are hidden</source>
-        <translation>此 Secret 的值已隐藏</translation>
-    </message>
-    <message>
         <source>Choose Show Values to resolve its conflicts.</source>
         <translation>选择“显示值”以解决冲突。</translation>
     </message>
@@ -27051,6 +27357,10 @@ Not available: %2</source>
     <message>
         <source>Resolve all conflicts first.</source>
         <translation>请先解决所有冲突。</translation>
+    </message>
+    <message>
+        <source>This value contains secrets</source>
+        <translation>此值包含机密信息</translation>
     </message>
 </context>
 <context>
@@ -27583,6 +27893,13 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::RowTextView</name>
+    <message>
+        <source>Masked text is not copied. Choose Show Values first.</source>
+        <translation>不会复制已遮盖的文本。请先选择“显示值”。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::RunPage</name>
     <message>
         <source>Stop Waiting</source>
@@ -27683,6 +28000,10 @@ Not available: %2</source>
         <source>It may delete %1. At present that is %2.</source>
         <translation>它可能删除%1。目前涉及 %2。</translation>
     </message>
+    <message>
+        <source>Run Anyway</source>
+        <translation>仍然执行</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SaveReportDialog</name>
@@ -27777,14 +28098,6 @@ Not available: %2</source>
     <message>
         <source>Save Anyway</source>
         <translation>仍然保存</translation>
-    </message>
-    <message>
-        <source>%1, counted in the stored value. Click twice to save it anyway.</source>
-        <translation>%1（按存储的值计数）。点击两次可仍然保存。</translation>
-    </message>
-    <message>
-        <source>One mask stands for the whole edit, because it cannot be read as a Secret.</source>
-        <translation>由于无法将其读作 Secret，整个修改以一个掩码表示。</translation>
     </message>
 </context>
 <context>
@@ -28098,11 +28411,46 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::SecretButton</name>
+    <name>etcdscope::SecretActions</name>
     <message>
-        <source>The data of a Kubernetes Secret is hidden again when you select something else.</source>
-        <translation>选择其他内容后，Kubernetes Secret 的数据会再次隐藏。</translation>
+        <source>Reveal Secrets</source>
+        <translation>显示机密信息</translation>
     </message>
+    <message>
+        <source>Secret Patterns…</source>
+        <translation>机密信息模式…</translation>
+    </message>
+    <message>
+        <source>The cluster is not open yet.</source>
+        <translation>集群尚未打开。</translation>
+    </message>
+    <message>
+        <source>Also mask these keys</source>
+        <translation>同时遮盖这些键</translation>
+    </message>
+    <message>
+        <source>Also mask these fields</source>
+        <translation>同时遮盖这些字段</translation>
+    </message>
+    <message>
+        <source>Never mask these keys</source>
+        <translation>从不遮盖这些键</translation>
+    </message>
+    <message>
+        <source>Never mask these fields</source>
+        <translation>从不遮盖这些字段</translation>
+    </message>
+    <message>
+        <source>Secret Patterns</source>
+        <translation>机密信息模式</translation>
+    </message>
+    <message>
+        <source>Passwords, tokens and private keys are masked automatically. Enter one pattern per line, in which * stands for any text. The patterns apply to this connection.</source>
+        <translation>密码、令牌和私钥会自动遮盖。每行输入一个模式，* 代表任意文本。这些模式适用于此连接。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SecretButton</name>
     <message>
         <source>Hide Values</source>
         <translation>隐藏值</translation>
@@ -28110,6 +28458,10 @@ Not available: %2</source>
     <message>
         <source>Show Values</source>
         <translation>显示值</translation>
+    </message>
+    <message>
+        <source>Secrets are masked again when you select something else.</source>
+        <translation>选择其他内容后，机密信息会再次遮盖。</translation>
     </message>
 </context>
 <context>
@@ -29364,6 +29716,11 @@ These steps restore it:</source>
     <message>
         <source>Unstage these keys</source>
         <translation>取消暂存这些键</translation>
+    </message>
+    <message>
+        <source>not saved on disk · %1</source>
+        <comment>a staged change</comment>
+        <translation>未保存到磁盘 · %1</translation>
     </message>
 </context>
 <context>
@@ -32149,8 +32506,8 @@ The certificate claims, without proof: %3</source>
         <translation>此文本为只读。</translation>
     </message>
     <message>
-        <source>No syntax error is known. XML, TOML and INI are not checked.</source>
-        <translation>没有已知的语法错误。XML、TOML 和 INI 不会被检查。</translation>
+        <source>No problems were found in this value.</source>
+        <translation>未在此值中发现问题。</translation>
     </message>
 </context>
 <context>
@@ -32900,6 +33257,14 @@ The certificate claims, without proof: %3</source>
         <source>The work was taken over. Nothing was written to the cluster.</source>
         <translation>已接管这些工作。未向集群写入任何内容。</translation>
     </message>
+    <message>
+        <source>Other local data for a cluster with this ID cannot be decrypted, because its key is not available.</source>
+        <translation>具有此 ID 的集群还有其他本地数据，但其密钥不可用，无法解密。</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>重试</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::WorkShelf</name>
@@ -32972,16 +33337,48 @@ This session does not keep edits on disk. Continue editing to save them to the c
         <translation>旧值无法保留在磁盘上。更改已继续执行，但可能只能在关闭此标签页之前撤销。</translation>
     </message>
     <message>
-        <source>Earlier work on disk has the values of Secrets. If you remove them, those edits and their undo last until this tab is closed.</source>
-        <translation>磁盘上先前的工作包含 Secret 的值。如果将其移除，这些编辑及其撤销仅保留到本标签页关闭。</translation>
-    </message>
-    <message>
         <source>Remove from Disk</source>
         <translation>从磁盘移除</translation>
     </message>
     <message>
         <source>The values of unencrypted Secrets are not kept on disk. Their staged changes and their undo last until this tab is closed. Encrypted Secrets are kept as cipher text.</source>
         <translation>未加密 Secret 的值不会保留在磁盘上。它们的暂存变更和撤销仅保留到本标签页关闭。已加密的 Secret 以密文形式保留。</translation>
+    </message>
+    <message>
+        <source>Local data cannot be decrypted, because the Credential Manager does not provide its key. The file stays unchanged, and opens once the key is back.</source>
+        <translation>无法解密本地数据，因为凭据管理器未提供其密钥。文件保持不变，密钥恢复后即可打开。</translation>
+    </message>
+    <message>
+        <source>Local data cannot be decrypted, because the keychain is locked or does not have its key. The file stays unchanged, and opens once the key is back.</source>
+        <translation>无法解密本地数据，因为密钥环已锁定或其中没有对应的密钥。文件保持不变，密钥恢复后即可打开。</translation>
+    </message>
+    <message>
+        <source>If the key is lost for good, delete the local data in Settings. The file is %1</source>
+        <translation>如果密钥已永久丢失，请在设置中删除本地数据。文件为 %1</translation>
+    </message>
+    <message>
+        <source>Try Again</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Until then, edits and undo in this tab are not kept on disk.</source>
+        <translation>在此之前，本标签页中的编辑和撤销记录不会保留在磁盘上。</translation>
+    </message>
+    <message>
+        <source>Local data opens once its key is unlocked.</source>
+        <translation>密钥解锁后将打开本地数据。</translation>
+    </message>
+    <message>
+        <source>Local data has other edits of keys that you have edited here. It opens once you save or discard yours.</source>
+        <translation>对于您在此编辑过的键，本地数据中有其他编辑。保存或丢弃您的编辑后，本地数据即会打开。</translation>
+    </message>
+    <message>
+        <source>Without an unlocked keychain, values with a secret are not kept on disk. Their staged changes and their undo last until this tab is closed. The options of a saved connection can allow storing them.</source>
+        <translation>没有已解锁的密钥环时，含机密的值不会保留在磁盘上。它们的暂存变更和撤销仅保留到本标签页关闭。可在已保存连接的选项中允许存储它们。</translation>
+    </message>
+    <message>
+        <source>Earlier work on disk has values with secrets. If you remove them, those edits and their undo last until this tab is closed.</source>
+        <translation>磁盘上先前的工作包含带机密的值。如果将其移除，这些编辑及其撤销仅保留到本标签页关闭。</translation>
     </message>
 </context>
 <context>

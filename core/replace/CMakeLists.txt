@@ -7,6 +7,7 @@ etcdscope_room(
   replacescan.h
   USES
   base
+  validation
   text
   kubernetes
   values

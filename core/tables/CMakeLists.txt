@@ -23,6 +23,7 @@ etcdscope_room(
   tabletext.h
   USES
   base
+  validation
   values
   preferences
   store

@@ -19,6 +19,7 @@ etcdscope_room(
   undoer.h
   USES
   base
+  validation
   values
   store
   keys

@@ -219,6 +219,7 @@ etcdscope_room(
   tree/treeplace.h
   USES
   base
+  validation
   store
   values
   keys

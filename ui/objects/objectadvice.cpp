@@ -6,9 +6,9 @@
 #include "core/commands/shellcommand.h"
 #include "core/objects/objectcheck.h"
 #include "core/objects/storedversions.h"
+#include "ui/text/decodingtext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
-#include "ui/values/decodingtext.h"
 #include "ui/workspace/chosenshell.h"
 
 #include <QDateTime>

@@ -22,6 +22,7 @@ etcdscope_room(
   threesides.h
   USES
   base
+  validation
   kubernetes
   values
   preferences

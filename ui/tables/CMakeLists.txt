@@ -17,6 +17,7 @@ etcdscope_room(
   tableview.h
   USES
   base
+  validation
   values
   kubernetes
   preferences

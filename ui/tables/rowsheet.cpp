@@ -2,10 +2,10 @@
 #include "ui/tables/rowsheet.h"
 
 #include "core/tables/slots.h"
+#include "ui/text/formatname.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
 #include "ui/values/valueeditor.h"
-#include "ui/widgets/formatname.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/tabcapture.h"

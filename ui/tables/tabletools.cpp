@@ -5,10 +5,10 @@
 #include "core/query/kubectlcolumns.h"
 #include "core/tables/foldertable.h"
 #include "ui/query/queryfield.h"
+#include "ui/text/formatname.h"
 #include "ui/text/keytext.h"
 #include "ui/values/formatdialog.h"
 #include "ui/values/formatmenu.h"
-#include "ui/widgets/formatname.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/menubutton.h"
 

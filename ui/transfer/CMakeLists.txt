@@ -54,6 +54,7 @@ etcdscope_room(
   transferworkspace.h
   USES
   base
+  validation
   text
   kubernetes
   values

@@ -2,8 +2,8 @@
 #include "ui/values/formatmenu.h"
 
 #include "core/values/valuedecoder.h"
+#include "ui/text/formatname.h"
 #include "ui/widgets/charsetbox.h"
-#include "ui/widgets/formatname.h"
 #include "ui/widgets/menubutton.h"
 
 #include <QCoreApplication>

@@ -2,7 +2,7 @@
 #include "ui/values/linetext.h"
 
 #include "ui/text/format.h"
-#include "ui/widgets/formatname.h"
+#include "ui/text/formatname.h"
 
 namespace etcdscope {
 

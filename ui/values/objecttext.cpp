@@ -6,8 +6,8 @@
 #include "core/values/encryption.h"
 #include "core/values/kubernetesobject.h"
 #include "core/values/valuetext.h"
+#include "ui/text/decodingtext.h"
 #include "ui/text/encryptiontext.h"
-#include "ui/values/decodingtext.h"
 
 #include <QStringList>
 

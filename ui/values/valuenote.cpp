@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/values/valuenote.h"
 
+#include "ui/text/decodingtext.h"
 #include "ui/text/format.h"
 #include "ui/text/textfaultsentence.h"
 #include "ui/values/credentialtext.h"
-#include "ui/values/decodingtext.h"
 #include "ui/values/encryptionchooser.h"
 #include "ui/values/formatmenu.h"
 #include "ui/values/objecttext.h"

@@ -3,7 +3,7 @@
 
 #include "core/values/hexdump.h"
 #include "ui/text/format.h"
-#include "ui/widgets/formatname.h"
+#include "ui/text/formatname.h"
 #include "ui/widgets/linerow.h"
 
 #include <QCoreApplication>

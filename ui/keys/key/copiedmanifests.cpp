@@ -6,8 +6,8 @@
 #include "core/values/encryption.h"
 #include "core/values/kubernetesobject.h"
 #include "core/values/valuedecoder.h"
+#include "ui/text/decodingtext.h"
 #include "ui/text/keytext.h"
-#include "ui/values/decodingtext.h"
 #include "ui/values/objecttext.h"
 
 #include <QStringList>

@@ -89,6 +89,7 @@ KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const KeyActions &
     });
     m_statusUpdate.setSingleShot(true); // the cursor also moves in the middle of an edit
     connect(&m_statusUpdate, &QTimer::timeout, this, &KeyFooter::updateStatus);
+    connect(&m_key.keys().drafts(), &DraftStore::keptChanged, &m_statusUpdate, qOverload<>(&QTimer::start));
     setEditor(editor);
 }
 
