@@ -184,7 +184,9 @@ CommandPalette::Group CommandPalette::matchingActions() const
     Group group{.rank = matches.empty() ? 0 : matches.front().rank, .title = tr("Commands"), .rows = {}};
     for (const Match &match : matches) {
         const QAction *action = match.action;
-        const QString own = ActionRegistry::fullTextOf(action);
+        QString own = ActionRegistry::fullTextOf(action);
+        if (action->isCheckable() && !action->actionGroup())
+            own = (action->isChecked() ? tr("%1 (on)", "a toggle") : tr("%1 (off)", "a toggle")).arg(own);
         const QString text =
             match.term.isEmpty() ? own : tr("%1 · %2", "a command, and what it is for").arg(own, match.term);
         const QString reason = ActionRegistry::reasonOf(action);

@@ -246,7 +246,7 @@ void MainWindow::fillMenus()
     for (FilledMenu &menu : m_menus) {
         QList<QPointer<QAction>> own;
         for (QAction *action : actions) {
-            if (menuOf(ActionRegistry::sectionOf(action)) == menu.id)
+            if (menuOf(ActionRegistry::sectionOf(action)) == menu.id && isInMenuBar(action))
                 own.append(action);
         }
         if (menu.actions == own)

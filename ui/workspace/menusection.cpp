@@ -34,6 +34,30 @@ MainMenu menuOf(MenuSection section)
     return section < MenuSection::Help ? MainMenu::Cluster : MainMenu::Help;
 }
 
+bool isInMenuBar(const QAction *action)
+{
+    static const QByteArrayList pageCommands{"changes.transaction", "maintenance.snapshot",
+                                             "timeline.saveReport"};
+    static const QByteArrayList rareCommands{
+        "keys.copyBase64", "keys.copyCurl",     "keys.copyDelete",   "keys.copyGo",       "keys.copyHex",
+        "keys.copyKeyAs",  "keys.copyManifest", "keys.copyPython",   "keys.copyRevision", "keys.cut",
+        "keys.favourite",  "keys.findNext",     "keys.findPrevious", "keys.fitNames",     "keys.paste",
+        "keys.schema",     "keys.searchValues", "keys.typedTables"};
+    switch (ActionRegistry::sectionOf(action)) {
+    case MenuSection::Viewers:
+    case MenuSection::OtherTab:
+    case MenuSection::KeyTabs:
+    case MenuSection::Folders:
+    case MenuSection::Reading:
+    case MenuSection::LockAgain:
+        return false;
+    case MenuSection::Other:
+        return pageCommands.contains(ActionRegistry::idOf(action));
+    default:
+        return !rareCommands.contains(ActionRegistry::idOf(action));
+    }
+}
+
 QString submenuTitleOf(const QAction *action)
 {
     switch (ActionRegistry::sectionOf(action)) {
@@ -45,22 +69,18 @@ QString submenuTitleOf(const QAction *action)
         return Menus::tr("E&ditor");
     case MenuSection::Theme:
         return Menus::tr("&Theme");
-    case MenuSection::KeyTabs:
-        return Menus::tr("Open Keys");
     case MenuSection::CopyKeyAs:
         return Menus::tr("Copy &As");
     case MenuSection::Time:
-        return Menus::tr("History, &Watch and Compare");
+        return Menus::tr("&Inspect");
     case MenuSection::ValueFile:
     case MenuSection::Transfer:
-        return Menus::tr("&Files and Transfer");
+        return Menus::tr("Import and E&xport");
     case MenuSection::Folders:
     case MenuSection::Reading:
-        return Menus::tr("Folders and &Loading");
+        return Menus::tr("Fo&lders");
     case MenuSection::LockAgain:
         return Menus::tr("Read-Only When &Idle");
-    case MenuSection::Other:
-        return ActionRegistry::groupOf(action);
     default:
         return {};
     }
@@ -95,7 +115,7 @@ void fillMenu(QMenu &menu, QList<QAction *> actions)
         QMenu *&submenu = submenus[title];
         if (!submenu) {
             const MenuSection own = ActionRegistry::sectionOf(action);
-            if (section && *section < own && (own == MenuSection::Time || own == MenuSection::Other))
+            if (section && *section < own && own == MenuSection::Time)
                 menu.addSeparator();
             submenu = menu.addMenu(title);
             submenu->setToolTipsVisible(true);

@@ -27,12 +27,12 @@ enum class MenuSection {
     EditorChanges,
     // View
     Workspaces,
-    Viewers,    ///< a submenu
+    Viewers,
     EditorView, ///< a submenu
     Panels,
     Theme, ///< a submenu
     OtherTab,
-    KeyTabs, ///< a submenu
+    KeyTabs,
     // Key
     NewKey,
     SaveKey,
@@ -52,14 +52,18 @@ enum class MenuSection {
     Session,
     Endpoints,
     Writing,
-    LockAgain, ///< a submenu
-    Other,     ///< a submenu for each group of actions: "Locks", "Log"
+    LockAgain,
+    Other, ///< the commands of a page
     // Help
     Help,
     About,
 };
 
 [[nodiscard]] MainMenu menuOf(MenuSection section);
+
+/// The menu bar has only the common commands. The others are on their page, in a context menu and in the
+/// palette.
+[[nodiscard]] bool isInMenuBar(const QAction *action);
 
 /// Returns the title of the submenu in which the action is, with mnemonic; empty if it is in none.
 [[nodiscard]] QString submenuTitleOf(const QAction *action);

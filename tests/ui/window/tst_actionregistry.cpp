@@ -260,7 +260,7 @@ void TestActionRegistry::menusHaveTheOrderOfTheirSections()
         return found.join(u' ');
     };
     fillMenu(menu, {release, json, copy, second, first});
-    QCOMPARE(texts(menu), QStringLiteral("New Folder New - Copy Copy As - Locks"));
+    QCOMPARE(texts(menu), QStringLiteral("New Folder New - Copy Copy As - Release"));
     QCOMPARE(texts(*menu.actions().at(4)->menu()), QStringLiteral("JSON"));
     fillMenu(menu, {copy});
     QCOMPARE(texts(menu), QStringLiteral("Copy"));

@@ -197,7 +197,7 @@ void TestMainWindow::menusFollowTheTab()
     addSession();
     QCOMPARE(entries(4), QStringLiteral("Reload|Decrypt Kubernetes Objects…|Stop Decrypting|-|"
                                         "Update Endpoints from Member List|"
-                                        "Save This Connection…|Sign In As…|-|Read-Only|-|Log"));
+                                        "Save This Connection…|Sign In As…|-|Read-Only"));
     QVERIFY(menus[4]->isEnabled());
     m_window->showStartPage();
     QCOMPARE(entries(4), QString());
@@ -289,6 +289,9 @@ void TestMainWindow::paletteHasEachActionOnce()
     for (int row = 0; row < model->rowCount(); ++row)
         texts += model->index(row, 1).data().toString() + u'/' + model->index(row, 0).data().toString();
     QVERIFY(texts.size() > 10);
+    QCOMPARE(texts.filter(QStringLiteral(" (on)")).size(),
+             1); // restoring at start; the log is pinned in the other tab
+    QVERIFY(!texts.filter(QStringLiteral("Read-Only (off)")).isEmpty());
     QCOMPARE(texts.removeDuplicates(), 0);
 }
 

@@ -27,6 +27,7 @@
 #include <QFile>
 #include <QLabel>
 #include <QLineEdit>
+#include <QMenuBar>
 #include <QPointer>
 #include <QTemporaryDir>
 #include <QTest>
@@ -77,6 +78,27 @@ private slots:
                                      stop.hint.first(10)));
         }
         QCOMPARE(answerOf(link().members()->list())->size(), size_t(3));
+    }
+
+    void theMenuBarCanBeScanned()
+    {
+        int commands = 0;
+        const std::function<void(const QMenu &, int)> count = [&](const QMenu &menu, int depth) {
+            QList<QAction *> entries = menu.actions();
+            entries.removeIf([](const QAction *entry) { return entry->isSeparator(); });
+            QVERIFY2(entries.size() <= 20 && depth <= 1, qPrintable(menu.title()));
+            for (const QAction *const entry : std::as_const(entries)) {
+                if (entry->menu())
+                    count(*entry->menu(), depth + 1);
+                else
+                    ++commands;
+            }
+        };
+        const QList<QAction *> menus = m_run->window->menuBar()->actions();
+        for (const QAction *const menu : menus)
+            count(*menu->menu(), 0);
+        qInfo() << commands << "commands in the menu bar";
+        QVERIFY(commands > 50 && commands <= 110);
     }
 
     void watchRunsAndTheWriterIsNotLogged()
