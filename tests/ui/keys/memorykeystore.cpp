@@ -365,10 +365,16 @@ std::optional<Error> MemoryKeyStore::refusal(const Transaction &transaction) con
 
 Call<TransactionResult> MemoryKeyStore::commit(const Transaction &transaction)
 {
-    m_commits.push_back(transaction);
-    if (auto act = std::exchange(m_beforeCommit, nullptr))
+    // The validator reads siblings at times of its own, which must not use up what a test has prepared.
+    const bool onlyReads =
+        transaction.conditions.empty() && std::ranges::all_of(transaction.success, [](const Step &step) {
+            return std::holds_alternative<ReadStep>(step);
+        });
+    if (!onlyReads)
+        m_commits.push_back(transaction);
+    if (auto act = onlyReads ? nullptr : std::exchange(m_beforeCommit, nullptr))
         act();
-    const auto failure = std::exchange(m_failure, std::nullopt);
+    const auto failure = onlyReads ? std::nullopt : std::exchange(m_failure, std::nullopt);
     if (!m_online)
         return answered<TransactionResult>(offlineError(RequestFate::NotSent));
     if (failure && !failure->second)

@@ -75,7 +75,8 @@ private slots:
         QFETCH(QByteArray, stored);
         server->etcdctl({"put", "/k"}, stored);
         open();
-        QVERIFY(goTo("/k") && retype("8080", "\"8081\""));
+        QVERIFY(goTo("/k") &&
+                retype("8080", "\"8081\"", stored.startsWith('{') ? "valueReader" : "valueText"));
         ETCDSCOPE_SOON(w->says("valueProblem", "“port” was a number and is now a string"));
         QVERIFY(w->click("valueProblemFix"));
         ETCDSCOPE_SOON(!w->part("valueProblems"));
@@ -246,9 +247,9 @@ private slots:
     }
 
 private:
-    [[nodiscard]] bool retype(const char *from, const char *to) const
+    [[nodiscard]] bool retype(const char *from, const char *to, const char *editor = "valueReader") const
     {
-        const auto reader = [this] { return w->part<CodeEditor>("valueReader"); };
+        const auto reader = [this, editor] { return w->part<CodeEditor>(editor); };
         if (!QTest::qWaitFor([&] { return reader() && !reader()->isReadOnly(); }, 30'000))
             return false;
         reader()->moveCursor(QTextCursor::Start);
