@@ -72,9 +72,8 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     m_work->setContentsMargins(12, 4, 12, 4);
     m_metricsNote->setContentsMargins(12, 4, 12, 4);
     m_metricsField->setObjectName(QStringLiteral("metricsAddresses"));
-    m_metricsField->setAccessibleName(tr("Addresses of metrics"));
-    m_metricsField->setPlaceholderText(
-        tr("Addresses of metrics, separated by spaces, such as http://10.0.0.3:2381"));
+    m_metricsField->setAccessibleName(tr("Metrics URLs"));
+    m_metricsField->setPlaceholderText(tr("Metrics URLs, separated by spaces, such as http://10.0.0.3:2381"));
     m_metricsField->hide();
     buildCharts(actions);
     buildLayout(actions);
@@ -104,7 +103,7 @@ void ClusterBoard::buildCharts(const ClusterActions &actions)
     tools->parts().addWidget(newHeadButton(actions.pause, tools));
     auto *const span = new QComboBox(tools);
     span->setObjectName(QStringLiteral("chartSpan"));
-    span->setAccessibleName(tr("Time span"));
+    span->setAccessibleName(tr("Time range"));
     span->addItem(tr("Last 5 minutes"), 5 * 60'000);
     span->addItem(tr("Last 15 minutes"), 15 * 60'000);
     span->addItem(tr("Last hour"), 60 * 60'000);
@@ -145,9 +144,10 @@ void ClusterBoard::buildLayout(const ClusterActions &actions)
     head->parts().addWidget(newHeadButton(actions.alarms, head));
     head->parts().addWidget(newMoreButton(
         QStringLiteral("clusterMore"), tr("More actions for the cluster"),
-        {actions.add, actions.showMember, actions.promote, actions.update, actions.remove, actions.space,
-         actions.downgrade, actions.compareHashes, actions.findDifferingKeys, actions.readLocally,
-         actions.metrics, actions.exportCsv, actions.exportPng, actions.saveReport},
+        {actions.add, actions.showMember, actions.promote, actions.update, actions.replace, actions.remove,
+         actions.recoverQuorum, actions.space, actions.downgrade, actions.showWork, actions.compareHashes,
+         actions.findDifferingKeys, actions.readLocally, actions.metrics, actions.exportCsv,
+         actions.exportPng, actions.saveReport},
         head));
 
     auto *const content = new QWidget;
@@ -231,7 +231,7 @@ void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
         FindingText text = FindingText::of(
             cause, m_state, one && m_session.settings().login.isSet() && !m_monitor.isTrusted(one->endpoint));
         if (finding.kind == NothingAnswers && tunnelFailure(m_session)) {
-            text.advice = tr("The tunnel does not reach the cluster. Any figures below are old.");
+            text.advice = tr("The cluster is unreachable through the tunnel. Metrics below are stale.");
             text.step = FindingText::Step::None;
         }
         const bool explainsTable = (finding.kind == Proxy || finding.kind == NotListed) && bars.empty();
@@ -261,7 +261,7 @@ void ClusterBoard::refresh(const std::vector<ClusterFinding> &notes)
                                ? QString()
                                : tr("Metrics are not reachable at %1. %2")
                                      .arg(addresses.join(tr(", ")), errorSentence(errors.begin()->second)),
-                           tr("Set the Address…"));
+                           tr("Set Metrics URLs…"));
     m_charts->setHasMetrics(
         errors.empty() ||
         std::ranges::any_of(m_state.members, [](const MemberState &one) { return !one.metrics.empty(); }));
@@ -276,7 +276,7 @@ void ClusterBoard::showVerdict()
     if (m_state.isListed)
         parts += tr("%n voting member(s)", nullptr, m_state.quorum().voters);
     if (const auto &rights = m_session.firstLink()->rights().rights(); rights && !rights->everything)
-        parts += tr("changing members needs the role root, which this user lacks");
+        parts += tr("changing members requires the root role");
     m_summary->setText(parts.join(tr(" · ")));
 }
 

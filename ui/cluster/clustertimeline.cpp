@@ -115,7 +115,7 @@ void ClusterTimeline::showRecent()
     if (const int count = counts[ConnectionLost])
         parts += tr("%n lost connection(s)", nullptr, count);
     if (const int count = counts[MemberStopped])
-        parts += tr("%n outage(s) of a member", nullptr, count);
+        parts += tr("%n member outage(s)", nullptr, count);
     if (const int count = counts[MemberRestarted])
         parts += tr("%n restart(s)", nullptr, count);
     if (const int count = counts[LeaderChanged])
@@ -125,7 +125,7 @@ void ClusterTimeline::showRecent()
     if (const int count = counts[Restored])
         parts += tr("%n restore(s)", nullptr, count);
     if (otherClusters > 0)
-        parts += tr("%n change(s) of the cluster ID", nullptr, otherClusters);
+        parts += tr("%n cluster ID change(s)", nullptr, otherClusters);
     if (const int count = counts[CheckFailed])
         parts += tr("%n failed check(s)", nullptr, count);
     if (m_note)

@@ -103,7 +103,7 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
         return action;
     };
     const auto compareHashes = [this] {
-        m_sheets->message().showMessage(Severity::Note, tr("The members are reading their databases…"));
+        m_sheets->message().showMessage(Severity::Note, tr("Comparing hashes…"));
         m_monitor.compareHashes();
         updateActions();
     };
@@ -129,7 +129,7 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
                    [this] { ask(isV3() && state().hasLearners() ? AddLearner : AddVoter); }),
         .moveLeader = add("moveLeader", tr("Move &Leader…"), Writes, [this] { ask(MoveLeader); }),
         .promote = add("promote", tr("&Promote…"), Writes, [this] { ask(Promote); }),
-        .update = add("update", tr("Change Peer A&ddresses…"), Writes, [this] { ask(Update); }),
+        .update = add("update", tr("Up&date Peer URLs…"), Writes, [this] { ask(Update); }),
         .replace = add("replace", tr("R&eplace Member…"), Writes, [this] { replaceMember(); }),
         .remove = add("remove", tr("&Remove Member…"), Writes, [this] { ask(Remove); }),
         .showMember = add("showMember", tr("Show &Member"), Reads, [this] { showMember(true); }),
@@ -139,10 +139,9 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
             add("findDifferingKeys", tr("&Find Differing Keys…"), Reads, [this] { showDifferingKeys(); }),
         .recoverQuorum = add("recoverQuorum", tr("Recover from Lost &Quorum…"), Reads,
                              [this] { showQuorumGuide(m_session, this); }),
-        .readLocally =
-            add("readLocally", tr("Read Keys from the C&onnected Member Alone"), Reads, readLocally),
+        .readLocally = add("readLocally", tr("All&ow Stale Reads"), Reads, readLocally),
         .pause = add("pause", tr("Pa&use Charts"), Local, [this] { refresh(); }),
-        .metrics = add("metrics", tr("Set the Address of Me&trics…"), Reads, editMetrics),
+        .metrics = add("metrics", tr("Set Me&trics URLs…"), Reads, editMetrics),
         .exportCsv = add("exportCsv", tr("Export Charts as &CSV…"), Local,
                          [this] {
                              exportTo(QStringLiteral("cluster.csv"),
@@ -309,19 +308,20 @@ void ClusterWorkspace::updateActions()
     const auto offer = &ActionRegistry::setUnavailableIf;
     const bool isSilent = std::ranges::none_of(state().runningVoters(), &MemberState::answers);
     const std::pair v2{!isV3(), tr("The v2 API cannot do this.")};
-    const std::pair nobody{!selected(), tr("Select a member in the Cluster workspace first.")};
-    const std::pair unopened{!m_board, tr("Open the Cluster workspace first.")};
-    const std::pair unlisted{!state().isListed, tr("The members are not known.")};
+    const std::pair nobody{!selected(), tr("Select a member on the Cluster page first.")};
+    const std::pair unopened{!m_board, tr("Open the Cluster page first.")};
+    const std::pair unlisted{!state().isListed, tr("The member list is unavailable.")};
     const auto offerChange = [&](QAction *action, const QList<std::pair<bool, QString>> &more) {
         offer(action, QList{unopened,
                             unlisted,
-                            {state().substituteId != 0, tr("No endpoint of this tab answers.")},
+                            {state().substituteId != 0, tr("All endpoints of this tab are unreachable.")},
                             {state().leaderId == 0 && !isSilent,
                              tr("Without a leader, the members cannot be changed.")}} +
                           more);
     };
     offerChange(m_actions.add, {});
-    offerChange(m_actions.moveLeader, {v2, {state().quorum().voters < 2, tr("There is no other voter.")}});
+    offerChange(m_actions.moveLeader,
+                {v2, {state().quorum().voters < 2, tr("There is no other voting member.")}});
     offerChange(
         m_actions.promote,
         {v2, nobody, {selected() && !selected()->member.isLearner, tr("Only a learner can be promoted.")}});
@@ -330,22 +330,23 @@ void ClusterWorkspace::updateActions()
     if (m_replacement && m_replacement->isUnfinished())
         offerChange(m_actions.replace, {});
     else
-        offerChange(m_actions.replace, {v2,
-                                        nobody,
-                                        {!state().hasLearners(), tr("This needs etcd 3.4 or newer.")},
-                                        {selected() && selected()->member.isLearner,
-                                         tr("Remove the learner, and add a new one.")},
-                                        {state().quorum().voters < 2, tr("There is no other voter.")}});
+        offerChange(
+            m_actions.replace,
+            {v2,
+             nobody,
+             {!state().hasLearners(), tr("This needs etcd 3.4 or newer.")},
+             {selected() && selected()->member.isLearner, tr("Remove the learner, and add a new one.")},
+             {state().quorum().voters < 2, tr("There is no other voting member.")}});
     offer(m_actions.showBoard, {{!m_front, tr("All members are shown.")}});
     offer(m_actions.showMember, {nobody});
     offer(m_actions.recoverQuorum, {v2});
     offer(m_actions.compareHashes, {v2,
                                     unopened,
                                     unlisted,
-                                    {isSilent, tr("No voter answers.")},
+                                    {isSilent, tr("No voting member is reachable.")},
                                     {state().hashes.open > 0, tr("The hashes are being compared.")}});
     offer(m_actions.findDifferingKeys,
-          {v2, unopened, unlisted, {state().quorum().voters < 2, tr("There is no other voter.")}});
+          {v2, unopened, unlisted, {state().quorum().voters < 2, tr("There is no other voting member.")}});
     for (QAction *action : {m_actions.pause, m_actions.exportCsv, m_actions.exportPng})
         offer(action, {unopened});
     m_tools->updateActions(selected() ? selected()->member.id : 0);
@@ -425,7 +426,7 @@ void ClusterWorkspace::setMetricsAddresses(const QString &text)
             !url.userInfo().isEmpty() || url.hasQuery()) {
             m_sheets->message().showMessage(
                 Severity::Critical,
-                tr("An address of metrics looks like http://10.0.0.3:2381. It has no user and no query."));
+                tr("Enter a metrics URL such as http://10.0.0.3:2381, without a user or query."));
             return board().editMetricsAddresses(text);
         }
         addresses += url;
@@ -455,11 +456,11 @@ void ClusterWorkspace::sayHashes()
     if (check.error->kind != ErrorKind::Unauthenticated || strangers.isEmpty())
         return message.showMessage(
             Severity::Critical,
-            tr("Not every member told its hash. %1").arg(changeFailureText(*check.error)));
-    message.showMessage(Severity::Warning,
-                        tr("The hashes need a login. Yours was not sent to %1, because those addresses are "
-                           "not part of this connection.")
-                            .arg(QUrl::toStringList(strangers).join(tr(", "))));
+            tr("Not every member returned its hash. %1").arg(changeFailureText(*check.error)));
+    message.showMessage(
+        Severity::Warning,
+        tr("Comparing hashes requires signing in to %1, which this connection does not include.")
+            .arg(QUrl::toStringList(strangers).join(tr(", "))));
     connect(message.addButton(tr("Sign In There"), QStringLiteral("hashesSignIn")), &QPushButton::clicked,
             this, [this, strangers] {
                 for (const QUrl &address : strangers)

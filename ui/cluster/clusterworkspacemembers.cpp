@@ -60,36 +60,35 @@ void ClusterWorkspace::send(MemberSheet &sheet)
     m_sheets->message().dismiss();
     sheet.setSending(true);
 
-    letFinish(
-        m_monitor.apply(change), this, [this, change, open = QPointer(&sheet)](const Result<void> &result) {
-            if (result) {
-                const bool isGuided = m_replacement && m_front == m_replacement;
-                m_awaitedPeer = change.adds() && !isGuided ? change.peerUrls.first() : QString();
-                if (open && open == m_sheets->sheet())
-                    m_sheets->closeSheet();
-                return emit messageRequested(change.kind == MemberChange::Kind::MoveLeader
-                                                 ? tr("The leader has handed over")
-                                                 : tr("The members were changed"));
-            }
-            if (open)
-                open->setSending(false);
-            const Error &error = result.error();
-            QString why = changeFailureText(error);
-            if (error.serverMessage.contains(u"unhealthy cluster") ||
-                error.serverMessage.contains(u"not enough started members")) {
-                const QString missing = MemberText::missingVoters(state(), change.id);
-                why = missing.isEmpty() ? tr("The cluster protects its quorum: the voters have to be "
-                                             "connected for five seconds "
-                                             "first. (%1)")
-                                              .arg(error.serverMessage)
-                                        : tr("%1 (%2)").arg(missing, error.serverMessage);
-            }
-            const QString text = error.mayHaveHappened()
-                                     ? tr("No answer came, and the change cannot be seen in the member list. "
-                                          "It may have happened, or may still happen. %1")
-                                     : tr("Nothing was changed. %1");
-            m_sheets->message().showMessage(Severity::Critical, text.arg(why), error.toString());
-        });
+    letFinish(m_monitor.apply(change), this,
+              [this, change, open = QPointer(&sheet)](const Result<void> &result) {
+                  if (result) {
+                      const bool isGuided = m_replacement && m_front == m_replacement;
+                      m_awaitedPeer = change.adds() && !isGuided ? change.peerUrls.first() : QString();
+                      if (open && open == m_sheets->sheet())
+                          m_sheets->closeSheet();
+                      return emit messageRequested(change.kind == MemberChange::Kind::MoveLeader
+                                                       ? tr("Leadership transferred")
+                                                       : tr("Membership updated"));
+                  }
+                  if (open)
+                      open->setSending(false);
+                  const Error &error = result.error();
+                  QString why = changeFailureText(error);
+                  if (error.serverMessage.contains(u"unhealthy cluster") ||
+                      error.serverMessage.contains(u"not enough started members")) {
+                      const QString missing = MemberText::missingVoters(state(), change.id);
+                      why = missing.isEmpty() ? tr("To protect quorum, etcd requires the voting members to "
+                                                   "be connected for five seconds first. (%1)")
+                                                    .arg(error.serverMessage)
+                                              : tr("%1 (%2)").arg(missing, error.serverMessage);
+                  }
+                  const QString text = error.mayHaveHappened()
+                                           ? tr("Outcome unknown: the member list does not show the change, "
+                                                "but it may have been applied or may still be. %1")
+                                           : tr("Nothing was changed. %1");
+                  m_sheets->message().showMessage(Severity::Critical, text.arg(why), error.toString());
+              });
 }
 
 } // namespace etcdscope

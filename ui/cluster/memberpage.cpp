@@ -29,9 +29,9 @@ MemberPage::MemberPage(const ClusterActions &actions)
                : column == 0        ? ListCell{.text = m_rows[row].first, .tone = Tone::Muted}
                                     : ListCell{.text = m_rows[row].second};
     };
-    m_table = new GroupedList({{tr("Figure"), 34}, {tr("Value")}}, GroupedList::Lines::One, cell, this);
+    m_table = new GroupedList({{tr("Metric"), 34}, {tr("Value")}}, GroupedList::Lines::One, cell, this);
     m_table->setObjectName(QStringLiteral("memberFigures"));
-    m_table->setAccessibleName(tr("Figures"));
+    m_table->setAccessibleName(tr("Metrics"));
     heading().setAccessibleName(tr("Member"));
     m_note->setContentsMargins(16, 6, 12, 6);
     m_command->setObjectName(QStringLiteral("memberCommand"));
@@ -67,7 +67,7 @@ void MemberPage::showMember(const ClusterState &state, const MemberState &one, M
     m_note->setText(command.isEmpty() ? QString()
                                       : tr("Start the member with this command and an empty data directory. "
                                            "Add the options for TLS and quota that the others have."),
-                    tr("Copy the Command"));
+                    tr("Copy Command"));
     m_command->setVisible(!command.isEmpty());
     if (m_command->toPlainText() != command)
         m_command->setPlainText(command);
@@ -75,7 +75,7 @@ void MemberPage::showMember(const ClusterState &state, const MemberState &one, M
     m_rows = MemberText::details(state, one);
     const size_t own = m_rows.size();
     m_rows.insert(m_rows.end(), m_statistics.begin(), m_statistics.end());
-    std::vector<ListGroup> groups{{}, {.title = tr("Statistics of the v2 API")}};
+    std::vector<ListGroup> groups{{}, {.title = tr("v2 API statistics")}};
     for (size_t row = 0; row < m_rows.size(); ++row)
         groups[row >= own].rows.push_back(QByteArray::number(row));
     m_table->setGroups(std::move(groups));

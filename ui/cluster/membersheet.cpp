@@ -27,9 +27,9 @@ MemberSheet::MemberSheet(WriteTarget &target, const ClusterMonitor &monitor, con
     if (change.adds())
         setWords(tr("Add a member to %1").arg(target.text()), tr("Add"));
     else if (change.kind == Promote)
-        setWords(tr("Promote %1 to a voter in %2?").arg(who, target.text()), tr("Promote"));
+        setWords(tr("Promote %1 to a voting member of %2?").arg(who, target.text()), tr("Promote"));
     else if (change.kind == Update)
-        setWords(tr("Change the peer addresses of %1 in %2").arg(who, target.text()), tr("Change"));
+        setWords(tr("Update the peer URLs of %1 in %2").arg(who, target.text()), tr("Update"));
     else if (change.kind == Remove)
         setWords(tr("Remove %1 from %2?").arg(who, target.text()), tr("Remove"), true);
     else
@@ -43,15 +43,15 @@ void MemberSheet::buildFields()
 {
     using enum MemberChange::Kind;
     if (m_change.adds() || m_change.kind == Update) {
-        m_peers = addLine(tr("&Peer addresses"), "memberPeers", m_change.peerUrls.join(u", "),
+        m_peers = addLine(tr("&Peer URLs"), "memberPeers", m_change.peerUrls.join(u", "),
                           tr("https://10.0.0.6:2380"));
     }
     if (m_change.adds()) {
         m_name = addLine(tr("&Name"), "memberName", {}, tr("etcd-4"));
-        m_client = addLine(tr("Client &address"), "memberClient", {}, tr("the same host, port 2379"));
+        m_client = addLine(tr("&Client URL"), "memberClient", {}, tr("the same host, port 2379"));
     }
     if (m_change.kind == AddLearner)
-        m_learner = addSwitch(tr("As a &learner first"), "memberLearner", true);
+        m_learner = addSwitch(tr("Add as &learner"), "memberLearner", true);
     if (m_change.kind == MoveLeader) {
         const ClusterState &state = m_monitor.state();
         m_successor = addChoice(tr("&New leader"), "memberSuccessor", {});
@@ -99,25 +99,24 @@ QString MemberSheet::consequence() const
     const MemberState *const one = state.find(change().id);
     switch (change().kind) {
     case AddLearner:
-        return tr("A learner gets all data but does not vote, so a mistake does no harm. Start it, then "
-                  "promote it.");
+        return tr("A learner replicates all data but does not affect quorum. Start it, then promote it.");
     case AddVoter:
-        return tr("The new member counts for the quorum at once, although it does not run yet.");
+        return tr("The new member counts toward quorum immediately, before it has started.");
     case Promote:
         if (const auto progress = one ? state.progressOf(*one) : std::nullopt)
-            return tr("It has %1 % of the leader's log. The cluster promotes it from 90 %.")
+            return tr("It has replicated %1 % of the leader's Raft log. Promotion requires 90 %.")
                 .arg(int(*progress * 100));
-        return tr(
-            "Its progress is not known here. The cluster promotes it if it has 90 % of the leader's log.");
+        return tr("Its progress is unknown. Promotion requires 90 % of the leader's Raft log.");
     case Update:
-        return tr("The other members use the new addresses at once. The member itself has to listen there.");
+        return tr("The other members use the new URLs immediately. The member must listen on them.");
     case Remove:
         return change().id == state.leaderId
                    ? tr("The member stops and cannot come back with its data. It is the leader, so writes "
                         "wait for an election. Better move the leader first.")
                    : tr("The member stops and cannot come back with its data.");
     case MoveLeader:
-        return tr("%1 hands over. Writes wait for a moment, and all leases get their full time again.")
+        return tr("%1 transfers leadership. Writes pause briefly, and all leases are reset to their full "
+                  "TTL.")
             .arg(MemberText::name(state, state.leaderId));
     }
     return {};
@@ -131,22 +130,22 @@ EffectSheet::Effect MemberSheet::effect() const
     const Quorum after = state.quorumAfter(wanted);
     QStringList lines{consequence()};
     if (const QUrl leader = m_monitor.endpointFor(wanted); !leader.isEmpty() && !m_monitor.isTrusted(leader))
-        lines += tr("The request goes to the leader at %1, with the login of this tab if it has one.")
+        lines += tr("The request goes to the leader at %1, with this tab's credentials, if any.")
                      .arg(leader.toString());
     if (const MemberState *one = state.find(wanted.id);
         one && wanted.kind == Remove && m_monitor.isOnlyEndpoint(one->endpoint))
         lines += tr("This tab has no other endpoint, so it loses its connection.");
     if (wanted.kind != MoveLeader) {
         lines += {QString(), tr("Now: %1").arg(MemberText::quorum(state.quorum()))};
-        lines += (wanted.kind == Update ? tr("If it cannot be reached there: %1") : tr("Afterwards: %1"))
+        lines += (wanted.kind == Update ? tr("If it is unreachable there: %1") : tr("Afterwards: %1"))
                      .arg(MemberText::quorum(after));
     }
     QString danger;
     if (state.mayHideLearners())
-        danger = tr("The v2 API lists learners like voters, so these numbers may be wrong. Changing the "
-                    "address of a learner can make it a voter.");
+        danger = tr("The v2 API lists learners as voting members, so these numbers may be wrong. Updating a "
+                    "learner's URL can promote it.");
     else if (after.spare() < 0 && after.voters > 0 && wanted.kind != MoveLeader && wanted.kind != AddLearner)
-        danger = tr("This can cost the cluster its quorum. Without a quorum, the change cannot be undone.");
+        danger = tr("The cluster can lose quorum. Without quorum, the change cannot be undone.");
     const MemberState *const changed = state.find(wanted.id);
     const bool isChecked = wanted.adds() || (wanted.kind == Remove && changed && changed->isKnownToRun() &&
                                              !changed->member.isLearner);
@@ -158,16 +157,16 @@ QString MemberSheet::addressProblem() const
 {
     const MemberChange wanted = change();
     if (wanted.peerUrls.isEmpty())
-        return tr("Enter a peer address.");
+        return tr("Enter a peer URL.");
     for (const QString &text : wanted.peerUrls + clientUrl().split(u' ', Qt::SkipEmptyParts)) {
         const QUrl url(text, QUrl::StrictMode);
         if ((url.scheme() != u"http" && url.scheme() != u"https") || url.host().isEmpty() ||
             url.port() <= 0 || !url.path().isEmpty() || !url.userInfo().isEmpty() || url.hasQuery())
-            return tr("An address has a scheme, a host and a port, and nothing else: https://10.0.0.6:2380. "
-                      "Separate several with commas.");
+            return tr(
+                "Enter URLs with only a scheme, host and port, separated by commas: https://10.0.0.6:2380");
         for (const MemberState &one : m_monitor.state().members) {
             if (one.member.id != wanted.id && one.member.peerUrls.contains(text))
-                return tr("%1 already has the address %2.")
+                return tr("%1 already uses %2.")
                     .arg(MemberText::name(m_monitor.state(), one.member.id), text);
         }
     }
@@ -188,22 +187,23 @@ QString MemberSheet::problem() const
     if (!one)
         return tr("This member is no longer in the cluster.");
     if (wanted.kind == Update && one->member.isLearner && !state.updatesLearnersSafely())
-        return tr("Before etcd 3.5.31 and 3.6.12, this would turn the learner into a voter. Remove the "
-                  "learner, and add it again with the new address.");
+        return tr("Before etcd 3.5.31 and 3.6.12, this would promote the learner. Remove the learner, and "
+                  "add it again with the new URL.");
     if (wanted.kind == Update)
         return addressProblem();
     if (wanted.kind == Remove)
-        return state.quorumAfter(wanted).voters == 0 ? tr("The last voter cannot be removed.") : QString();
+        return state.quorumAfter(wanted).voters == 0 ? tr("The last voting member cannot be removed.")
+                                                     : QString();
     if (one->reach == MemberState::Reach::Down || one->reach == MemberState::Reach::NeverStarted)
-        return tr("%1 does not run.").arg(MemberText::name(state, wanted.id));
+        return tr("%1 is down.").arg(MemberText::name(state, wanted.id));
     if (wanted.kind == Promote)
-        return !one->member.isLearner                     ? tr("It is a voter already.")
+        return !one->member.isLearner                     ? tr("It is already a voting member.")
                : state.progressOf(*one).value_or(1) < 0.9 ? tr("It has not caught up yet.")
                                                           : QString();
     if (wanted.id == state.leaderId)
-        return tr("It is the leader already.");
+        return tr("It is already the leader.");
     return m_monitor.endpointFor(wanted).isEmpty()
-               ? tr("Only the leader can hand over, and it cannot be reached from here.")
+               ? tr("Only the leader can transfer leadership, and it is unreachable from here.")
                : QString();
 }
 

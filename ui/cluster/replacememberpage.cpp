@@ -110,8 +110,8 @@ QString ReplaceMemberPage::instructions() const
         return tr("The old member is removed first. The new one then copies all data from the leader. You "
                   "confirm each change before it is sent.");
     case Step::Add:
-        return tr("Stop the etcd service of %1 if its host still runs. Then add the new member, with the "
-                  "same or another peer address.")
+        return tr("Stop the etcd service of %1 if its host is still up. Then add the new member, with the "
+                  "same or another peer URL.")
             .arg(m_oldName);
     case Step::Start:
         return QStringList{

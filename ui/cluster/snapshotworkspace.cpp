@@ -123,7 +123,7 @@ void SnapshotWorkspace::addMemberPages(Session &session, ActionRegistry &registr
         return actions;
     };
     QAction *const whatToDo = add("datadir.whatToDo", tr("What to &Do"));
-    QAction *const details = add("datadir.details", tr("&Facts and Members"));
+    QAction *const details = add("datadir.details", tr("&Metadata and Members"));
     QAction *const guide = add("datadir.recoverQuorum", tr("Recover from Lost &Quorum…"));
     whatToDo->setIcon(glyphIcon(Glyph::Information, Tone::Muted));
     ActionRegistry::setUnavailableIf(
@@ -139,7 +139,7 @@ void SnapshotWorkspace::addMemberPages(Session &session, ActionRegistry &registr
     QList<QAction *> ways{m_showCommands, guide, m_saveSnapshot};
     if (m_files->faults.empty()) // the server's own log may know why it does not start
         ways = registered("file.openFile", window()) + ways;
-    QWidget *const steps = withHead(tr("What to Do"), newWhatToDo(*m_files, ways, this));
+    QWidget *const steps = withHead(tr("How to Fix"), newWhatToDo(*m_files, ways, this));
     for (QWidget *page : std::initializer_list<QWidget *>{m_memberPage, overview, steps})
         m_pages->addWidget(page);
 
@@ -223,7 +223,7 @@ QWidget *SnapshotWorkspace::buildLoss(QWidget *parent)
                                                : tr("A new snapshot would have its keys as they are here, "
                                                     "and some may be wrong.")});
         else
-            panel->setContent({.title = tr("This is a database, not a snapshot."),
+            panel->setContent({.title = tr("This is a database file, not a snapshot."),
                                .sentence = tr("Save it as a snapshot to get a file with a checksum.")});
         panel->setVisible(isDamaged || (!m_files && checksum == SnapshotInfo::Checksum::Absent));
         if (!m_files)
@@ -251,13 +251,12 @@ QWidget *SnapshotWorkspace::buildOverview()
     auto *const section = new FrameRow(FrameRow::Kind::Section, page);
     auto *const caption = new CutLabel(section);
     caption->setObjectName(QStringLiteral("snapshotMembersTitle"));
-    caption->setText(tr("Members, as the file lists them. Etcdscope does not contact them."));
+    caption->setText(tr("Members listed in the file. Etcdscope does not contact them."));
     section->parts().addWidget(caption, 1);
     m_learnerNote = new NoteLine(Glyph::Information, QStringLiteral("snapshotLearners"), page);
     m_learnerNote->setContentsMargins(12, 4, 12, 4);
-    m_list =
-        new GroupedList({{tr("Member")}, {tr("Role"), 10}, {tr("Client addresses")}, {tr("Peer addresses")}},
-                        GroupedList::Lines::Two, std::bind_front(&SnapshotWorkspace::cell, this), page);
+    m_list = new GroupedList({{tr("Member")}, {tr("Role"), 10}, {tr("Client URLs")}, {tr("Peer URLs")}},
+                             GroupedList::Lines::Two, std::bind_front(&SnapshotWorkspace::cell, this), page);
     m_list->setObjectName(QStringLiteral("snapshotMembers"));
     m_list->setAccessibleName(tr("Members"));
     setFirstFocus(*page, m_list);
@@ -294,8 +293,8 @@ QWidget *SnapshotWorkspace::buildFacts(QWidget *parent)
             .arg(formatSize(facts.packing.isEmpty() ? facts.fileSize : facts.packedSize),
                  formatExactTime(QDateTime::fromMSecsSinceEpoch(facts.modified))));
     if (!facts.packing.isEmpty())
-        add(tr("Packed as"), "snapshotPacking",
-            tr("%1, %2 when unpacked. Unpack it before you restore it with etcdutl.", "gzip, a size")
+        add(tr("Compression"), "snapshotPacking",
+            tr("%1, %2 uncompressed. Extract it before restoring it with etcdutl.", "gzip, a size")
                 .arg(facts.packing, formatSize(facts.fileSize)));
     if (!facts.nameInArchive.isEmpty())
         add(tr("File in the archive"), "snapshotNameInArchive",
@@ -314,7 +313,7 @@ QWidget *SnapshotWorkspace::buildFacts(QWidget *parent)
     if (!facts.clusterVersion.isEmpty())
         add(tr("Cluster version"), "snapshotClusterVersion", printable(facts.clusterVersion));
     if (facts.appliedIndex > 0)
-        add(tr("Applied raft index"), "snapshotIndex", formatNumber(facts.appliedIndex));
+        add(tr("Raft applied index"), "snapshotIndex", formatNumber(facts.appliedIndex));
     QStringList alarms;
     for (size_t i = 0; i < std::min<size_t>(facts.alarms.size(), 10); ++i)
         alarms += tr("%1 of the member %2")
@@ -327,7 +326,7 @@ QWidget *SnapshotWorkspace::buildFacts(QWidget *parent)
 QString SnapshotWorkspace::checksumText() const
 {
     if (hasCutChecksum(*m_link.snapshot()))
-        return tr("The SHA-256 is cut short, so it could not be checked.");
+        return tr("The SHA-256 is truncated, so it could not be checked.");
     const SnapshotFacts &facts = m_link.snapshot()->facts();
     switch (m_link.snapshot()->checksum()) {
     case SnapshotInfo::Checksum::Absent:

@@ -11,6 +11,7 @@
 #include "ui/text/report/reporthtml.h"
 #include "ui/text/report/reportmarkdown.h"
 #include "ui/text/report/reportoutput.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/jobbar.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
@@ -56,9 +57,8 @@ SaveReportDialog::SaveReportDialog(ReportFacts facts, SessionUsage *usage, QWidg
     connect(buttons, &QDialogButtonBox::accepted, this, &SaveReportDialog::chooseFile);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     QLabel *const note = makeSentences(u"reportNote"_s, this);
-    note->setText(
-        tr("A report has no values, passwords or tokens. It has the names and addresses of members, "
-           "and the addresses of slow clients."));
+    note->setText(tr("A report contains no values, passwords or tokens. It contains the names and addresses "
+                     "of members, and the addresses of slow clients."));
 
     auto *const layout = new QVBoxLayout(this);
     layout->addLayout(buildChoices());
@@ -84,13 +84,14 @@ QLayout *SaveReportDialog::buildChoices()
     m_level->addItem(tr("None", "names of keys"), 0);
     for (int level = 1; level <= maxLevel; ++level)
         m_level->addItem(tr("Down to level %1").arg(level), level);
-    m_level->addItem(tr("Whole names"), KeyLevel::all);
+    m_level->addItem(tr("Full names"), KeyLevel::all);
     m_level->setCurrentIndex(m_level->findData(m_facts.keyLevel.levels));
 
     auto *const row = new QHBoxLayout;
     const auto add = [this, row](const QString &text, QComboBox *box, const QString &name) {
         QLabel *const label = plainLabel(text, this);
         label->setBuddy(box);
+        addColon(*label);
         box->setObjectName(name);
         box->setAccessibleName(withoutMnemonic(text));
         row->addWidget(label);
@@ -99,7 +100,7 @@ QLayout *SaveReportDialog::buildChoices()
         connect(box, &QComboBox::currentIndexChanged, this, &SaveReportDialog::preview);
     };
     add(tr("&Format"), m_format, u"reportFormat"_s);
-    add(tr("Names of &keys"), m_level, u"reportLevel"_s);
+    add(tr("&Key names"), m_level, u"reportLevel"_s);
     row->addStretch();
     return row;
 }
@@ -118,16 +119,16 @@ void SaveReportDialog::followUsage()
     m_progress->setJob(survey);
     m_hasStartedSurvey = m_hasStartedSurvey && isSurveying;
     if (isSurveying) {
-        m_usageBar->showMessage(Note, tr("The keys are being read for the usage…"));
+        m_usageBar->showMessage(Note, tr("Reading keys for the usage section…"));
     } else if (m_facts.usage && !m_facts.isUsageOld) {
         m_usageBar->dismiss();
     } else {
         const bool hasFailed = !m_facts.usageFailure.isEmpty();
-        m_usageBar->showMessage(
-            hasFailed ? Warning : Note,
-            hasFailed       ? m_facts.usageFailure
-            : m_facts.usage ? tr("The usage in this report is old. Finding it out again reads all keys.")
-                            : tr("The report has no usage yet. Finding it out reads all keys."));
+        m_usageBar->showMessage(hasFailed ? Warning : Note,
+                                hasFailed ? m_facts.usageFailure
+                                : m_facts.usage
+                                    ? tr("The usage in this report is stale. Updating it reads all keys.")
+                                    : tr("The report has no usage yet. Adding it reads all keys."));
         QPushButton *const start = m_usageBar->addButton(tr("&Read All Keys"), u"reportSurvey"_s);
         start->setAutoDefault(false);
         // Queued, because the next message removes the button.

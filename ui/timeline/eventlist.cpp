@@ -102,7 +102,7 @@ EventList::EventList(const PastKeys &past, QAction *slowRequests, const QList<QA
     head->parts().addWidget(m_field, 3);
     m_empty->setObjectName(QStringLiteral("timelineEmpty"));
     m_noMatch->setObjectName(QStringLiteral("timelineNoMatch"));
-    m_noMatch->setContent(tr("No event in this span matches"),
+    m_noMatch->setContent(tr("No matching events in this time range"),
                           tr("Events name folders and members, and seldom single keys."));
     buildTable(menu);
 
@@ -253,7 +253,7 @@ void EventList::showCount()
                    : all > 1  ? tr("%1 events").arg(formatNumber(all))
                               : QString();
     if (m_excerpt->droppedEvents > 0 && all > 0)
-        text = tr("%1 · older ones not kept: %2").arg(text, formatNumber(m_excerpt->droppedEvents));
+        text = tr("%1 · older events dropped: %2").arg(text, formatNumber(m_excerpt->droppedEvents));
     m_count->setText(text);
 }
 

@@ -58,8 +58,7 @@ QIcon iconOfLogs(const std::vector<LogFileFacts> &files)
 
 QString repeatSentence(const QString &path)
 {
-    return LogBar::tr("%1 had been added before. It was read again, and counts once.")
-        .arg(LogDialog::nameOf(path));
+    return LogBar::tr("%1 was already added, and has been reloaded.").arg(LogDialog::nameOf(path));
 }
 
 } // namespace
@@ -294,18 +293,16 @@ void LogBar::showNextMessage()
         return;
     for (const LogFileFacts &file : digest->files) {
         if (m_foreignLogs.contains(file.path) &&
-            tell(Severity::Warning,
-                 tr("%1 names no member id that this cluster has. It may be of another cluster, or from "
-                    "before a restore or of a removed member.")
-                     .arg(LogDialog::nameOf(file.path)))) {
+            tell(Severity::Warning, tr("%1 contains no member ID of this cluster. It may be from another "
+                                       "cluster, a removed member, or before a restore.")
+                                        .arg(LogDialog::nameOf(file.path)))) {
             offerRemoval(file.path);
             return;
         }
     }
     for (const QString &copy : m_logs.copies()) {
-        if (tell(
-                Severity::Note,
-                tr("%1 was left out, because another log has all of its text.").arg(LogDialog::nameOf(copy))))
+        if (tell(Severity::Note,
+                 tr("%1 was skipped, because another log contains all of it.").arg(LogDialog::nameOf(copy))))
             return;
     }
     for (const QString &path : m_logs.repeats()) {

@@ -123,7 +123,7 @@ QString LogDialog::factsOf(const LogFileFacts &file)
 {
     QStringList lines{
         QDir::toNativeSeparators(printable(file.path.toUtf8())),
-        tr("Lines: %1. Not understood: %2.").arg(formatNumber(file.lines), formatNumber(file.notUnderstood))};
+        tr("Lines: %1. Not parsed: %2.").arg(formatNumber(file.lines), formatNumber(file.notUnderstood))};
     if (!file.members.isEmpty())
         lines += tr("Members: %1").arg(printable(file.members.join(u", ").left(400).toUtf8()));
     if (file.begin != 0)
@@ -142,7 +142,7 @@ QString LogDialog::problemOf(const LogFileFacts &file)
         return (file.lines > file.notUnderstood ? tr("Only the first part of %1 was read. %2")
                                                 : tr("%1 could not be read. %2"))
             .arg(name, textFaultSentence(*file.fault));
-    return file.lines == file.notUnderstood ? tr("%1 has no line of an etcd log.").arg(name) : QString();
+    return file.lines == file.notUnderstood ? tr("%1 contains no etcd log lines.").arg(name) : QString();
 }
 
 QString LogDialog::questionOf(const LogFileFacts &file)
@@ -151,14 +151,15 @@ QString LogDialog::questionOf(const LogFileFacts &file)
     QStringList sentences;
     if (!file.overlaps.isEmpty())
         sentences +=
-            tr("%1 and %2 overlap in time and seem to be of one member. What both tell of may count twice.")
+            tr("%1 and %2 overlap in time and seem to be from the same member, so events may count twice.")
                 .arg(nameOf(file.overlaps), name);
     if (file.lines > file.notUnderstood && file.members.isEmpty())
         sentences += tr("%1 does not say which member wrote it.").arg(name);
     if (file.lacksYear)
-        sentences += tr("Some lines of %1 have no time, because their year or month is not known.").arg(name);
+        sentences +=
+            tr("Some lines of %1 have no timestamp, because their year or month is unknown.").arg(name);
     if (file.isZoneAssumed)
-        sentences += tr("%1 names no time zone, so UTC is assumed.").arg(name);
+        sentences += tr("%1 has no time zone, so UTC is assumed.").arg(name);
     return sentences.join(u' ');
 }
 

@@ -68,7 +68,7 @@ LogLinesDialog::LogLinesDialog(const LogSet &logs, const LogFilter &filter, bool
     m_text->setTabChangesFocus(true);
     m_text->setWordWrapMode(QTextOption::WrapAnywhere);
     m_text->setFont(monospaceFont());
-    m_values->setToolTip(tr("Log lines can have values, passwords and tokens."));
+    m_values->setToolTip(tr("Log lines can contain values, passwords and tokens."));
     m_values->setAutoDefault(false);
     auto *const close = new QPushButton(tr("Close"), this);
     close->setObjectName(u"logLinesClose"_s);

@@ -153,8 +153,8 @@ void MomentPage::presentTime(qint64 time, qint64 lowest, qint64 highest)
     setTexts(momentText(time),
              lowest == 0         ? tr("The charts show their values at this time.")
              : lowest == highest ? tr("The cluster was at %1 then.").arg(revisionLabel(lowest))
-                                 : tr("The cluster was between %1 and %2 then. etcd keeps no times, so this "
-                                      "is as exact as this tab has seen it.")
+                                 : tr("The cluster was between %1 and %2 then. etcd stores no timestamps, so "
+                                      "this range is what this tab observed.")
                                        .arg(revisionLabel(lowest), revisionLabel(highest)),
              false);
 }
@@ -165,18 +165,17 @@ void MomentPage::presentSpan(TimeSpan requests, bool hasCharts)
         m_facts->setFacts({});
         return setTexts(
             tr("No event is selected"),
-            (hasCharts ? tr("Select an event, or click a time in the charts. Drag to look closer, and press "
-                            "Esc to go "
-                            "back.")
-                       : tr("Select an event to see more about it.")) +
+            (hasCharts ? tr("Select an event, or click a time in the charts. Drag to zoom in, and press Esc "
+                            "to zoom out.")
+                       : tr("Select an event to see its details.")) +
                 QStringLiteral("\n\n") +
-                tr("With a log of etcd for this span, the clients that sent slow requests are ranked here."),
+                tr("Add an etcd log for this time range to see which clients sent slow requests."),
             false);
     }
     m_facts->setFacts({{QStringLiteral("%1"), momentText(requests.begin)},
                        {tr("to %1", "the end of a span"), spanEndText(requests)}});
     m_requests->setSpan(requests);
-    setTexts(tr("Slow requests of the whole span"), {}, true);
+    setTexts(tr("Slow requests in this time range"), {}, true);
 }
 
 void MomentPage::setWhyNoKeys(const QString &reason)

@@ -35,7 +35,7 @@ QString requestTimeText(double seconds)
 
 QString requestText(const SlowRequestGroup &group)
 {
-    const QString call = group.call.isEmpty() ? SlowRequestView::tr("Unknown call") : shortName(group.call);
+    const QString call = group.call.isEmpty() ? SlowRequestView::tr("Unknown method") : shortName(group.call);
     return group.folder.isEmpty() ? call : call + u' ' + shortName(group.folder);
 }
 
@@ -63,9 +63,9 @@ SlowRequestView::SlowRequestView(LogSet &logs, QWidget *parent)
     , m_summary(makeSentences(u"slowSummary"_s, this))
     , m_incomplete(new NoteLine(Glyph::Warning, u"slowIncomplete"_s, this))
     , m_list(new GroupedList(
-          {{.title = tr("Client, call and folder")},
+          {{.title = tr("Client, method and folder")},
            {.title = tr("Requests"), .digits = 10, .isNumber = true},
-           {.title = tr("In all", "the time of some requests"), .digits = 9, .isNumber = true},
+           {.title = tr("Total", "the time of some requests"), .digits = 9, .isNumber = true},
            {.title = tr("Slowest"), .digits = 9, .isNumber = true}},
           GroupedList::Lines::Two, [this](const QByteArray &id, int column) { return cellOf(id, column); },
           this))
@@ -77,8 +77,8 @@ SlowRequestView::SlowRequestView(LogSet &logs, QWidget *parent)
     m_incomplete->setContentsMargins(16, 0, 16, 4);
     m_list->setObjectName(u"slowList"_s);
     m_list->setAccessibleName(tr("Slow requests"));
-    m_note->setText(
-        tr("By default, etcd names clients only for requests over 300 ms.").replace(u" ms"_s, u"\u00a0ms"_s));
+    m_note->setText(tr("By default, etcd logs the client only for requests over 300 ms.")
+                        .replace(u" ms"_s, u"\u00a0ms"_s));
     m_note->setForegroundRole(QPalette::PlaceholderText);
     m_lines->setObjectName(u"slowLines"_s);
     setButtonRole(*m_lines, ButtonRole::Link);
@@ -223,7 +223,7 @@ void SlowRequestView::present(SlowRequestRanking ranking)
         m_incomplete->setText(
             tr("The logs have very many slow requests, so those of up to %1 are missing here.")
                 .arg(requestTimeText(*m_ranking.cutoffSeconds)),
-            tr("Read This Time Again"));
+            tr("Reload This Range"));
     else
         m_incomplete->setText({});
 }
@@ -231,12 +231,12 @@ void SlowRequestView::present(SlowRequestRanking ranking)
 QString SlowRequestView::summary() const
 {
     if (m_ranking.groups.empty())
-        return m_ranking.cutoffSeconds ? QString() : tr("The logs tell of no slow request at this time.");
+        return m_ranking.cutoffSeconds ? QString() : tr("No slow requests were logged at this time.");
     const SlowRequestGroup &first = m_ranking.groups.front();
     const QString count = formatNumber(first.count);
     const QString time = requestTimeText(first.seconds);
     if (first.client.isEmpty())
-        return tr("%1 took the most time: %2, in %3 of %4 slow requests. etcd did not name the client.")
+        return tr("%1 took the most time: %2, in %3 of %4 slow requests. etcd did not log the client.")
             .arg(requestText(first), time, count, formatNumber(m_count));
     return tr("%1 from %2 took the most time: %3, in %4 of %5 slow requests.")
         .arg(requestText(first), shortName(first.client), time, count, formatNumber(m_count));
@@ -257,7 +257,7 @@ ListCell SlowRequestView::cellOf(const QByteArray &id, int column) const
     const QString size = group.bytes > 0 ? formatSize(group.bytes) : QString();
     if (isRest)
         return {.text = tr("All others"), .second = size, .tone = Tone::Muted};
-    return {.text = group.client.isEmpty() ? tr("Client not named") : shortName(group.client),
+    return {.text = group.client.isEmpty() ? tr("Unknown client") : shortName(group.client),
             .second = size.isEmpty() ? requestText(group) : u"%1 · %2"_s.arg(requestText(group), size),
             .tone = group.client.isEmpty() ? std::optional(Tone::Muted) : std::nullopt};
 }

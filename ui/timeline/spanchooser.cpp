@@ -33,7 +33,7 @@ SpanChooser::SpanChooser(bool isLive, QWidget *parent)
           QStringLiteral("timelineSpan"), [this](QMenu &menu) { fill(menu); }, parent))
     , m_minutes(isLive ? spanMinutes[1] : 0)
 {
-    m_button->setToolTip(tr("The time span. Drag in the charts to choose a part of it."));
+    m_button->setToolTip(tr("Time range. Drag in the charts to zoom in."));
     showChoice();
 }
 
@@ -120,7 +120,7 @@ void SpanChooser::setMinutes(int minutes)
 QString SpanChooser::wordsFor(int minutes)
 {
     constexpr int day = 24 * 60;
-    return minutes == 0     ? tr("All times")
+    return minutes == 0     ? tr("All time")
            : minutes < 120  ? tr("Last %1 minutes").arg(minutes)
            : minutes <= day ? tr("Last %1 hours").arg(minutes / 60)
                             : tr("Last %1 days").arg(minutes / day);
@@ -135,7 +135,7 @@ void SpanChooser::fill(QMenu &menu)
     }
     if (!m_isLive || m_logs.end == 0)
         return;
-    addChoice(menu, tr("Time of the logs"), m_showsLogs && !isDragged(), [this] {
+    addChoice(menu, tr("Time range of the logs"), m_showsLogs && !isDragged(), [this] {
         m_dragged.clear();
         m_showsLogs = true;
         showChoice();
@@ -146,7 +146,7 @@ void SpanChooser::fill(QMenu &menu)
 void SpanChooser::showChoice()
 {
     m_button->setWords(isDragged()   ? shortTimesText({m_dragged.back().begin, m_dragged.back().end})
-                       : m_showsLogs ? tr("Time of the logs")
+                       : m_showsLogs ? tr("Time range of the logs")
                                      : wordsFor(m_minutes));
 }
 

@@ -308,7 +308,7 @@ void TimelineCharts::describe()
         }
     };
     addSpans(m_excerpt->unseen, tr("Not recorded from %1 to %2"));
-    addSpans(m_excerpt->onlyLogged, tr("Only logs tell of the time from %1 to %2"));
+    addSpans(m_excerpt->onlyLogged, tr("Logs only from %1 to %2"));
     setAccessibleDescription(lines.join(u'\n'));
     update();
 }

@@ -155,7 +155,7 @@ void TimelineCharts::paintBands(QPainter &painter) const
     for (const TimeSpan &span : m_excerpt->unseen)
         hatch(span, tr("not recorded"), false);
     for (const TimeSpan &span : m_excerpt->onlyLogged)
-        hatch(span, tr("only logs tell of this time"), true);
+        hatch(span, tr("logs only"), true);
     if (const TimelineEvent *const event = selectedEvent(); event && event->latest != 0)
         painter.fillRect(band(extentOf(*event), 7), tint(palette().color(QPalette::Link), 36));
     if (m_drag)

@@ -103,9 +103,8 @@ void TimelinePage::buildActions(ActionRegistry &registry)
         registry.add(this, {.id = "timeline.requests", .text = tr("Slow Re&quests"), .group = group});
     m_requests->setIcon(glyphIcon(Glyph::Hourglass));
     ActionRegistry::setUnavailable(m_requests, tr("The timeline shows no log."));
-    m_back =
-        registry.add(this, {.id = "timeline.back", .text = tr("&Back to the Span Before"), .group = group});
-    ActionRegistry::setUnavailable(m_back, tr("Drag in the charts to choose a span first."));
+    m_back = registry.add(this, {.id = "timeline.back", .text = tr("&Zoom Out"), .group = group});
+    ActionRegistry::setUnavailable(m_back, tr("Drag in the charts to zoom in first."));
     m_report =
         registry.add(m_session && parentWidget() ? parentWidget() : this,
                      {.id = "timeline.saveReport",
@@ -260,8 +259,8 @@ void TimelinePage::refresh()
     m_charts->setVisible(span().end != 0);
     m_list->setExcerpt(m_excerpt);
     m_logBar->setForeignLogs(m_excerpt->foreignLogs);
-    ActionRegistry::setUnavailableIf(
-        m_back, {{!m_span->isDragged(), tr("Drag in the charts to choose a span first.")}});
+    ActionRegistry::setUnavailableIf(m_back,
+                                     {{!m_span->isDragged(), tr("Drag in the charts to zoom in first.")}});
     ActionRegistry::setUnavailableIf(m_requests,
                                      {{spanOfRequests().end == 0, tr("The timeline shows no log.")}});
     if (!m_session)
@@ -279,23 +278,22 @@ void TimelinePage::showRecording()
     if (m_recorder)
         m_since->setToolTip(
             plainToolTip(m_recorder->isKept()
-                             ? tr("Recorded while this tab is connected, and kept for the next start.")
-                             : tr("Recorded while this tab is connected, and forgotten when it closes.")));
+                             ? tr("Recorded while this tab is connected, and saved as local data.")
+                             : tr("Recorded while this tab is connected, and discarded when it closes.")));
 
     const QString addLog = ActionRegistry::plainTextOf(m_logBar->addFileAction());
-    const QString aboutLogs =
-        tr("A log of etcd fills in the past: elections, starts, panics and slow requests.");
+    const QString aboutLogs = tr("An etcd log adds past elections, starts, panics and slow requests.");
     const qint64 lookedSince = seen.empty() ? 0 : std::max(seen.back().begin, span().begin);
     if (m_logs.isReading())
         m_list->setEmptyText(tr("Reading the logs…"), {});
     else if (m_span->isDragged())
-        m_list->setEmptyText(tr("No events are known in this span"), {}, ActionRegistry::plainTextOf(m_back));
+        m_list->setEmptyText(tr("No events in this time range"), {}, ActionRegistry::plainTextOf(m_back));
     else if (m_span->endsNow() && !seen.empty() && seen.back().end >= span().end - 30'000 &&
              m_excerpt->droppedEvents == 0)
         m_list->setEmptyText(tr("Nothing has happened since %1.").arg(momentText(lookedSince)), aboutLogs,
                              addLog);
     else if (m_session || m_digest)
-        m_list->setEmptyText(tr("No events are known in this span"), aboutLogs, addLog);
+        m_list->setEmptyText(tr("No events in this time range"), aboutLogs, addLog);
     else
         m_list->setEmptyText(tr("No log has been added"), aboutLogs, addLog);
 }
@@ -335,7 +333,7 @@ void TimelinePage::showSelection()
         m_keys->setText(offersRestore ? tr("Restore &Namespace…")
                         : isBefore    ? tr("&Keys Before This")
                                       : tr("&Keys at This Time"));
-    const QString whyNot = event && event->isForeign ? tr("The log of this event may be of another cluster.")
+    const QString whyNot = event && event->isForeign ? tr("This event's log may be from another cluster.")
                            : event || time != 0      ? m_past->whyNot(m_revision, time)
                                                      : QString();
     if (m_keys)
@@ -414,9 +412,11 @@ void TimelinePage::hideEvent(QHideEvent *)
 
 void TimelinePage::resizeEvent(QResizeEvent *)
 {
+    constexpr int linesForTwoCharts = 28;
     constexpr int linesForFourCharts = 40;
     constexpr int digitsForWords = 135;
-    m_charts->setMaxCharts(height() < linesForFourCharts * fontMetrics().height() ? 2 : 4);
+    const int lines = height() / fontMetrics().height();
+    m_charts->setMaxCharts(lines < linesForTwoCharts ? 1 : lines < linesForFourCharts ? 2 : 4);
     m_reportButton->setToolButtonStyle(width() < digitsForWords * fontMetrics().horizontalAdvance(u'0')
                                            ? Qt::ToolButtonIconOnly
                                            : Qt::ToolButtonTextBesideIcon);

@@ -44,22 +44,22 @@ EffectSheet::Effect MeasureSheet::describe() const
     const QString member = status && monitor ? MemberText::name(monitor->state(), status->memberId)
                                              : m_session.endpointInUse().authority();
     QStringList parts;
-    parts += m_bytes > 0 ? tr("The member %1 reads its whole database and sends it as a snapshot: %2.")
-                               .arg(member, formatSize(m_bytes))
-                         : tr("The member %1 reads its whole database and sends it as a snapshot. It does "
-                              "not say how large that is.")
-                               .arg(member);
-    parts += tr("That loads its disk and the network, and its file can grow faster meanwhile. Where "
-                "authentication is enabled, it needs the role root.");
+    parts += m_bytes > 0
+                 ? tr("The member %1 reads its whole database and sends it as a snapshot: %2.")
+                       .arg(member, formatSize(m_bytes))
+                 : tr("The member %1 reads its whole database and sends it as a snapshot of unknown size.")
+                       .arg(member);
+    parts += tr("This loads its disk and the network, and its DB size can grow faster meanwhile. With "
+                "authentication enabled, it requires the root role.");
     if (!m_room)
-        return {.text = parts.join(u"\n\n"), .problem = tr("Looking for free space…")};
+        return {.text = parts.join(u"\n\n"), .problem = tr("Checking free space…")};
     const QString folder = QDir::toNativeSeparators(m_room->folder);
     const QString free = formatSize(m_room->freeBytes);
     if (!m_room->isEnough)
         return {.text = parts.join(u"\n\n"),
                 .problem = lackOfRoomSentence(m_bytes, m_room->freeBytes, folder)};
-    parts += tr("The snapshot is kept in %1, where %2 are free, in a file that has no name. It holds every "
-                "value, secrets too. It is gone with the next estimate, or when this tab closes.")
+    parts += tr("The snapshot is stored as an unnamed temporary file in %1 (%2 free). It contains every "
+                "value, including secrets, and is deleted with the next estimate or when this tab closes.")
                  .arg(folder, free);
     return {.text = parts.join(u"\n\n")};
 }

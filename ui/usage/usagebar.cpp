@@ -33,7 +33,7 @@ UsageBar::UsageBar(QWidget *parent)
 {
     setObjectName(QStringLiteral("usageBar"));
     setAccessibleRole(*this, QAccessible::Chart);
-    setAccessibleName(tr("Parts of the database file"));
+    setAccessibleName(tr("DB size breakdown"));
     QSizePolicy policy(QSizePolicy::Expanding, QSizePolicy::Preferred);
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
@@ -60,7 +60,7 @@ void UsageBar::setReport(const UsageReport &report, qint64 quota)
     m_parts = std::move(parts);
     m_quota = quota;
     m_quotaText = quota > 0              ? tr("Quota %1").arg(formatSize(quota))
-                  : report.memberId != 0 ? tr("Quota not known")
+                  : report.memberId != 0 ? tr("Quota unknown")
                                          : QString();
     if (!m_quotaText.isEmpty())
         spoken += m_quotaText;

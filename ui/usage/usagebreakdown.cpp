@@ -321,10 +321,10 @@ void UsageBreakdown::Private::explain()
     const UsageSurvey *const survey = usage.survey();
     if (m_shown && !isAnswered && survey &&
         (survey->state() == Job::State::Running || survey->state() == Job::State::Waiting))
-        m_note->setText(UsageBreakdown::tr("The rows change when all keys are read."));
+        m_note->setText(UsageBreakdown::tr("The rows update once all keys are read."));
     else if (m_shown && !isAnswered)
-        m_note->setText(UsageBreakdown::tr("The rows are still those of the choice before."),
-                        UsageBreakdown::tr("Try Again"));
+        m_note->setText(UsageBreakdown::tr("The rows still show the previous filter and grouping."),
+                        UsageBreakdown::tr("Retry"));
     else if (m_shown && filter.isEmpty() && model->rowCount() == 0)
         m_note->setText(UsageBreakdown::tr("There are no keys, and no old revisions."));
     else

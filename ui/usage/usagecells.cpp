@@ -49,7 +49,7 @@ QString UsageCells::title(UsageColumn column, const UsageGrouping &grouping)
     case UsageColumn::Old:
         return tr("Old revisions");
     case UsageColumn::Revisions:
-        return tr("Number");
+        return tr("Count");
     case UsageColumn::Deleted:
         return tr("Deleted");
     case UsageColumn::Overhead:
@@ -88,17 +88,17 @@ QString UsageCells::explanation(UsageColumn column)
     case UsageColumn::Name:
         break;
     case UsageColumn::Current:
-        return tr("The values that the keys have now");
+        return tr("Current values of the keys");
     case UsageColumn::Old:
-        return tr("Former values of keys that exist");
+        return tr("Previous values of existing keys");
     case UsageColumn::Revisions:
-        return tr("The number of old revisions, also of deleted keys");
+        return tr("Number of old revisions, including deleted keys");
     case UsageColumn::Deleted:
-        return tr("The values of keys that no longer exist");
+        return tr("Values of deleted keys");
     case UsageColumn::Overhead:
-        return tr("Names, records and unfilled pages");
+        return tr("Key names, metadata and unfilled pages");
     case UsageColumn::Keys:
-        return tr("The number of keys that exist");
+        return tr("Number of existing keys");
     case UsageColumn::Writes:
     case UsageColumn::Deletes:
     case UsageColumn::Bytes:
@@ -187,7 +187,7 @@ QString UsageCells::mainPart(const UsageFigures &figures)
 QString UsageCells::sizeDetails(const UsageNode &node, bool isExact)
 {
     if (node.unlisted)
-        return tr("The size is not known: this is new, or was too small for a row of its own.");
+        return tr("Size unknown: this is new, or was too small for its own row.");
     const UsageFigures &figures = node.row->figures;
     QStringList lines{tr("Current: %1 in %2").arg(formatSize(figures.currentBytes), keysText(figures.keys))};
     if (figures.oldBytes > 0)
@@ -198,7 +198,7 @@ QString UsageCells::sizeDetails(const UsageNode &node, bool isExact)
         lines += tr("Number of old revisions: %1").arg(formatNumber(figures.oldRevisions));
     lines += tr("Overhead: %1").arg(formatSize(figures.overheadBytes));
     if (!isExact)
-        lines += tr("All but the current values is estimated.");
+        lines += tr("Everything except current values is estimated.");
     return lines.join(u'\n');
 }
 
@@ -215,7 +215,7 @@ QString UsageCells::rateDetails(const WriteRate &rate)
     if (rate.uncertainWrites > 0)
         lines += tr("Up to %Ln more write(s) may not be counted.", nullptr, cellCount(rate.uncertainWrites));
     if (rate.lease != 0)
-        lines += tr("Last written with the lease %1").arg(QString::number(quint64(rate.lease), 16));
+        lines += tr("Last written with lease %1").arg(QString::number(quint64(rate.lease), 16));
     return lines.join(u'\n');
 }
 

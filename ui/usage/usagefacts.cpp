@@ -52,10 +52,10 @@ QList<Fact> writeFacts(SessionUsage &usage, const WriteRates &rates)
     else if (isKey && rate.now.writes == 0)
         facts += Fact{UsageFacts::tr("not being written"), {}};
     else if (isKey)
-        facts += Fact{UsageFacts::tr("rewritten %1 times a second"), factRate(rate.current.writes)};
+        facts += Fact{UsageFacts::tr("rewritten %1 times/s"), factRate(rate.current.writes)};
     else
-        facts += Fact{culprit.name.isEmpty() ? UsageFacts::tr("%1 writes a second in all")
-                                             : UsageFacts::tr("%1 writes a second in this folder"),
+        facts += Fact{culprit.name.isEmpty() ? UsageFacts::tr("%1 writes/s in total")
+                                             : UsageFacts::tr("%1 writes/s in this folder"),
                       factRate(rate.now.writes)};
     if (!rate.isUnknown && rate.missed >= 3'000)
         facts += Fact{UsageFacts::tr("%1 of the last minute not counted"),
@@ -70,7 +70,7 @@ QList<Fact> writeFacts(SessionUsage &usage, const WriteRates &rates)
         !manager.isEmpty())
         facts += Fact{UsageFacts::tr("writer %1"), shortName(manager)};
     else if (isKey && rate.lease != 0)
-        facts += Fact{UsageFacts::tr("written with the lease %1"), leaseText(rate.lease)};
+        facts += Fact{UsageFacts::tr("written with lease %1"), leaseText(rate.lease)};
     return facts;
 }
 
@@ -106,7 +106,7 @@ QList<Fact> usageFacts(SessionUsage &usage)
             calls += shortName(call.method) + u' ' + factRate(call.perSecond);
     }
     if (!calls.isEmpty())
-        facts += Fact{UsageFacts::tr("calls a second: %1"), calls.join(UsageFacts::tr(", "))};
+        facts += Fact{UsageFacts::tr("RPC/s: %1"), calls.join(UsageFacts::tr(", "))};
     return facts;
 }
 

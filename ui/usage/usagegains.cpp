@@ -95,7 +95,8 @@ QString UsageGains::refillWarning(const UsageReport &report, qint64 revision) co
         forecast->secondsLeft + double(report.compactionGain(revision)) / forecast->bytesPerSecond;
     if (seconds > 24 * 3'600)
         return {};
-    return tr("Stop the writer first, or it is full again in about %1.").arg(FindingText::timeLeft(seconds));
+    return tr("Stop the writer first, or the database is full again in about %1.")
+        .arg(FindingText::timeLeft(seconds));
 }
 
 void UsageGains::refresh()
@@ -114,7 +115,7 @@ void UsageGains::refresh()
         m_compactGain->setText(typed.isRefusedTime() ? typed.note
                                                      : QString(typed.note + u' ' + m_compactGain->text()));
     if (m_usage.isCompactedSince())
-        m_compactGain->setText(tr("What another compaction frees is not known."));
+        m_compactGain->setText(tr("What another compaction frees is unknown."));
     const std::optional<MemberStatus> now = m_usage.changedSizes();
     if (now)
         m_defragmentGain->setText(defragmentationSentence(now->databaseSize - now->databaseInUse));

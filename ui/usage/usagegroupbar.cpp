@@ -102,7 +102,7 @@ void UsageGroupBar::makeFieldRow()
     m_fieldRow = row;
     m_field = new QLineEdit(row);
     m_field->setObjectName(QStringLiteral("usageGroupField"));
-    m_field->setAccessibleName(tr("Field or fact to group by"));
+    m_field->setAccessibleName(tr("Field or metadata to group by"));
     m_field->setPlaceholderText(m_field->accessibleName());
     m_fields = new QStringListModel(this);
     auto *const completer = new QCompleter(m_fields, m_field);
@@ -152,7 +152,7 @@ void UsageGroupBar::refresh()
     writer->setEnabled(m_report->hasManagers);
     writer->setToolTip(plainToolTip(
         m_report->hasManagers ? tr("The newest manager in the managedFields of an object")
-                              : tr("etcd does not say who writes, and no object here has managedFields.")));
+                              : tr("etcd does not record writers, and no object here has managedFields.")));
     const QString other = m_grouping.kind == UsageGrouping::Kind::Level
                               ? UsageCells::title(UsageColumn::Name, m_grouping)
                               : tr("Other");
@@ -177,7 +177,7 @@ void UsageGroupBar::offerOthers()
                   grouping == m_grouping, [this, grouping] { choose(grouping); });
     }
     menu->addSeparator();
-    addChoice(*menu, tr("Field or Fact…"), m_grouping.kind == UsageGrouping::Kind::Subject, [this] {
+    addChoice(*menu, tr("Field or Metadata…"), m_grouping.kind == UsageGrouping::Kind::Subject, [this] {
         m_fieldRow->show();
         m_field->setFocus(Qt::OtherFocusReason);
         m_field->selectAll();
@@ -212,7 +212,7 @@ void UsageGroupBar::takeField()
     const QString typed = m_field->text().trimmed();
     const std::optional<QuerySubject> subject = QuerySubject::read(typed);
     if (!subject) {
-        m_fieldNote->setText(tr("Type a field such as metadata.name, or a fact such as @lease."));
+        m_fieldNote->setText(tr("Type a field such as metadata.name, or key metadata such as @lease."));
         return announce(*m_fieldNote, m_fieldNote->text());
     }
     choose({.kind = UsageGrouping::Kind::Subject, .subject = *subject});

@@ -30,6 +30,7 @@ UsageHead::UsageHead(SessionUsage &usage, const UsageActions &actions, QWidget *
     : QWidget(parent)
     , m_usage(usage)
     , m_first(new FrameRow(FrameRow::Kind::Head, this))
+    , m_second(new FrameRow(FrameRow::Kind::Second, this))
     , m_sentence(makeSentences(QStringLiteral("usageSentence"), this))
     , m_mark(plainLabel({}, this))
     , m_facts(new FactsLabel(this))
@@ -64,15 +65,14 @@ UsageHead::UsageHead(SessionUsage &usage, const UsageActions &actions, QWidget *
     progress->addWidget(m_step);
     progress->addWidget(m_bar);
     progress->addWidget(stop);
-    auto *const second = new FrameRow(FrameRow::Kind::Second, this);
-    second->parts().addWidget(m_facts, 1);
-    second->parts().addWidget(m_progress);
+    m_second->parts().addWidget(m_facts, 1);
+    m_second->parts().addWidget(m_progress);
 
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(m_first);
-    layout->addWidget(second);
+    layout->addWidget(m_second);
 
     const auto followSurvey = [this] {
         m_bar->setJob(m_usage.survey());
@@ -81,6 +81,14 @@ UsageHead::UsageHead(SessionUsage &usage, const UsageActions &actions, QWidget *
     connect(&usage, &SessionUsage::surveyChanged, this, followSurvey);
     connect(m_bar, &JobBar::ticked, this, &UsageHead::showProgress);
     followSurvey();
+}
+
+void UsageHead::addParts(QWidget *button, QWidget *size, const QList<QWidget *> &forecast)
+{
+    m_first->parts().insertWidget(m_first->parts().indexOf(m_mark) + 1, button);
+    m_second->parts().insertWidget(0, size);
+    for (QWidget *const part : forecast)
+        m_second->parts().insertWidget(m_second->parts().indexOf(m_progress), part);
 }
 
 void UsageHead::refresh(qint64 quota)
@@ -92,12 +100,11 @@ void UsageHead::refresh(qint64 quota)
     if (!report)
         return;
     m_mark->setText(report->isExact ? tr("Exact at r %1").arg(formatNumber(report->at.value))
-                                    : tr("Sizes are estimated"));
+                                    : tr("Estimated"));
     const QString time = formatExactTime(QDateTime::fromMSecsSinceEpoch(report->time));
     m_mark->setToolTip(plainToolTip(
         report->isExact ? tr("Read at %1.").arg(time)
-                        : tr("Estimated at %1, from the number of versions and the present size of each key.")
-                              .arg(time)));
+                        : tr("Estimated at %1, from each key's version count and current size.").arg(time)));
 }
 
 void UsageHead::showSentence(qint64 quota)
@@ -108,9 +115,9 @@ void UsageHead::showSentence(qint64 quota)
     if (report)
         sentence = culpritSentence(*report, m_usage.culprit(), quota);
     else if (survey && survey->isActive())
-        sentence.before = tr("Finding out what fills the database…");
+        sentence.before = tr("Analyzing database usage…");
     else
-        sentence.before = tr("What fills the database is not known.");
+        sentence.before = tr("Database usage is unknown.");
     // A name has no blanks at which the line could break.
     const QString name =
         m_sentence->fontMetrics().elidedText(sentence.name, Qt::ElideMiddle, std::max(200, width() * 2 / 5));

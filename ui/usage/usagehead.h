@@ -35,6 +35,8 @@ public:
 
     /// `quota` is in bytes; 0 = not known.
     void refresh(qint64 quota);
+    /// Puts `button` before "Measure Exactly", and `size` and `forecast` around the facts.
+    void addParts(QWidget *button, QWidget *size, const QList<QWidget *> &forecast);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -46,6 +48,7 @@ private:
 
     SessionUsage &m_usage;
     FrameRow *m_first;
+    FrameRow *m_second;
     QLabel *m_sentence;
     QLabel *m_mark;
     FactsLabel *m_facts;

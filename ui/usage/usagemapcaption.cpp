@@ -63,7 +63,7 @@ void UsageMapCaption::refresh()
     const UsageNode &folder = m_map.folder();
     m_back->setVisible(m_map.canGoBack());
     m_title->setText(folder.parent ? tr("Space in %1").arg(usageRowName(*folder.row))
-                                   : tr("Space of all rows"));
+                                   : tr("Space in all rows"));
     const UsageFigures &figures = folder.row->figures;
     const std::array sizes{figures.currentBytes, figures.oldBytes, figures.deletedBytes,
                            figures.overheadBytes};

@@ -94,7 +94,7 @@ void UsageRowActions::refresh()
     ActionRegistry::setUnavailableIf(m_open, {unselected, unnamed});
     ActionRegistry::setUnavailableIf(m_history, {unselected, unnamed});
     ActionRegistry::setUnavailableIf(
-        m_watch, {unselected, {!m_model.hasRates(), tr("Nothing changes in a snapshot.")}, unnamed});
+        m_watch, {unselected, {!m_model.hasRates(), tr("A snapshot cannot be watched.")}, unnamed});
     ActionRegistry::setUnavailableIf(m_copy,
                                      {unselected, {row().row->name.isEmpty(), tr("This row has no name.")}});
 }

@@ -18,6 +18,7 @@
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/itempage.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAction>
@@ -72,27 +73,31 @@ UsageSummary::UsageSummary(Session &session, SessionUsage &usage, const WriteTar
 
 QWidget *UsageSummary::buildFile(const WriteTarget &target)
 {
-    auto *const file = new QWidget(this);
-    m_size = new FactsLabel(file);
+    m_size = new FactsLabel(this);
     m_size->setObjectName(QStringLiteral("usageFile"));
-    m_forecastIcon = new QLabel(file);
-    m_forecast = plainLabel({}, file);
+    m_size->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
+    m_size->setMinimumWidth(1);
+    m_size->setContentsMargins(0, 0, 16, 0); // its facts are painted further apart than its text
+    m_forecastIcon = new QLabel(this);
+    m_forecast = plainLabel({}, this);
     m_forecast->setObjectName(QStringLiteral("usageForecast"));
+    m_details = new QAction(tr("Details"), this);
+    m_details->setObjectName(QStringLiteral("usageDetails"));
+    m_details->setToolTip(tr("DB size breakdown, compaction and defragmentation"));
+    m_details->setCheckable(true);
+    connect(m_details, &QAction::triggered, this, [this] {
+        m_hasChosenDetails = true;
+        refresh();
+    });
+    m_head->addParts(newHeadButton(m_details, this), m_size, {m_forecastIcon, m_forecast});
+
+    auto *const file = new QWidget(this);
     m_bar = new UsageBar(file);
     m_gains = new UsageGains(m_usage, target, file);
-    auto *const above = new QHBoxLayout;
-    above->setSpacing(6);
-    above->addWidget(m_size, 1);
-    above->addWidget(m_forecastIcon);
-    above->addWidget(m_forecast);
     auto *const layout = new QVBoxLayout(file);
-    layout->setContentsMargins(16, 10, 16, 8);
-    layout->setSpacing(4);
-    layout->addLayout(above);
+    layout->setContentsMargins(16, 4, 16, 4);
+    layout->setSpacing(0);
     layout->addWidget(m_bar);
-    layout->addSpacing(2);
-    layout->addWidget(newLine(file));
-    layout->addSpacing(4);
     layout->addWidget(m_gains);
     return file;
 }
@@ -137,7 +142,10 @@ void UsageSummary::refresh()
     m_head->refresh(quota);
     showAge(report.get());
     showNotes();
-    m_file->setVisible(report != nullptr);
+    constexpr int linesForDetails = 38; // a lower window needs its height for the table
+    if (!m_hasChosenDetails)
+        m_details->setChecked(window()->height() >= linesForDetails * fontMetrics().height());
+    m_file->setVisible(report && m_details->isChecked());
     if (!report)
         return;
     const auto &rights = m_session.firstLink()->rights().rights();
@@ -153,13 +161,13 @@ void UsageSummary::refresh()
 void UsageSummary::showFile(const UsageReport &report, const MemberState *member)
 {
     if (report.fileBytes == 0) {
-        m_size->setSentence(tr("No member tells the size of its database file."));
+        m_size->setSentence(tr("No member reports its DB size."));
         return;
     }
-    QList<Fact> facts{Fact{tr("Database file %1"), formatSize(report.fileBytes)}};
+    QList<Fact> facts{Fact{tr("DB size %1"), formatSize(report.fileBytes)}};
     if (member) {
         const bool isLargest = m_usage.cluster()->members.size() > 1 && member == m_usage.fullestMember();
-        facts += Fact{isLargest ? tr("on %1, which has the largest") : tr("on %1"),
+        facts += Fact{isLargest ? tr("on %1 (largest)") : tr("on %1"),
                       shortName(MemberText::name(*m_usage.cluster(), report.memberId).toUtf8())};
     }
     m_size->setFacts(facts);
@@ -198,15 +206,15 @@ void UsageSummary::showAge(const UsageReport *report)
     const UsageSurvey *const survey = m_usage.survey();
     QString text;
     if (survey && survey->state() == Job::State::Stopped) {
-        text = report ? tr("Reading was stopped. These are the figures from before.")
-                      : tr("Reading was stopped.");
+        text =
+            report ? tr("Reading was stopped. These are the previous results.") : tr("Reading was stopped.");
     } else if (report && !(survey && survey->isActive())) {
         const QString time = QDateTime::fromMSecsSinceEpoch(report->time).toString(u"HH:mm");
         if (const std::optional<MemberStatus> now = m_usage.changedSizes())
-            text = tr("These figures are from %1. The file has %2 now, of which %3 are in use.")
+            text = tr("These results are from %1. DB size is now %2, with %3 in use.")
                        .arg(time, formatSize(now->databaseSize), formatSize(now->databaseInUse));
         else if (m_usage.isCompactedSince())
-            text = tr("These figures are from %1. The history was compacted since.").arg(time);
+            text = tr("These results are from %1, before the last compaction.").arg(time);
     }
     const qint64 slowTime = survey && survey->isActive() ? 0 : m_usage.slowEstimateTime();
     if (slowTime > 0 && (!report || !text.isEmpty())) {

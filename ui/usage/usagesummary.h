@@ -50,12 +50,14 @@ private:
     NoteLine *m_age;
     NoteLine *m_partial;
     FindingList *m_notes;
-    QWidget *m_file = nullptr; // has all that follow
+    QWidget *m_file = nullptr; // has the bar and the gains
     FactsLabel *m_size = nullptr;
     QLabel *m_forecastIcon = nullptr;
     QLabel *m_forecast = nullptr;
     UsageBar *m_bar = nullptr;
     UsageGains *m_gains = nullptr;
+    QAction *m_details = nullptr; // shows m_file
+    bool m_hasChosenDetails = false;
 };
 
 } // namespace etcdscope

@@ -47,7 +47,7 @@ UsageTreemap::UsageTreemap(UsageModel &model, QItemSelectionModel &selection, QW
 {
     setObjectName(QStringLiteral("usageTreemap"));
     setAccessibleRole(*this, QAccessible::Chart);
-    setAccessibleName(tr("Map of the space"));
+    setAccessibleName(tr("Treemap"));
     setFocusPolicy(Qt::StrongFocus);
     connect(&model, &UsageModel::modelAboutToBeReset, this, [this] { m_tiles.clear(); });
     connect(&model, &UsageModel::modelReset, this, [this] {

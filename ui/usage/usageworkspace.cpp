@@ -82,7 +82,7 @@ void UsageWorkspace::buildActions()
         if (isSurveying())
             m_usage->survey()->stop();
     });
-    m_actions.culprit = add("culprit", tr("Select the &Largest"), Local, [this] { selectRow({}, false); });
+    m_actions.culprit = add("culprit", tr("Select &Largest"), Local, [this] { selectRow({}, false); });
     m_actions.refresh->setIcon(glyphIcon(Glyph::Refresh));
     updateActions();
 }
@@ -96,7 +96,7 @@ void UsageWorkspace::updateActions()
     const std::pair measuring{isSurveying() && survey->step() != UsageSurvey::Step::Estimating,
                               tr("The database is being measured.")};
     offer(m_actions.measure,
-          {{m_usage->isFile(), tr("The figures of a snapshot are exact.")},
+          {{m_usage->isFile(), tr("The sizes of a snapshot are already exact.")},
            closed,
            measuring,
            {rights && !rights->everything, tr("This needs the role root. Sign in as a user who has it.")}});
@@ -201,7 +201,7 @@ void UsageWorkspace::followSurvey()
     const QString cause = surveyFailureSentence(*survey);
     message.showMessage(Severity::Critical,
                         wasMeasuring ? tr("The database was not measured. %1").arg(cause) : cause);
-    connect(message.addButton(tr("Try Again"), QStringLiteral("usageRetry")), &QPushButton::clicked,
+    connect(message.addButton(tr("Retry"), QStringLiteral("usageRetry")), &QPushButton::clicked,
             wasMeasuring ? m_actions.measure : m_actions.refresh, &QAction::trigger, Qt::QueuedConnection);
 }
 

@@ -98,10 +98,10 @@ private slots:
                        !tableOf(run)->isColumnHidden(RequestModel::User));
         const QAbstractItemModelTester tester(tableOf(run)->model(),
                                               QAbstractItemModelTester::FailureReportingMode::Fatal);
-        QVERIFY(run.shows("Nothing is wrong with these files.") && run.shows("etcd keeps no times"));
+        QVERIFY(run.shows("No problems found in these files.") && run.shows("no timestamps"));
         QVERIFY(run.rowWith("||root|Compact|") >= 0); // etcd 3.4 stores a compaction before its index
-        QVERIFY(run.rowWith("/app/dir/ ") < run.rowWith("Only in the log"));
-        QVERIFY(run.rowWith("Only in the log") < run.rowWith("|r 9|alice|Put|/app/late"));
+        QVERIFY(run.rowWith("/app/dir/ ") < run.rowWith("Only in the WAL"));
+        QVERIFY(run.rowWith("Only in the WAL") < run.rowWith("|r 9|alice|Put|/app/late"));
         QVERIFY(run.rowWith("|refused|alice|Put|/app/leased") >= 0);
         const QScrollBar *const bar = tableOf(run)->verticalScrollBar();
         QVERIFY(bar->maximum() > 0 && bar->value() == bar->maximum());
@@ -149,9 +149,9 @@ private slots:
         run.part<QComboBox>("requestGroup")->setCurrentIndex(1);
         QTest::keyClicks(run.part("requestFilter"), u"limits"_s);
         ETCDSCOPE_SOON(run.rows("requestTable").size() == 1 && run.shows("1 request"));
-        ETCDSCOPE_SOON(hasBanner(run, Tone::Good, u"Its former value was found."_s) && run.shows("2500"));
+        ETCDSCOPE_SOON(hasBanner(run, Tone::Good, u"Its previous value was found."_s) && run.shows("2500"));
         QVERIFY(run.shows("alice deleted") && run.shows("Written by root in entry") &&
-                run.shows("only in the log"));
+                run.shows("only in the WAL"));
         QVERIFY(run.part("requestSave")->isEnabled());
 
         emit run.part<QLabel>("requestBannerText")->linkActivated({}); // the filter hides that entry
@@ -171,7 +171,7 @@ private slots:
         const FilesPageRun run(m_damaged->path());
         ETCDSCOPE_SOON(run.rowWith("Damaged.") >= 0);
         run.part<QLineEdit>("requestFilter")->setText(u"nowhere"_s);
-        ETCDSCOPE_SOON(run.shows("0 request") && run.shows("could not be searched"));
+        ETCDSCOPE_SOON(run.shows("0 request") && run.shows("were not searched"));
         QCOMPARE(run.rows("requestTable").size(), 1); // the fault
         run.part<QLineEdit>("requestFilter")->setText(u"currency = EUR"_s);
         ETCDSCOPE_SOON(run.rowWith("Put|/app/limits.json") == 0);
@@ -194,9 +194,9 @@ private slots:
 
         QVERIFY(run.select("Transaction"));
         ETCDSCOPE_SOON(run.rowWith("/app/no|else: put|value found", "requestKeys") >= 0);
-        QVERIFY(run.shows("If version of /app/dir/x = 7") && run.shows("the branch “else” ran"));
+        QVERIFY(run.shows("If version of /app/dir/x = 7") && run.shows("the “else” branch ran"));
         QCOMPARE(tickedKeys(run), QByteArrayList{"/app/no=0"});
-        QVERIFY(run.select("/app/yes|then: put|did not happen", "requestKeys"));
+        QVERIFY(run.select("/app/yes|then: put|not applied", "requestKeys"));
         QVERIFY(hasBanner(run, Tone::Warning, u"This value was not written."_s));
     }
 
@@ -230,7 +230,7 @@ private slots:
     void aFaultHasARowAndItsSteps()
     {
         const FilesPageRun run(m_damaged->path());
-        QVERIFY(run.select("Damaged. The checksum"));
+        QVERIFY(run.select("Damaged. Checksum mismatch"));
         QVERIFY(run.part<QLabel>("memberHeadline")->text().contains(u"damaged") && run.shows("crc mismatch"));
         QVERIFY(run.shows("could be those of a password") && !run.shows("be-damaged"));
         QVERIFY(!run.shows("begins with the bytes") && !run.shows(" B damaged"));
@@ -275,7 +275,7 @@ private slots:
         QVERIFY(QFile::copy(m_intact->databasePath(), bare));
         {
             const FilesPageRun run(bare);
-            ETCDSCOPE_SOON(run.shows("This is a database, not a snapshot.") &&
+            ETCDSCOPE_SOON(run.shows("This is a database file, not a snapshot.") &&
                            run.part("snapshot.saveAsButton"));
         }
         const QString cut = m_files.filePath(u"cut.db"_s);

@@ -130,14 +130,14 @@ private slots:
         settings.tls.authorityFile = folder + u"trusted.pem"_s;
         open(settings);
         QVERIFY(w->trigger("view.cluster"));
-        ETCDSCOPE_SOON(w->says("findings", "intermediate authority expires in") &&
+        ETCDSCOPE_SOON(w->says("findings", "intermediate CA certificate expires in") &&
                        w->says("findings", "“middle”"));
         QVERIFY(w->says("clusterVerdict", "Degraded"));
         QVERIFY(w->trigger("cluster.showMember"));
         QVERIFY(w->row("memberFigures", "Certificate expires").contains("leaf"));
-        QVERIFY(w->row("memberFigures", "Root authority")
+        QVERIFY(w->row("memberFigures", "Root CA")
                     .contains(QByteArray::number(renewed.expiryDate().date().year())));
-        QVERIFY(w->row("memberFigures", "Unused authority").contains("expired"));
+        QVERIFY(w->row("memberFigures", "Unused CA").contains("expired"));
     }
 
     void theStepNamesWhatTheGuideAsksFor()

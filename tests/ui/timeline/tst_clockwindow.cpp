@@ -181,13 +181,13 @@ private slots:
         QVERIFY(w->type("planNumber", time));
         ETCDSCOPE_SOON(w->says("planDanger", "before revision 3 (" + shown(3)));
         QVERIFY(w->confirm("plan"));
-        ETCDSCOPE_SOON(w->says("runTitle", "is done"));
+        ETCDSCOPE_SOON(w->says("runTitle", "finished"));
         QVERIFY(ctl("get /a --rev=3").contains('3') && ctl("get /old --rev=2").isEmpty());
 
         QVERIFY(w->trigger("maintenance.compact"));
         ETCDSCOPE_SOON(w->says("planEffect", "History already starts at revision 3"));
-        QVERIFY(!w->says("planDanger", "lost for good"));
-        QVERIFY(w->type("planNumber", "1") && w->says("planDanger", "lost for good"));
+        QVERIFY(!w->says("planDanger", "permanently lost"));
+        QVERIFY(w->type("planNumber", "1") && w->says("planDanger", "permanently lost"));
     }
 
     void aNamespaceIsRestoredFromATime()

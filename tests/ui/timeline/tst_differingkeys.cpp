@@ -87,7 +87,7 @@ private slots:
         // The alarm leads to the same page, and etcd still answers reads.
         QVERIFY(awaited(link().maintenance()->setAlarm({state().members[2].member.id, "CORRUPT"}, true)));
         QVERIFY(w->trigger("cluster.showBoard"));
-        ETCDSCOPE_SOON(w->says("findings", "m3 has raised the alarm CORRUPT"));
+        ETCDSCOPE_SOON(w->says("findings", "m3 has raised a CORRUPT alarm"));
         QVERIFY(w->click("findingStep") && w->click("memberDiffRun"));
         ETCDSCOPE_SOON(w->says("memberDiffTitle", "The members differ in 4 key"));
 
@@ -151,7 +151,7 @@ private slots:
 
         QVERIFY(w->trigger("view.cluster") && w->trigger("cluster.findDifferingKeys") && startComparison());
         ETCDSCOPE_SOON(w->says("memberDiffTitle", "Nothing was compared"));
-        QVERIFY(w->says("memberDiffGaps", "Your login was not sent to") &&
+        QVERIFY(w->says("memberDiffGaps", "Your credentials were not sent to") &&
                 w->says("memberDiffGaps", cluster.at(2).endpoint()));
         QVERIFY(w->click("memberDiffGapsLink"));
         ETCDSCOPE_SOON(w->says("memberDiffTitle", "at least 1 key"));

@@ -41,11 +41,11 @@ private slots:
         QCOMPARE(line({.member = u"a"_s, .term = 16, .words = u"a"_s}),
                  u"a was elected again | term 16 | Cluster"_s);
         QCOMPARE(line({.kind = Kind::MemberRestarted, .member = u"etcd-2"_s, .seconds = 36}),
-                 u"etcd-2 restarted | it was away for about 36 s | Cluster"_s);
+                 u"etcd-2 restarted | unreachable for about 36 s | Cluster"_s);
         QCOMPARE(EventText::of({.kind = Kind::MemberReturned, .seconds = 5.1}).detail,
-                 u"it was away for about 5 s"_s);
+                 u"unreachable for about 5 s"_s);
         QCOMPARE(EventText::of({.kind = Kind::MemberReturned, .seconds = 0.2}).detail,
-                 u"it was away for about 1 s"_s);
+                 u"unreachable for about 1 s"_s);
         QCOMPARE(line({.kind = Kind::MemberRestarted, .member = u"a"_s}), u"a restarted |  | Cluster"_s);
         QCOMPARE(line({.kind = Kind::Compacted, .source = Source::You, .count = 300}),
                  u"You compacted | history now starts at r 300 | You"_s);

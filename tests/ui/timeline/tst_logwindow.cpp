@@ -104,11 +104,11 @@ private Q_SLOTS:
         const QString two = write(u"two.log"_s, logOfMember("two", {"b"}));
         QCOMPARE(QProcess::execute(u"gzip"_s, {two}), 0);
         drop(run.window, {one, write(u"keys.json"_s, "{\"a\":\"1\"}")});
-        QTRY_VERIFY(run.said().startsWith(u"Only logs of etcd can be opened together."));
+        QTRY_VERIFY(run.said().startsWith(u"Only etcd logs can be opened together."));
         drop(run.window, {one, two + u".gz"_s});
         QTRY_COMPARE(logsIn(run), 2U);
         drop(run.window, {one, write(u"copy.log"_s, logOfMember("two", {"b"}))});
-        QTRY_COMPARE(run.said(), u"copy.log was left out, because another log has all of its text."_s);
+        QTRY_COMPARE(run.said(), u"copy.log was skipped, because another log contains all of it."_s);
         QCOMPARE(logsIn(run), 2U);
         QCOMPARE(run.window->tabs().size(), 1);
         click(*run.window, u"logChipRemove"_s);
@@ -129,10 +129,10 @@ private Q_SLOTS:
         QTRY_VERIFY(run.said().startsWith(u"one.log and part.log overlap in time"));
         for (const QString &name : {u"old.txt"_s, u"new.txt"_s}) {
             logs.addFiles({write(name, name.toUtf8())});
-            QTRY_COMPARE(run.said(), name + u" has no line of an etcd log."_s);
+            QTRY_COMPARE(run.said(), name + u" contains no etcd log lines."_s);
         }
         logs.addFiles({one});
-        QTRY_VERIFY(run.said().startsWith(u"one.log had been added before."));
+        QTRY_VERIFY(run.said().startsWith(u"one.log was already added"));
     }
 
     void argumentsOpenLogs()
@@ -143,7 +143,7 @@ private Q_SLOTS:
         line.moreFiles = {write(u"empty.log"_s, {})};
         const ProgramRun run(state, line);
         QTRY_COMPARE(logsIn(run), 2U);
-        QCOMPARE(run.said(), u"empty.log has no line of an etcd log."_s);
+        QCOMPARE(run.said(), u"empty.log contains no etcd log lines."_s);
         click(*run.window, u"logMessageRemove"_s);
         QTRY_COMPARE(logsIn(run), 1U);
     }
@@ -199,11 +199,10 @@ private Q_SLOTS:
         QVERIFY(bar.messageBar()->isHidden());
         logs.addText(u"bare"_s,
                      "2026-01-01 01:00:30.0 W | wal: sync duration of 2s, expected less than 1s\nrubbish\n");
-        QTRY_COMPARE(
-            bar.messageBar()->text(),
-            u"bare does not say which member wrote it. bare names no time zone, so UTC is assumed."_s);
+        QTRY_COMPARE(bar.messageBar()->text(),
+                     u"bare does not say which member wrote it. bare has no time zone, so UTC is assumed."_s);
         click(bar, u"logMessageSpecify"_s);
-        QVERIFY(bar.findChild<QLabel *>(u"logFacts"_s)->text().contains(u"Lines: 2. Not understood: 1."));
+        QVERIFY(bar.findChild<QLabel *>(u"logFacts"_s)->text().contains(u"Lines: 2. Not parsed: 1."));
         QVERIFY(!bar.findChild<QWidget *>(u"logYear"_s));
         bar.findChild<QLineEdit *>(u"logMember"_s)->setText(u"two"_s);
         auto *const zone = bar.findChild<QComboBox *>(u"logZone"_s);
@@ -224,7 +223,7 @@ private Q_SLOTS:
         logs.addText(u"first"_s, logOfMember("one", {"a"}));
         QTRY_VERIFY(!logs.isReading());
         bar.setForeignLogs({u"first"_s});
-        QVERIFY(!bar.messageBar()->isHidden() && bar.messageBar()->text().contains(u"of another cluster"));
+        QVERIFY(!bar.messageBar()->isHidden() && bar.messageBar()->text().contains(u"from another cluster"));
         bar.setForeignLogs({});
         QVERIFY(bar.messageBar()->isHidden());
     }

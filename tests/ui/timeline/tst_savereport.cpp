@@ -195,9 +195,9 @@ private slots:
     void unknownQuotasAreOneSentence()
     {
         const QString text = markdownOf(documentOf(badHour("/a/b", '/', u"etcd-3"_s)));
-        QCOMPARE(text.count(u"How near"_s), 1);
-        QVERIFY(text.contains(
-            QRegularExpression(u"How near etcd-1, etcd-2,? (and )?etcd-3 are to their quotas"_s)));
+        QCOMPARE(text.count(u"The quota usage"_s), 1);
+        QVERIFY(
+            text.contains(QRegularExpression(u"of the members etcd-1, etcd-2,? (and )?etcd-3 is unknown"_s)));
     }
 
     void sentencesHoldWithoutNamesAndWithOverlaps()

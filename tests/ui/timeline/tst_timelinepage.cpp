@@ -152,7 +152,7 @@ private slots:
             QTest::keyClick(charts, Qt::Key_Right, Qt::ShiftModifier);
         QTest::keyClick(charts, Qt::Key_Return);
         QVERIFY(qAbs(page()->span().end - begin - 6 * minute) < 10'000 &&
-                w->says("timelineEmpty", "No events are known"));
+                w->says("timelineEmpty", "No events in this time range"));
         QTest::keyClick(charts, Qt::Key_Escape);
         QVERIFY(w->says("timelineCount", "2 events"));
         QTest::keyClick(charts, Qt::Key_Escape);
@@ -322,7 +322,7 @@ private slots:
                     "size\":9}\n";
         logs.addText(u"etcd-2.log"_s, text);
         const auto *const title = alone.findChild<QLabel *>(u"timelineTitle"_s);
-        QTRY_COMPARE(title->text(), u"Slow requests of the whole span"_s);
+        QTRY_COMPARE(title->text(), u"Slow requests in this time range"_s);
         const qint64 first = QDateTime({2024, 2, 12}, {14, 8, 41}, QTimeZone::utc()).toMSecsSinceEpoch();
         QVERIFY(alone.span().begin <= first && alone.span().end - alone.span().begin < 25 * minute);
         const auto *const ranking = alone.findChild<GroupedList *>();

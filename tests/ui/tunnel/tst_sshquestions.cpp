@@ -256,7 +256,7 @@ void TestSshQuestions::theClusterPageBlamesATunnelThatIsDown()
     QVERIFY(ssh > 0);
     server.reset();
     ::kill(pid_t(ssh), SIGKILL);
-    QTRY_VERIFY_WITH_TIMEOUT(w.says("findings", "The tunnel does not reach the cluster."), 30'000);
+    QTRY_VERIFY_WITH_TIMEOUT(w.says("findings", "unreachable through the tunnel"), 30'000);
 }
 
 void TestSshQuestions::theStartPageNamesAChangedHostKey()
@@ -295,7 +295,7 @@ void TestSshQuestions::aJumpHostAsksWhileTheTimeLimitWaits()
     QVERIFY(answer(u"wrong"_s));
     QVERIFY(awaitQuestion());
     QVERIFY(controlOf<QLabel>(question(), "ssh.label")->text().contains(path("locked")));
-    QVERIFY(controlOf<QLineEdit>(question(), "ssh.answer")->accessibleDescription().contains(u"refused"));
+    QVERIFY(controlOf<QLineEdit>(question(), "ssh.answer")->accessibleDescription().contains(u"failed"));
     QSignalSpy changes(m_session->tunnel(), &Tunnel::stateChanged);
     QVERIFY(!changes.wait(3'500)); // longer than the limit for both hosts and the login
     QVERIFY(answer(u"open sesame"_s));
@@ -354,7 +354,7 @@ void TestSshQuestions::aWrongSavedAnswerIsSentOnce()
     open(m_server->at("pass"));
     QVERIFY(awaitQuestion());
     QCOMPARE(controlOf<QLineEdit>(question(), "ssh.answer")->accessibleDescription(),
-             u"The saved answer was refused."_s);
+             u"The saved credentials were rejected."_s);
     QVERIFY(answer(u"typo"_s));
     QVERIFY(answer(u"typo"_s));
     QVERIFY(givesUp(Cause::LoginRefused));
@@ -468,7 +468,7 @@ void TestSshQuestions::theConnectionTestAsks()
     QVERIFY(answer(u"open sesame"_s, true));
     const auto *const test = qobject_cast<TestDialog *>(m_saved->shown("test"));
     QVERIFY(test);
-    QTRY_VERIFY2_WITH_TIMEOUT(test->verdict().contains(u"All is well"), qPrintable(test->verdict()), 20'000);
+    QTRY_VERIFY2_WITH_TIMEOUT(test->verdict().contains(u"Test passed"), qPrintable(test->verdict()), 20'000);
     QVERIFY(keychain().contains(u"open sesame"));
 }
 

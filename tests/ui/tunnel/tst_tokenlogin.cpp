@@ -185,9 +185,9 @@ void TestTokenLogin::anExpiredTokenSignsTheTabOut()
     // Older servers tell their status to anybody.
     ETCDSCOPE_SOON(w.row("clusterMembers", "not signed in").contains("Role unknown") ||
                    w.row("clusterMembers", "term").contains("Leader"));
-    QVERIFY(!w.says("findings", "its status") && !w.says("findings", "no longer valid"));
+    QVERIFY(!w.says("findings", "may not read the status") && !w.says("findings", "no longer valid"));
     QVERIFY(w.trigger("view.keys") && w.trigger("keys.save") && w.click("saveConfirm"));
-    ETCDSCOPE_SOON(w.says("keyMessage", "Sign in and try again"));
+    ETCDSCOPE_SOON(w.says("keyMessage", "Sign in and retry"));
 
     w.view->setLogin(settings.login);
     ETCDSCOPE_SOON(summary.level == SessionSummary::Level::Live && summary.user == u"ada" &&

@@ -106,6 +106,7 @@ protected:
         look("a key");
         QVERIFY(click("timeToLiveOpen"));
         look("the lease of a key");
+        leave();
         QMenu formats;
         emit qobject_cast<ValueEditor *>(part("valueEditor"))->formatsRequested(&formats);
         formats.actions().constLast()->trigger();
@@ -184,7 +185,7 @@ protected:
             if (id == "locks") // the list appears once the holders are read
                 QVERIFY(waitFor("locksList"));
             if (id == "usage")
-                QVERIFY(waitFor("usageBar"));
+                QVERIFY(waitFor("usageMark"));
             look(id);
             for (int row = 0; row < 4; ++row) {
                 const auto choose = [&] {

@@ -109,7 +109,7 @@ private slots:
         QVERIFY(
             w->window.findChild<QTabBar *>(QStringLiteral("window.tabBar"))->tabToolTip(0).contains(word));
         QVERIFY(w->click("window.tabAlert") && w->view->isVisible());
-        ETCDSCOPE_SOON(w->says("findings", "alarm " + alarm));
+        ETCDSCOPE_SOON(w->says("findings", alarm + " alarm"));
         QVERIFY(w->part("session.rail.cluster")->toolTip().contains(word));
         QCOMPARE(namelessWidgets(w->window) + misnamedButtons(w->window), QString());
 
@@ -123,7 +123,7 @@ private slots:
         ETCDSCOPE_SOON(keys->current().value() == "1");
         QVERIFY(w->type("valueText", "2") && w->trigger("keys.save") && w->click("saveConfirm"));
         ETCDSCOPE_SOON(w->says("session.messages", "alarm " + alarm) &&
-                       w->says("session.stack", "The alarm " + alarm + " is raised"));
+                       w->says("session.stack", alarm + " alarm: the cluster"));
         QVERIFY(!w->says("session.stack", "no leader") && !w->says("session.stack", "election"));
         QVERIFY(w->click("session.showAlarm") && w->says("findings", wayOut));
 
@@ -178,11 +178,11 @@ private slots:
         open(settingsAt(server.port()));
         QVERIFY(w->window.addSession(sessionOn(deafAddress())) && !w->view->isVisible());
         server.kill();
-        ETCDSCOPE_SOON(tabWord() == u"No answer");
+        ETCDSCOPE_SOON(tabWord() == u"Unreachable");
         QCOMPARE(w->view->summary().alert.severity, Severity::Critical);
-        QVERIFY(w->click("window.tabAlert") && w->says("status.alert", "No answer"));
-        QVERIFY(w->part("session.rail.cluster")->toolTip().contains(u"No answer"));
-        ETCDSCOPE_SOON(w->says("findings", "No member answers"));
+        QVERIFY(w->click("window.tabAlert") && w->says("status.alert", "Unreachable"));
+        QVERIFY(w->part("session.rail.cluster")->toolTip().contains(u"Unreachable"));
+        ETCDSCOPE_SOON(w->says("findings", "No member is reachable"));
 
         QVERIFY(w->trigger("view.keys") && server.restart());
         ETCDSCOPE_SOON(tabWord().isEmpty());
@@ -203,7 +203,7 @@ private slots:
         QVERIFY(w->trigger("view.cluster") && w->trigger("cluster.compareHashes"));
         ETCDSCOPE_SOON(w->says("clusterVerdict", "1 of 3 member") && w->says("check.reads", "1 of 3"));
         ETCDSCOPE_SOON(w->says("clusterMessage", "Nothing was compared"));
-        QVERIFY(w->says("clusterMessage", "m3: not reached") && !w->says("clusterMessage", "same data"));
+        QVERIFY(w->says("clusterMessage", "m3: unreachable") && !w->says("clusterMessage", "same data"));
 
         QVERIFY(w->trigger("view.keys"));
         cluster.killMember(2);
@@ -224,20 +224,20 @@ private slots:
         QVERIFY(!w->row("clusterMembers", "m3").contains(" ms") &&
                 !w->row("clusterMembers", "m3").contains("no writes"));
         QVERIFY(w->trigger("cluster.showMember"));
-        QVERIFY(w->select("memberFigures", "Database file"));
-        QCOMPARE(w->row("memberFigures", "behind") + w->row("memberFigures", "per second"), QByteArray());
+        QVERIFY(w->select("memberFigures", "DB size"));
+        QCOMPARE(w->row("memberFigures", "behind") + w->row("memberFigures", " rate"), QByteArray());
 
         ETCDSCOPE_SOON(state().leaderId != 0 && state().leaderId != state().members[2].member.id);
         QVERIFY(w->trigger("cluster.add") && w->type("memberPeers", "http://" + deafAddress().toLatin1()) &&
-                w->click("memberLearner") && w->says("memberDanger", "Not running: m3"));
+                w->click("memberLearner") && w->says("memberDanger", "Down: m3"));
         QVERIFY(w->type("memberTyped", w->view->session().name().toUtf8()) && w->click("memberConfirm"));
-        ETCDSCOPE_SOON(w->says("clusterMessage", "Not running: m3"));
+        ETCDSCOPE_SOON(w->says("clusterMessage", "Down: m3"));
         QVERIFY(!w->says("clusterMessage", "five seconds"));
 
         QVERIFY(w->trigger("view.keys"));
         const QByteArray dead = QByteArray::number(state().members[2].member.id, 16);
         cluster.at(0).etcdctl({"member", "remove", dead});
-        ETCDSCOPE_SOON(tabWord() == u"Two voters");
+        ETCDSCOPE_SOON(tabWord() == u"Two voting members");
         QCOMPARE(w->view->summary().alert.severity, Severity::Critical);
 
         QVERIFY(w->click("status.alert"));
@@ -265,11 +265,11 @@ private slots:
                 w->says("session.messages", "can lack the latest writes"));
         QCOMPARE(w->view->summary().user, QString());
         ETCDSCOPE_SOON(state().listError && link().keys().feed().lastError());
-        ETCDSCOPE_SOON(w->says("session.stack", "could not be loaded yet"));
+        ETCDSCOPE_SOON(w->says("session.stack", "not loaded yet"));
         QVERIFY2(!w->says("session.stack", "check the network"),
                  qPrintable(link().keys().feed().lastError()->toString()));
         QVERIFY(w->click("status.alert") && w->says("findings", "Nobody can sign in"));
-        QVERIFY(!w->says("findings", "No member answers"));
+        QVERIFY(!w->says("findings", "No member is reachable"));
 
         QVERIFY(w->trigger("view.keys"));
         cluster.at(1).thaw();

@@ -61,7 +61,7 @@ private slots:
         QVERIFY(put("/after"));
         ETCDSCOPE_SOON(link().keys().index().find("/after") && !link().keys().index().find("/before"));
         QVERIFY(!link().keys().index().find("/lost") && w->trigger("view.cluster"));
-        ETCDSCOPE_SOON(w->says("clusterVerdict", "Healthy") && w->says("clusterRecent", "of the cluster ID"));
+        ETCDSCOPE_SOON(w->says("clusterVerdict", "Healthy") && w->says("clusterRecent", "cluster ID change"));
         QVERIFY(!w->says("clusterRecent", "restore"));
         w.reset();
     }

@@ -38,7 +38,7 @@ private slots:
         QVERIFY(cluster.promoteLearner());
         ETCDSCOPE_SOON(state().quorum().running == 2);
         QVERIFY(w->confirm("plan"));
-        ETCDSCOPE_SOON(w->says("runTitle", "a write succeeded"));
+        ETCDSCOPE_SOON(w->says("runTitle", "a test write succeeded"));
     }
 
     void aDowngradeHasTheTargetThatTheClusterReports()

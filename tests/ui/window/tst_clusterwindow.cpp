@@ -57,8 +57,8 @@ private slots:
                        rowOf(m_cluster.at(leader)).contains("quota 2 GiB"));
         QVERIFY(rowOf(m_cluster.at(leader)).contains("Leader"));
         QVERIFY(rowOf(m_cluster.at((leader + 1) % 3)).contains("connected here"));
-        ETCDSCOPE_SOON(
-            w->view->summary().endpoint.endsWith(state().find(state().leaderId)->member.name + u" leads)"_s));
+        ETCDSCOPE_SOON(w->view->summary().endpoint.endsWith(
+            u"leader is "_s + state().find(state().leaderId)->member.name + u")"_s));
         for (const MemberState &one : state().members)
             QVERIFY(listed().contains(QByteArray::number(one.member.id, 16) + ", started, " +
                                       one.member.name.toUtf8()));
@@ -76,7 +76,8 @@ private slots:
     {
         open(settingsOf(m_cluster.at(0).endpoint()));
         QVERIFY(w->trigger("cluster.compareHashes"));
-        ETCDSCOPE_SOON(w->says("clusterMessage", "3 of 3 voters") && w->says("chartTime", "values at"));
+        ETCDSCOPE_SOON(w->says("clusterMessage", "3 of 3 voting members") &&
+                       w->says("chartTime", "values at"));
         QTest::keyClick(w->part("clusterCharts"), Qt::Key_Space);
         const QByteArray paused = w->part<QLabel>("chartTime")->text().toUtf8();
         m_cluster.at(0).etcdctl({"put", "/key", "1"});
@@ -117,13 +118,13 @@ private slots:
         const QTemporaryDir folder;
         OtherClient member(
             u"sh"_s, {u"-c"_s, u"cd %1; exec %2"_s.arg(folder.path(), QGuiApplication::clipboard()->text())});
-        QVERIFY(w->trigger("cluster.showBoard") && w->select("clusterMembers", "100 % of the log") &&
+        QVERIFY(w->trigger("cluster.showBoard") && w->select("clusterMembers", "100 % replicated") &&
                 w->trigger("cluster.update"));
-        QCOMPARE(w->says("memberProblem", "turn the learner into a voter"), !state().updatesLearnersSafely());
+        QCOMPARE(w->says("memberProblem", "would promote the learner"), !state().updatesLearnersSafely());
         QVERIFY(w->click("memberCancel") && w->trigger("cluster.promote"));
-        QVERIFY(w->says("memberEffect", "Afterwards: 4 voter") && confirm());
+        QVERIFY(w->says("memberEffect", "Afterwards: 4 voting member") && confirm());
         ETCDSCOPE_SOON(listed().contains("new one, " + urls[0] + ", " + urls[1] + ", false") &&
-                       w->hasNote("even number"));
+                       w->hasNote("voting members is even"));
 
         QVERIFY(w->trigger("cluster.moveLeader") && confirm());
         ETCDSCOPE_SOON(w->row("clusterMembers", "new one").contains("Leader"));
@@ -181,7 +182,7 @@ private slots:
         QVERIFY(w->trigger("cluster.add") && w->type("memberPeers", "http://127.0.0.1:2") && confirm());
         ETCDSCOPE_SOON(w->part("memberCommand"));
         QVERIFY(w->trigger("cluster.update") && w->type("memberPeers", "http://127.0.0.1:3"));
-        QVERIFY(w->says("memberDanger", "learners like voters") &&
+        QVERIFY(w->says("memberDanger", "learners as voting members") &&
                 w->type("memberTyped", m_cluster.at(0).endpoint()) && confirm());
         QVERIFY(listed().contains("127.0.0.1:3,"));
         QVERIFY(w->trigger("cluster.remove") && w->type("memberTyped", m_cluster.at(0).endpoint()) &&
@@ -207,19 +208,19 @@ private slots:
             return std::ranges::count(state().members, MemberState::Reach::Refuses, &MemberState::reach);
         };
         if (refusing() > 0) { // newer servers want a login for their status too
-            ETCDSCOPE_SOON(refusing() == 2 && w->hasNote("wants a login"));
+            ETCDSCOPE_SOON(refusing() == 2 && w->hasNote("requires authentication"));
             QVERIFY(w->click("findingStep"));
             ETCDSCOPE_SOON(refusing() == 1);
         }
         QVERIFY(w->trigger("cluster.compareHashes") && w->click("hashesSignIn"));
-        ETCDSCOPE_SOON(w->says("clusterMessage", "3 of 3 voters"));
+        ETCDSCOPE_SOON(w->says("clusterMessage", "3 of 3 voting members"));
 
         settings.login.user = u"ada"_s;
         open(settings);
-        ETCDSCOPE_SOON(w->says("clusterSummary", "role root") && w->view->summary().user == u"ada");
+        ETCDSCOPE_SOON(w->says("clusterSummary", "root role") && w->view->summary().user == u"ada");
         QVERIFY(w->trigger("cluster.add") && w->type("memberPeers", "http://127.0.0.1:1") &&
                 w->click("memberConfirm"));
-        ETCDSCOPE_SOON(w->says("clusterMessage", "needs the role root"));
+        ETCDSCOPE_SOON(w->says("clusterMessage", "needs the root role"));
     }
 
     void anAlarmComesWithCommandsThatEndIt()
@@ -274,7 +275,7 @@ private slots:
         open(settingsOf("127.0.0.1:" + QByteArray::number(wire.port())));
         wire.setListening(false);
         wire.dropConnections();
-        ETCDSCOPE_SOON(w->says("findings", "No endpoint of this tab") &&
+        ETCDSCOPE_SOON(w->says("findings", "All endpoints of this tab") &&
                        w->view->summary().level != SessionSummary::Level::Live);
         QVERIFY(w->click("findingStep"));
         ETCDSCOPE_SOON(w->view->summary().level == SessionSummary::Level::Live &&
@@ -293,7 +294,7 @@ private slots:
                        w->says("findings", "One more failure"));
         QVERIFY(rowOf(m_cluster.at(1)).contains("in use")); // its last figures
         QVERIFY(w->select("clusterMembers", m_cluster.at(2).endpoint()) && w->trigger("cluster.remove"));
-        QVERIFY(w->says("memberEffect", "no quorum") && !w->part("memberConfirm")->isEnabled());
+        QVERIFY(w->says("memberEffect", "Without quorum") && !w->part("memberConfirm")->isEnabled());
         QVERIFY(w->type("memberTyped", own.endpoint()) && w->part("memberConfirm")->isEnabled() &&
                 w->click("memberCancel"));
 

@@ -55,7 +55,8 @@ private slots:
             QVERIFY(shell.says("status 0"));
         } else {
             QVERIFY(w->confirm("plan"));
-            ETCDSCOPE_SOON(w->says("runTitle", "a write succeeded") && w->says("runState", "is skipped"));
+            ETCDSCOPE_SOON(w->says("runTitle", "a test write succeeded") &&
+                           w->says("runState", "is skipped"));
         }
         for (const int member : {0, 1}) {
             const auto status =
@@ -122,7 +123,8 @@ private slots:
         ETCDSCOPE_SOON(listed().count(", false") == 3 && state().quorum().running == 3);
         QCOMPARE(listed().contains("it's $new"), moves);
         QVERIFY(takeStep(5));
-        ETCDSCOPE_SOON(w->says("clusterMessage", "3 of 3 voters") || (moves && w->part("hashesSignIn")));
+        ETCDSCOPE_SOON(w->says("clusterMessage", "3 of 3 voting members") ||
+                       (moves && w->part("hashesSignIn")));
         QCOMPARE(old.etcdctl(login + QByteArrayList{"get", "/kept"}), "/kept\n1\n");
         QCOMPARE(old.etcdctl({"get", "/kept"}).isEmpty(), moves);
         const auto hashOf = [&login](const EtcdServer &server) {

@@ -34,7 +34,7 @@ private slots:
         open(settingsAt(cluster.at(0).port()));
         cluster.killMember(2);
         QVERIFY(w->trigger("view.cluster"));
-        ETCDSCOPE_SOON(w->says("findings", "m3 does not answer. One more failure") &&
+        ETCDSCOPE_SOON(w->says("findings", "m3 is unreachable. One more failure") &&
                        w->says("findings", "NOSPACE") &&
                        w->part("findings")->findChildren<QLabel *>(u"findingHeadline"_s).size() == 2);
     }
@@ -79,7 +79,7 @@ private slots:
 
         for (TcpRelay &wire : wires)
             wire.setPaused(isLinkDown);
-        ETCDSCOPE_SOON(!isLinkDown || tabWord() == u"No answer");
+        ETCDSCOPE_SOON(!isLinkDown || tabWord() == u"Unreachable");
         for (TcpRelay &wire : wires) {
             wire.freezeConnections(); // as after a VPN has got a new address
             wire.setPaused(false);
@@ -88,7 +88,7 @@ private slots:
         const qint64 since = steadyNow() + 100;
         ETCDSCOPE_SOON(isHealthy() && state().members[1].answeredAt > since &&
                        state().members[2].answeredAt > since);
-        QCOMPARE((words - QSet{QString(), u"No answer"_s}).values().join(u' '), QString());
+        QCOMPARE((words - QSet{QString(), u"Unreachable"_s}).values().join(u' '), QString());
         w.reset();
     }
 

@@ -58,11 +58,11 @@ private slots:
                 !w->part("planConfirm")->isEnabled());
         QVERIFY(w->choose("planMeaning", "Everything") && w->type("planNumber", "4") &&
                 w->click("planPhysical") && w->confirm("plan"));
-        ETCDSCOPE_SOON(w->says("runTitle", "is done"));
+        ETCDSCOPE_SOON(w->says("runTitle", "finished"));
         QVERIFY(has("4") && !has("3"));
         for (const char *outcome : {"Done", "Already compacted"}) {
             QVERIFY(w->trigger("maintenance.compact") && w->type("planNumber", "3") && w->confirm("plan"));
-            ETCDSCOPE_SOON(w->says("runTitle", "is done") &&
+            ETCDSCOPE_SOON(w->says("runTitle", "finished") &&
                            w->row("maintenanceSteps", "revision 8").contains(outcome));
             QVERIFY(has("8") && !has("7"));
         }
@@ -101,7 +101,7 @@ private slots:
         const QDeadlineTimer tokenEnd(3'500);
         ETCDSCOPE_SOON(tokenEnd.hasExpired() && state().members[0].status->position.value == deleted);
         QVERIFY(w->trigger("maintenance.recover") && w->confirm("plan"));
-        ETCDSCOPE_SOON(w->says("runTitle", "a write succeeded"));
+        ETCDSCOPE_SOON(w->says("runTitle", "a test write succeeded"));
         QVERIFY(w->says("runState", "MiB") && w->row("maintenanceSteps", "90 %").contains("Done"));
         QCOMPARE(server.etcdctl({"--user=root:pw", "alarm", "list"}), "");
         QCOMPARE(server.etcdctl({"--user=root:pw", "get", "--prefix", "--keys-only", ""}).trimmed(),
@@ -144,7 +144,7 @@ private slots:
         QCOMPARE(order.size(), 1);
 
         QVERIFY(w->trigger("maintenance.defragment") && w->confirm("plan"));
-        ETCDSCOPE_SOON(w->says("runTitle", "is done"));
+        ETCDSCOPE_SOON(w->says("runTitle", "finished"));
         QCOMPARE(order.size(), 4);
         QCOMPARE(order.last(), cluster.at(cluster.leader()).endpoint());
 
@@ -152,9 +152,9 @@ private slots:
         QVERIFY(w->trigger("maintenance.defragment"));
         frozen->kill();
         QVERIFY(w->confirm("plan"));
-        ETCDSCOPE_SOON(w->says("runState", "Waiting until") && state().quorum().running == 2);
+        ETCDSCOPE_SOON(w->says("runState", "Waiting for") && state().quorum().running == 2);
         QVERIFY(w->click("runStop") && w->trigger("maintenance.defragment") &&
-                w->says("planProblem", "have to be healthy"));
+                w->says("planProblem", "must be healthy"));
         QCOMPARE(order.size(), 4);
         w.reset();
     }
@@ -184,7 +184,8 @@ private slots:
                 left.contains("CORRUPT"));
         const QTemporaryDir folder;
         saveSnapshot(folder.filePath(u"a.db"_s));
-        ETCDSCOPE_SOON(w->says("snapshotTitle", "is saved") && w->says("snapshotState", "may be wrong"));
+        ETCDSCOPE_SOON(w->says("snapshotTitle", "Snapshot saved") &&
+                       w->says("snapshotState", "may be wrong"));
     }
 
     void aDowngradeIsEnabledAndCancelled()
@@ -246,7 +247,7 @@ private slots:
         open(settings);
         const QTemporaryDir folder;
         saveSnapshot(folder.filePath(u"a.db"_s));
-        ETCDSCOPE_SOON(w->says("snapshotTitle", "is saved"));
+        ETCDSCOPE_SOON(w->says("snapshotTitle", "Snapshot saved"));
         QVERIFY(QFile(folder.filePath(u"a.db"_s)).size() > 6'000'000);
     }
 
@@ -279,7 +280,7 @@ private slots:
                 QVERIFY(w->click("snapshotCancel"));
             else
                 wire.dropConnections();
-            ETCDSCOPE_SOON(failsWith(cancels ? "You cancelled" : "broke off after"));
+            ETCDSCOPE_SOON(failsWith(cancels ? "Canceled" : "failed after"));
         }
     }
 

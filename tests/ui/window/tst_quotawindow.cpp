@@ -77,13 +77,13 @@ private slots:
         QVERIFY(!w->view->observers().usage()->whole());
         QVERIFY(w->click("window.tabAlert") && isInFront("usage"));
         ETCDSCOPE_SOON(w->says("usageSentence", "/app/hot"));
-        ETCDSCOPE_SOON(isInFront("cluster") || takeStep(u"End NOSPACE…"_s));
+        ETCDSCOPE_SOON(isInFront("cluster") || takeStep(u"Clear NOSPACE Alarm…"_s));
         ETCDSCOPE_SOON(w->says("planCulprit", "/app/hot") &&
-                       w->says("planEffect", "By an estimate, this frees enough"));
+                       w->says("planEffect", "This should free enough"));
         QVERIFY(w->click("planCulpritLink") && isInFront("usage"));
         lead({.workspace = "cluster", .item = "recover"});
         QVERIFY(w->confirm("plan"));
-        ETCDSCOPE_SOON(w->says("runTitle", "a write succeeded"));
+        ETCDSCOPE_SOON(w->says("runTitle", "a test write succeeded"));
     }
 
     void aPlanThatFreesTooLittleSaysSoAndCanRun()
@@ -113,7 +113,7 @@ private slots:
         server.etcdctl({"del", "--prefix", "/blobs/"});
         ETCDSCOPE_SOON(member().status.value_or(MemberStatus()).position.value == deleted);
         lead({.workspace = "cluster", .item = "recover"});
-        ETCDSCOPE_SOON(!w->says("planCulprit", "Finding out") && w->says("planEffect", "this frees enough") &&
+        ETCDSCOPE_SOON(!w->says("planCulprit", "Analyzing") && w->says("planEffect", "enough") &&
                        !w->says("planDanger", "does not free enough"));
     }
 
@@ -140,7 +140,7 @@ private slots:
         ETCDSCOPE_SOON(isInFront("keys") || takeStep(u"Open Key"_s));
 
         lead({.workspace = "cluster", .item = "recover"});
-        QVERIFY(w->says("clusterMessage", "is not raised"));
+        QVERIFY(w->says("clusterMessage", "no NOSPACE alarm"));
     }
 
 private:

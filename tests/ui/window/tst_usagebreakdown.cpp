@@ -228,7 +228,7 @@ private slots:
         ETCDSCOPE_SOON(rows() == "state users <b>");
         QVERIFY(!model().rateOf(model().nodeAt(model().index(0, 0))));
 
-        QVERIFY(w->click("usageByOther") && w->pick("Field or Fact…"));
+        QVERIFY(w->click("usageByOther") && w->pick("Field or Metadata…"));
         auto *const field = w->part<QLineEdit>("usageGroupField");
         ETCDSCOPE_SOON(field->completer()->popup()->isVisible());
         field->completer()->setCompletionPrefix(u"tea"_s);

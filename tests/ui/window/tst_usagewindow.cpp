@@ -46,7 +46,7 @@ class TestUsageWindow : public QObject
     void show() const
     {
         QVERIFY(w->trigger("view.usage"));
-        ETCDSCOPE_SOON(w->says("usageMark", "Sizes are estimated"));
+        ETCDSCOPE_SOON(w->says("usageMark", "Estimated"));
     }
     [[nodiscard]] SessionUsage *usage() const { return w->view->observers().usage(); }
     [[nodiscard]] QAction *action(const char *id) const
@@ -97,8 +97,7 @@ private slots:
         QVERIFY(w->says("usageSentence", "Old revisions") && w->says("usageSentence", "/app/&lt;b&gt;state"));
         ETCDSCOPE_SOON(isHotKeySelected() && legendHas(u"Quota 16 MiB"_s));
         QVERIFY(legendHas(u"Old revisions "_s + formatSize(40 * valueSize)));
-        ETCDSCOPE_SOON(w->says("usageFacts", "times a second · since") &&
-                       w->says("usageFacts", "never compacted"));
+        ETCDSCOPE_SOON(w->says("usageFacts", "times/s · since") && w->says("usageFacts", "never compacted"));
 
         w->part<QAbstractItemView>("usageTable")->setCurrentIndex({});
         emit w->part<QLabel>("usageSentence")->linkActivated({});
@@ -107,13 +106,13 @@ private slots:
 
         // Pages that the server has yet to free can hide about 1 MB of the growth.
         writeHotKey(20);
-        ETCDSCOPE_SOON(w->says("usageAge", "The file has"));
+        ETCDSCOPE_SOON(w->says("usageAge", "DB size is now"));
         QVERIFY(w->click("usageAgeLink"));
         ETCDSCOPE_SOON(legendHas(u"Old revisions "_s + formatSize(60 * valueSize)) && !w->part("usageAge"));
 
         // A warning that leads here does not show the old culprit.
         writeHotKey(25);
-        ETCDSCOPE_SOON(w->says("usageAge", "The file has"));
+        ETCDSCOPE_SOON(w->says("usageAge", "DB size is now"));
         w->view->workspace("usage")->showItem({.workspace = "usage", .item = {}});
         ETCDSCOPE_SOON(legendHas(u"Old revisions "_s + formatSize(85 * valueSize)));
     }
@@ -158,7 +157,7 @@ private slots:
         show();
         QVERIFY(!w->part("usageCompact")->isEnabled() && !w->part("usageDefragment")->isEnabled());
         QVERIFY(w->click("usage.measureButton"));
-        ETCDSCOPE_SOON(w->says("measureEffect", "are free") && w->says("measureEffect", "root") &&
+        ETCDSCOPE_SOON(w->says("measureEffect", " free)") && w->says("measureEffect", "root") &&
                        w->says("measureEffect", "secrets"));
         QVERIFY(!usage()->survey() && w->confirm("measure"));
         ETCDSCOPE_SOON(w->says("usageMark", "Exact at r 45") &&
@@ -172,8 +171,8 @@ private slots:
 
         m_server->etcdctl({"compact", "--physical", "46"});
         m_server->etcdctl({"defrag"});
-        ETCDSCOPE_SOON(w->says("usageAge", "These figures are from"));
-        ETCDSCOPE_SOON(w->says("usageCompactGain", "is not known"));
+        ETCDSCOPE_SOON(w->says("usageAge", "These results are from"));
+        ETCDSCOPE_SOON(w->says("usageCompactGain", "is unknown"));
         QVERIFY(w->trigger("view.keys") && w->trigger("view.usage"));
         QVERIFY(!usage()->survey() && w->says("usageMark", "Exact at r 46"));
     }
@@ -195,7 +194,7 @@ private slots:
         m_server->kill();
         ETCDSCOPE_SOON(w->part("usageRetry"));
         QVERIFY(w->says("usageMessage", "was not measured"));
-        QVERIFY(w->says("usageMark", "estimated") && w->says("usageSentence", "Old revisions"));
+        QVERIFY(w->says("usageMark", "Estimated") && w->says("usageSentence", "Old revisions"));
     }
 
     void theErrorOfAnOutageGoesWithIt()
@@ -241,6 +240,10 @@ private slots:
             return part && part->isVisible() ? part->property("text").toString() : QString();
         };
         ETCDSCOPE_SOON(text("usageMark") == u"Exact at r 43");
+        // A low window gives its height to the table, until the details are asked for.
+        run.window->resize(1'000, 500);
+        ETCDSCOPE_SOON(text("usageCompactGain").isEmpty() && text("usageFile").contains(u"DB size"));
+        run.window->findChild<QAction *>(u"usageDetails"_s)->trigger();
         QVERIFY(text("usageSentence").contains(u"&gt;state") && text("usageCompactGain").contains(u"MiB"));
         QCOMPARE(text("usageFacts"), u"never compacted"_s);
         QCOMPARE(text("usageCompact") + text("usageDefragment") + text("usage.measureButton"), QString());

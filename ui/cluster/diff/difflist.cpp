@@ -39,7 +39,7 @@ DiffList::DiffList(MemberDiff &job, const Preferences &preferences, QWidget *par
     , m_pairs(new QComboBox(this))
     , m_values(new ValueChangeView(QStringLiteral("memberDiffValue"), this))
 {
-    QList<GroupedList::Column> columns{{.title = tr("Key")}, {.title = tr("Odd one out"), .digits = 14}};
+    QList<GroupedList::Column> columns{{.title = tr("Key")}, {.title = tr("Outlier"), .digits = 14}};
     for (const ComparedMember &member : job.result().members)
         columns += {.title = shortName(member.name.toUtf8()), .digits = 28};
     m_list = new GroupedList(columns, GroupedList::Lines::Two, std::bind_front(&DiffList::cell, this), this);

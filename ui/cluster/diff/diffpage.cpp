@@ -112,13 +112,13 @@ void DiffPage::ask()
         if (one->status)
             bytes += one->status->databaseInUse > 0 ? one->status->databaseInUse : one->status->databaseSize;
     }
-    QStringList sentences{tr("It lists the keys whose value, revisions, version or lease differ between the "
-                             "voters. Nothing is changed, but the members have more to do meanwhile.")};
+    QStringList sentences{tr("It lists the keys whose value, revisions, version or lease differ between "
+                             "voting members. It is read-only, but adds load.")};
     if (bytes > 0)
         sentences += tr("Up to %1 are transferred.", "a size").arg(formatSize(bytes));
     m_title->setText(tr("Find Differing Keys"));
     m_nothing->setContent(tr("The comparison reads all keys and values from every member"),
-                          sentences.join(u'\n'), tr("Start the Comparison"));
+                          sentences.join(u'\n'), tr("Start Comparison"));
     m_run->hide();
     showBody();
 }
@@ -168,11 +168,11 @@ void DiffPage::showOutcome()
     QStringList gaps = DiffText::gaps(result);
     QString link;
     if (const QList<QUrl> addresses = untrustedAddresses(); !addresses.isEmpty()) {
-        gaps += tr("Your login was not sent to %1, because those addresses are not part of this connection.")
+        gaps += tr("Your credentials were not sent to %1, which this connection does not include.")
                     .arg(QUrl::toStringList(addresses).join(tr(", ")));
         link = tr("Sign In There");
     } else if (std::ranges::any_of(result.members, &ComparedMember::isBehind)) {
-        link = tr("Compare Their Newest Keys");
+        link = tr("Compare Latest Revisions");
     }
     m_gaps->setText(gaps.join(u'\n'), link);
 

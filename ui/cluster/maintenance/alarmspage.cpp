@@ -53,8 +53,8 @@ std::optional<Alarm> AlarmsPage::selected() const
 
 QString AlarmsPage::effectOf(const QByteArray &kind)
 {
-    return kind == "NOSPACE" ? tr("The whole cluster only reads and deletes.")
-                             : tr("The whole cluster refuses writes, and may refuse reads.");
+    return kind == "NOSPACE" ? tr("The cluster accepts only reads and deletes.")
+                             : tr("The cluster rejects writes, and may reject reads.");
 }
 
 void AlarmsPage::refresh()
@@ -67,9 +67,9 @@ void AlarmsPage::refresh()
         m_list->select(*ids.begin());
     say(!ids.empty()              ? tr("%n alarm(s)", nullptr, int(ids.size()))
         : m_cluster.leaderId != 0 ? tr("No alarms")
-                                  : tr("The alarms are not known"),
-        tr("A member raises NOSPACE when its database reaches the quota, and CORRUPT when its data differs "
-           "from that of the others. An alarm stays until somebody disarms it."));
+                                  : tr("Alarm status unknown"),
+        tr("A member raises NOSPACE when its DB size reaches the quota, and CORRUPT when its data differs "
+           "from the other members. Alarms stay active until disarmed."));
 }
 
 } // namespace etcdscope

@@ -29,7 +29,7 @@ DowngradePage::DowngradePage(const ClusterMonitor &monitor, Maintenance &mainten
                                                   : one.status->storageVersion;
         return {version.isEmpty() ? tr("not known") : shortName(version)};
     };
-    m_list = new GroupedList({{tr("Member")}, {tr("Program version")}, {tr("Storage version")}},
+    m_list = new GroupedList({{tr("Member")}, {tr("Server version")}, {tr("Storage version")}},
                              GroupedList::Lines::One, cell, this);
     m_list->setObjectName(QStringLiteral("downgradeList"));
     m_list->setAccessibleName(tr("Members"));
@@ -96,22 +96,21 @@ void DowngradePage::refresh()
     const QString version = QString::fromLatin1(targetVersion());
     if (const QString target = m_cluster.downgradeTarget().toString(); !target.isEmpty())
         say(tr("A downgrade to %1 is enabled").arg(target),
-            tr("Wait until every member that tells its storage version has %1. Then replace the members with "
-               "etcd %1, one at a time. The downgrade ends by itself after the last one.")
+            tr("Wait until every member that reports a storage version shows %1. Then replace the members "
+               "with etcd %1, one at a time. The downgrade completes after the last one.")
                 .arg(target));
     else if (isUnderWay())
         say(tr("A downgrade is enabled"),
-            tr("The members that answer here do not tell its target. Replace the members that still run the "
-               "newer version, one at a time. The downgrade ends by itself after the last one."));
+            tr("The reachable members do not report the target version. Replace the members that still run "
+               "the newer version, one at a time. The downgrade completes after the last one."));
     else if (!m_validated)
         say(tr("Downgrade"), tr("Asking the cluster…"));
     else if (isPossible())
         say(tr("A downgrade to %1 is possible").arg(version),
             tr("The cluster has validated it. No downgrade is enabled. Save a snapshot first."));
     else if (isKnownToBeOff())
-        say(tr("No downgrade is enabled"),
-            tr("The cluster still works at an older version. It moves up by itself some seconds after all "
-               "members run the newer one."));
+        say(tr("No downgrade is enabled"), tr("The cluster version is still the older one. It updates a few "
+                                              "seconds after all members run the newer version."));
     else
         say(tr("A downgrade to %1 was not validated").arg(version), changeFailureText(m_validated->error()));
 }

@@ -27,7 +27,7 @@ GainText GainText::ofRecovery(const ClusterState &state, const UsageReport *repo
 {
     const auto limit = qint64(double(quotaOf(state)) * MaintenancePlan::mostQuotaShare);
     if (limit == 0)
-        return {.text = tr("Whether this frees enough is not known, because no member tells its quota.")};
+        return {.text = tr("Whether this frees enough is unknown, because no member reports its quota.")};
     const auto withSizes = [limit](const QString &sentence, qint64 bytes) {
         return sentence.arg(formatSize(bytes), formatSize(limit));
     };
@@ -36,8 +36,7 @@ GainText GainText::ofRecovery(const ClusterState &state, const UsageReport *repo
         return {.text = withSizes(
                     report->isExact
                         ? tr("This frees enough: about %1 will stay, and the limit is %2.")
-                        : tr("By an estimate, this frees enough: about %1 will stay, and the limit is "
-                             "%2."),
+                        : tr("This should free enough: an estimated %1 will stay, and the limit is %2."),
                     *after)};
     }
     double inUse = qQNaN();
@@ -48,19 +47,19 @@ GainText GainText::ofRecovery(const ClusterState &state, const UsageReport *repo
                                   qint64(inUse))};
     }
     if (!report)
-        return {.text = tr("Whether this frees enough is not known so far.")};
+        return {.text = tr("Whether this frees enough is not known yet.")};
 
     // An estimate sees no deleted keys, which a compaction frees too. Only what it has seen is sure to stay.
     const qint64 stays =
         report->isExact && after ? *after : report->total.storedBytes() - report->compactionGain(revision);
     if (stays < limit) {
-        return {.text = tr("Whether this frees enough is not known: the estimate cannot tell what fills the "
-                           "rest of the file. “Measure Exactly” in Usage can.")};
+        return {.text = tr("The estimate cannot tell whether this frees enough. Use “Measure Exactly” on the "
+                           "Usage page.")};
     }
     const QString verdict =
         report->isExact
             ? tr("This does not free enough: about %1 will stay, and the limit is %2.")
-            : tr("By an estimate, this does not free enough: about %1 will stay, and the limit is %2.");
+            : tr("This probably does not free enough: an estimated %1 will stay, and the limit is %2.");
     return {.text = withSizes(verdict, stays) + u' ' +
                     tr("Delete keys first, keep fewer revisions, or raise --quota-backend-bytes."),
             .isTooLittle = true};

@@ -55,7 +55,7 @@ MaintenanceTools::MaintenanceTools(Session &session, ClusterMonitor &monitor, Se
         connect(action, &QAction::triggered, this, act);
         return action;
     };
-    actions.snapshot = add("snapshot", tr("&Snapshot…"), Reads, [this] { askForSnapshot(); });
+    actions.snapshot = add("snapshot", tr("Save &Snapshot…"), Reads, [this] { askForSnapshot(); });
     actions.compact = add("compact", tr("&Compact…"), Writes, [this] { askToRun(Compact); });
     actions.defragment = add("defragment", tr("&Defragment…"), Writes, [this] { askToRun(Defragment); });
     actions.defragmentMember = add("defragmentMember", tr("De&fragment Member…"), Writes,
@@ -63,8 +63,8 @@ MaintenanceTools::MaintenanceTools(Session &session, ClusterMonitor &monitor, Se
     actions.space = add("space", tr("Sho&w Usage"), Reads,
                         [this] { Workspace::lead(&m_sheets, {.workspace = "usage", .item = {}}); });
     actions.alarms = add("alarms", tr("&Alarms"), Reads, [this] { showAlarms(); });
-    actions.recover = add("recover", tr("E&nd NOSPACE…"), Writes, [this] { askToRun(Recover); });
-    actions.raiseAlarm = add("raiseAlarm", tr("&Raise an Alarm…"), Writes, [this] { askToRaise(); });
+    actions.recover = add("recover", tr("Clear &NOSPACE Alarm…"), Writes, [this] { askToRun(Recover); });
+    actions.raiseAlarm = add("raiseAlarm", tr("&Raise Alarm…"), Writes, [this] { askToRaise(); });
     actions.disarm = add("disarm", tr("D&isarm…"), Writes, [this] { askToDisarm(); });
     actions.downgrade = add("downgrade", tr("Down&grade"), Reads, [this] { showDowngrade(); });
     actions.enableDowngrade = add("enableDowngrade", tr("&Enable Downgrade…"), Writes,
@@ -88,14 +88,14 @@ void MaintenanceTools::updateActions(quint64 selected)
     const std::pair v2{m_session.firstLink()->api() != Api::V3, tr("The v2 API cannot do this.")};
     const std::pair proxy{m_state.isProxy, tr("A gRPC proxy hides the members. Connect to a member.")};
     const std::pair busy{isRunning(), tr("Other maintenance is still running.")};
-    const std::pair unasked{!m_downgrade, tr("Open the page Downgrade first.")};
+    const std::pair unasked{!m_downgrade, tr("Open the Downgrade page first.")};
     const QVersionNumber version = m_state.newestVersion();
-    const std::pair unknown{version.isNull(), tr("No member has told its version.")};
+    const std::pair unknown{version.isNull(), tr("No member has reported its version.")};
     offer(m_actions.snapshot, {v2, {isSaving(), tr("A snapshot is being saved.")}});
     offer(m_actions.compact, {v2, proxy, busy});
     offer(m_actions.defragment, {v2, proxy, busy});
     offer(m_actions.defragmentMember,
-          {v2, busy, {selected == 0, tr("Select a member in the Cluster workspace first.")}});
+          {v2, busy, {selected == 0, tr("Select a member on the Cluster page first.")}});
     offer(m_actions.space, {v2});
     offer(m_actions.alarms, {v2});
     // Older servers would let this user discard the history, and then refuse the rest.
@@ -105,11 +105,11 @@ void MaintenanceTools::updateActions(quint64 selected)
            unknown,
            busy,
            {std::ranges::count(m_state.alarms, QByteArray("NOSPACE"), &Alarm::kind) == 0,
-            tr("The alarm NOSPACE is not raised.")},
+            tr("There is no NOSPACE alarm.")},
            {rights && !rights->everything, tr("This needs the role root. Sign in as a user who has it.")}});
     offer(m_actions.raiseAlarm, {v2, unknown});
     offer(m_actions.disarm,
-          {v2, {!m_alarms || m_state.alarms.empty(), tr("Select an alarm on the page Alarms first.")}});
+          {v2, {!m_alarms || m_state.alarms.empty(), tr("Select an alarm on the Alarms page first.")}});
     offer(m_actions.downgrade,
           {v2, unknown, {version < QVersionNumber(3, 5), tr("A downgrade needs etcd 3.5 or newer.")}});
     offer(m_actions.enableDowngrade,
@@ -206,9 +206,8 @@ void MaintenanceTools::saveSnapshot(const QString &path)
             ? tr("It comes from %1. That member has no leader, so it may lack the latest writes.")
             : tr("It comes from %1.");
     if (std::ranges::count(m_state.alarms, QByteArray("CORRUPT"), &Alarm::kind) > 0)
-        source +=
-            u'\n' + tr("The alarm CORRUPT is raised, so its data may be wrong. The checksum only shows that "
-                       "the copy is exact. Take the snapshot from a member that the alarm does not name.");
+        source += u'\n' + tr("A CORRUPT alarm is active, so its data may be wrong even if the checksum "
+                             "matches. Take the snapshot from a member without the alarm.");
     if (!m_state.alarms.empty())
         source += u'\n' + tr("The alarms are in the snapshot too. Disarm them after a restore.");
     RestoreTask task{.version = link.pulse().status().value_or(MemberStatus()).version,
@@ -248,7 +247,7 @@ void MaintenanceTools::present(EffectSheet *sheet, const QString &done,
             return emit messageRequested(done);
         }
         const QString text = result.error().mayHaveHappened()
-                                 ? tr("No answer came, so it may have happened or not. %1")
+                                 ? tr("Outcome unknown: the cluster did not respond. %1")
                                  : tr("Nothing was changed. %1");
         m_sheets.message().showMessage(Severity::Critical, text.arg(changeFailureText(result.error())),
                                        result.error().toString());
@@ -278,10 +277,10 @@ void MaintenanceTools::askToRaise()
         member->addItem(MemberText::name(m_state, one.member.id), one.member.id);
     sheet->showEffect([kind] {
         return EffectSheet::Effect{
-            .text = tr("The alarm stays until somebody disarms it."),
-            .danger = tr("From then on: %1").arg(AlarmsPage::effectOf(kind->currentText().toLatin1()))};
+            .text = tr("The alarm stays active until disarmed."),
+            .danger = tr("Effect: %1").arg(AlarmsPage::effectOf(kind->currentText().toLatin1()))};
     });
-    present(sheet, tr("The alarm is raised"), [this, kind, member] {
+    present(sheet, tr("Alarm raised"), [this, kind, member] {
         return m_monitor.setAlarm({member->currentData().toULongLong(), kind->currentText().toLatin1()},
                                   true);
     });
@@ -294,7 +293,7 @@ void MaintenanceTools::askToDisarm()
         return;
     auto *const sheet = new EffectSheet(m_target, QStringLiteral("alarm"), Sheet::Kind::Question);
     sheet->setWords(
-        tr("Disarm the alarm %1 of %2 in %3?")
+        tr("Disarm the %1 alarm of %2 in %3?")
             .arg(shortName(alarm->kind), MemberText::name(m_state, alarm->memberId), m_target.text()),
         tr("Disarm"));
     sheet->showEffect([alarm]() -> EffectSheet::Effect {
@@ -304,7 +303,7 @@ void MaintenanceTools::askToDisarm()
         return {.text = tr("Other alarms stay."),
                 .danger = tr("If this member was not replaced, it will serve wrong data.")};
     });
-    present(sheet, tr("The alarm is disarmed"), [this, alarm] { return m_monitor.setAlarm(*alarm, false); });
+    present(sheet, tr("Alarm disarmed"), [this, alarm] { return m_monitor.setAlarm(*alarm, false); });
 }
 
 void MaintenanceTools::showDowngrade()
@@ -328,15 +327,15 @@ void MaintenanceTools::askToDowngrade(DowngradeAction action)
                     enables ? tr("Enable Downgrade") : tr("Disable Downgrade"), enables);
     sheet->showEffect([enables, warning = m_downgrade->warning()]() -> EffectSheet::Effect {
         if (!enables)
-            return {tr("Members that run the older version already have to be upgraded again.")};
+            return {tr("Members that already run the older version must be upgraded again.")};
         return {
             .text = tr(
-                "The cluster then accepts members of the older version. You replace the programs yourself."),
+                "The cluster then accepts members of the older version. You replace the binaries yourself."),
             .danger = tr("Newer features stop working, and members may convert their data. Save a snapshot "
                          "first.") +
                       warning};
     });
-    present(sheet, enables ? tr("The downgrade is enabled") : tr("The downgrade is disabled"),
+    present(sheet, enables ? tr("Downgrade enabled") : tr("Downgrade disabled"),
             [this, action, version] { return maintenance().downgrade(action, version); });
 }
 

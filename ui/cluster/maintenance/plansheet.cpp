@@ -57,13 +57,14 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Session
         setWords(tr("Compact the history of %1?").arg(target.text()), tr("Compact"), true);
         const qint64 newest = newestRevision(m_state);
         m_meaning = addChoice(tr("Kee&p"), "planMeaning",
-                              {tr("The last revisions"), tr("Everything since a revision or time")});
+                              {tr("Latest revisions"), tr("Everything since a revision or time")});
         m_number = addLine(tr("&Number or time"), "planNumber",
                            QString::number(newest > 0 && newest < 1'000 ? newest : 1'000));
         m_number->setToolTip(plainToolTip(revisionFieldHint()));
-        m_physical = addSwitch(tr("&Wait until it is physically removed"), "planPhysical", true);
+        m_physical = addSwitch(tr("&Wait for physical compaction"), "planPhysical", true);
     } else if (purpose == Purpose::Recover) {
-        setWords(tr("Make room in %1, and end the alarm NOSPACE?").arg(target.text()), tr("Make Room"), true);
+        setWords(tr("Free space in %1 and clear the NOSPACE alarm?").arg(target.text()), tr("Free Space"),
+                 true);
         m_culprit = new NoteLine(Glyph::Usage, QStringLiteral("planCulprit"), this);
         add(m_culprit);
         connect(m_culprit, &NoteLine::linkClicked, this,
@@ -115,9 +116,9 @@ void PlanSheet::showCulprit()
 {
     const std::shared_ptr<const UsageReport> report = m_usage.whole();
     const UsageSurvey *const survey = m_usage.survey();
-    QString text = tr("What fills the database is not known.");
+    QString text = tr("Database usage is unknown.");
     if (isSurveying(m_usage))
-        text = tr("Finding out what fills the database…");
+        text = tr("Analyzing database usage…");
     else if (report)
         text = culpritSentence(*report, m_usage.culprit(), GainText::quotaOf(m_state)).text();
     else if (survey && survey->state() == Job::State::Failed)
@@ -138,7 +139,7 @@ void PlanSheet::sayGain(Effect &effect, Position position) const
     else
         return;
     if (report && report->at.value < position.value)
-        gain.text += u' ' + tr("That was counted at revision %1.").arg(formatNumber(report->at.value));
+        gain.text += u' ' + tr("Counted at revision %1.").arg(formatNumber(report->at.value));
     if (gain.isTooLittle)
         effect.warning.prepend(gain.text + u'\n');
     else
@@ -174,7 +175,7 @@ EffectSheet::Effect PlanSheet::makePlan()
         judgeMembers(effect);
     }
     if (!strangers().isEmpty())
-        effect.text += u'\n' + tr("Requests also go to %1, with the login of this tab if it has one.")
+        effect.text += u'\n' + tr("Requests also go to %1, with this tab's credentials, if any.")
                                    .arg(QUrl::toStringList(strangers()).join(tr(", ")));
     if (m_state.leaderId == 0)
         effect.problem = tr("The cluster has no leader.");
@@ -203,7 +204,7 @@ Position PlanSheet::choosePosition(Effect &effect) const
     if (typed.isTime)
         effect.text += typed.note + u'\n';
     effect.text +=
-        tr("The cluster is at revision %1. Every key keeps its present value.").arg(formatNumber(newest)) +
+        tr("The cluster is at revision %1. Every key keeps its current value.").arg(formatNumber(newest)) +
         u'\n';
     if (oldest <= m_historyStart) {
         effect.text += tr("History already starts at revision %1, so compacting to %2 removes nothing.")
@@ -211,8 +212,8 @@ Position PlanSheet::choosePosition(Effect &effect) const
                        u'\n';
         return {oldest};
     }
-    effect.warning = tr("The history before revision %1 is lost for good. Clients that watch from there have "
-                        "to read everything again.")
+    effect.warning = tr("The history before revision %1 is permanently lost. Clients that watch from there "
+                        "must reload their keys.")
                          .arg(withRevisionTime(formatNumber(oldest), &m_keys.feed().clock(), oldest));
     return {oldest};
 }
@@ -220,25 +221,24 @@ Position PlanSheet::choosePosition(Effect &effect) const
 void PlanSheet::judgeMembers(Effect &effect) const
 {
     effect.text += m_state.quorum().voters < 3
-                       ? tr("A member serves nothing while it is defragmented. With fewer than three voters, "
-                            "expect the whole cluster to stand still meanwhile.")
-                       : tr("A member serves nothing while it is defragmented. So one works at a time, the "
-                            "leader last, and each has to be healthy again before the next.");
+                       ? tr("Defragmentation blocks a member. With fewer than three voting members, expect "
+                            "it to block the whole cluster.")
+                       : tr("Defragmentation blocks a member, so it runs on one at a time, the leader last. "
+                            "Each must be healthy again before the next starts.");
     for (const MemberState &one : m_state.members) {
         const QString name = MemberText::name(m_state, one.member.id);
         if (one.member.isLearner)
-            effect.text += u'\n' + tr("%1 is left out, because a learner cannot be defragmented.").arg(name);
+            effect.text += u'\n' + tr("%1 is skipped, because a learner cannot be defragmented.").arg(name);
         else if (one.reach == MemberState::Reach::Hidden && m_purpose == Purpose::Defragment)
             effect.danger =
-                tr("%1 cannot be reached from here. It is left out, and only its peers say that it runs.")
-                    .arg(name);
+                tr("%1 is skipped: it is unreachable from here, though its peers report it as up.").arg(name);
         else if (!one.isKnownToRun() && !m_plan.skips(one.member.id))
-            effect.problem = tr("%1 does not answer here. All voters have to be healthy first.").arg(name);
+            effect.problem = tr("%1 is unreachable. All voting members must be healthy first.").arg(name);
     }
     if (!m_plan.skippedVoters.empty()) {
         if (m_state.quorum().spare() == 0)
-            effect.text += u'\n' + tr("The quorum needs every running voter, so the whole cluster can stall "
-                                      "during each defragmentation.");
+            effect.text += u'\n' + tr("Quorum needs every voting member that is up, so the whole cluster can "
+                                      "stall during each defragmentation.");
         effect.warning = QString(effect.warning + u'\n' + PlanText::skippedVoters(m_plan, m_state)).trimmed();
     }
     if (m_purpose == Purpose::Recover) {

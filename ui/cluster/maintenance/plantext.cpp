@@ -35,20 +35,20 @@ QString PlanText::name(const MaintenancePlan &plan, const MaintenanceStep &step,
     using enum MaintenanceStep::Kind;
     switch (step.kind) {
     case Compact:
-        return tr("Discard the history before revision %1").arg(formatNumber(plan.position.value));
+        return tr("Compact to revision %1").arg(formatNumber(plan.position.value));
     case AwaitCompaction:
-        return tr("Wait until the members have removed it");
+        return tr("Wait for physical compaction");
     case Defragment:
-        return (step.memberId == state.leaderId ? tr("Defragment %1, the leader") : tr("Defragment %1"))
+        return (step.memberId == state.leaderId ? tr("Defragment %1 (leader)") : tr("Defragment %1"))
             .arg(MemberText::name(state, step.memberId));
     case CheckQuota:
         return tr("Check that all are below 90 % of their quota");
     case Disarm:
-        return tr("Disarm the alarm NOSPACE");
+        return tr("Disarm the NOSPACE alarm");
     case TryWriting:
         break;
     }
-    return tr("Try a write: grant a lease and revoke it");
+    return tr("Test a write: grant and revoke a lease");
 }
 
 ListCell PlanText::progress(const MaintenanceStep &step)
@@ -73,7 +73,7 @@ ListCell PlanText::progress(const MaintenanceStep &step)
         return {.text = tr("Done"), .tone = Tone::Good, .glyph = Glyph::Check};
     case Skipped:
         return {.text = step.kind == MaintenanceStep::Kind::Compact ? tr("Already compacted")
-                                                                    : tr("Quota not known"),
+                                                                    : tr("Quota unknown"),
                 .glyph = Glyph::Information};
     case Failed:
         break;
@@ -95,7 +95,7 @@ QString PlanText::figures(const MaintenanceStep &step, const ClusterState &state
     const MemberState *const one = state.find(step.memberId);
     if (!one || !one->status)
         return {};
-    return tr("file %1, in use %2")
+    return tr("DB size %1, in use %2")
         .arg(formatSize(one->status->databaseSize),
              MemberText::figure(Figure::DatabaseInUse, one->now[Figure::DatabaseInUse]));
 }

@@ -63,17 +63,17 @@ QString RunPage::headline() const
         break;
     }
     return m_run->plan().steps.back().kind == MaintenanceStep::Kind::TryWriting
-               ? tr("NOSPACE was ended, and a write succeeded")
-               : tr("Maintenance is done");
+               ? tr("NOSPACE cleared, and a test write succeeded")
+               : tr("Maintenance finished");
 }
 
 QString RunPage::explanation() const
 {
     if (m_run->awaitedMember() != 0)
-        return tr("Waiting until %1 answers and has caught up.")
+        return tr("Waiting for %1 to respond and catch up.")
             .arg(MemberText::name(m_cluster, m_run->awaitedMember()));
     if (m_run->isActive())
-        return tr("No step has a time limit. The work goes on if you leave this page.");
+        return tr("Steps have no timeout, and continue if you leave this page.");
     std::optional<qint64> gained;
     for (const MaintenanceStep &step : m_run->plan().steps) {
         if (step.sizeAfter > 0)
@@ -84,14 +84,13 @@ QString RunPage::explanation() const
             !step.error && one && one->member.isLearner)
             return MemberText::fullLearner(m_cluster, step.memberId);
         if (!step.error)
-            return tr("%1 is still too full, so the alarm stays. Delete keys that are not needed, or keep "
-                      "fewer revisions, and make room again. Or restart the members with a larger "
-                      "--quota-backend-bytes.")
+            return tr("%1 is still too full, so the alarm stays. Delete keys or keep fewer revisions and "
+                      "retry, or restart the members with a larger --quota-backend-bytes.")
                 .arg(MemberText::name(m_cluster, step.memberId));
         const QString why =
             m_run->state() == Job::State::Stopped ? QString() : changeFailureText(*step.error);
         return (step.error->mayHaveHappened()
-                    ? tr("“%1” got no answer. The member may have done it, or may still be at it. %2")
+                    ? tr("“%1” got no response. It may have finished, or may still be running. %2")
                     : tr("“%1” failed. %2"))
             .arg(PlanText::name(m_run->plan(), step, m_cluster), why);
     }

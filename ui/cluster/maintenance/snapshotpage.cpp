@@ -25,8 +25,7 @@ SnapshotPage::SnapshotPage(SnapshotSave &save, const QString &source, const Rest
     body().addStretch();
     m_again = addButton(actions.snapshot);
     m_cancel = addButton(tr("Cancel"), "snapshotCancel", [this] { m_save->stop(); });
-    m_open =
-        addButton(tr("Open the Snapshot"), "snapshotOpen", [this] { emit openRequested(m_save->path()); });
+    m_open = addButton(tr("Open Snapshot"), "snapshotOpen", [this] { emit openRequested(m_save->path()); });
 
     m_clock.start();
     JobBar *const progress = addProgress();
@@ -51,8 +50,8 @@ void SnapshotPage::refresh()
 
 QString SnapshotPage::headline() const
 {
-    return m_save->isActive()                        ? tr("A snapshot is being saved")
-           : m_save->state() == Job::State::Finished ? tr("The snapshot is saved")
+    return m_save->isActive()                        ? tr("Saving snapshot")
+           : m_save->state() == Job::State::Finished ? tr("Snapshot saved")
                                                      : tr("No snapshot was saved");
 }
 
@@ -66,7 +65,7 @@ QString SnapshotPage::explanation() const
                    ? tr("Waiting for the member…")
                    : tr("%1 of %2, at %3/s").arg(formatSize(m_save->progress()), total, rate);
     if (m_save->isActive())
-        return tr("The checksum matches. Waiting for the disk…");
+        return tr("The checksum matches. Syncing to disk…");
     const QString exposed =
         m_save->state() == Job::State::Finished ? driveRightsWarning(m_save->path()) : QString();
     if (!exposed.isEmpty())
@@ -78,12 +77,12 @@ QString SnapshotPage::explanation() const
                   "the hashes of all passwords, so only you may read it.\n\nThese steps restore it:")
             .arg(QDir::toNativeSeparators(m_save->path()), total, rate);
     if (m_save->state() == Job::State::Stopped)
-        return tr("You cancelled it.");
+        return tr("Canceled.");
     switch (m_save->failure()) {
     case NotReceived:
         return m_save->progress() == 0
                    ? changeFailureText(m_save->error())
-                   : tr("It broke off after %1 of %2. %3")
+                   : tr("The transfer failed after %1 of %2. %3")
                          .arg(formatSize(m_save->progress()), total, errorSentence(m_save->error()));
     case Damaged:
         return tr("It arrived damaged: its SHA-256 checksum is missing or does not match.");

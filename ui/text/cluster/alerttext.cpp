@@ -64,13 +64,13 @@ std::pair<QString, QString> AlertText::words(const ClusterFinding &finding, cons
     const auto down = std::ranges::count(state.members, MemberState::Reach::Down, &MemberState::reach);
     switch (finding.kind) {
     case Split:
-        return {tr("Split"), tr("a different cluster answers")};
+        return {tr("Split brain"), tr("a different cluster answers")};
     case CertificateInvalid:
         return {tr("Invalid certificate"), member};
     case Diverged:
         return {tr("Data differs"), member};
     case CutOff:
-        return {tr("Cut off"), member};
+        return {tr("Partitioned"), member};
     case ReadsFail:
         return {tr("Reads fail"), finding.severity == Severity::Critical ? QString() : member};
     case Stalled:
@@ -80,9 +80,9 @@ std::pair<QString, QString> AlertText::words(const ClusterFinding &finding, cons
     case EndpointStrays:
         return {tr("Dead endpoint"), finding.endpoint.authority()};
     case NothingAnswers:
-        return {tr("No answer"), tr("no member can be reached")};
+        return {tr("Unreachable"), tr("no member is reachable")};
     case EndpointLost:
-        return {tr("Endpoint lost"), tr("another member answers")};
+        return {tr("Endpoint lost"), tr("another member is reachable")};
     case NoSignIn:
         return {tr("No leader"), tr("nobody can sign in")};
     case NoQuorum:
@@ -99,7 +99,7 @@ std::pair<QString, QString> AlertText::words(const ClusterFinding &finding, cons
         return {down > 0 ? tr("%1 down", "a number of members").arg(down) : tr("Not started"),
                 tr("the quorum is at risk")};
     case TwoVoters:
-        return {tr("Two voters"), tr("the quorum is at risk")};
+        return {tr("Two voting members"), tr("the quorum is at risk")};
     case MemberDown:
         return {tr("%1 down", "a number of members").arg(down), down == 1 ? member : QString()};
     case NearQuota:
@@ -107,7 +107,7 @@ std::pair<QString, QString> AlertText::words(const ClusterFinding &finding, cons
     case CertificateEnds:
         return {tr("Certificate"), finding.figure > 0 ? tr("expires soon") : tr("has expired")};
     case KnownFault:
-        return {tr("Faulty release"), tr("it can lose data")};
+        return {tr("Known issue"), tr("it can lose data")};
     case SlowDisk:
     case SlowLog:
     case SlowCommit:
@@ -115,13 +115,13 @@ std::pair<QString, QString> AlertText::words(const ClusterFinding &finding, cons
     case SlowPeers:
         return {tr("Slow peers"), member};
     case FailedCalls:
-        return {tr("Calls fail"), member};
+        return {tr("RPC errors"), member};
     case LeaderChanges:
         return {tr("Unstable"), tr("the leader keeps changing")};
     case Behind:
         return {tr("Lagging"), member};
     case SharedAddress:
-        return {tr("Same address"), member};
+        return {tr("Duplicate URL"), member};
     case NeverStarted:
         return {tr("Not started"), member};
     case Downgrade:

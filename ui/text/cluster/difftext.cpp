@@ -56,8 +56,8 @@ QStringList DiffText::gaps(const DifferingKeys &result)
     for (const ComparedMember &member : result.members) {
         if (member.error) {
             const QString why = refusingAlarm(*member.error) == "CORRUPT"
-                                    ? tr("It refuses reads while the alarm CORRUPT is raised. Save its file "
-                                         "member/snap/db, which opens here as a snapshot.")
+                                    ? tr("It rejects reads while a CORRUPT alarm is active. Copy its "
+                                         "member/snap/db file, and open that here as a snapshot.")
                                     : errorSentence(*member.error);
             sentences +=
                 (member.newest.isValid() ? tr("%1 was not read to the end. %2") : tr("%1 was not read. %2"))
@@ -74,7 +74,7 @@ QStringList DiffText::gaps(const DifferingKeys &result)
     if (const auto listed = qint64(result.keys.size()); listed < result.count)
         sentences += tr("The list has only the first %1.", "10,000 keys").arg(keysText(listed));
     if (result.count > 0 && !result.at.isValid())
-        sentences += tr("Keys that were being written can differ without a fault.");
+        sentences += tr("Keys that were being written can differ in a healthy cluster.");
     return sentences;
 }
 

@@ -40,7 +40,7 @@ FindingText FindingText::withoutWindow(const ClusterFinding &finding, const Clus
     FindingText text = of(finding, state, mayLackLogin);
     switch (finding.kind) {
     case NothingAnswers:
-        text.advice = tr("The cluster may be down, or the network between here and there.");
+        text.advice = tr("The cluster or the network may be down.");
         break;
     case NoSignIn:
         text.advice =
@@ -54,8 +54,8 @@ FindingText FindingText::withoutWindow(const ClusterFinding &finding, const Clus
                 .arg(formatNumber(state.hashes.at.value));
         break;
     case EndpointLost:
-        text.headline = tr("No endpoint of this connection answers.");
-        text.advice = tr("%1 answers at %2.")
+        text.headline = tr("All endpoints of this connection are unreachable.");
+        text.advice = tr("%1 is reachable at %2.")
                           .arg(MemberText::name(state, finding.memberId),
                                endpointText(state.find(finding.memberId)->endpoint));
         break;
@@ -64,7 +64,7 @@ FindingText FindingText::withoutWindow(const ClusterFinding &finding, const Clus
             break;
         if (state.hasLogin && state.listError->kind == ErrorKind::Unauthenticated) {
             text.headline = tr("The cluster does not accept the login.");
-            text.advice = tr("What is known of the members may be old.");
+            text.advice = tr("Member information may be stale.");
         } else {
             text.advice =
                 tr("The server refuses Cluster.MemberList, so only the endpoints of this connection "
@@ -73,7 +73,8 @@ FindingText FindingText::withoutWindow(const ClusterFinding &finding, const Clus
         }
         break;
     case NoSpace:
-        text.advice.remove(u' ' + tr("“End NOSPACE…” does both, but also discards all older revisions."));
+        text.advice.remove(u' ' +
+                           tr("“Clear NOSPACE Alarm…” does both, but also discards all older revisions."));
         break;
     case Split:
         text.advice += u' ' + text.details + u' ' + text.fix;
@@ -94,7 +95,7 @@ QString FindingText::button() const
     case Step::None:
         break;
     case Step::Recover:
-        return tr("End NOSPACE…");
+        return tr("Clear NOSPACE Alarm…");
     case Step::RecoverQuorum:
         return tr("Recover from Lost Quorum…");
     case Step::ShowAlarms:
@@ -116,7 +117,7 @@ QString FindingText::button() const
     case Step::ShowMember:
         return tr("Show Member");
     case Step::AddMember:
-        return tr("Add a Member…");
+        return tr("Add Member…");
     case Step::SignInThere:
         return tr("Sign In There");
     case Step::Connect:
@@ -134,7 +135,7 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
 {
     using enum ClusterFinding::Kind;
     const Quorum quorum = state.quorum();
-    const QString running = tr("Known to run: %1 of %2 voters. Needed: %3.")
+    const QString running = tr("%1 of %2 voting members are up, and quorum needs %3.")
                                 .arg(quorum.running)
                                 .arg(quorum.voters)
                                 .arg(quorum.needed());
@@ -143,13 +144,11 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
         for (const MemberState &one : state.members) {
             if (const QString hint = one.error ? lostQuorumHint(*one.error) : QString();
                 !hint.isEmpty() && quorum.voters > 1)
-                return {tr("No member answers."),
-                        tr("The cluster may be down, or the network between here and there.") + u' ' + hint,
-                        Step::RecoverQuorum};
+                return {tr("No member is reachable."),
+                        tr("The cluster or the network may be down.") + u' ' + hint, Step::RecoverQuorum};
         }
-        return {
-            tr("No member answers."),
-            tr("The cluster may be down, or the network between here and there. Any figures below are old.")};
+        return {tr("No member is reachable."),
+                tr("The cluster or the network may be down. Metrics below are stale.")};
     case NoSignIn:
         return {
             tr("Nobody can sign in, because the cluster has no leader."),
@@ -160,30 +159,30 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
             Step::RecoverQuorum};
     case NoQuorum:
         return {tr("The cluster has no quorum."),
-                tr("%1 Nothing can be written, and keys that are read may be stale. Start the missing "
-                   "members. If they are lost, compare the survivors, and go on from the one that keeps the "
-                   "most. Restore a snapshot only if none can go on.")
+                tr("%1 Writes fail, and reads may be stale. Start the missing members. If they are lost, "
+                   "compare the survivors, and recover from the most up-to-date one. Restore a snapshot only "
+                   "if none is usable.")
                     .arg(running),
                 Step::RecoverQuorum};
     case NoLeader:
         return {tr("The cluster has no leader."),
-                tr("Nothing can be written. An election takes a few seconds. If it takes longer, check the "
+                tr("Writes fail until a leader is elected. If that takes more than a few seconds, check the "
                    "network between the members."),
                 state.isListed ? Step::None : Step::RecoverQuorum}; // without a list, the quorum may be lost
     case QuorumAtRisk:
-        return {quorum.spare() < 0 ? tr("The quorum is in doubt.") : tr("One more failure loses the quorum."),
+        return {quorum.spare() < 0 ? tr("Quorum cannot be confirmed.")
+                                   : tr("One more failure loses the quorum."),
                 tr("%1 Start the missing members before any other work.").arg(running)};
     case TwoVoters:
         return {tr("One more failure loses the quorum."),
-                tr("Only two members vote, and both are needed. Three voters survive one failure."),
+                tr("Both voting members are needed for quorum. Three tolerate one failure."),
                 Step::AddMember};
     case Downgrade:
         if (finding.words.isEmpty())
-            return {
-                tr("The cluster works at an older version than its members run."),
-                tr("That is so while a downgrade is enabled, and for some seconds after it was disabled or "
-                   "after an upgrade."),
-                Step::ShowDowngrade};
+            return {tr("The cluster version is older than the members' version."),
+                    tr("This is expected while a downgrade is enabled, and briefly after disabling it or "
+                       "upgrading."),
+                    Step::ShowDowngrade};
         return {tr("A downgrade to %1 is enabled.").arg(finding.words),
                 tr("Once their storage has that version, replace the members with etcd %1, one at a time. Or "
                    "disable the downgrade.")
@@ -198,7 +197,7 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
                     .arg(formatNumber(state.hashes.at.value)),
                 Step::FindDifferingKeys};
     case LeaderChanges:
-        return {tr("The leader changes again and again."),
+        return {tr("Frequent leader changes."),
                 tr("It changed %1 times in 15 minutes, and writes stall each time. Check the disks and the "
                    "network between the members.")
                     .arg(finding.figure)};
@@ -207,17 +206,18 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
                 tr("They are %1. Finish the upgrade or the downgrade, one member at a time.")
                     .arg(shortName(finding.words.toUtf8()))};
     case SingleVoter:
-        return {tr("Only one member votes."),
-                tr("If it fails, the cluster stops. Three voters survive one failure."), Step::AddMember};
+        return {tr("There is only one voting member."),
+                tr("If it fails, the cluster stops. Three voting members tolerate one failure."),
+                Step::AddMember};
     case EvenVoters:
-        return {tr("An even number of members vote."),
-                tr("%1 voters survive no more failures than %2. Add one or remove one.")
+        return {tr("The number of voting members is even."),
+                tr("%1 voting members tolerate no more failures than %2. Add or remove one.")
                     .arg(quorum.voters)
                     .arg(quorum.voters - 1),
                 Step::AddMember};
     case EndpointLost:
-        return {tr("No endpoint of this tab answers."),
-                tr("%1 answers at %2. This tab can go on there, with its login if it has one.")
+        return {tr("All endpoints of this tab are unreachable."),
+                tr("%1 is reachable at %2. This tab can connect there with its credentials, if any.")
                     .arg(MemberText::name(state, finding.memberId),
                          endpointText(state.find(finding.memberId)->endpoint)),
                 Step::Connect};
@@ -225,15 +225,15 @@ FindingText FindingText::ofCluster(const ClusterFinding &finding, const ClusterS
         return {tr("This endpoint is a gRPC proxy."),
                 tr("It does not list the members behind it. Connect to a member to see the cluster.")};
     case HiddenLearners:
-        return {tr("The v2 API lists learners like voters."),
-                tr("A member without metrics counts as a voter here, so the quorum may be wrong. Connect "
-                   "with the v3 API to be sure.")};
+        return {tr("The v2 API lists learners as voting members."),
+                tr("A member without metrics counts as a voting member here, so the quorum may be wrong. "
+                   "Connect with the v3 API to be sure.")};
     case NotListed:
         if (state.hasLogin && state.listError->kind == ErrorKind::Unauthenticated)
-            return {tr("This tab is signed out."), tr("Until you sign in, what is shown here may be old."),
+            return {tr("This tab is signed out."), tr("This page may be stale until you sign in."),
                     Step::SignIn};
         if (state.isListed)
-            return {tr("The list of members may be old."), errorText(*state.listError)};
+            return {tr("The member list may be stale."), errorText(*state.listError)};
         if (state.listError->mayPass())
             return {tr("The members cannot be listed."), errorText(*state.listError)};
         return {tr("This user may not list the members."),
@@ -270,9 +270,9 @@ FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterSta
     const QString ifKeysFill = tr("If that frees too little, the current keys take the space: delete some, "
                                   "or raise --quota-backend-bytes.");
     if (finding.kind == Unused) {
-        text.headline = tr("%1 holds %2 that it does not use.")
+        text.headline = tr("%1 is fragmented, with %2 unused.")
                             .arg(name, MemberText::figure(Figure::DatabaseSize, finding.figure));
-        text.advice = tr("Defragmenting frees the space. The member does not answer meanwhile.");
+        text.advice = tr("Defragmenting frees the space, and blocks the member while it runs.");
     } else if (finding.kind == NearQuota) {
         text.headline = tr("The database of %1 fills %2 of its quota.")
                             .arg(name, MemberText::figure(Figure::FailedShare, finding.figure));
@@ -285,23 +285,23 @@ FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterSta
         if (isMostlyFree)
             text.step = Step::Defragment;
     } else {
-        text.headline = finding.memberId == 0 ? tr("The alarm NOSPACE is raised.")
-                                              : tr("%1 has raised the alarm NOSPACE.").arg(name);
-        text.advice =
-            isMostlyFree
-                ? tr("The cluster only reads and deletes. Defragment the members and disarm the alarm.") +
-                      u' ' + little + u' ' +
-                      tr("“End NOSPACE…” does both, but also discards all older revisions.")
-                : tr("The cluster only reads and deletes. Compact, which discards all older revisions, "
-                     "then defragment and disarm the alarm.") +
-                      u' ' + ifKeysFill;
+        text.headline = finding.memberId == 0 ? tr("A NOSPACE alarm is active.")
+                                              : tr("%1 has raised a NOSPACE alarm.").arg(name);
+        text.advice = isMostlyFree
+                          ? tr("The cluster accepts only reads and deletes. Defragment the members and "
+                               "disarm the alarm.") +
+                                u' ' + little + u' ' +
+                                tr("“Clear NOSPACE Alarm…” does both, but also discards all older revisions.")
+                          : tr("The cluster accepts only reads and deletes. Compact, which discards all "
+                               "older revisions, then defragment and disarm the alarm.") +
+                                u' ' + ifKeysFill;
         if (finding.memberId != 0 && state.isListed && !state.find(finding.memberId)) {
             text.headline = tr("The NOSPACE alarm of the removed member %1 is still raised.").arg(name);
             if (std::ranges::all_of(state.members, [](const MemberState &one) {
                     return one.now[Figure::DatabaseSize] < one.now[Figure::Quota] * alertLimits::quotaShare;
                 })) {
-                text.advice = tr("The cluster only reads and deletes. The current members have room, so "
-                                 "disarm the alarm.");
+                text.advice = tr("The cluster accepts only reads and deletes. The current members have free "
+                                 "space, so disarm the alarm.");
                 text.step = Step::ShowAlarms;
             }
         }
@@ -325,16 +325,16 @@ FindingText FindingText::ofMember(const ClusterFinding &finding, const ClusterSt
     case Corrupt: {
         const bool canCompare = state.quorum().voters > 1;
         if (finding.memberId == 0 && canCompare && std::ranges::any_of(state.members, &MemberState::answers))
-            return {tr("The alarm CORRUPT is raised."),
+            return {tr("A CORRUPT alarm is active."),
                     tr("The cluster refuses writes. etcd does not name the member that differs."),
                     Step::FindDifferingKeys};
         if (finding.memberId == 0)
-            return {tr("The alarm CORRUPT is raised."),
-                    tr("The cluster refuses writes. A user with the role root can see which member has to be "
+            return {tr("A CORRUPT alarm is active."),
+                    tr("The cluster refuses writes. A user with the root role can see which member must be "
                        "replaced."),
                     Step::SignIn};
         FindingText text =
-            say(one || !state.isListed ? tr("%1 has raised the alarm CORRUPT.")
+            say(one || !state.isListed ? tr("%1 has raised a CORRUPT alarm.")
                                        : tr("The CORRUPT alarm of the removed member %1 is still raised."),
                 one ? tr("The cluster refuses writes. Remove this member, add it again with an empty data "
                          "directory, and disarm the alarm.")
@@ -344,38 +344,38 @@ FindingText FindingText::ofMember(const ClusterFinding &finding, const ClusterSt
         return text;
     }
     case CaughtUp:
-        return say(tr("The learner %1 has caught up."), tr("It can be promoted to a voter."));
+        return say(tr("The learner %1 has caught up."), tr("It can be promoted to a voting member."));
     case MemberDown:
         if (state.leaderId == 0)
-            return say(tr("%1 does not answer."), tr("Look at its process and its log, and start it again."));
-        return say(
-            tr("%1 does not answer."),
-            tr("Look at its process and its log. If it is gone for good, remove it before you add another."));
+            return say(tr("%1 is unreachable."), tr("Check its process and its log, and restart it."));
+        return say(tr("%1 is unreachable."), tr("Check its process and its log. If it is permanently lost, "
+                                                "remove it before you add another."));
     case SlowLog:
-        return say(tr("%1 has a slow disk."), tr("Writing its log takes %1 (p99), and the limit is %2. Give "
-                                                 "etcd a faster disk, or one of its own.")
-                                                  .arg(time(finding.figure), time(alertLimits::logSync)));
+        return say(tr("%1 has a slow disk."),
+                   tr("WAL fsync p99 is %1, and the limit is %2. Give etcd a faster or dedicated disk.")
+                       .arg(time(finding.figure), time(alertLimits::logSync)));
     case SlowCommit:
-        return say(tr("%1 has a slow disk."), tr("A commit to its database takes %1 (p99), and the limit is "
-                                                 "%2. Look for other load on that disk.")
-                                                  .arg(time(finding.figure), time(alertLimits::commit)));
+        return say(tr("%1 has a slow disk."),
+                   tr("Backend commit p99 is %1, and the limit is %2. Check for other load on that disk.")
+                       .arg(time(finding.figure), time(alertLimits::commit)));
     case SlowPeers:
-        return say(tr("A peer answers %1 slowly."),
-                   tr("A round trip takes %1 (p99), and the limit is %2. Check the network and the load of "
-                      "the members.")
-                       .arg(time(finding.figure), time(alertLimits::peerRoundTrip)));
+        return say(
+            tr("%1 has a high peer RTT."),
+            tr("Peer RTT p99 is %1, and the limit is %2. Check the network and the load of the members.")
+                .arg(time(finding.figure), time(alertLimits::peerRoundTrip)));
     case FailedCalls:
         if (finding.severity == Severity::Note)
-            return say(tr("Calls to %1 no longer fail."),
+            return say(tr("RPCs to %1 no longer fail."),
                        tr("%1 of them failed earlier in the last minute.")
                            .arg(MemberText::figure(Figure::FailedShare, finding.figure)));
-        return say(tr("Calls to %1 fail."),
+        return say(tr("RPCs to %1 are failing."),
                    tr("%1 of them failed in the last minute. Its log may say why.")
                        .arg(MemberText::figure(Figure::FailedShare, finding.figure)));
     case Behind:
-        return say(tr("%1 is behind the leader."),
-                   tr("It lacks %1 entries. If that number does not fall, check its disk and its network.")
-                       .arg(MemberText::figure(Figure::Behind, finding.figure)));
+        return say(
+            tr("%1 is behind the leader."),
+            tr("It is %1 Raft entries behind. If that number does not fall, check its disk and its network.")
+                .arg(MemberText::figure(Figure::Behind, finding.figure)));
     case SharedAddress:
         return say(tr("%1 has the address of another member."),
                    tr("Both advertise %1. Give each an address of its own.").arg(words));
@@ -384,24 +384,24 @@ FindingText FindingText::ofMember(const ClusterFinding &finding, const ClusterSt
                    tr("Start it with the command on its page, or remove it."));
     case Refused:
         if (mayLackLogin)
-            return {tr("%1 wants a login.").arg(name),
-                    tr("Yours was not sent to %1, because that address is not part of this connection.")
+            return {tr("%1 requires authentication.").arg(name),
+                    tr("Your credentials were not sent to %1, because that address is not part of this "
+                       "connection.")
                         .arg(endpointText(one->endpoint)),
                     Step::SignInThere};
         if (state.hasLogin && one->error && one->error->kind == ErrorKind::Unauthenticated)
             return {tr("The status of %1 is unknown.").arg(name), errorSentence(*one->error), Step::SignIn};
-        return {tr("%1 does not tell this user its status.").arg(name),
+        return {tr("This user may not read the status of %1.").arg(name),
                 tr("It refuses Maintenance.Status. %1").arg(errorSentence(one->error.value_or(Error()))),
                 Step::SignIn};
     case NotReached:
-        return say(
-            tr("%1 cannot be reached from here."),
-            one->reach == MemberState::Reach::Hidden
-                ? tr("Other members are connected to it. For its figures, add an address that works to this "
-                     "connection.")
-                : tr("Whether it runs is not known. Add an address that works to this connection."));
+        return say(tr("%1 is unreachable from here."),
+                   one->reach == MemberState::Reach::Hidden
+                       ? tr("Other members are connected to it. To see its metrics, add a reachable endpoint "
+                            "to this connection.")
+                       : tr("It may be up or down. Add a reachable endpoint to this connection."));
     default:
-        return say(tr("%1 reports an error."), tr("It says “%1”. Look at its log.").arg(words));
+        return say(tr("%1 reports an error."), tr("It reports “%1”. Check its log.").arg(words));
     }
 }
 

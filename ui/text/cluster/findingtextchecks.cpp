@@ -102,9 +102,10 @@ FindingText FindingText::ofCheck(const ClusterFinding &finding, const ClusterSta
         return say(tr("%1 has a different member list."),
                    tr("Compare “etcdctl member list” on each endpoint before you change any member."));
     case SlowDisk:
-        return say(tr("%1 has a slow disk."), tr("WAL fsync p99 is %1, and has stayed above 100 ms. Give "
-                                                 "etcd a faster disk, or one of its own.")
-                                                  .arg(MemberText::figure(Figure::LogSync, finding.figure)));
+        return say(
+            tr("%1 has a slow disk."),
+            tr("WAL fsync p99 is %1, and has stayed above 100 ms. Give etcd a faster or dedicated disk.")
+                .arg(MemberText::figure(Figure::LogSync, finding.figure)));
     default:
         return {};
     }

@@ -38,7 +38,7 @@ public:
         case CrashUnderLoad:
             return tr("crash under load");
         case SingleVoterCrash:
-            return tr("crash of the only voter");
+            return tr("crash of the only voting member");
         case RightsAfterSnapshot:
             return tr("permissions after a snapshot");
         case RightsAfterRestart:
@@ -90,7 +90,7 @@ FindingText FindingText::ofCheckUp(const ClusterFinding &finding, const ClusterS
                    tr("etcd does not encrypt keys, values and passwords at %1, which is not a local address.")
                        .arg(address));
     case NoPeerTls:
-        return say(tr("A peer address has no TLS."),
+        return say(tr("A peer URL has no TLS."),
                    tr("etcd does not encrypt what members send to %1, and checks no certificate there.")
                        .arg(address));
     case KnownFault:
@@ -112,11 +112,11 @@ FindingText FindingText::ofCertificate(const ClusterFinding &finding, const Clus
 {
     using enum CertificateDate::Role;
     const CertificateDate &certificate = finding.certificate;
-    const QString whose =
-        certificate.role == Root           ? tr("The certificate of a root authority")
-        : certificate.role == Intermediate ? tr("The certificate of an intermediate authority")
-        : finding.memberId == 0            ? tr("Your client certificate")
-                                : tr("The certificate of %1").arg(MemberText::name(state, finding.memberId));
+    const QString whose = certificate.role == Root           ? tr("A root CA certificate")
+                          : certificate.role == Intermediate ? tr("An intermediate CA certificate")
+                          : finding.memberId == 0
+                              ? tr("Your client certificate")
+                              : tr("The certificate of %1").arg(MemberText::name(state, finding.memberId));
     const QString facts = tr("Subject: “%1”. Valid until %2.")
                               .arg(shortName(certificate.subject.toUtf8()), formatExactTime(certificate.end));
     return {.headline = finding.figure > 0
@@ -135,10 +135,11 @@ FindingText FindingText::ofRelease(const ClusterFinding &finding)
     const Releases &releases = Releases::known();
     const QVersionNumber version = releases.identify(finding.words);
     if (finding.kind == ClusterFinding::Kind::UnknownRelease)
-        return {.headline =
-                    tr("etcd %1 is not known to this program.").arg(shortName(finding.words.toUtf8())),
-                .advice = tr("Its support and its faults were not checked."),
-                .source = releases.listSource};
+        return {
+            .headline =
+                tr("etcd %1 is unknown to this version of Etcdscope.").arg(shortName(finding.words.toUtf8())),
+            .advice = tr("Its support status and known issues were not checked."),
+            .source = releases.listSource};
     if (finding.kind == ClusterFinding::Kind::SupportEnded) {
         const ReleaseLine *const line = releases.lineOf(version);
         const QString name = releaseLineName(version);
@@ -155,9 +156,10 @@ FindingText FindingText::ofRelease(const ClusterFinding &finding)
     }
     const ReleaseFault &fault = releases.faults.at(size_t(finding.figure));
     const QString headline = finding.kind == ClusterFinding::Kind::KnownFault
-                                 ? tr("etcd %1 has a fault that can lose data (%2).")
-                             : fault.isRare ? tr("etcd %1 has a rare fault (%2).")
-                                            : tr("etcd %1 has a fault that hits some clusters (%2).");
+                                 ? tr("etcd %1 has a known issue that can lose data (%2).")
+                             : fault.isRare
+                                 ? tr("etcd %1 has a rare known issue (%2).")
+                                 : tr("etcd %1 has a known issue that affects some clusters (%2).");
     return {.headline = headline.arg(version.toString(), FaultTopic::of(fault)),
             .advice = effectOf(fault) + u' ' + tr("It is fixed in %1.").arg(fault.fixFor(version).toString()),
             .source = fault.source};
@@ -170,7 +172,7 @@ QString FindingText::effectOf(const ReleaseFault &fault)
     case CrashUnderLoad:
         return tr("A member that crashes or is killed under high load can lose committed writes.");
     case SingleVoterCrash:
-        return tr("If only one member votes, a crash can lose a write that was already confirmed.");
+        return tr("With only one voting member, a crash can lose an acknowledged write.");
     case RightsAfterSnapshot:
         return tr("With authentication on, a member that joins or catches up by a snapshot can miss later "
                   "writes.");

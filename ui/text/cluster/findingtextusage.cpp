@@ -65,14 +65,14 @@ FindingText FindingText::ofUsage(const ClusterFinding &finding, const ClusterSta
                               .arg(formatSize(qRound64(finding.rate))),
                 .step = Step::ShowUsage};
     case ClusterFinding::Kind::NotCompacted:
-        return {.headline = tr("Much history has not been compacted."),
+        return {.headline = tr("A lot of history has not been compacted."),
                 .advice = tr("The database keeps %1 revisions. Compact, and start etcd with "
                              "--auto-compaction-retention.")
                               .arg(formatNumber(qRound64(finding.figure))),
                 .step = Step::Compact};
     case ClusterFinding::Kind::BusyWriter:
-        return {.headline = finding.isFolder ? tr("One folder gets most of what is written.")
-                                             : tr("One key gets most of what is written."),
+        return {.headline = finding.isFolder ? tr("One folder receives most of the written data.")
+                                             : tr("One key receives most of the written data."),
                 .advice = tr("%1 gets %2 of it, in %3 writes a second. Each stays until a compaction.")
                               .arg(subject, MemberText::figure(Figure::FailedShare, finding.figure),
                                    QLocale().toString(finding.rate, 'f', finding.rate < 100 ? 1 : 0)),

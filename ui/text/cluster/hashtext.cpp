@@ -13,12 +13,12 @@ QString HashText::of(const ClusterState &state)
     const HashCheck &check = state.hashes;
     QStringList lines;
     if (check.hashes.size() < 2)
-        lines += tr("Nothing was compared, because only one voter could be asked.");
+        lines += tr("Nothing was compared, because only one voting member could be queried.");
     else if (!check.isComparable())
         lines += tr("The hashes cannot be compared, because the members have compacted to "
                     "different revisions. Try again in a moment.");
     else
-        lines += tr("%1 of %2 voters were asked, and have the same data at revision %3.")
+        lines += tr("%1 of %2 voting members were checked, and have the same data at revision %3.")
                      .arg(check.hashes.size())
                      .arg(state.quorum().voters)
                      .arg(formatNumber(check.at.value));
@@ -29,7 +29,7 @@ QString HashText::of(const ClusterState &state)
                          .arg(MemberText::name(state, id), QString::number(hash->second.hash),
                               QString::number(check.databases.at(id)));
         else if (!one.member.isLearner)
-            lines += tr("%1: not reached, so its data is not known").arg(MemberText::name(state, id));
+            lines += tr("%1: unreachable, not checked").arg(MemberText::name(state, id));
     }
     return lines.join(u'\n');
 }

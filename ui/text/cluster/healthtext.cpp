@@ -42,14 +42,14 @@ QString HealthText::name(Health::Kind kind)
 QString HealthText::purpose(Health::Kind kind)
 {
     const QStringList sentences{
-        tr("Every member and every endpoint of this connection must answer."),
+        tr("Every member and every endpoint of this connection must be reachable."),
         tr("All endpoints must report the same cluster ID and the same members."),
         tr("All members must follow the same leader."),
         tr("Every voting member must complete a linearizable read."),
         tr("Every member must apply what the cluster has committed."),
         tr("Members must have the same revision at the same applied index."),
         tr("No alarm may be raised."),
-        tr("Every database must have room below its quota."),
+        tr("Every member's DB size must stay below its quota."),
         tr("WAL fsync p99 must not stay above 100 ms for a minute. Above 500 ms, or with backend commit p99 "
            "above 250 ms, it fails at once."),
         tr("The members' keys must have the same hash. This is only checked by Compare Hashes.")};

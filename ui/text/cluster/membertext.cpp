@@ -56,6 +56,11 @@ QString MemberText::figure(Figure figure, double value)
     case Sent:
     case Received:
         return tr("%1/s").arg(formatSize(qint64(value)));
+    case Calls:
+    case Committed:
+    case Applied:
+    case FailedProposals:
+        return tr("%1/s").arg(number(value));
     case FailedShare:
         return tr("%1 %").arg(number(value * 100));
     default:
@@ -68,43 +73,43 @@ QString MemberText::title(Figure figure)
     using enum Figure;
     switch (figure) {
     case RoundTrip:
-        return tr("Round trip from here");
+        return tr("Client RTT");
     case Behind:
-        return tr("Entries behind the leader");
+        return tr("Raft entries behind leader");
     case DatabaseSize:
-        return tr("Database file");
+        return tr("DB size");
     case DatabaseInUse:
         return tr("In use");
     case Quota:
         return tr("Quota");
     case Calls:
-        return tr("Calls per second");
+        return tr("RPC rate");
     case FailedShare:
-        return tr("Failed calls");
+        return tr("RPC errors");
     case Streams:
-        return tr("Open watches and keep-alives");
+        return tr("Active streams");
     case LogSync:
         return tr("WAL fsync p99");
     case Commit:
-        return tr("Commit to database, p99");
+        return tr("Backend commit p99");
     case PeerRoundTrip:
-        return tr("Between members, p99");
+        return tr("Peer RTT p99");
     case LeaderChanges:
         return tr("Leader changes since start");
     case Committed:
-        return tr("Proposals committed per second");
+        return tr("Proposal commit rate");
     case Applied:
-        return tr("Applied per second");
+        return tr("Apply rate");
     case Pending:
         return tr("Proposals pending");
     case FailedProposals:
-        return tr("Failed per second");
+        return tr("Failure rate");
     case Memory:
         return tr("Memory");
     case Sent:
-        return tr("Traffic to clients");
+        return tr("Client traffic out");
     case Received:
-        return tr("From clients");
+        return tr("Traffic in");
     case Count:
         break;
     }
@@ -113,10 +118,10 @@ QString MemberText::title(Figure figure)
 
 QString MemberText::quorum(const Quorum &quorum)
 {
-    const QString counts = tr("%n voter(s), %1 known to run, %2 needed.", nullptr, quorum.voters)
+    const QString counts = tr("%n voting member(s), %1 up, quorum is %2.", nullptr, quorum.voters)
                                .arg(quorum.running)
                                .arg(quorum.needed());
-    return (quorum.spare() < 0    ? tr("%1 That is no quorum, so nothing can be written unless more run.")
+    return (quorum.spare() < 0    ? tr("%1 Without quorum, writes fail until more members are up.")
             : quorum.spare() == 0 ? tr("%1 No member may fail.")
                                   : tr("%1 %n member(s) may fail.", nullptr, quorum.spare()))
         .arg(counts);
@@ -136,11 +141,10 @@ QString MemberText::missingVoters(const ClusterState &state, quint64 except)
         if (one->member.id != except)
             names += name(state, one->member.id);
     }
-    return names.isEmpty()
-               ? QString()
-               : tr("Not running: %1. To protect its quorum, the cluster may refuse this change. Start "
-                    "what is missing first, or remove it if it is gone for good.")
-                     .arg(names.join(tr(", ")));
+    return names.isEmpty() ? QString()
+                           : tr("Down: %1. To protect quorum, the cluster may reject this change. Start the "
+                                "missing members first, or remove them if they are permanently lost.")
+                                 .arg(names.join(tr(", ")));
 }
 
 QList<ListColumn> MemberText::columns()
@@ -151,7 +155,7 @@ QList<ListColumn> MemberText::columns()
             {tr("Version"), 9, true},
             {tr("Revision"), 13, false, true},
             {tr("Applied index"), 16, false, true},
-            {tr("Database"), 36},
+            {tr("DB size"), 36},
             {title(Figure::LogSync), 15, true, true}};
 }
 
@@ -203,10 +207,10 @@ ListCell MemberText::status(const ClusterState &state, const Health &health, con
         const bool isSignedOut = one.error && one.error->kind == ErrorKind::Unauthenticated;
         cell = {.text = one.isKnownToRun() ? tr("Partly checked") : tr("Not checked"),
                 .second = one.answers()          ? QString()
-                          : one.reach == Asking  ? tr("asking…")
+                          : one.reach == Asking  ? tr("checking…")
                           : isSignedOut          ? tr("not signed in")
-                          : one.reach == Refuses ? tr("status not allowed")
-                                                 : tr("not reachable here"),
+                          : one.reach == Refuses ? tr("permission denied")
+                                                 : tr("unreachable from here"),
                 .toolTip = cell.toolTip,
                 .tone = Tone::Muted};
     }
@@ -218,7 +222,7 @@ ListCell MemberText::status(const ClusterState &state, const Health &health, con
         cell.toolTip = tr("This time includes your connection to the cluster, which takes at least %1.")
                            .arg(figure(Figure::RoundTrip, state.link.roundTrip / 1'000.0));
     } else {
-        cell.second = tr("answers in %1").arg(roundTrip);
+        cell.second = tr("responds in %1").arg(roundTrip);
     }
     return cell;
 }
@@ -240,7 +244,7 @@ ListCell MemberText::foreignCell(const StrayEndpoint &stray, int column)
         return {.text = other.appliedIndex > 0 ? formatNumber(other.appliedIndex) : QString()};
     case MemberColumn::Database:
         return {.text =
-                    other.databaseSize > 0 ? tr("file %1").arg(formatSize(other.databaseSize)) : QString()};
+                    other.databaseSize > 0 ? tr("total %1").arg(formatSize(other.databaseSize)) : QString()};
     default:
         return {};
     }
@@ -257,7 +261,7 @@ ListCell MemberText::database(const ClusterState &state, const MemberState &one)
     const double filled = one.now[DatabaseSize] / one.now[Quota];
     const bool isAlarming = !parts.isEmpty() || filled > alertLimits::quotaShare;
     for (const auto &[which, words] : {std::pair{DatabaseInUse, tr("%1 in use")},
-                                       {DatabaseSize, tr("file %1")},
+                                       {DatabaseSize, tr("total %1")},
                                        {Quota, tr("quota %1")}}) {
         if (!qIsNaN(one.now[which]))
             parts += words.arg(figure(which, one.now[which]));
@@ -310,7 +314,7 @@ ListCell MemberText::cell(const ClusterState &state, const Health &health, const
         cell.text = one.appliedIndex() > 0 ? formatNumber(one.appliedIndex()) : QString();
         cell.tone = toneOf(Health::Kind::Replication);
         if (const auto progress = state.progressOf(one); progress && one.member.isLearner)
-            cell.second = tr("has %1 % of the log").arg(int(*progress * 100));
+            cell.second = tr("%1 % replicated").arg(int(*progress * 100));
         else if (one.now[Figure::Behind] > 0)
             cell.second = tr("%1 behind").arg(figure(Figure::Behind, one.now[Figure::Behind]));
         break;
@@ -336,10 +340,10 @@ Statistics MemberText::certificates(const ClusterState &state, const MemberState
                 labels.value(qsizetype(date.role), labels.back()),
                 tr("%1, subject “%2”").arg(formatExactTime(date.end), shortName(date.subject.toUtf8())));
     };
-    add(one.certificates, {tr("Certificate expires"), tr("Intermediate authority expires"),
-                           tr("Root authority expires"), tr("Unused authority expires")});
+    add(one.certificates, {tr("Certificate expires"), tr("Intermediate CA expires"), tr("Root CA expires"),
+                           tr("Unused CA expires")});
     if (!one.certificates.empty())
-        add(state.clientCertificates, {tr("Your certificate expires"), tr("Its authority expires")});
+        add(state.clientCertificates, {tr("Your certificate expires"), tr("Its CA expires")});
     return rows;
 }
 
@@ -354,18 +358,18 @@ Statistics MemberText::details(const ClusterState &state, const MemberState &one
     if (one.error)
         all.emplace_back(tr("Last attempt"), errorText(*one.error));
     if (!one.endpoint.isEmpty())
-        all.emplace_back(tr("Asked at"), endpointText(one.endpoint));
+        all.emplace_back(tr("Endpoint"), endpointText(one.endpoint));
     for (const QString &url : one.member.clientUrls)
-        all.emplace_back(tr("Advertised client address"), one.unreachableUrls.contains(url)
-                                                              ? tr("%1 (not reachable from here)").arg(url)
-                                                              : url);
+        all.emplace_back(tr("Advertised client URL"), one.unreachableUrls.contains(url)
+                                                          ? tr("%1 (not reachable from here)").arg(url)
+                                                          : url);
     for (const QString &url : one.member.peerUrls)
-        all.emplace_back(tr("Peer address"), url);
+        all.emplace_back(tr("Peer URL"), url);
     if (const std::optional<MemberStatus> &status = one.status) {
-        all.emplace_back(tr("Last answer"), timeOfDayText(one.answeredAt));
+        all.emplace_back(tr("Last response"), timeOfDayText(one.answeredAt));
         all.emplace_back(tr("Version"), shortName(status->version));
         all.emplace_back(tr("Cluster ID"), QString::number(status->clusterId, 16));
-        all.emplace_back(tr("Its leader"),
+        all.emplace_back(tr("Reported leader"),
                          status->leaderId != 0 ? name(state, status->leaderId) : tr("none"));
         for (const auto &[label, number] :
              {std::pair{status->raftIndex > 0 ? tr("Revision") : tr("Index"), status->position.value},

@@ -86,20 +86,20 @@ public:
                            facts.timeText(file.begin),
                            facts.timeText(file.end)};
             if (facts.timeline.foreignLogs.contains(file.path))
-                remarks += tr("%1 names no member id that this cluster has. It may be of another cluster, or "
-                              "from before a restore or of a removed member.")
+                remarks += tr("%1 contains no member ID of this cluster. It may be from another cluster, a "
+                              "removed member, or before a restore.")
                                .arg(path);
             if (!file.overlaps.isEmpty())
-                remarks += tr("%1 and %2 overlap in time and seem to be of one member. What both tell of may "
+                remarks += tr("%1 and %2 overlap in time and seem to be from the same member, so events may "
                               "count twice.")
                                .arg(shown(file.overlaps), path);
             if (file.fault)
                 remarks +=
                     tr("%1 was not read to its end.").arg(path) + u' ' + textFaultSentence(*file.fault);
             if (file.isZoneAssumed && facts.isOfVerb)
-                remarks += tr("Times in %1 name no time zone. UTC was assumed.").arg(path);
+                remarks += tr("Times in %1 have no time zone. UTC was assumed.").arg(path);
             else if (file.isZoneAssumed)
-                remarks += tr("Times in %1 name no time zone. %2 was assumed.")
+                remarks += tr("Times in %1 have no time zone. %2 was assumed.")
                                .arg(path, zoneText(facts.logZones.value(file.path)));
             if (file.lacksYear)
                 remarks += tr("Times in %1 are unknown where its lines name no year. Export the log with "
@@ -107,7 +107,7 @@ public:
                                .arg(path);
         }
         for (const QString &copy : facts.logCopies)
-            remarks += tr("%1 was left out, because another log has all of its text.").arg(shown(copy));
+            remarks += tr("%1 was skipped, because another log contains all of it.").arg(shown(copy));
         document.addTable(table);
         for (const QString &remark : remarks)
             document.addParagraph(remark);
@@ -185,8 +185,7 @@ public:
                                       .arg(duration(*ranked.cutoffSeconds)));
         if (table.rows.isEmpty()) {
             if (!ranked.cutoffSeconds)
-                document.addParagraph(
-                    tr("The lines that were understood tell of no slow request in this time."));
+                document.addParagraph(tr("The parsed lines contain no slow request in this time range."));
             return;
         }
         document.addTable(table);

@@ -90,8 +90,8 @@ void addMemberFilesSection(ReportDocument &document, const ReportFacts &facts)
     ReportDocument::Table parts{
         {{ReportFilesText::tr("Files")}, {.title = ReportFilesText::tr("Details"), .isProse = true}}};
     for (const MemberFilesText::Card &card :
-         {MemberFilesText::databaseCard(files), MemberFilesText::logCard(files),
-          MemberFilesText::savedCard(files)})
+         {MemberFilesText::databaseCard(files), MemberFilesText::asReported(MemberFilesText::logCard(files)),
+          MemberFilesText::asReported(MemberFilesText::savedCard(files))})
         parts.rows += {card.title, joinedSentences({card.line, card.note}, u" · "_s)};
     document.addTable(parts);
 }

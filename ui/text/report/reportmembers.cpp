@@ -64,8 +64,9 @@ public:
     {
         using enum Figure;
         ReportDocument::Table table{{{tr("Member")}, {tr("ID")}, {tr("Role")}, {tr("Version")}}};
-        for (const Figure figure : {DatabaseSize, DatabaseInUse, Quota})
-            table.columns.push_back({MemberText::title(figure), true});
+        // Scripts read these titles, so they do not follow those of the window.
+        for (const QString &title : {tr("Database file"), tr("In use"), tr("Quota")})
+            table.columns.push_back({title, true});
         table.columns.insert(table.columns.end(), {{tr("Address")}, {tr("Reach")}});
         for (const MemberState &one : state.members) {
             QStringList row{MemberText::name(state, one.member.id), QString::number(one.member.id, 16),

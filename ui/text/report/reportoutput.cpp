@@ -41,15 +41,15 @@ public:
             return {kineLacksText()};
         if (!facts.cluster)
             return {facts.isOfVerb
-                        ? tr("Only logs were read. To ask a cluster too, give --endpoint or --profile.")
+                        ? tr("Only logs were read. To check a cluster too, pass --endpoint or --profile.")
                         : tr("Only logs were read.")};
         const ClusterState &state = *facts.cluster;
         QStringList sentences;
         if (!state.isListed || state.listError || state.isProxy)
-            sentences += tr("Which members the cluster has is unknown.");
+            sentences += tr("The member list is unknown.");
         if (!facts.isV3 ||
             (state.alarms.empty() && std::ranges::none_of(state.members, &MemberState::answers)))
-            sentences += tr("Whether an alarm is raised is unknown.");
+            sentences += tr("The alarm status is unknown.");
         QStringList withoutQuota;
         for (const MemberState &one : state.members) {
             const QString name = MemberText::name(state, one.member.id);
@@ -59,8 +59,8 @@ public:
                 withoutQuota += name;
         }
         if (!withoutQuota.isEmpty()) {
-            sentences += (withoutQuota.size() == 1 ? tr("How near %1 is to its quota is unknown.")
-                                                   : tr("How near %1 are to their quotas is unknown."))
+            sentences += (withoutQuota.size() == 1 ? tr("The quota usage of %1 is unknown.")
+                                                   : tr("The quota usage of the members %1 is unknown."))
                              .arg(QLocale().createSeparatedList(withoutQuota));
         }
         if (sentences.isEmpty() && reportHealth(facts).verdict < Health::Verdict::Healthy)
@@ -101,7 +101,7 @@ public:
         if (level.levels == 0)
             return tr("The report has no values, and names no keys.");
         if (level.levels == KeyLevel::all)
-            return tr("The report has no values, but whole names of keys.");
+            return tr("The report has no values, but full key names.");
         return tr("The report has no values, and names keys down to level %1.").arg(level.levels);
     }
 

@@ -74,7 +74,7 @@ public:
         for (const TimeSpan &span : facts.timeline.onlyLogged)
             gaps[span.begin] = {
                 span.end,
-                tr("Only logs tell of this time. They show no bursts of writes, deletions or figures.")};
+                tr("Only logs cover this time. They show no bursts of writes, deletions or metrics.")};
         auto unseen = gaps.begin();
         const auto addUnseenBefore = [&](qint64 time) {
             for (; unseen != gaps.end() && unseen->first < time; ++unseen) {

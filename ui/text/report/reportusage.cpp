@@ -56,7 +56,7 @@ public:
         }
         if (facts.cluster && report.memberId != 0 && report.fileBytes > 0)
             sentences +=
-                tr("The file is that of %1, and has %2.")
+                tr("The DB size of %1 is %2.")
                     .arg(MemberText::name(*facts.cluster, report.memberId), formatSize(report.fileBytes));
         if (report.isPartial)
             sentences += tr("Only the keys that the connection shows and may read are counted. The others "
@@ -102,9 +102,9 @@ public:
     static QString absence(const ReportFacts &facts)
     {
         if (!facts.isV3)
-            return tr("The v2 API does not tell what fills the database.");
+            return tr("The v2 API does not report database usage.");
         if (!facts.usageFailure.isEmpty())
-            return tr("What fills the database could not be found out.") + u' ' + facts.usageFailure;
+            return tr("Database usage could not be determined.") + u' ' + facts.usageFailure;
         return facts.isOfVerb
                    ? tr("Usage is left out, because it needs all keys to be read. --usage adds it.")
                    : tr("Usage is left out, because it needs all keys to be read.");

@@ -59,40 +59,41 @@ public:
         case LeaderLost:
             return leaderLost();
         case MemberStopped:
-            return {.title = tr("%1 stopped answering").arg(m_member),
-                    .sentence = tr("It may have ended, be frozen, or be cut off from this computer."),
+            return {.title = tr("%1 became unreachable").arg(m_member),
+                    .sentence = tr("It may be down, hung, or cut off from this computer."),
                     .severity = Warning};
         case MemberReturned:
-            return {tr("%1 answers again").arg(m_member), absence(), tr("No restart was seen.")};
+            return {tr("%1 is reachable again").arg(m_member), absence(), tr("No restart was seen.")};
         case MemberRestarted:
             return {tr("%1 restarted").arg(m_member), absence()};
         case MemberJoined:
             return {tr("%1 was added to the cluster").arg(m_member),
                     m_event.words == u"learner" ? tr("as a learner") : QString()};
         case MemberPromoted:
-            return {tr("%1 was promoted").arg(m_member), tr("it votes now")};
+            return {tr("%1 was promoted").arg(m_member), tr("now a voting member")};
         case MemberRemoved:
             return {tr("%1 was removed from the cluster").arg(m_member)};
         case VersionChanged:
-            return {tr("%1 runs another version").arg(m_member),
+            return {tr("%1 changed version").arg(m_member),
                     tr("from %1 to %2").arg(name(m_event.formerWords), m_words)};
         case ConnectionLost:
-            return {.title = tr("No member answered"),
-                    .sentence = tr("This computer reached no member. The cluster may have gone on working."),
+            return {.title = tr("Cluster unreachable"),
+                    .sentence =
+                        tr("This computer could not reach any member. The cluster may have kept working."),
                     .severity = Warning};
         case AlarmRaised:
             return alarmRaised();
         case AlarmCleared:
-            return {(m_isOwn ? tr("You disarmed the alarm %1") : tr("Alarm %1 disarmed")).arg(m_words)};
+            return {(m_isOwn ? tr("You disarmed the %1 alarm") : tr("Alarm %1 disarmed")).arg(m_words)};
         case QuotaPassed:
-            return {.title = tr("The database passed %1 % of its quota").arg(m_event.count),
+            return {.title = tr("DB size passed %1 % of the quota").arg(m_event.count),
                     .detail = tr("%1 on %2").arg(formatSize(m_event.bytes), name(m_event.member)),
                     .severity = Warning};
         case Compacted:
             return compacted();
         case Defragmented:
             return {(m_isOwn ? tr("You defragmented %1") : tr("%1 was defragmented")).arg(m_member),
-                    m_event.bytes > 0 ? tr("its file shrank by %1").arg(formatSize(m_event.bytes))
+                    m_event.bytes > 0 ? tr("DB size shrank by %1").arg(formatSize(m_event.bytes))
                                       : QString()};
         case CheckFailed:
             for (int i = 0; i <= int(Health::Kind::Hashes); ++i) {
@@ -121,7 +122,7 @@ public:
                                 ? tr("%1 write(s)", nullptr, plural()).arg(formatNumber(m_event.count))
                                 : QString(),
                             place()}),
-                    withNote(tr("Their values have %1 in all.").arg(formatSize(m_event.bytes)))};
+                    withNote(tr("Their values total %1.").arg(formatSize(m_event.bytes)))};
         case LargeDeletion:
             return {tr("%1 deleted").arg(keysText(m_event.count)), place(),
                     withNote(tr("They were deleted by a client, or have expired."))};
@@ -148,12 +149,12 @@ public:
             return {tr("%1 started").arg(m_member),
                     m_words.isEmpty() ? QString() : tr("version %1").arg(m_words)};
         case Stopping:
-            return {tr("%1 was told to stop").arg(m_member),
+            return {tr("%1 received a stop signal").arg(m_member),
                     m_words.isEmpty() ? QString() : tr("signal %1").arg(m_words)};
         case Election:
             return election();
         case SlowSyncs:
-            return slow(tr("%1 slow sync(s) to disk on %2", nullptr, plural()), Warning);
+            return slow(tr("%1 slow fsync(s) on %2", nullptr, plural()), Warning);
         case SlowRequests:
             return slow(tr("%1 slow request(s) on %2", nullptr, plural()), Note);
         case Panic:
@@ -181,7 +182,7 @@ private:
     [[nodiscard]] QString absence() const
     {
         const std::chrono::seconds whole(qRound64(std::fmin(std::fmax(m_event.seconds, 1), 1e12)));
-        return m_event.seconds > 0 ? tr("it was away for about %1").arg(formatDuration(whole)) : QString();
+        return m_event.seconds > 0 ? tr("unreachable for about %1").arg(formatDuration(whole)) : QString();
     }
 
     [[nodiscard]] QString place() const
@@ -194,7 +195,7 @@ private:
     [[nodiscard]] QString withNote(const QString &sentence) const
     {
         return m_event.formerWords == u"usual"
-                   ? tr("%1 It went on for over an hour, and counts as usual since then.").arg(sentence)
+                   ? tr("%1 It lasted over an hour, and is now treated as normal.").arg(sentence)
                    : sentence;
     }
 
@@ -234,17 +235,17 @@ private:
         }
         return {.title = tr("No leader"),
                 .detail = former,
-                .sentence = tr("No member that answered knew a leader. Without one, etcd takes no writes."),
+                .sentence = tr("No reachable member had a leader. Without one, etcd accepts no writes."),
                 .severity = Critical};
     }
 
     [[nodiscard]] EventText alarmRaised() const
     {
         const QString member = m_event.member.isEmpty() ? QString() : tr("on %1").arg(m_member);
-        return {.title = (m_isOwn ? tr("You raised the alarm %1") : tr("Alarm %1")).arg(m_words),
-                .detail = joined({member, m_event.isOngoing ? tr("still on") : QString()}),
+        return {.title = (m_isOwn ? tr("You raised the %1 alarm") : tr("Alarm %1")).arg(m_words),
+                .detail = joined({member, m_event.isOngoing ? tr("still active") : QString()}),
                 .sentence = m_event.words == u"NOSPACE"
-                                ? tr("While this alarm is on, etcd refuses every write except deletes.")
+                                ? tr("While this alarm is active, etcd rejects all writes except deletes.")
                                 : QString(),
                 .severity = Critical};
     }
@@ -279,7 +280,7 @@ private:
         if (m_event.formerWords == u"unknown") {
             return {.title = tr("You may have changed %1").arg(keys),
                     .detail = place(),
-                    .sentence = tr("An answer of the cluster was lost, so not every outcome is known."),
+                    .sentence = tr("A response was lost, so some outcomes are unknown."),
                     .severity = Warning};
         }
         const QString title = m_event.formerWords == u"undo" ? tr("You undid changes of %1")
@@ -292,7 +293,7 @@ private:
     [[nodiscard]] EventText election() const
     {
         const bool isOnce = m_event.count <= 1 || m_event.term <= 0;
-        return {tr("%1 stood for election").arg(m_member),
+        return {tr("%1 started an election").arg(m_member),
                 isOnce ? term()
                        : tr("terms %1 to %2")
                              .arg(m_event.term)
@@ -342,7 +343,7 @@ QString EventText::titleOf(TimelineChart::Kind kind)
     case DatabaseSize:
         return MemberText::title(Figure::DatabaseSize);
     case WrittenBytes:
-        return tr("Written per second");
+        return tr("Write throughput");
     case Writes:
         return tr("Revisions per second");
     case SlowestRequest:

@@ -55,7 +55,7 @@ QString culpritPattern(UsageCulprit::Kind kind, CulpritName name)
     case Nothing:
         break;
     }
-    return CulpritText::tr("The estimate cannot explain %1. That may be deleted keys, or room that a "
+    return CulpritText::tr("The estimate cannot explain %1. That may be deleted keys, or space that a "
                            "compaction has just freed.");
 }
 

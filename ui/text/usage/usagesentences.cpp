@@ -24,13 +24,12 @@ struct UsageSentences
 QString overheadExplanation(const UsageReport &report)
 {
     if (report.fileBytes == 0)
-        return UsageSentences::tr("The member does not tell the size of its file.");
-    QString text =
-        UsageSentences::tr("Names of keys, the records around values, unfilled pages, leases and users.");
+        return UsageSentences::tr("The member does not report its DB size.");
+    QString text = UsageSentences::tr("Key names, metadata, unfilled pages, leases and users.");
     if (report.isPartial)
-        text += u' ' + UsageSentences::tr("The keys that are not counted are in here too.");
+        text += u' ' + UsageSentences::tr("This includes the keys that are not counted.");
     else if (!report.isExact)
-        text += u' ' + UsageSentences::tr("Whatever the estimate misses is in here too.");
+        text += u' ' + UsageSentences::tr("This includes whatever the estimate misses.");
     return text;
 }
 
@@ -105,11 +104,13 @@ QString usagePartExplanation(const UsageReport &report, UsagePart part)
     case UsagePart::Current:
         return UsageSentences::tr("The newest value of each key.");
     case UsagePart::Old:
-        return withCaveat(UsageSentences::tr("Former values of keys that exist. A compaction frees them."),
+        return withCaveat(UsageSentences::tr("Previous values of existing keys. Compaction frees them."),
                           UsageSentences::tr("The estimate counts them, but does not read their sizes."));
     case UsagePart::Deleted:
-        return withCaveat(UsageSentences::tr("Values of keys that no longer exist. A compaction frees them."),
-                          UsageSentences::tr("The estimate misses most keys that came and went unwatched."));
+        return withCaveat(
+            UsageSentences::tr("Values of deleted keys. Compaction frees them."),
+            UsageSentences::tr(
+                "The estimate misses most keys that were created and deleted while not watched."));
     case UsagePart::Overhead:
         return overheadExplanation(report);
     case UsagePart::Free:
@@ -117,8 +118,8 @@ QString usagePartExplanation(const UsageReport &report, UsagePart part)
     }
     return report.freeBytes
                ? UsageSentences::tr(
-                     "etcd reuses them for new writes. A defragmentation gives them back to the disk.")
-               : UsageSentences::tr("The member does not tell how much of its file is free.");
+                     "etcd reuses them for new writes. Defragmentation returns them to the file system.")
+               : UsageSentences::tr("The member does not report its DB size in use.");
 }
 
 QString usageRowName(const UsageRow &row, const QByteArray &parent)
@@ -185,7 +186,7 @@ QString defragmentationSentence(const UsageReport &report, qint64 revision)
 {
     const std::optional<qint64> alone = report.sizeAfterDefragmenting();
     if (!alone)
-        return UsageSentences::tr("What a defragmentation frees is not known.");
+        return UsageSentences::tr("What a defragmentation frees is unknown.");
     const qint64 gain = report.fileBytes - *alone;
     const qint64 doubt = bytesInDoubt(report);
     QString text = doubt > 0 ? UsageSentences::tr("A defragmentation shrinks the file by between %1 and %2.")
@@ -214,7 +215,7 @@ QString surveyFailureSentence(const UsageSurvey &survey)
 {
     if (const auto &error = survey.error()) {
         if (error->kind == ErrorKind::PermissionDenied && survey.step() != UsageSurvey::Step::Estimating)
-            return UsageSentences::tr("Measuring exactly needs the role root. An estimate does not.");
+            return UsageSentences::tr("Measuring exactly requires the root role. An estimate does not.");
         return errorText(*error);
     }
     const auto &fault = survey.fault();
@@ -238,11 +239,11 @@ QString lackOfRoomSentence(qint64 neededBytes, qint64 freeBytes, const QString &
 {
     const QString lack =
         neededBytes > 0
-            ? UsageSentences::tr("The snapshot of %1 needs more room than the %2 that are free in %3.")
+            ? UsageSentences::tr("The snapshot of %1 needs more space than the %2 that are free in %3.")
                   .arg(formatSize(neededBytes), formatSize(freeBytes), folder)
-            : UsageSentences::tr("The snapshot needs more room than the %1 that are free in %2.")
+            : UsageSentences::tr("The snapshot needs more space than the %1 that are free in %2.")
                   .arg(formatSize(freeBytes), folder);
-    return lack + u' ' + UsageSentences::tr("Make room, or set TMPDIR to a folder on a larger disk.");
+    return lack + u' ' + UsageSentences::tr("Free some space, or set TMPDIR to a folder on a larger disk.");
 }
 
 QString percentText(double share)
