@@ -22,7 +22,7 @@ GrantSheet::GrantSheet(WriteTarget &target)
     , m_id(new QLineEdit(this))
     , m_keep(new QCheckBox(tr("Keep it &alive while this tab is open"), this))
 {
-    title().setText(tr("New lease in %1").arg(target.text()));
+    title().setText(tr("Grant a lease in %1").arg(target.text()));
     confirmButton().setText(tr("Grant"));
     m_timeToLive->setObjectName(QStringLiteral("grantTimeToLive"));
     m_timeToLive->lineEdit()->selectAll();
@@ -33,7 +33,7 @@ GrantSheet::GrantSheet(WriteTarget &target)
     QLabel *const problem = makeSentences(QStringLiteral("grantProblem"), this);
     addField(tr("&TTL"), m_timeToLive);
     addField({}, m_timeToLive->makeEndNote());
-    addField(tr("&ID, hexadecimal"), m_id);
+    addField(tr("&ID (hex)"), m_id);
     add(m_keep); // too long for the column of the fields
     add(problem);
     setFirstFocus(*this, m_timeToLive);
@@ -56,7 +56,7 @@ qint64 GrantSheet::id() const
 QString GrantSheet::objection() const
 {
     if (!m_id->text().trimmed().isEmpty() && id() <= 0)
-        return tr("An ID is a hexadecimal number from 1 to 7fffffffffffffff.");
+        return tr("The ID must be a hexadecimal number from 1 to 7fffffffffffffff.");
     return m_timeToLive->problem();
 }
 

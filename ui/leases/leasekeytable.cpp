@@ -36,7 +36,7 @@ LeaseKeyTable::LeaseKeyTable(const QString &name, QWidget *parent)
                         GroupedList::Lines::One, cell, this);
     connect(m_lines, &LineCache::decoded, m_list, &GroupedList::refresh);
     m_list->setObjectName(name);
-    m_list->setAccessibleName(tr("Keys of the lease"));
+    m_list->setAccessibleName(tr("Attached keys"));
     setFirstFocus(*this, m_list);
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);

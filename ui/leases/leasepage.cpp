@@ -134,13 +134,13 @@ void LeasePage::read(const KnownLease &lease)
                           : QDeadlineTimer(2'000 + 20 * qint64(contents().keys.size()));
 
         if (error && error->kind == ErrorKind::Compacted)
-            m_trouble->setText(tr("The last values are gone: the cluster has compacted its history since."));
+            m_trouble->setText(
+                tr("The last values are no longer available, because the history was compacted."));
         else if (error)
             m_trouble->setText(tr("The keys could not be read. %1").arg(LeaseText::error(*error)));
         else if (hasEnded)
-            m_trouble->setText(read->keys.empty()
-                                   ? tr("None of the keys that this tab has loaded ended with this lease.")
-                                   : tr("Deleted with the lease. These are the last values."));
+            m_trouble->setText(read->keys.empty() ? tr("No loaded key was deleted with this lease.")
+                                                  : tr("Last values of the keys deleted with this lease."));
         else
             m_trouble->setText(read->keys.empty() ? tr("No key is attached to this lease.") : QString(),
                                m_link.leases()->countsDown() ? tr("Attach Key…") : QString());

@@ -39,8 +39,9 @@ namespace {
 QList<GroupedList::Column> columnsOf(const Leases &leases)
 {
     if (!leases.countsDown())
-        return {{LeasesWorkspace::tr("Keys on it")}, {LeasesWorkspace::tr("Granted for"), 21, false, true}};
-    return {{LeasesWorkspace::tr("Keys on it")},
+        return {{LeasesWorkspace::tr("Attached keys")},
+                {LeasesWorkspace::tr("Granted TTL"), 21, false, true}};
+    return {{LeasesWorkspace::tr("Attached keys")},
             {LeasesWorkspace::tr("Remaining"), 21},
             {LeasesWorkspace::tr("Kept alive by"), 21, true}};
 }
@@ -51,9 +52,9 @@ LeasesWorkspace::LeasesWorkspace(Session &session, ActionRegistry &registry, QWi
     : ListWorkspace({.id = "leases",
                      .title = tr("Leases"),
                      .glyph = Glyph::Clock,
-                     .filter = tr("Find a lease by its key or ID"),
+                     .filter = tr("Filter by key or lease ID"),
                      .unchosen = tr("No lease selected"),
-                     .unchosenText = tr("Select a lease to see its keys and its time."),
+                     .unchosenText = tr("Select a lease to see its keys and TTL."),
                      .columns = columnsOf(*session.firstLink()->leases())},
                     session, registry, parent)
     , m_link(*session.firstLink())
@@ -92,12 +93,12 @@ void LeasesWorkspace::buildActions()
         .copy = addCommand("copy", tr("Copy &ID"), Local,
                            [this] {
                                QGuiApplication::clipboard()->setText(leaseText(currentId()));
-                               emit messageRequested(tr("Copied the ID of the lease"));
+                               emit messageRequested(tr("Copied the lease ID"));
                            }),
         .revoke = addCommand("revoke", tr("&Revoke…"), Writes,
                              [this] { askToRevoke(*this, sheets(), target(), m_link, currentId()); },
                              {QKeySequence(Qt::Key_Delete)}),
-        .putBack = addCommand("putBack", tr("Create A&gain…"), Writes, [this] { askToPutBack(); })};
+        .putBack = addCommand("putBack", tr("R&ecreate Keys…"), Writes, [this] { askToPutBack(); })};
     m_actions.copy->setIcon(glyphIcon(Glyph::Copy));
     QAction *const clear =
         addCommand("clear", tr("&Clear Ended Leases"), Local, [this] { m_board.clearEnded(); });
@@ -150,8 +151,8 @@ void LeasesWorkspace::updateRows()
         return !one->firstKey.isEmpty() && (other->firstKey.isEmpty() || one->firstKey < other->firstKey);
     });
 
-    std::vector<ListGroup> groups{{.title = tr("Running out"), .warns = true},
-                                  {.title = tr("Ended while you watched"), .link = tr("Clear")},
+    std::vector<ListGroup> groups{{.title = tr("Expiring soon"), .warns = true},
+                                  {.title = tr("Recently ended"), .link = tr("Clear")},
                                   {.title = tr("Alive")}};
     if (!m_board.leases().countsDown()) {
         groups[Ended] = {.title = tr("Missing from the snapshot")};
@@ -170,32 +171,31 @@ void LeasesWorkspace::explainList()
     const std::optional<Error> &error = m_board.listError();
     const LeaseFinder::State found = m_board.finder().state();
     if (error && !error->mayPass() && found == LeaseFinder::State::OnlyLocks)
-        doubt().setText(
-            tr("The cluster does not tell this user which keys have a lease. Only the leases of locks, "
-               "and of keys that were written while you watched, are shown. %1")
-                .arg(errorSentence(*error)));
+        doubt().setText(tr("This user cannot list leased keys, so only the leases of locks and of keys "
+                           "written since you opened this page are shown. %1")
+                            .arg(errorSentence(*error)));
     else if (error && !error->mayPass())
         doubt().setText(
             tr("Only the leases of loaded keys are shown, because the cluster does not list the others. %1")
                 .arg(errorSentence(*error)));
     else if (const auto &any = error ? error : m_board.timeError())
-        doubt().setText(tr("The leases and their times may be out of date. %1").arg(errorSentence(*any)));
+        doubt().setText(tr("Leases and TTLs may be stale. %1").arg(errorSentence(*any)));
     else if (!m_board.leases().countsDown())
-        doubt().setText(tr("A snapshot does not record how much time a lease had left."));
+        doubt().setText(tr("Snapshots do not record the remaining TTL."));
     else
         doubt().setText({});
 
     if (!filterText().isEmpty())
         nothing().setContent(m_search.isActive() || found == LeaseFinder::State::Finding
                                  ? tr("Searching…")
-                                 : tr("No lease matches"),
+                                 : tr("No matching leases"),
                              {});
     else if (error)
-        nothing().setContent(tr("The leases cannot be listed"), errorText(*error));
+        nothing().setContent(tr("Cannot list leases"), errorText(*error));
     else if (!m_board.isListed())
         nothing().setContent(tr("Loading…"), {});
     else
-        nothing().setContent(tr("No leases"), tr("A lease deletes its keys when its time runs out."),
+        nothing().setContent(tr("No leases"), tr("When a lease expires, its keys are deleted."),
                              m_grant->isEnabled() ? ActionRegistry::plainTextOf(m_grant) : QString());
 
     qint64 alive = 0;
@@ -205,10 +205,9 @@ void LeasesWorkspace::explainList()
         asked += !lease.hasEnded() && lease.clock.granted() > 0;
     }
     if (!list().isEmpty() && m_board.leases().countsDown())
-        list().setNote(Alive,
-                       asked < alive
-                           ? tr("time left known for %1 of %2").arg(formatNumber(asked), formatNumber(alive))
-                           : QString());
+        list().setNote(
+            Alive, asked < alive ? tr("TTL loaded for %1 of %2").arg(formatNumber(asked), formatNumber(alive))
+                                 : QString());
 }
 
 void LeasesWorkspace::updateCells()
@@ -248,14 +247,12 @@ void LeasesWorkspace::updateActions()
     ActionRegistry::setUnavailable(m_actions.copy, {});
     ActionRegistry::setUnavailable(m_actions.showKey, noKey);
     ActionRegistry::setUnavailable(
-        m_actions.detach,
-        isLockKey ? tr("Without its lease, this key would block its lock for ever.") : noKey);
+        m_actions.detach, isLockKey ? tr("Without its lease, this key would hold its lock forever.") : noKey);
     ActionRegistry::setUnavailable(m_actions.hold, m_board.leases().isKeptAlive(lease->id)
-                                                       ? tr("This window keeps it alive already.")
+                                                       ? tr("This window is already keeping it alive.")
                                                        : ended);
     ActionRegistry::setUnavailable(
-        m_actions.letGo,
-        m_board.isHeld(lease->id) ? QString() : tr("Keep Alive is not switched on for this lease."));
+        m_actions.letGo, m_board.isHeld(lease->id) ? QString() : tr("Keep Alive is off for this lease."));
     ActionRegistry::setUnavailable(m_actions.putBack,
                                    !lease->hasEnded() ? tr("The lease has not ended.")
                                    : restorable(m_page->contents()).entries.empty()
@@ -311,8 +308,8 @@ void LeasesWorkspace::askToAttach()
         target(), QStringLiteral("attach"),
         {.title = tr("Attach a key to the lease %1 in %2").arg(leaseText(currentId()), target().text()),
          .label = tr("Ke&y"),
-         .consequence =
-             tr("The key keeps its value, and leaves any other lease. It is deleted when this lease ends."),
+         .consequence = tr("The key keeps its value, is detached from any other lease, and is deleted when "
+                           "this lease ends."),
          .button = tr("Attach")});
     connect(sheet, &FieldSheet::accepted, this,
             [this, id = currentId()](const QByteArray &key) { setLease(key, LeaseChoice::attach(id)); });
@@ -332,10 +329,10 @@ void LeasesWorkspace::setLease(const QByteArray &key, LeaseChoice choice)
         if (!read)
             return sayFailed(tr("Nothing was written."), read.error());
         if (!read->entry || (detaches && read->entry->lease != shown))
-            return sheets().message().showMessage(
-                Severity::Warning,
-                (read->entry ? tr("%1 is no longer on this lease.") : tr("The key %1 does not exist."))
-                    .arg(shortName(key)));
+            return sheets().message().showMessage(Severity::Warning,
+                                                  (read->entry ? tr("%1 is no longer attached to this lease.")
+                                                               : tr("The key %1 does not exist."))
+                                                      .arg(shortName(key)));
         if (sheet)
             sheets().closeSheet();
         write({Write::setLease(*read->entry, choice)},
@@ -350,7 +347,7 @@ void LeasesWorkspace::askToPutBack()
                                          m_link.keys().preferences().rules());
     connect(sheet, &PutBackSheet::accepted, this, [this](const std::vector<Write> &writes) {
         sheets().closeSheet();
-        write(writes, tr("Created %1 again.").arg(keysText(qint64(writes.size()))));
+        write(writes, tr("Recreated %1.").arg(keysText(qint64(writes.size()))));
     });
     sheets().present(sheet);
 }

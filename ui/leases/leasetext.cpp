@@ -48,7 +48,7 @@ ListCell LeaseText::keys(const KnownLease &lease)
                   .second = second.join(tr(" · ")),
                   .isFixed = !lease.firstKey.isEmpty()};
     if (lease.firstKey.isEmpty())
-        cell.text = lease.keysAreHidden                              ? tr("keys that this user may not read")
+        cell.text = lease.keysAreHidden                              ? tr("no permission to read the keys")
                     : count > 0                                      ? keysText(count)
                     : lease.countedAt.isValid() || lease.isAbandoned ? tr("no keys")
                                                                      : tr("no loaded keys");
@@ -80,13 +80,13 @@ QString LeaseText::left(const KnownLease &lease, const LeaseBoard &board)
     }
     switch (lease.clock.phase(now)) {
     case LeaseClock::Phase::Unknown:
-        return board.timeError() ? tr("not known") : tr("asking…");
+        return board.timeError() ? tr("unknown") : tr("loading…");
     case LeaseClock::Phase::Extended:
-        return tr("extended by a change of leader");
+        return tr("extended by a leader change");
     case LeaseClock::Phase::Overdue:
         return tr("overdue, waiting for the leader");
     case LeaseClock::Phase::Still:
-        return tr("granted for %1").arg(timeLeftText(lease.clock.granted()));
+        return tr("granted TTL %1").arg(timeLeftText(lease.clock.granted()));
     case LeaseClock::Phase::Counting:
         break;
     }
@@ -103,7 +103,7 @@ ListCell LeaseText::remaining(const KnownLease &lease, const LeaseBoard &board)
     case LeaseClock::Phase::Unknown:
         return {.text = left(lease, board), .tone = Tone::Muted};
     case LeaseClock::Phase::Extended:
-        return {.text = tr("extended"), .second = tr("by a change of leader")};
+        return {.text = tr("extended"), .second = tr("by a leader change")};
     case LeaseClock::Phase::Still:
         return {.text = timeLeftText(clock.granted())};
     case LeaseClock::Phase::Overdue:
@@ -142,11 +142,14 @@ ListCell LeaseText::keeper(const KnownLease &lease, const LeaseBoard &board)
     const QString since = roughly(steadyNow() - clock.renewedAt());
     switch (clock.renewer()) {
     case LeaseClock::Renewer::Nobody:
-        return {.text = tr("nobody so far"), .second = tr("not renewed for %1").arg(since)};
+        // etcd does not say whether the time began with the grant or with a renewal.
+        if (clock.isRunningOut())
+            return {.text = tr("nobody for %1").arg(since)};
+        return {.text = tr("unknown"), .second = tr("no renewal seen yet"), .tone = Tone::Muted};
     case LeaseClock::Renewer::ThisSession:
         return {.text = tr("nobody for %1").arg(since), .second = tr("last by this window")};
     case LeaseClock::Renewer::NewLeader:
-        return {.text = tr("not known"), .second = tr("extended by a new leader")};
+        return {.text = tr("unknown"), .second = tr("extended by a new leader")};
     case LeaseClock::Renewer::AnotherClient:
         break;
     }
@@ -178,10 +181,9 @@ QString LeaseText::shortfall(const WriteOutcome &outcome, qint64 total)
         outcome.written == 0
             ? tr("Nothing was written.")
             : tr("Only %1 of %2 keys were written.").arg(formatNumber(outcome.written), formatNumber(total));
-    const QString why =
-        outcome.kind == WriteOutcome::Kind::Conflict
-            ? tr("A key that somebody else has written or deleted in the meantime is left alone.")
-            : error(outcome.error.value_or(Error()));
+    const QString why = outcome.kind == WriteOutcome::Kind::Conflict
+                            ? tr("Keys that another client has changed in the meantime were skipped.")
+                            : error(outcome.error.value_or(Error()));
     return tr("%1 %2", "two sentences").arg(count, why);
 }
 

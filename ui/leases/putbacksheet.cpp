@@ -24,9 +24,8 @@ PutBackSheet::PutBackSheet(WriteTarget &target, const LeaseContents &contents, q
     , m_keys(new LeaseKeyTable(QStringLiteral("putBackKeys"), this))
     , m_timeToLive(new TimeToLiveField(true, this))
 {
-    title().setText(
-        tr("Create %1 again in %2?").arg(keysText(qint64(contents.entries.size())), target.text()));
-    confirmButton().setText(tr("Create Again"));
+    title().setText(tr("Recreate %1 in %2?").arg(keysText(qint64(contents.entries.size())), target.text()));
+    confirmButton().setText(tr("Recreate"));
     m_keys->setFormats(rules);
     m_keys->setContents(contents);
     m_timeToLive->setObjectName(QStringLiteral("putBackTimeToLive"));
@@ -41,11 +40,10 @@ PutBackSheet::PutBackSheet(WriteTarget &target, const LeaseContents &contents, q
     setFirstFocus(*this, m_timeToLive);
 
     const auto changed = [this, facts] {
-        facts->setText(
-            !objection().isEmpty() ? objection()
-            : m_timeToLive->seconds()
-                ? tr("The keys get a new lease, which nobody keeps alive. A key that exists is left alone.")
-                : tr("The keys will not expire. A key that exists is left alone."));
+        facts->setText(!objection().isEmpty() ? objection()
+                       : m_timeToLive->seconds()
+                           ? tr("The keys get a new lease that is not kept alive. Existing keys are skipped.")
+                           : tr("The keys will not expire. Existing keys are skipped."));
         check();
     };
     connect(m_timeToLive, &QComboBox::editTextChanged, this, changed);

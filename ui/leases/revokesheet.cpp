@@ -40,7 +40,7 @@ RevokeSheet::RevokeSheet(WriteTarget &target, Link &link, qint64 lease)
     , m_confirmation(new ConfirmationField(target, QStringLiteral("revoke"), this))
 {
     title().setText(tr("Revoke the lease %1 in %2?").arg(leaseText(lease), target.text()));
-    m_facts->setText(tr("Reading its keys…"));
+    m_facts->setText(tr("Loading attached keys…"));
     confirmButton().setText(tr("Revoke"));
     setButtonRole(confirmButton(), ButtonRole::Danger);
     add(m_facts);
@@ -72,10 +72,10 @@ void RevokeSheet::showKeys(const LeaseContents &contents)
     const KeyRanges &shown = m_link.keys().feed().ranges();
     const auto outside = std::ranges::count_if(
         contents.keys, [&shown](const QByteArray &key) { return !shown.contains(key); });
-    QStringList facts{count == 0 ? tr("It has no keys.")
-                                 : tr("This deletes %1, at once and for every client.").arg(keysText(count))};
+    QStringList facts{count == 0 ? tr("No keys are attached.")
+                                 : tr("This deletes %1 immediately.").arg(keysText(count))};
     if (outside > 0)
-        facts += tr("That includes %1 outside of what this tab shows.").arg(keysText(outside));
+        facts += tr("That includes %1 not shown in this tab.").arg(keysText(outside));
     m_facts->setText(facts.join(u' '));
     m_keys->setContents(contents);
     m_keys->list().fitToRows();
@@ -93,8 +93,8 @@ void RevokeSheet::showKeys(const LeaseContents &contents)
                             "if it watches its lease."));
     else if (lease && lease->clock.renewer() == LeaseClock::Renewer::AnotherClient &&
              !lease->clock.isRunningOut())
-        m_owner->setText(tr("Its owner is alive and may write the keys again. To take a server out of "
-                            "service, stop its program."));
+        m_owner->setText(tr("Its owner is still running and may write the keys again. To take a server out "
+                            "of service, stop its process."));
 }
 
 QString RevokeSheet::objection() const
@@ -114,12 +114,14 @@ void askToRevoke(Workspace &workspace, SheetStack &sheets, WriteTarget &target, 
             emit workspace.messageRequested(RevokeSheet::tr("Revoked the lease %1 and deleted %2.")
                                                 .arg(leaseText(lease), keysText(*keys)));
         } else if (isDeclined(keys.error())) {
-            sheets.message().showMessage(Severity::Note, RevokeSheet::tr("Not revoked, as you chose."));
+            sheets.message().showMessage(Severity::Note,
+                                         RevokeSheet::tr("Not revoked: the write was canceled."));
         } else if (keys.error().kind == ErrorKind::Conflict) {
             askToRevoke(workspace, sheets, target, link, lease);
             sheets.message().showMessage(
                 Severity::Warning,
-                RevokeSheet::tr("Nothing was deleted: the lease has more keys now. Look at them first."));
+                RevokeSheet::tr(
+                    "Nothing was deleted: more keys were attached in the meantime, so review them first."));
         } else {
             const QString text =
                 keys.error().mayHaveHappened()

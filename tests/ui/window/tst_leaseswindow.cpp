@@ -16,8 +16,10 @@
 #include <QComboBox>
 #include <QDate>
 #include <QDateTime>
+#include <QDialogButtonBox>
 #include <QGuiApplication>
 #include <QMouseEvent>
+#include <QStyle>
 #include <QTest>
 #include <QTime>
 
@@ -71,11 +73,17 @@ private slots:
                 w->type("newKeyTimeToLive", "10 min") && w->click("newKeyCreate"));
         ETCDSCOPE_SOON(w->says("timeToLiveLeft", "Expires in 9 min"));
         QVERIFY(leaseReport(m_server, leaseOf("/new")).contains("TTL(600s)"));
+        const QRect editor = w->part("valueEditor")->geometry();
+        QVERIFY(!w->part("timeToLiveField") && w->click("timeToLiveOpen"));
+        ETCDSCOPE_SOON(w->says("timeToLiveNewExpiry", "New expiry"));
+        QCOMPARE(w->part("valueEditor")->geometry(), editor);
         QVERIFY(w->click("timeToLiveRefresh"));
         ETCDSCOPE_SOON(w->says("timeToLiveNote", "Refreshed to 10 min"));
         QVERIFY(w->click("timeToLiveKeep"));
         const Leases &leases = *w->view->session().firstLink()->leases();
         QVERIFY(leases.isKeptAlive(leaseOf("/new")));
+        QTest::keyClick(w->part("timeToLiveKeep"), Qt::Key_Escape);
+        QVERIFY(!w->part("timeToLivePopover") && w->says("timeToLiveOpen", "Keeping Alive"));
 
         m_server.etcdctl({"put", "/plain", "1"});
         goTo("/plain");
@@ -86,7 +94,7 @@ private slots:
                 w->click("timeToLiveSet"));
         ETCDSCOPE_SOON(leaseOf("/plain") > 0);
         QVERIFY(w->click("timeToLiveRemove"));
-        ETCDSCOPE_SOON(w->says("timeToLiveLeft", "Does not expire"));
+        ETCDSCOPE_SOON(w->says("keyFacts", "no lease") && !w->part("timeToLiveLeft"));
         QCOMPARE(leaseOf("/plain"), 0);
         QCOMPARE(m_server.etcdctl({"get", "/plain"}), "/plain\n1\n");
     }
@@ -94,14 +102,14 @@ private slots:
     void oneKeyOfALeaseChangesOrAllDo()
     {
         const qint64 shared = leaseWithKeys(m_server, 600, {"/a", "/b", "/c"});
-        goTo("/a");
+        openTimeToLive("/a");
         ETCDSCOPE_SOON(w->says("leaseOthers", "2 other key"));
         QVERIFY(w->type("timeToLiveField", "1 h") && w->click("timeToLiveSet"));
-        ETCDSCOPE_SOON(w->says("leaseOthers", "of its own"));
+        ETCDSCOPE_SOON(w->says("leaseOthers", "No other key"));
         QVERIFY(leaseReport(m_server, leaseOf("/a")).contains("TTL(3600s)"));
         QCOMPARE(leaseOf("/b"), shared);
 
-        goTo("/b");
+        openTimeToLive("/b");
         ETCDSCOPE_SOON(w->says("leaseOthers", "1 other key"));
         w->part<QComboBox>("leaseScope")->setCurrentIndex(1);
         QVERIFY(w->type("timeToLiveField", "2 h") && w->click("timeToLiveSet"));
@@ -138,6 +146,8 @@ private slots:
         QVERIFY(w->trigger("view.leases") && w->type("leasesFilter", "NEEDLE") &&
                 w->select("leasesList", "/app/a"));
         QCOMPARE(w->row("leasesList", "/app/other"), "");
+        ETCDSCOPE_SOON(w->row("leasesList", "/app/a").contains("no renewal seen yet"));
+        QVERIFY(!w->row("leasesList", "/app/a").contains("nobody"));
         QVERIFY(w->trigger("leases.revoke"));
         ETCDSCOPE_SOON(w->says("revokeFacts", "includes 1 key"));
         QVERIFY(w->row("revokeKeys", "/far/b").contains("of /far/b"));
@@ -163,7 +173,7 @@ private slots:
         goTo(key);
         QVERIFY(w->click("keyLockLink"));
         ETCDSCOPE_SOON(w->says("lockFacts", "Held by agent-3"));
-        QVERIFY(w->row("locksList", "agent-3").contains("lock of etcd's own clients"));
+        QVERIFY(w->row("locksList", "agent-3").contains("etcd lock"));
         QVERIFY(w->trigger("locks.copyCompare"));
         const QByteArray fenced = QGuiApplication::clipboard()->text().toUtf8() + "\n\nput /guarded 1\n\n\n";
         QVERIFY(m_server.etcdctl({"txn"}, fenced).startsWith("SUCCESS"));
@@ -172,7 +182,7 @@ private slots:
                 w->select("locksList", "1 waiting"));
         ETCDSCOPE_SOON(w->says("lockClaims", "is waiting"));
         QVERIFY(w->trigger("locks.break"));
-        QVERIFY(w->says("breakFacts", "not told") && w->says("breakFacts", "Next is this window"));
+        QVERIFY(w->says("breakFacts", "not notified") && w->says("breakFacts", "Next in queue: this window"));
         QVERIFY(w->click("breakRevokeLink") && w->select("revokeKeys", "/agents/agent-3") &&
                 w->click("revokeConfirm"));
         ETCDSCOPE_SOON(w->says("lockClaims", "holds the lock"));
@@ -199,7 +209,13 @@ private slots:
     void tabReachesTheButtonsOfASheet()
     {
         QVERIFY(w->trigger("view.leases") && w->trigger("leases.grant"));
-        for (const char *next : {"grantId", "grantKeep", "grantCancel", "grantConfirm"}) {
+        const int platform = w->window.style()->styleHint(QStyle::SH_DialogButtonLayout);
+        const bool cancelIsLast =
+            platform == QDialogButtonBox::WinLayout || platform == QDialogButtonBox::KdeLayout;
+        const char *const left = cancelIsLast ? "grantConfirm" : "grantCancel";
+        const char *const right = cancelIsLast ? "grantCancel" : "grantConfirm";
+        QTRY_VERIFY(w->part(left) && w->part(left)->x() < w->part(right)->x());
+        for (const char *next : {"grantId", "grantKeep", left, right}) {
             QTest::keyClick(w->window.focusWidget(), Qt::Key_Tab);
             QCOMPARE(w->window.focusWidget(), w->part(next));
         }
@@ -241,12 +257,12 @@ private slots:
     {
         OtherClient holder(m_server, "lock /job");
         QVERIFY(w->trigger("view.locks") && w->select("locksList", "/job") && w->trigger("locks.showKey") &&
-                w->click("timeToLiveRemove"));
+                w->click("timeToLiveOpen") && w->click("timeToLiveRemove"));
         QVERIFY(w->says("timeToLiveMessage", "Nothing was written"));
         leaseWithKeys(m_server, 600, {"/kept"});
-        goTo("/kept");
+        openTimeToLive("/kept");
         QVERIFY(w->click("timeToLiveKeep") && w->click("timeToLiveSet"));
-        QVERIFY(w->says("timeToLiveMessage", "keeps its lease alive"));
+        QVERIFY(w->says("timeToLiveMessage", "Stop the keep-alive"));
     }
 
     void aKubernetesLeaseIsOnlyShown()
@@ -293,12 +309,19 @@ private slots:
         open({"/app/"});
         QVERIFY(w->trigger("view.locks"));
         ETCDSCOPE_SOON(w->says("locksNothing", "No locks found so far") &&
-                       w->says("locksDoubt", "only a part"));
+                       w->says("locksDoubt", "only some v3 keys"));
         QVERIFY(w->click("locksPrefixLink") && w->type("locksPrefixes", "/far/\r") &&
                 w->select("locksList", "/far/job"));
     }
 
 private:
+    void openTimeToLive(const QByteArray &key)
+    {
+        goTo(key);
+        ETCDSCOPE_SOON(w->view->findChild<KeysWorkspace *>()->current().key() == key);
+        QVERIFY(w->click("timeToLiveOpen"));
+    }
+
     void open(const QByteArrayList &prefixes)
     {
         SessionSettings settings = sessionOn(QString::fromLatin1(m_server.endpoint()))->settings();
