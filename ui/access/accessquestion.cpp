@@ -51,8 +51,8 @@ AccessQuestion::AccessQuestion(const Realm &realm, QWidget *parent)
     m_key->setFont(monospaceFont());
     m_key->setPlaceholderText(tr("a key, or empty for all keys"));
     m_extent->setObjectName(QStringLiteral("questionExtent"));
-    m_extent->setAccessibleName(tr("Keys that are asked about"));
-    m_extent->addItems({tr("This Key"), tr("All Below It")});
+    m_extent->setAccessibleName(tr("Keys to check"));
+    m_extent->addItems({tr("This Key"), tr("As Prefix")});
     setFirstFocus(*this, m_key);
 
     auto *const asking = new QHBoxLayout;
@@ -102,7 +102,7 @@ void AccessQuestion::setAccount(const Account &account)
 {
     m_account = account;
     m_question->setText(
-        tr("What may %1 do to").arg(fontMetrics().elidedText(shortName(account.name), Qt::ElideMiddle, 140)));
+        tr("Access of %1 to").arg(fontMetrics().elidedText(shortName(account.name), Qt::ElideMiddle, 140)));
     m_key->setAccessibleName(m_question->text());
     answer();
 }
@@ -131,7 +131,7 @@ void AccessQuestion::answer()
         row.word->setText(isYes ? tr("yes") : isNo ? tr("no") : tr("partly"));
         row.why->setText(explanation(verdict));
         row.remedy = verdict.remedy;
-        row.give->setText(tr("Give Role %1…")
+        row.give->setText(tr("Grant Role %1…")
                               .arg(fontMetrics()
                                        .elidedText(shortName(row.remedy), Qt::ElideMiddle, 120)
                                        .replace(u'&', QStringLiteral("&&"))));
@@ -139,7 +139,7 @@ void AccessQuestion::answer()
         if (!key().isEmpty())
             reasons.insert(reasons.end(), verdict.reasons.begin(), verdict.reasons.end());
     }
-    m_caveat->setText(tr("This applies once authentication is on."));
+    m_caveat->setText(tr("This applies once authentication is enabled."));
     m_caveat->setVisible(!accounts.isEnabled);
     emit answered(reasons);
 }
@@ -164,7 +164,7 @@ QString AccessQuestion::explanation(const AccessVerdict &verdict) const
     if (!verdict.refused.isEmpty())
         return tr("Through %1, but only for %2")
             .arg(AccessText::names(roles), AccessText::ranges(verdict.allowed, 3));
-    return tr("Through %1, by the permission for %2")
+    return tr("Through %1, with the permission for %2")
         .arg(AccessText::names(roles), AccessText::ranges(KeyRanges(ranges), 3));
 }
 

@@ -26,16 +26,16 @@ QString AccessText::range(const KeyRange &range)
 {
     const QString begin = shortName(range.begin);
     if (range == KeyRange::all())
-        return tr("every key");
+        return tr("all keys");
     if (range.begin.isEmpty())
         return range.isEmpty() ? tr("an empty key") : tr("all keys before %1").arg(shortName(range.end));
     if (range.extent == KeyRange::Extent::Single)
-        return tr("%1 alone").arg(begin);
+        return tr("%1 (single key)").arg(begin);
     if (isPrefixRange(range))
-        return tr("%1 and below").arg(begin);
+        return tr("%1 (prefix)").arg(begin);
     return range.extent == KeyRange::Extent::OpenEnd
-               ? tr("%1 and all after it").arg(begin)
-               : tr("%1 up to %2 (excluded)").arg(begin, shortName(range.end));
+               ? tr("%1 and all later keys").arg(begin)
+               : tr("%1 to %2 (exclusive)").arg(begin, shortName(range.end));
 }
 
 QString AccessText::ranges(const KeyRanges &ranges, size_t most)
@@ -50,12 +50,12 @@ QString AccessText::pitfall(const KeyRange &range, char separator)
 {
     const QString begin = shortName(range.begin);
     if (range.isEmpty())
-        return tr("No key is in this range, so it has no effect.");
+        return tr("This range is empty, so it has no effect.");
     if (range.extent == KeyRange::Extent::Single &&
         (range.begin.endsWith(separator) || range.begin.endsWith('*')))
-        return tr("This is the one key named %1. It covers nothing below it.").arg(begin);
+        return tr("This covers only the key %1, not the keys below it.").arg(begin);
     if (isPrefixRange(range) && !range.begin.endsWith(separator))
-        return tr("%1 does not end in “%2”, so it also covers %1-old and every other key that begins so.")
+        return tr("%1 does not end in “%2”, so it also covers keys such as %1-old.")
             .arg(begin, shortName(QByteArray(1, separator)));
     return {};
 }
@@ -73,14 +73,15 @@ QString AccessText::difference(const QString &who, const AccessRights &before, c
             lines += sentence.arg(who, ranges(keys, 50));
     };
     if (after.everything && !before.everything)
-        return tr("%1 will read and write every key, and administer the cluster with its users.").arg(who);
+        return tr("%1 will be able to read and write all keys, and administer the cluster and its users.")
+            .arg(who);
     if (before.everything && !after.everything)
-        lines += tr("%1 will no longer administer the cluster.").arg(who);
-    say(tr("%1 gains reading: %2"), after.readable.minus(before.readable));
-    say(tr("%1 gains writing: %2"), after.writable.minus(before.writable));
-    say(tr("%1 loses reading: %2"), before.readable.minus(after.readable));
-    say(tr("%1 loses writing: %2"), before.writable.minus(after.writable));
-    return lines.isEmpty() ? tr("%1 gains and loses no key.").arg(who) : lines.join(u'\n');
+        lines += tr("%1 will no longer be able to administer the cluster.").arg(who);
+    say(tr("%1 gains read access: %2"), after.readable.minus(before.readable));
+    say(tr("%1 gains write access: %2"), after.writable.minus(before.writable));
+    say(tr("%1 loses read access: %2"), before.readable.minus(after.readable));
+    say(tr("%1 loses write access: %2"), before.writable.minus(after.writable));
+    return lines.isEmpty() ? tr("The access of %1 does not change.").arg(who) : lines.join(u'\n');
 }
 
 } // namespace etcdscope

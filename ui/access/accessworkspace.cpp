@@ -50,9 +50,9 @@ AccessWorkspace::AccessWorkspace(Session &session, ActionRegistry &registry, QWi
     : ListWorkspace({.id = "access",
                      .title = tr("Access"),
                      .glyph = Glyph::User,
-                     .filter = tr("Find a user or a role"),
+                     .filter = tr("Filter users and roles"),
                      .unchosen = tr("No user or role selected"),
-                     .unchosenText = tr("Select one to see what it may do."),
+                     .unchosenText = tr("Select one to see its permissions."),
                      .columns = {{tr("Name")}, {tr("Roles or users"), 19}},
                      .isCompact = true},
                     session, registry, parent)
@@ -95,8 +95,8 @@ void AccessWorkspace::buildActions()
     m_actions = {.password =
                      addCommand("password", tr("&Change Password…"), Writes,
                                 [this] { present(AccountSheet::password(realm(), selected().name)); }),
-                 .assign = addCommand("assign", tr("&Give or Revoke a Role…"), Writes, assign),
-                 .permit = addCommand("permit", tr("New &Permission…"), Writes,
+                 .assign = addCommand("assign", tr("&Grant or Revoke Role…"), Writes, assign),
+                 .permit = addCommand("permit", tr("Grant &Permission…"), Writes,
                                       [this] { askForPermission(PermissionSheet::Purpose::Add); }),
                  .exclude = addCommand("exclude", tr("Deny &Keys…"), Writes,
                                        [this] { askForPermission(PermissionSheet::Purpose::Exclude); }),
@@ -104,9 +104,9 @@ void AccessWorkspace::buildActions()
                                       [this] { present(AccountSheet::deletion(realm(), selected())); },
                                       {QKeySequence(Qt::Key_Delete)})};
     m_actions.permit->setIcon(glyphIcon(Glyph::Add));
-    m_enable = addCommand("enable", tr("Turn Authentication O&n…"), Writes,
+    m_enable = addCommand("enable", tr("E&nable Authentication…"), Writes,
                           [this] { present(AccountSheet::enabling(realm())); });
-    m_disable = addCommand("disable", tr("Turn Authentication &Off…"), Writes,
+    m_disable = addCommand("disable", tr("Dis&able Authentication…"), Writes,
                            [this] { present(AccountSheet::disabling(realm())); });
     QAction *const refresh = addCommand("refresh", tr("Re&load Users and Roles"), Reads,
                                         [this] { watchRealm(); }, {QKeySequence(Qt::CTRL | Qt::Key_R)});
@@ -121,7 +121,7 @@ void AccessWorkspace::buildHeader()
     row->parts().setContentsMargins(8, 0, 8, 1);
     m_state = new CutLabel(row);
     m_state->setObjectName(QStringLiteral("accessState"));
-    m_turnOn = new QPushButton(tr("Turn On…"), row);
+    m_turnOn = new QPushButton(tr("Enable…"), row);
     m_turnOn->setObjectName(QStringLiteral("accessTurnOn"));
     setButtonRole(*m_turnOn, ButtonRole::Link);
     connect(m_turnOn, &QPushButton::clicked, m_enable, &QAction::trigger);
@@ -190,7 +190,7 @@ ListCell AccessWorkspace::cell(const QByteArray &id, int column) const
                                             : QString(),
                 .tone = Tone::Muted};
     if (!accounts.mayDoAnything(name))
-        return {.text = tr("may do nothing"), .tone = Tone::Warning};
+        return {.text = tr("no permissions"), .tone = Tone::Warning};
     const QByteArrayList roles = accounts.rolesOf(name);
     return {.text = roles.size() == 1 ? shortName(roles[0]) : tr("%n role(s)", nullptr, int(roles.size())),
             .tone = Tone::Muted};
@@ -227,31 +227,31 @@ void AccessWorkspace::explainList()
     const Accounts &accounts = book.accounts();
     const bool isKnown = book.readAt() != 0;
     m_state->setText(!isKnown             ? QString()
-                     : accounts.isEnabled ? tr("Authentication is on")
-                                          : tr("Authentication is off"));
+                     : accounts.isEnabled ? tr("Authentication enabled")
+                                          : tr("Authentication disabled"));
     m_turnOn->setVisible(m_enable->isEnabled());
     if (!isKnown)
         doubt().setText({});
     else if (book.error() && book.error()->mayPass())
-        doubt().setText(tr("This list was last read at %1. %2")
-                            .arg(timeOfDayText(book.readAt()), errorSentence(*book.error())));
+        doubt().setText(
+            tr("Last loaded at %1. %2").arg(timeOfDayText(book.readAt()), errorSentence(*book.error())));
     else if (!accounts.isComplete)
-        doubt().setText(accounts.users.empty()
-                            ? tr("Only users with the role root see the users.")
-                            : tr("You lack the role root, so you see only yourself and change nothing here."),
-                        tr("Sign In As…"));
+        doubt().setText(
+            accounts.users.empty()
+                ? tr("Listing users requires the root role.")
+                : tr("Without the root role, you see only your own user and cannot make changes."),
+            tr("Sign In As…"));
     else if (!accounts.isEnabled)
-        doubt().setText(tr("Everybody may do everything."));
+        doubt().setText(tr("All clients have full access."));
     else
         doubt().setText(!realm().isV3() && !accounts.permissionsOf(guestRole).empty()
-                            ? tr("Clients without a login may do what the role guest may.")
+                            ? tr("Anonymous clients have the guest role.")
                             : QString());
 
     if (book.error() || (!accounts.isComplete && accounts.users.empty()))
-        nothing().setContent(tr("The users are not known"),
-                             book.error() ? errorText(*book.error()) : QString());
+        nothing().setContent(tr("Cannot list users"), book.error() ? errorText(*book.error()) : QString());
     else
-        nothing().setContent(isKnown ? tr("No user or role matches") : tr("Loading…"), {});
+        nothing().setContent(isKnown ? tr("No matching users or roles") : tr("Loading…"), {});
 }
 
 void AccessWorkspace::updateCells()
@@ -272,8 +272,8 @@ void AccessWorkspace::updateActions()
 {
     const Accounts &accounts = realm().accounts();
     const QList<std::pair<bool, QString>> always{
-        {realm().book.readAt() == 0, tr("The Access workspace has not read the users yet.")},
-        {!accounts.isComplete, tr("This needs the role root.")}};
+        {realm().book.readAt() == 0, tr("The Access page has not loaded the users yet.")},
+        {!accounts.isComplete, tr("This requires the root role.")}};
     const auto offer = [&always](QAction *action, const QList<std::pair<bool, QString>> &more = {}) {
         ActionRegistry::setUnavailableIf(action, always + more);
     };
@@ -281,17 +281,15 @@ void AccessWorkspace::updateActions()
     const std::pair noRole{accounts.roles.size() < 2, tr("Add a role first. Permissions belong to roles.")};
     offer(m_newUser);
     offer(m_newRole);
-    offer(m_enable, {{accounts.isEnabled, tr("Authentication is on already.")}});
-    offer(m_disable, {{!accounts.isEnabled, tr("Authentication is off already.")}});
+    offer(m_enable, {{accounts.isEnabled, tr("Authentication is already enabled.")}});
+    offer(m_disable, {{!accounts.isEnabled, tr("Authentication is already disabled.")}});
     offer(m_actions.password, {{nobody.first || selected().isRole, tr("Select a user first.")}});
     offer(m_actions.assign, {nobody});
     offer(m_actions.permit, {noRole});
-    offer(
-        m_actions.exclude,
-        {{!realm().isV3(), tr("The v2 API has no ranges. Grant each prefix that shall be allowed instead.")},
-         noRole});
+    offer(m_actions.exclude,
+          {{!realm().isV3(), tr("The v2 API has no ranges, so grant each allowed prefix instead.")}, noRole});
     offer(m_actions.remove,
-          {nobody, {selected() == Account{rootName, true}, tr("The role root is built in.")}});
+          {nobody, {selected() == Account{rootName, true}, tr("The root role is built in.")}});
 }
 
 // --- changing ---
@@ -355,25 +353,25 @@ void AccessWorkspace::sayDone(const AccountChange &last)
         return emit messageRequested(tr("Changed the permissions of %1").arg(name));
     case Enable:
     case Disable:
-        emit messageRequested(last.kind == Enable ? tr("Authentication is on") : tr("Authentication is off"));
+        emit messageRequested(last.kind == Enable ? tr("Authentication enabled")
+                                                  : tr("Authentication disabled"));
     }
 }
 
 void AccessWorkspace::sayFailed(const AccountBook::Outcome &outcome, size_t total)
 {
     if (outcome.isOvertaken)
-        return sheets().message().showMessage(Severity::Warning,
-                                              tr("Nothing was sent, because somebody else has changed this "
-                                                 "user or role. Check what your change would do now."));
+        return sheets().message().showMessage(
+            Severity::Warning,
+            tr("Nothing was sent: somebody else changed this user or role, so review your change again."));
     const Error &error = *outcome.error;
     QStringList sentences;
     if (outcome.done > 0)
-        sentences += tr("%1 of %2 steps were done.").arg(outcome.done).arg(total);
+        sentences += tr("%1 of %2 steps completed.").arg(outcome.done).arg(total);
     if (error.mayHaveHappened())
-        sentences += tr("The change may have happened, wholly or in part. Check the user or role.");
+        sentences += tr("The change may have been applied in full or in part, so check the user or role.");
     sentences += error.serverMessage.contains(u"no password user")
-                     ? tr("This user was added without a password, and etcd accepts none for it. Delete it "
-                          "and add it again.")
+                     ? tr("A user added without a password cannot get one, so delete it and add it again.")
                      : changeFailureText(error);
     sheets().message().showMessage(Severity::Critical, sentences.join(u' '), error.toString());
 }

@@ -34,7 +34,7 @@ AccountPage::AccountPage(Realm &realm, const AccountActions &actions)
 {
     auto *const tools = new FrameRow(FrameRow::Kind::Head, this);
     QLabel *const title = new CutLabel(tools);
-    title->setText(tr("Who may do what"));
+    title->setText(tr("Permissions"));
     makeBold(title);
     tools->parts().addWidget(title, 1);
     tools->parts().addWidget(newHeadButton(actions.permit, tools));
@@ -90,12 +90,12 @@ void AccountPage::refresh()
     const QByteArrayList others =
         m_account.isRole ? accounts.usersOf(m_account.name) : accounts.rolesOf(m_account.name);
     QList<Fact> all{{m_account.isRole
-                         ? (others.isEmpty() ? tr("a role that no user has") : tr("a role of %1"))
-                     : others.isEmpty() ? tr("a user without a role")
+                         ? (others.isEmpty() ? tr("role without users") : tr("role granted to %1"))
+                     : others.isEmpty() ? tr("user without roles")
                                         : tr("roles %1"),
                      AccessText::names(others)}};
     if (m_account == Account{guestRole, true} && !m_realm.isV3())
-        all = {{tr("the role of every client without a login"), {}}};
+        all = {{tr("role of all anonymous clients"), {}}};
     if (m_account == Account{m_realm.session.user()})
         all += {tr("this tab is signed in as this user"), {}};
     heading().setKey(m_account.name);

@@ -44,13 +44,12 @@ void AccountSheet::guardRoot(Effect &effect) const
         return before.rolesOf(user).contains(rootName) && !after.rolesOf(user).contains(rootName);
     };
     if (!before.isComplete)
-        effect.problem = tr("This needs the role root.");
+        effect.problem = tr("This requires the root role.");
     else if (after.isEnabled && losesRoot(rootName))
-        effect.problem = tr("While authentication is on, the user root and its role root have to stay.");
+        effect.problem = tr("The root user and its root role are required while authentication is enabled.");
     else if (after.isEnabled && losesRoot(m_realm.session.user()))
-        effect.danger =
-            tr("This tab is signed in as %1. Afterwards only another user with the role root can undo this.")
-                .arg(shortName(m_realm.session.user()));
+        effect.danger = tr("This tab is signed in as %1. Only another user with the root role can undo this.")
+                            .arg(shortName(m_realm.session.user()));
 }
 
 QString AccountSheet::differenceFor(const Account &account) const
@@ -64,7 +63,7 @@ QString AccountSheet::differenceFor(const Account &account) const
         return text;
     const QByteArrayList users = before.usersOf(account.name);
     if (!m_realm.isV3() && account.name == guestRole)
-        return text + u'\n' + tr("Every client without a login has this role.");
+        return text + u'\n' + tr("All anonymous clients have this role.");
     return text + u'\n' +
            (users.isEmpty() ? tr("No user has this role.")
                             : tr("Users with this role: %1").arg(AccessText::names(users)));
@@ -88,7 +87,7 @@ QComboBox *AccountSheet::addAccounts(const Account &chosen)
 void AccountSheet::addPassword(const QString &label)
 {
     m_password = addLine(label, "accountPassword");
-    m_repeated = addLine(tr("&Repeat"), "accountRepeated");
+    m_repeated = addLine(tr("Confi&rm password"), "accountRepeated");
     m_password->setEchoMode(QLineEdit::Password);
     m_repeated->setEchoMode(QLineEdit::Password);
 }
@@ -97,10 +96,10 @@ QString AccountSheet::passwordProblem() const
 {
     constexpr qsizetype longest = 72; // of bcrypt
     if (m_password->text().toUtf8().size() > longest)
-        return tr("etcd takes at most 72 bytes of a password.");
+        return tr("etcd limits passwords to 72 bytes.");
     if (m_password->text().isEmpty() || m_repeated->text().isEmpty())
         return tr("Enter the password twice.");
-    return m_password->text() != m_repeated->text() ? tr("The two passwords differ.") : QString();
+    return m_password->text() != m_repeated->text() ? tr("The passwords do not match.") : QString();
 }
 
 /// For a change after which this tab signs in as `user`, with the typed password.
@@ -120,8 +119,8 @@ QString AccountSheet::nameProblem(const Account &account) const
     if (account.name.isEmpty())
         return tr("Enter a name.");
     if (!m_realm.isV3() && (account.name.contains('/') || account.name.contains(':')))
-        return tr("A name in the v2 API has no slash and no colon.");
-    return account.isIn(m_realm.accounts()) ? tr("%1 exists already.").arg(shortName(account.name))
+        return tr("v2 names cannot contain a slash or a colon.");
+    return account.isIn(m_realm.accounts()) ? tr("%1 already exists.").arg(shortName(account.name))
                                             : QString();
 }
 
@@ -133,7 +132,7 @@ AccountSheet *AccountSheet::newUser(Realm &realm)
     sheet->setWords(tr("Add a user to %1").arg(realm.target.text()), tr("Add"));
     const QLineEdit *const name = sheet->addLine(tr("&Name"), "accountName");
     sheet->addPassword(tr("&Password"));
-    QCheckBox *const none = sheet->addSwitch(tr("&Without a password"), "accountNoPassword", false);
+    QCheckBox *const none = sheet->addSwitch(tr("N&o password"), "accountNoPassword", false);
     // Older servers would add a user whose password is empty.
     const QByteArray version = realm.link.pulse().status().value_or(MemberStatus()).version;
     sheet->setShown(none, realm.isV3() &&
@@ -145,10 +144,10 @@ AccountSheet *AccountSheet::newUser(Realm &realm)
         changes = {{.kind = AccountVerb::AddUser,
                     .user = user,
                     .password = none->isChecked() ? QString() : sheet->m_password->text()}};
-        Effect effect{tr("A new user has no role yet."), sheet->nameProblem({user})};
+        Effect effect{tr("A new user has no roles."), sheet->nameProblem({user})};
         if (none->isChecked())
-            effect.text += u'\n' + tr("It signs in with a client certificate whose common name is its name. "
-                                      "It can never get a password.");
+            effect.text += u'\n' + tr("The user signs in with a client certificate whose Common Name (CN) is "
+                                      "the user name. A password cannot be added later.");
         else if (effect.problem.isEmpty())
             effect.problem = sheet->passwordProblem();
         return effect;
@@ -163,7 +162,7 @@ AccountSheet *AccountSheet::newRole(Realm &realm)
     const QLineEdit *const name = sheet->addLine(tr("&Name"), "accountName");
     sheet->propose([=](AccountChanges &changes) {
         changes = {{.kind = AccountVerb::AddRole, .role = name->text().trimmed().toUtf8()}};
-        return Effect{tr("A new role has no permission yet."), sheet->nameProblem({changes[0].role, true})};
+        return Effect{tr("A new role has no permissions."), sheet->nameProblem({changes[0].role, true})};
     });
     return sheet;
 }
@@ -176,15 +175,14 @@ AccountSheet *AccountSheet::password(Realm &realm, const QByteArray &user)
     sheet->addPassword(tr("New &password"));
     sheet->propose([=, &realm](AccountChanges &changes) {
         changes = {{.kind = AccountVerb::SetPassword, .user = user, .password = sheet->m_password->text()}};
-        Effect effect{tr("Programs that use the old password are locked out at once."),
+        Effect effect{tr("Clients that use the old password are locked out immediately."),
                       sheet->passwordProblem()};
         if (user == realm.session.settings().login.user.toUtf8()) {
             effect.text +=
-                u'\n' + (hasCredentialManager
-                             ? tr("This tab goes on with the new password. A password saved in the "
-                                  "Credential Manager is not updated.")
-                             : tr("This tab goes on with the new password. A password saved in the "
-                                  "keychain is not updated."));
+                u'\n' + (hasCredentialManager ? tr("This tab switches to the new password. A password saved "
+                                                   "in the Credential Manager is not updated.")
+                                              : tr("This tab switches to the new password. A password saved "
+                                                   "in the keychain is not updated."));
             effect.warning = sheet->otherApiWarning(user);
         }
         return effect;
@@ -221,14 +219,14 @@ AccountSheet *AccountSheet::assignment(Realm &realm, const QByteArray &user, con
         const QByteArray who = users ? users->currentData().toByteArray() : user;
         const QByteArray what = roles ? roles->currentData().toByteArray() : role;
         if (who.isEmpty() || what.isEmpty()) {
-            sheet->setWords(tr("Give or revoke a role in %1").arg(realm.target.text()), tr("Give Role"));
+            sheet->setWords(tr("Grant or revoke a role in %1").arg(realm.target.text()), tr("Grant Role"));
             return Effect{.problem = who.isEmpty() ? tr("Choose a user.") : tr("Choose a role.")};
         }
         const bool takes = seen.rolesOf(who).contains(what);
         sheet->setWords(
-            (takes ? tr("Revoke the role %1 from %2 in %3?") : tr("Give the role %1 to %2 in %3?"))
+            (takes ? tr("Revoke the role %1 from %2 in %3?") : tr("Grant the role %1 to %2 in %3?"))
                 .arg(shortName(what), shortName(who), realm.target.text()),
-            takes ? tr("Revoke Role") : tr("Give Role"), takes);
+            takes ? tr("Revoke Role") : tr("Grant Role"), takes);
         changes = {{takes ? AccountVerb::RevokeRole : AccountVerb::GrantRole, who, what}};
         return Effect{sheet->differenceFor({who})};
     });
@@ -238,21 +236,20 @@ AccountSheet *AccountSheet::assignment(Realm &realm, const QByteArray &user, con
 AccountSheet *AccountSheet::enabling(Realm &realm)
 {
     auto *const sheet = new AccountSheet(realm, Kind::Form);
-    sheet->setWords(tr("Turn authentication on in %1?").arg(realm.target.text()), tr("Turn On"), true);
-    sheet->addPassword(tr("&Password of root"));
+    sheet->setWords(tr("Enable authentication in %1?").arg(realm.target.text()), tr("Enable"), true);
+    sheet->addPassword(tr("Root &password"));
     sheet->propose([=, &realm](AccountChanges &changes) {
         const Accounts &accounts = realm.accounts();
         changes = changesToEnable(accounts, sheet->m_password->text());
-        QStringList lines{
-            accounts.users.contains(rootName)
-                ? tr("etcd cannot check a password while authentication is off. So root is added anew with "
-                     "this password, which replaces its old one. It keeps its roles and gets the role root.")
-                : tr("The user root is added with this password and the role root."),
-            tr("This tab then signs in as root. The password is not saved anywhere.")};
-        QStringList losses{
-            realm.isV3() ? tr("Every client without a login loses all access at once.")
-                         : tr("Clients without a login get the role guest. It may read and write every key "
-                              "until you change it.")};
+        QStringList lines{accounts.users.contains(rootName)
+                              ? tr("etcd cannot check a password while authentication is disabled, so root "
+                                   "is recreated with this password, which replaces the old one. It keeps "
+                                   "its roles and gets the root role.")
+                              : tr("The user root is added with this password and the root role."),
+                          tr("This tab then signs in as root. The password is not saved anywhere.")};
+        QStringList losses{realm.isV3() ? tr("Anonymous clients lose all access immediately.")
+                                        : tr("Anonymous clients get the guest role, which can read and write "
+                                             "all keys until you change it.")};
         QByteArrayList idle;
         for (const auto &one : accounts.users) {
             if (one.first != rootName && !accounts.mayDoAnything(one.first))
@@ -260,11 +257,11 @@ AccountSheet *AccountSheet::enabling(Realm &realm)
         }
         if (!idle.isEmpty())
             losses +=
-                tr("Users without any permission, who lose all access: %1").arg(AccessText::names(idle));
+                tr("These users have no permissions and lose all access: %1").arg(AccessText::names(idle));
         losses += sheet->otherApiWarning(rootName);
         return Effect{.text = lines.join(u'\n'),
-                      .problem =
-                          accounts.isEnabled ? tr("Authentication is on already.") : sheet->passwordProblem(),
+                      .problem = accounts.isEnabled ? tr("Authentication is already enabled.")
+                                                    : sheet->passwordProblem(),
                       .warning = losses.join(u'\n')};
     });
     return sheet;
@@ -273,12 +270,12 @@ AccountSheet *AccountSheet::enabling(Realm &realm)
 AccountSheet *AccountSheet::disabling(Realm &realm)
 {
     auto *const sheet = new AccountSheet(realm, Kind::Question);
-    sheet->setWords(tr("Turn authentication off in %1?").arg(realm.target.text()), tr("Turn Off"), true);
+    sheet->setWords(tr("Disable authentication in %1?").arg(realm.target.text()), tr("Disable"), true);
     sheet->propose([](AccountChanges &changes) {
         changes = {{AccountVerb::Disable}};
         return Effect{
             .text = tr("Users and roles are kept, but have no effect."),
-            .danger = tr("Everybody who reaches the cluster may then read, change and delete everything.")};
+            .danger = tr("Anyone who can reach the cluster can then read, change and delete everything.")};
     });
     return sheet;
 }

@@ -42,25 +42,25 @@ PermissionSheet::PermissionSheet(Realm &realm, Purpose purpose, const QByteArray
         if (!role.isEmpty())
             setFirstFocus(*this, m_key);
     }
-    m_uses = addChoice(purpose == Purpose::Exclude ? tr("&May not") : tr("&May"), "permissionUses",
+    m_uses = addChoice(purpose == Purpose::Exclude ? tr("&Deny") : tr("&Allow"), "permissionUses",
                        {tr("Read"), tr("Write and delete"), tr("Read, write and delete")});
     if (purpose == Purpose::Edit) {
-        setWords(tr("What may the role %1 do with %2 in %3?")
+        setWords(tr("Permission of the role %1 for %2 in %3")
                      .arg(shortName(role), AccessText::range(range), target().text()),
                  tr("Change"));
         const Permission now = realm.accounts().permissionOf(role, range);
-        m_uses->addItem(tr("Nothing: revoke the permission"));
+        m_uses->addItem(tr("None (revoke)"));
         m_uses->setCurrentIndex(!now.writes ? ReadRow : now.reads ? BothRow : WriteRow);
     } else if (purpose == Purpose::Add) {
-        setWords(tr("Give a role a permission in %1").arg(target().text()), tr("Grant"));
+        setWords(tr("Grant a permission in %1").arg(target().text()), tr("Grant"));
     } else {
-        setWords(tr("Deny a role some keys in %1").arg(target().text()), tr("Change Permissions"));
+        setWords(tr("Deny keys to a role in %1").arg(target().text()), tr("Change Permissions"));
         m_uses->setCurrentIndex(BothRow);
     }
     propose([this, purpose, role](AccountChanges &changes) {
         const QByteArray chosen = m_role ? m_role->currentData().toByteArray() : role;
         const QString why = chosen.isEmpty()     ? tr("Choose a role.")
-                            : chosen == rootName ? tr("The role root may always do everything.")
+                            : chosen == rootName ? tr("The root role always has full access.")
                                                  : problem();
         return !why.isEmpty()                ? Effect{.problem = why}
                : purpose == Purpose::Exclude ? exclude(changes, chosen)
@@ -70,12 +70,12 @@ PermissionSheet::PermissionSheet(Realm &realm, Purpose purpose, const QByteArray
 
 void PermissionSheet::addRangeFields()
 {
-    m_extent = addChoice(tr("Co&vers"), "permissionExtent",
-                         {tr("A prefix and all below it"), tr("One key"), tr("Every key")});
+    m_extent =
+        addChoice(tr("&Scope"), "permissionExtent", {tr("Key prefix"), tr("Single key"), tr("All keys")});
     if (realm().isV3())
-        m_extent->addItem(tr("A range of keys"));
+        m_extent->addItem(tr("Key range"));
     m_key = addLine(tr("Ke&y"), "permissionKey", printable(m_range.begin), tr("/config/"));
-    m_end = addLine(tr("&End (excluded)"), "permissionEnd", {}, tr("no end"));
+    m_end = addLine(tr("Range &end (exclusive)"), "permissionEnd", {}, tr("no end"));
     m_key->setFont(monospaceFont());
     m_end->setFont(monospaceFont());
     m_key->selectAll();
@@ -110,12 +110,12 @@ QString PermissionSheet::problem() const
         if (m_key->text().trimmed().isEmpty())
             return tr("Enter a key.");
         if (!realm().isV3() && !m_key->text().trimmed().startsWith(u'/'))
-            return tr("A key of the v2 API begins with a slash.");
+            return tr("A v2 key must start with a slash.");
         if (!realm().isV3() && m_key->text().trimmed().endsWith(u'*'))
-            return tr("Leave out the star, and choose a prefix instead.");
+            return tr("Remove the asterisk and choose “Key prefix” instead.");
     }
     return range().isEmpty() && m_uses->currentIndex() != NothingRow
-               ? tr("No key is in this range. Its end has to come after its first key.")
+               ? tr("The range is empty: its end must sort after its first key.")
                : QString();
 }
 
@@ -123,9 +123,10 @@ EffectSheet::Effect PermissionSheet::permit(AccountChanges &changes, const QByte
 {
     const Permission wanted = chosenPermission(range(), m_uses->currentIndex());
     if (wanted == realm().accounts().permissionOf(role, wanted.range))
-        return {.problem = tr("That is what the role has now.")};
+        return {.problem = tr("The role already has this permission.")};
     changes = {{.kind = AccountChange::Kind::SetPermission, .role = role, .permission = wanted}};
-    return {.text = differenceFor({role, true}) + u'\n' + tr("Keys in it: %1").arg(loadedKeys(wanted.range)),
+    return {.text =
+                differenceFor({role, true}) + u'\n' + tr("Matching keys: %1").arg(loadedKeys(wanted.range)),
             .warning = AccessText::pitfall(wanted.range, realm().separator())};
 }
 
@@ -134,8 +135,8 @@ EffectSheet::Effect PermissionSheet::exclude(AccountChanges &changes, const QByt
     const Permission denied = chosenPermission(range(), m_uses->currentIndex());
     changes = changesToExclude(realm().accounts(), role, denied);
     if (changes.empty())
-        return {.problem = tr("The role does not have this permission anyway.")};
-    QStringList lines{tr("etcd has no rules that deny. These permissions do the same:")};
+        return {.problem = tr("The role does not have this permission.")};
+    QStringList lines{tr("etcd has no deny rules. These permissions have the same effect:")};
     KeyRanges touched;
     for (const AccountChange &change : changes) {
         const auto &[keys, reads, writes] = change.permission;
@@ -144,10 +145,10 @@ EffectSheet::Effect PermissionSheet::exclude(AccountChanges &changes, const QByt
                           reads || writes ? AccessText::uses(reads, writes) : tr("revoked"));
         touched = touched.with(keys);
     }
-    lines += {QString(), tr("Keys that are denied: %1").arg(loadedKeys(touched.within(denied.range))),
-              tr("Keys that stay allowed: %1").arg(loadedKeys(touched.minus(denied.range))), QString(),
-              tr("etcd refuses a whole request that touches a denied key. A client that lists or watches the "
-                 "folder around them will fail.")};
+    lines += {QString(), tr("Denied keys: %1").arg(loadedKeys(touched.within(denied.range))),
+              tr("Keys still allowed: %1").arg(loadedKeys(touched.minus(denied.range))), QString(),
+              tr("etcd rejects any request that includes a denied key, so listing or watching the parent "
+                 "folder will fail.")};
 
     const Accounts after = realm().accounts().after(changes);
     const auto allows = [&denied](const Permission &one) {
@@ -179,8 +180,8 @@ QString PermissionSheet::loadedKeys(const KeyRanges &ranges) const
             return counts;
         });
     }
-    return keys.isEmpty()        ? tr("none of those that are loaded")
-           : keys.size() == most ? tr("%1, at least").arg(AccessText::names(keys))
+    return keys.isEmpty()        ? tr("none among the loaded keys")
+           : keys.size() == most ? tr("at least %1").arg(AccessText::names(keys))
                                  : AccessText::names(keys);
 }
 

@@ -74,7 +74,7 @@ QString LiveSurvivors::note() const
         }
     }
     if (!hasLeader() && (state.hasLogin || state.isEndpointRefusing)) {
-        sentences += tr("Members tell their status and keys without a quorum, but nobody can sign in. If a "
+        sentences += tr("Members report their status and keys without a quorum, but signing in fails. If a "
                         "member is missing here, add its data directory.");
     }
     return sentences.join(u'\n');
@@ -95,7 +95,7 @@ void LiveSurvivors::findKeys()
         for (const ComparedMember &member : m_diff->result().members)
             error = error ? error : member.error;
         if (error && m_diff->state() != Job::State::Stopped)
-            emit failed(tr("Not every member told its keys. %1").arg(errorSentence(*error)));
+            emit failed(tr("Not every member returned its keys. %1").arg(errorSentence(*error)));
         emit changed();
     });
     emit changed();

@@ -94,8 +94,8 @@ MemberCards::MemberCards(std::shared_ptr<const MemberFiles> files, QAction *save
     apply->setWords(facts.appliedRequests > 0
                         ? tr("%Ln request(s) applied", nullptr, int(facts.appliedRequests))
                         : tr("Apply in Memory"));
-    apply->setToolTip(tr("Chooses which requests of the log this tab shows on top of the database. The files "
-                         "do not change."));
+    apply->setToolTip(
+        tr("Selects which WAL requests this tab applies on top of the database. The files do not change."));
     apply->setVisible(m_files->replay->reachOf(RecoveryChoice::Apply::All).requests > 0);
     m_buttons->setSpacing(2);
     m_buttons->addWidget(newActionButton(saveSnapshot, saved));
@@ -137,11 +137,11 @@ void MemberCards::fillChoices(QMenu &menu)
     const qint64 agreed = m_files->replay->reachOf(Apply::Agreed).requests;
     const qint64 all = m_files->replay->reachOf(Apply::All).requests;
     if (!chosen.ignoresDatabase)
-        add(Apply::None, tr("The database alone"));
+        add(Apply::None, tr("Database only"));
     if (agreed > 0 || chosen.apply == Apply::Agreed)
-        add(Apply::Agreed, tr("With %Ln agreed request(s)", nullptr, int(agreed)));
+        add(Apply::Agreed, tr("With %Ln committed request(s)", nullptr, int(agreed)));
     if (all > agreed || chosen.apply == Apply::All)
-        add(Apply::All, tr("Also with %Ln request(s) not known to be agreed", nullptr, int(all - agreed)));
+        add(Apply::All, tr("Also with %Ln possibly uncommitted request(s)", nullptr, int(all - agreed)));
     if (const LogReplay::Reach reach = m_files->replay->reachOf(Apply::All); reach.isCutShort)
         menu.addAction(tr("The entries after %1 cannot be applied").arg(formatNumber(reach.lastIndex)))
             ->setEnabled(false);

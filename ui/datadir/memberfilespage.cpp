@@ -133,8 +133,8 @@ QWidget *MemberFilesPage::buildHead(const Actions &actions)
     head->parts().addWidget(words, 1);
     head->parts().addWidget(newHeadButton(actions.whatToDo, head));
     head->parts().addWidget(newHeadButton(actions.saveReport, head));
-    head->parts().addWidget(newMoreButton(QStringLiteral("memberMore"), tr("More about this data directory"),
-                                          actions.more, head));
+    head->parts().addWidget(
+        newMoreButton(QStringLiteral("memberMore"), tr("More data directory actions"), actions.more, head));
     return head;
 }
 

@@ -106,17 +106,17 @@ QWidget *QuorumGuide::newSafeWayPage()
         layout->addWidget(body);
         layout->addSpacing(16);
     };
-    add(tr("The safe way: bring the lost members back"),
-        tr("That loses nothing. When a majority runs with its data directories and reaches each other, the "
-           "cluster recovers by itself. Look for a full disk, an expired certificate or a broken network. A "
-           "data directory can also be moved to a new host with the same peer address."));
-    add(tr("If they are gone for good: go on from one survivor"),
-        tr("The cluster is rebuilt from one member's data. Whatever that member lacks is lost, even if "
-           "clients were told of success. So compare the survivors first."));
-    add(tr("What the comparison needs"),
-        tr("It takes members that still answer, data directories, and archives of them. A member that was "
-           "restarted without a quorum may not answer, and signing in needs a quorum: use the data directory "
-           "then. This guide only reads, and runs no command."));
+    add(tr("Safest: bring the lost members back"),
+        tr("No data is lost. The cluster recovers by itself once a majority of members run with their data "
+           "directories and can reach each other. Check for a full disk, an expired certificate or a network "
+           "failure. A data directory can also be moved to a new host with the same peer address."));
+    add(tr("If they are permanently lost: recover from one survivor"),
+        tr("The cluster is rebuilt from one member's data. Writes that this member lacks are lost, even if "
+           "they were acknowledged to clients, so compare the survivors first."));
+    add(tr("Requirements"),
+        tr("You can compare reachable members, data directories and their archives. Use the data directory "
+           "if a member does not answer after a restart or requires signing in, which needs a quorum. This "
+           "guide only reads, and runs no commands."));
     layout->addStretch();
     return page;
 }
@@ -145,7 +145,7 @@ void QuorumGuide::turnTo(int page)
             return;
         const SurvivorComparison &comparison = m_survivors->comparison();
         const Survivor &survivor = comparison.survivors[*chosen];
-        m_title->setText(tr("Go on from %1").arg(SurvivorText::name(survivor)));
+        m_title->setText(tr("Recover from %1").arg(SurvivorText::name(survivor)));
         if (const QString warning = SurvivorText::warning(comparison, *chosen); warning.isEmpty())
             m_warning->dismiss();
         else
@@ -160,8 +160,8 @@ void QuorumGuide::turnTo(int page)
         m_commands->setTask(m_task);
     }
     m_pages->setCurrentIndex(page);
-    m_next->setText(page == SafeWayPage      ? tr("&Compare the Survivors")
-                    : page == ComparisonPage ? tr("Show the &Commands")
+    m_next->setText(page == SafeWayPage      ? tr("&Compare Survivors")
+                    : page == ComparisonPage ? tr("Show &Commands")
                                              : tr("&Save as Snapshot…"));
     m_next->setAccessibleName(withoutMnemonic(m_next->text()));
     refresh();

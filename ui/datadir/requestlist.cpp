@@ -78,17 +78,17 @@ RequestList::~RequestList()
 void RequestList::buildLayout()
 {
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
-    QLabel *const title = plainLabel(tr("Requests in the log"), head);
+    QLabel *const title = plainLabel(tr("WAL requests"), head);
     makeBold(title);
     m_remark->setObjectName(QStringLiteral("requestRemark"));
     m_remark->setForegroundRole(QPalette::PlaceholderText);
-    m_remark->setText(tr("in order; etcd keeps no times"));
+    m_remark->setText(tr("in order; no timestamps"));
     m_field->setObjectName(QStringLiteral("requestFilter"));
     m_field->setPlaceholderText(tr("Find a key or user"));
     m_field->setAccessibleName(m_field->placeholderText());
     m_field->showFindShortcut();
     m_group->setObjectName(QStringLiteral("requestGroup"));
-    m_group->setAccessibleName(tr("Kind of request"));
+    m_group->setAccessibleName(tr("Request type"));
     for (const RequestGroup group : {RequestGroup::All, RequestGroup::Deletes, RequestGroup::Writes,
                                      RequestGroup::Leases, RequestGroup::Members, RequestGroup::Access})
         m_group->addItem(requestGroupText(group), int(group));
@@ -101,7 +101,7 @@ void RequestList::buildLayout()
     m_line->setObjectName(QStringLiteral("requestQueryLine"));
     m_line->setContentsMargins(16, 4, 12, 4);
     m_bar->setObjectName(QStringLiteral("requestSearchProgress"));
-    m_bar->setAccessibleName(tr("Progress of the search"));
+    m_bar->setAccessibleName(tr("Search progress"));
     m_bar->setTextVisible(false);
     m_bar->setFixedSize(120, 6);
     m_bar->hide();
@@ -117,7 +117,7 @@ void RequestList::buildLayout()
 
     const bool isEmpty = m_files->log->size() == 0 && m_files->log->facts().faults.empty();
     m_nothing->setObjectName(QStringLiteral("requestsNothing"));
-    m_nothing->setContent(tr("No requests"), tr("These files have no entries of a write-ahead log."));
+    m_nothing->setContent(tr("No requests"), tr("These files contain no WAL entries."));
     m_nothing->setVisible(isEmpty);
     m_table->setVisible(!isEmpty);
 
@@ -182,9 +182,9 @@ void RequestList::lookForUsers()
             m_table->setShowsUsers(hasUsers);
             if (hasUsers || m_files->log->size() == 0)
                 return;
-            m_remark->setText(tr("no times, and no users without authentication"));
-            m_remark->setToolTip(tr("etcd keeps no times in its log. It keeps the names of users only while "
-                                    "authentication is on, and no request here has one."));
+            m_remark->setText(tr("no timestamps, and no users without authentication"));
+            m_remark->setToolTip(tr("The WAL has no timestamps. It records user names only while "
+                                    "authentication is enabled, and no request here has one."));
             m_field->setPlaceholderText(tr("Find a key"));
             m_field->setAccessibleName(m_field->placeholderText());
             static_cast<QBoxLayout *>(m_remark->parentWidget()->layout())->setStretchFactor(m_remark, 2);
@@ -277,7 +277,7 @@ void RequestList::showFound(const RequestFilter &filter, const FilteredRequests 
     QStringList warnings{
         skippedRequestsText({.unreadable = found.unreadable})}; // the line tells of the tally
     if (!m_files->log->facts().faults.empty())
-        warnings += tr("What is damaged or missing could not be searched.");
+        warnings += tr("Damaged or missing entries were not searched.");
     if (matches == 0)
         warnings += unfoundLeasesText(*m_files->log, filter);
     m_line->setFacts({.query = query,

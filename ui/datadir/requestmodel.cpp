@@ -111,7 +111,7 @@ ListCell RequestModel::revisionCell(const MemberFiles &files, const RequestOutco
 {
     if (files.log->at(row).isOverwritten)
         return {.text = tr("overwritten"),
-                .toolTip = tr("A later leader overwrote this request, so it never happened."),
+                .toolTip = tr("A later leader overwrote this request, so it was never applied."),
                 .tone = Tone::Warning};
     if (!outcomes)
         return {};
@@ -160,7 +160,7 @@ ListCell RequestModel::cell(int position, int column) const
     }
     if (const std::optional<qint64> size = line->size)
         return {.text = formatSize(*size), .toolTip = formatExactSize(*size), .tone = Tone::Muted};
-    return {.toolTip = tr("The size is not shown, because it could tell the length of a password.")};
+    return {.toolTip = tr("The size is hidden, because it could reveal the length of a password.")};
 }
 
 qint64 RequestModel::linkedRevision(int position) const

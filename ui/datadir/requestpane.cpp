@@ -96,14 +96,14 @@ RequestPane::~RequestPane()
 void RequestPane::makeActions(ActionRegistry &registry)
 {
     m_history = registry.add(this, {.id = "requests.keyHistory",
-                                    .text = tr("&History of the Key"),
+                                    .text = tr("Key &History"),
                                     .group = tr("Requests"),
                                     .effect = ActionRegistry::Effect::Reads});
     m_history->setIcon(glyphIcon(Glyph::History));
     m_tickAll = registry.add(
-        m_table, {.id = "requests.tickAll", .text = tr("Tick &All Keys"), .group = tr("Requests")});
+        m_table, {.id = "requests.tickAll", .text = tr("Select &All Keys"), .group = tr("Requests")});
     m_tickNone = registry.add(
-        m_table, {.id = "requests.tickNone", .text = tr("Tick &No Key"), .group = tr("Requests")});
+        m_table, {.id = "requests.tickNone", .text = tr("Select &None"), .group = tr("Requests")});
     connect(m_history, &QAction::triggered, this, [this] {
         Workspace::lead(this,
                         {.workspace = "keys", .item = m_key.value_or(QByteArray()), .wantsHistory = true});
@@ -147,7 +147,8 @@ void RequestPane::buildLayout()
     m_table->setTextElideMode(Qt::ElideMiddle);
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_tools->parts().addLayout(newSegments(
-        *m_side, {{tr("Written Value"), "requestWritten"}, {tr("Former Value"), "requestFormer"}}, m_tools));
+        *m_side, {{tr("Written Value"), "requestWritten"}, {tr("Previous Value"), "requestFormer"}},
+        m_tools));
     m_tools->parts().addStretch(1);
     m_editor->setEditable(false);
     m_nothing->setObjectName(QStringLiteral("requestNothing"));
@@ -273,7 +274,7 @@ void RequestPane::showPosition(const RequestRows &rows, int position)
     else if (mark->head)
         showMessage({}, RequestPaneText::markDetails(*m_files, *mark));
     else
-        showMessage(cell.second, RequestPaneText::markDetails(*m_files, *mark), tr("What to Do"));
+        showMessage(cell.second, RequestPaneText::markDetails(*m_files, *mark), tr("How to Fix"));
 }
 
 void RequestPane::showMessage(const QString &title, const QString &explanation, const QString &button)
@@ -328,7 +329,7 @@ void RequestPane::showRequest(const LoggedRequest &request)
         return showMessage({}, subject.isEmpty() ? tr("No details") : subject);
     }
 
-    m_banner->setContent({.glyph = Glyph::Hourglass, .title = tr("Reading the log and the database…")});
+    m_banner->setContent({.glyph = Glyph::Hourglass, .title = tr("Reading the WAL and the database…")});
     if (request.kind == Kind::Put && !request.step.keepsValue && m_side->checkedId() == 0)
         showValue(request.step.key, request.step.value); // the former value may take seconds
     else
@@ -356,12 +357,13 @@ void RequestPane::showKeys(RowKeys found, int current, bool listsKeys)
     if (found.isCut)
         lacks += tr("Only the first %1 keys are listed.").arg(formatNumber(qint64(RowKeys::maxKeys)));
     if (found.mayLackKeys)
-        lacks += tr("It may have deleted more keys, which neither the log nor the database knows any more.");
+        lacks += tr("It may have deleted more keys that are no longer in the WAL or the database.");
     if (const auto unread = std::ranges::count_if(found.keys, [this](const RowKeys::Key &key) {
             return key.touch.isDelete && FoundValue::of(*m_files, *m_row, key, true).isUnread;
         }))
-        lacks += tr("%Ln value(s) not read and not ticked, to save memory. Select a key to read its value.",
-                    nullptr, int(unread));
+        lacks +=
+            tr("%Ln value(s) not loaded and left unchecked, to save memory. Select a key to load its value.",
+               nullptr, int(unread));
     m_lack->setText(lacks.join(u' '));
 
     const auto isPut = [](const RowKeys::Key &key) { return !key.touch.isDelete; };
@@ -379,7 +381,7 @@ void RequestPane::showKeys(RowKeys found, int current, bool listsKeys)
     if (count > 0)
         return m_table->setCurrentIndex(m_keys->index(current, 0));
     m_banner->hide();
-    showMessage(tr("No keys"), tr("These files know no key that this request writes or deletes."));
+    showMessage(tr("No keys"), tr("These files contain no key that this request writes or deletes."));
 }
 
 void RequestPane::showCurrentKey()
@@ -398,7 +400,7 @@ void RequestPane::showCurrentKey()
     m_banner->setContent(banner);
     if (found.value)
         return showValue(key.touch.key, *found.value);
-    showMessage(found.isUnread ? tr("Reading the log and the database…") : tr("No value"));
+    showMessage(found.isUnread ? tr("Reading the WAL and the database…") : tr("No value"));
     if (found.isUnread)
         readFormer(current);
 }

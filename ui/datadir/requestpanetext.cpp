@@ -57,16 +57,14 @@ bool RequestPaneText::mayChangeKeys(LoggedRequest::Kind kind)
 ListCell RequestPaneText::markCell(const MemberFiles &files, const RequestRows::Mark &mark)
 {
     if (mark.head == RequestStatus::Applied)
-        return {.text = tr("In the database"),
-                .second = tr("agreed by the cluster, and applied"),
-                .isBold = true};
+        return {.text = tr("In the database"), .second = tr("committed and applied"), .isBold = true};
     if (mark.head == RequestStatus::Agreed)
-        return {.text = tr("Only in the log"),
-                .second = tr("agreed by the cluster, not yet in the database"),
+        return {.text = tr("Only in the WAL"),
+                .second = tr("committed, not yet in the database"),
                 .isBold = true};
     if (mark.head)
-        return {.text = tr("Not known to be agreed"),
-                .second = tr("these requests may or may not have happened"),
+        return {.text = tr("Possibly uncommitted"),
+                .second = tr("these requests may or may not have taken effect"),
                 .isBold = true};
 
     const RaftLogFault &fault = files.log->facts().faults[mark.fault];
@@ -74,33 +72,33 @@ ListCell RequestPaneText::markCell(const MemberFiles &files, const RequestRows::
     switch (fault.kind) {
     case RaftLogFault::Kind::TornTail:
         cell.text = tr("Torn.");
-        cell.second = tr("The last record was not written to its end.");
+        cell.second = tr("The last record was only partly written.");
         cell.tone = Tone::Warning;
         cell.glyph = Glyph::Warning;
         break;
     case RaftLogFault::Kind::WrongChecksum:
-        cell.second = tr("The checksum of a record is wrong here.");
+        cell.second = tr("Checksum mismatch in a record.");
         break;
     case RaftLogFault::Kind::Malformed:
-        cell.second = tr("These bytes are no record that etcd wrote.");
+        cell.second = tr("These bytes are not a valid WAL record.");
         break;
     case RaftLogFault::Kind::CutShort:
-        cell.second = tr("A file of the log ends too early here.");
+        cell.second = tr("A WAL segment is truncated here.");
         break;
     case RaftLogFault::Kind::MissingSegment:
         cell.text = tr("Missing.");
-        cell.second = tr("A file of the log is missing here.");
+        cell.second = tr("A WAL segment is missing here.");
         break;
     case RaftLogFault::Kind::MissingEntries:
         cell.text = tr("Missing.");
         cell.second = tr("Entries are missing here.");
         break;
     case RaftLogFault::Kind::OtherMember:
-        cell.second = tr("A file of another member follows.");
+        cell.second = tr("The next segment belongs to another member.");
         break;
     case RaftLogFault::Kind::Unreadable:
         cell.text = tr("Missing.");
-        cell.second = tr("A file of the log cannot be read.");
+        cell.second = tr("A WAL segment cannot be read.");
         break;
     }
     return cell;
@@ -109,15 +107,13 @@ ListCell RequestPaneText::markCell(const MemberFiles &files, const RequestRows::
 QString RequestPaneText::markDetails(const MemberFiles &files, const RequestRows::Mark &mark)
 {
     if (mark.head == RequestStatus::Applied)
-        return tr("The database has applied the requests below this line.");
+        return tr("The requests below this line are applied to the database.");
     if (mark.head == RequestStatus::Agreed)
-        return tr(
-            "The cluster agreed on the requests below this line, but the member did not get to store them "
-            "in its database. They can be applied in memory, and saved in a snapshot.");
+        return tr("The requests below this line are committed, but not yet in this member's database. They "
+                  "can be applied in memory and saved in a snapshot.");
     if (mark.head)
-        return tr(
-            "These files do not say whether the cluster agreed on the requests below this line. Their "
-            "clients may have been told that they succeeded. You choose whether to apply them in memory.");
+        return tr("These files do not show whether the requests below this line were committed. They may "
+                  "have been acknowledged to clients. You choose whether to apply them in memory.");
 
     const RaftLogFault &fault = files.log->facts().faults[mark.fault];
     QStringList lines{MemberFaultText::of({.log = fault}, files).detail};
@@ -170,17 +166,17 @@ QString RequestPaneText::doubt(const LoggedRequest &request, RequestStatus statu
                                const RequestOutcome &outcome)
 {
     if (status == RequestStatus::Overwritten)
-        return tr("A later leader overwrote this request, so it never happened.");
+        return tr("A later leader overwrote this request, so it was never applied.");
     QStringList sentences;
     if (request.kind == LoggedRequest::Kind::RevokeLease &&
         (request.user.isEmpty() || request.user == "root"))
         sentences += tr("The lease may have expired: etcd logs that as the same request.");
     if (status == RequestStatus::NotKnown)
-        sentences += tr("It is not known whether the cluster agreed on this request.");
+        sentences += tr("It is not known whether this request was committed.");
     if (outcome.effect == RequestOutcome::Effect::Refused)
         sentences += tr("etcd refuses this request, so it changes nothing.");
     else if (mayChangeKeys(request.kind) && outcome.effect == RequestOutcome::Effect::Unknown)
-        sentences += tr("The log has only the request, and etcd may have refused it.");
+        sentences += tr("The WAL has only the request, and etcd may have refused it.");
     else if (mayChangeKeys(request.kind) && outcome.effect == RequestOutcome::Effect::NoChange)
         sentences += tr("This request changes no key.");
     return sentences.join(u' ');
@@ -225,16 +221,16 @@ QString RequestPaneText::conditions(const LoggedRequest &request, const RequestO
     if (step.comparisons.empty())
         lines += tr("It has no conditions.");
     else if (outcome.branch == RequestOutcome::Branch::Success)
-        lines += tr("The conditions held, so the branch “then” ran.");
+        lines += tr("The conditions were met, so the “then” branch ran.");
     else if (outcome.branch == RequestOutcome::Branch::Failure)
-        lines += tr("A condition did not hold, so the branch “else” ran.");
+        lines += tr("A condition was not met, so the “else” branch ran.");
     else
         lines += tr("It is not known which branch ran.");
     const auto isTxn = [](const LoggedRequest::Step &inner) {
         return inner.kind == LoggedRequest::Kind::Txn;
     };
     if (std::ranges::any_of(step.success, isTxn) || std::ranges::any_of(step.failure, isTxn))
-        lines += tr("It contains transactions with conditions of their own.");
+        lines += tr("It contains nested transactions with their own conditions.");
     return lines.join(u'\n');
 }
 
@@ -270,12 +266,12 @@ QString RequestPaneText::fate(KeyTouch::Fate fate)
 ListCell RequestPaneText::keyStatus(const RowKeys::Key &key, const FoundValue &found)
 {
     if (!key.touch.isPossible())
-        return {.text = tr("did not happen"), .toolTip = fate(key.touch.fate), .tone = Tone::Muted};
+        return {.text = tr("not applied"), .toolTip = fate(key.touch.fate), .tone = Tone::Muted};
     if (found.isUnread)
-        return {.text = tr("select it to read it"), .tone = Tone::Muted};
+        return {.text = tr("select to load"), .tone = Tone::Muted};
     if (!found.value)
-        return {.text = key.former.source == FormerValue::Source::Absent ? tr("no former value")
-                                                                         : tr("older than this log"),
+        return {.text = key.former.source == FormerValue::Source::Absent ? tr("no previous value")
+                                                                         : tr("older than this WAL"),
                 .tone = Tone::Muted};
     return found.isCertain ? ListCell{.text = tr("value found"), .tone = Tone::Good}
                            : ListCell{.text = tr("value uncertain"), .tone = Tone::Warning};
@@ -291,14 +287,14 @@ QString RequestPaneText::formerNote(const FormerValue &former, bool isCertain)
     case FormerValue::Doubt::Damage:
         return tr("The database is damaged, so a later change may be lost.");
     case FormerValue::Doubt::GapInLog:
-        return tr("Entries are missing from the log, so a later change may be lost.");
+        return tr("Entries are missing from the WAL, so a later change may be lost.");
     case FormerValue::Doubt::None:
         break;
     }
     if (!isCertain)
-        return tr("It is not known whether the cluster agreed on that request.");
+        return tr("It is not known whether that request was committed.");
     if (former.source == FormerValue::Source::Log)
-        return tr("It is only in the log: the database does not have it.");
+        return tr("It is only in the WAL: the database does not have it.");
     return {};
 }
 
@@ -311,12 +307,12 @@ StatusPanel::Content RequestPaneText::banner(const RowKeys::Key &key, const Foun
         content.title = found.isCertain          ? tr("This value was written.")
                         : key.touch.isPossible() ? tr("It is uncertain whether this value was written.")
                                                  : tr("This value was not written.");
-        content.sentence = key.touch.keepsValue ? tr("The request keeps the former value.") : QString();
+        content.sentence = key.touch.keepsValue ? tr("The request keeps the previous value.") : QString();
         content.note = found.isCertain ? QString() : fate(key.touch.fate);
         return content;
     }
     if (former.source == FormerValue::Source::OlderThanLog)
-        return {.title = tr("Its former value is older than this log."),
+        return {.title = tr("Its previous value is older than this WAL."),
                 .note = tr("The database does not have it either. The key may also not have existed.")};
 
     const bool isAbsent = former.source == FormerValue::Source::Absent;
@@ -327,7 +323,7 @@ StatusPanel::Content RequestPaneText::banner(const RowKeys::Key &key, const Foun
         content.title = tr("The key may not have existed before.");
     else
         content.title =
-            found.isCertain ? tr("Its former value was found.") : tr("Its former value is uncertain.");
+            found.isCertain ? tr("Its previous value was found.") : tr("Its previous value is uncertain.");
     if (former.row) {
         content.link = tr("entry %1").arg(formatNumber(former.index));
         if (former.user.isEmpty()) {

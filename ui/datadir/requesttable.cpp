@@ -78,7 +78,7 @@ RequestTable::RequestTable(RequestModel &model, QWidget *parent)
     , m_model(model)
 {
     setObjectName(QStringLiteral("requestTable"));
-    setAccessibleName(tr("Requests in the log"));
+    setAccessibleName(tr("WAL requests"));
     setItemDelegate(new RequestDelegate(model, this));
     setContextMenuPolicy(Qt::ActionsContextMenu);
     arrangeColumns();

@@ -33,7 +33,7 @@ RestoreStepText RestoreStepText::of(const RestoreStep &step, const RestoreTask &
     if (step.commands.contains(u"--bump-revision")) {
         lines += tr(
             "The revision is bumped and the history compacted, so that watchers such as Kubernetes reload. "
-            "That needs the tools of etcd 3.4.27, 3.5.10 or newer. Use the same release on every member.");
+            "This needs the tools of etcd 3.4.27, 3.5.10 or newer. Use the same release on every member.");
     } else if (step.kind == RestoreStep::Kind::ForceNewCluster || step.kind == RestoreStep::Kind::Restore) {
         lines += tr("This does not raise the revision. If Kubernetes has seen a newer one, its watchers miss "
                     "changes until they are restarted, on all nodes.");
@@ -111,14 +111,14 @@ RestoreStepText RestoreStepText::ofKind(const RestoreStep &step, const RestoreTa
     case Stop:
         return {tr("Stop etcd on %1").arg(name), stopping};
     case Unpack:
-        return {tr("Unpack the snapshot"), tr("etcd cannot restore a packed file.")};
+        return {tr("Decompress the snapshot"), tr("etcd cannot restore a compressed file.")};
     case AddChecksum:
-        return {tr("Make a snapshot with a checksum"),
-                tr("k3s and RKE2 refuse this file, because it has none. “Save as Snapshot…” writes a file "
-                   "that they take.")};
+        return {tr("Create a snapshot with a checksum"),
+                tr("k3s and RKE2 reject this file, because it has no checksum. “Save as Snapshot…” writes "
+                   "one that they accept.")};
     case SaveSnapshot:
         return {
-            tr("Make a snapshot of the database and WAL of %1").arg(name),
+            tr("Create a snapshot from the database and WAL of %1").arg(name),
             tr("If its data directory is on another host, copy it here after etcd has stopped. Then choose "
                "“Save as Snapshot…” below, which leaves the folder unchanged and shows the remaining steps. "
                "Do not use --force-new-cluster: it can leave acknowledged writes on this member only.")};
@@ -152,10 +152,10 @@ RestoreStepText RestoreStepText::ofKind(const RestoreStep &step, const RestoreTa
                    "majority runs.")};
     case CopyData:
         return {tr("Copy the data of %1").arg(name),
-                joinSentences({there, tr("The next step changes it for good.")})};
+                joinSentences({there, tr("The next step changes it permanently.")})};
     case ForceNewCluster:
         return {
-            tr("Make %1 a cluster of its own").arg(name),
+            tr("Make %1 a single-member cluster").arg(name),
             isEmbedded
                 ? joinSentences({there, refusedReset, tr("Wait until it says that it can be restarted.")})
                 : joinSentences({there, tr("Unlike a snapshot, this keeps v2 keys. It is only safe if the "
@@ -172,12 +172,9 @@ RestoreStepText RestoreStepText::ofKind(const RestoreStep &step, const RestoreTa
         return {tr("Remove %1 from the cluster").arg(name),
                 tr("Run this on a healthy member. It needs a quorum.")};
     case Add:
-        return {
-            tr("Add %1 to the cluster").arg(name),
-            joinSentences(
-                {onRunning,
-                 tr("Finish one member before you add the next. If etcd calls the cluster unhealthy, wait a "
-                    "few seconds and repeat.")})};
+        return {tr("Add %1 to the cluster").arg(name),
+                joinSentences({onRunning, tr("Finish one member before you add the next. If etcd reports an "
+                                             "unhealthy cluster, wait a few seconds and retry.")})};
     case Join:
         return {
             tr("Start %1 without its old data").arg(name),
@@ -185,19 +182,18 @@ RestoreStepText RestoreStepText::ofKind(const RestoreStep &step, const RestoreTa
                 {there, isEmbedded
                             ? tr("Take one server at a time. Its configuration needs the token and the "
                                  "“server” address of a running server, or it starts a cluster of its own.")
-                            : tr("--initial-cluster must list the members that the step "
-                                 "before has printed.")})};
+                            : tr("--initial-cluster must list the members printed by the previous step.")})};
     case Promote:
-        return {
-            tr("Let %1 vote").arg(name),
-            joinSentences({onRunning, tr("etcd refuses this until the member has caught up. Then repeat.")})};
+        return {tr("Promote %1").arg(name),
+                joinSentences({onRunning,
+                               tr("etcd refuses this until the member has caught up, so retry if needed.")})};
     case ResumeKubernetes:
         return {tr("Start Kubernetes on every control plane node")};
     case Check:
         return {tr("Verify one cluster ID and equal hashes"),
                 joinSentences(
                     {onRunning,
-                     tr("Repeat it while members are starting. Do not go on until it prints “Verified”."),
+                     tr("Retry while members are starting. Do not continue until it prints “Verified”."),
                      task.goal == RestoreTask::Goal::ReplaceMember
                          ? QString()
                          : tr("Then restart clients that keep a cache, such as the API "

@@ -110,8 +110,8 @@ QWidget *SaveSnapshotDialog::buildChoices()
     layout->setContentsMargins(0, 0, 0, 0);
     QLabel *const note = makeSentences(u"saveSnapshotNote"_s, choices);
     note->setText(
-        tr("This writes a new file from which etcd can restore a cluster, with leases, users and roles. "
-           "It has all values and the hashes of passwords, so only you can read it."));
+        tr("Writes a snapshot from which etcd can restore a cluster, including leases, users and roles. It "
+           "contains all values and password hashes, so the file is readable only by you."));
     layout->addWidget(note);
     if (m_member)
         addRequestChoices(*choices);
@@ -165,8 +165,8 @@ void SaveSnapshotDialog::addRequestChoices(QWidget &choices)
         QLabel *const gives = makeSentences(name + u"Gives"_s, &choices);
         gives->setText(
             (m_source.facts().loss
-                 ? tr("Keys, with any uncertain ones: %1. Revision: %2. Entries from the log: %3.")
-                 : tr("Keys: %1. Revision: %2. Entries from the log: %3."))
+                 ? tr("Keys, with any uncertain ones: %1. Revision: %2. Entries from the WAL: %3.")
+                 : tr("Keys: %1. Revision: %2. Entries from the WAL: %3."))
                 .arg(formatNumber(reach.keys), formatNumber(reach.revision), formatNumber(reach.requests)));
         gives->setIndent(2 * fontMetrics().height());
         button->setAccessibleDescription(gives->text());
@@ -176,15 +176,15 @@ void SaveSnapshotDialog::addRequestChoices(QWidget &choices)
         button->setChecked(apply != All || m_source.facts().choice.apply == All);
     };
     if (!m_source.facts().choice.ignoresDatabase)
-        add(None, tr("The &database alone"), u"saveSnapshotDatabase"_s);
+        add(None, tr("&Database only"), u"saveSnapshotDatabase"_s);
     const qint64 agreed = m_member->replay->reachOf(Agreed).requests;
     if (agreed > 0)
         add(Agreed,
-            m_source.facts().choice.ignoresDatabase ? tr("What the &agreed requests of the log give")
-                                                    : tr("With the &agreed requests that it lacks"),
+            m_source.facts().choice.ignoresDatabase ? tr("Rebuilt from the co&mmitted WAL requests")
+                                                    : tr("With the missing co&mmitted requests"),
             u"saveSnapshotAgreed"_s);
     if (m_member->replay->reachOf(All).requests > agreed)
-        add(All, tr("Also with the requests that are &not known to be agreed"), u"saveSnapshotAll"_s);
+        add(All, tr("Also with possibly u&ncommitted requests"), u"saveSnapshotAll"_s);
     connect(m_requests, &QButtonGroup::idClicked, this, &SaveSnapshotDialog::showWarning);
 }
 
@@ -227,13 +227,11 @@ void SaveSnapshotDialog::showWarning()
         if (isUndecided)
             sentences += tr("Choose which keys to save.");
     } else if (hasCutChecksum(m_source)) {
-        sentences +=
-            tr("The checksum of this file is cut short, so its values could not be verified. The new "
-               "snapshot gets a new checksum, which hides that.");
+        sentences += tr("The checksum of this file is truncated, so its values could not be verified. The "
+                        "new snapshot gets a new checksum, which hides that.");
     } else if (m_source.checksum() == Differs) {
-        sentences +=
-            tr("This file does not fit its checksum, so any value in it may be wrong. The new snapshot "
-               "gets a new checksum, which hides that.");
+        sentences += tr("Checksum mismatch: any value in this file may be wrong. The new snapshot gets a new "
+                        "checksum, which hides that.");
     }
     if (m_member) {
         if (facts.loss && m_member->canBeRebuilt && !m_member->areGapsFilled)
@@ -243,9 +241,9 @@ void SaveSnapshotDialog::showWarning()
                             "data directory.");
         const LogReplay &replay = *m_member->replay;
         if (chosen.apply != All && replay.reachOf(All).requests > replay.reachOf(chosen.apply).requests)
-            sentences += tr("The requests that are left out may have been acknowledged to clients.");
+            sentences += tr("The omitted requests may have been acknowledged to clients.");
         if (chosen.apply == All)
-            sentences += tr("The cluster may have dropped the requests that are not known to be agreed.");
+            sentences += tr("The cluster may have dropped the possibly uncommitted requests.");
         if (replay.reachOf(All).isCutShort)
             sentences += tr("Entries after %1 cannot be applied, so later changes are missing.")
                              .arg(formatNumber(replay.reachOf(All).lastIndex));
@@ -258,8 +256,7 @@ void SaveSnapshotDialog::showWarning()
     m_save->setEnabled(m_source.checksum() != Checking && m_choices->isEnabled() && !hasNoKeys &&
                        !isUndecided);
     if (!m_saving)
-        m_status->setText(m_source.checksum() == Checking ? tr("Comparing the file with its checksum…")
-                                                          : QString());
+        m_status->setText(m_source.checksum() == Checking ? tr("Verifying the checksum…") : QString());
 }
 
 void SaveSnapshotDialog::chooseFile()
@@ -288,7 +285,7 @@ void SaveSnapshotDialog::save(const QString &path)
     if (refusal.isEmpty())
         refusal = savePathRefusal(*parentWidget(), path);
     if (refusal.isEmpty() && QFileInfo(path) == QFileInfo(facts.path))
-        refusal = tr("That is the file which is open. Choose a new name.");
+        refusal = tr("That file is currently open, so choose another name.");
     if (!refusal.isEmpty())
         return m_message->showMessage(Severity::Critical, refusal);
 
@@ -366,11 +363,11 @@ void SaveSnapshotDialog::showSaved()
     if (loss && !(m_member && m_member->areGapsFilled))
         sentences += tr("It is made from a damaged database, so keys may be missing.");
     if (written.isAuthenticationTurnedOff)
-        sentences +=
-            tr("Authentication is off in it, because root could not sign in. Set the password of root, "
-               "and turn authentication on before clients can reach the cluster.");
+        sentences += tr("Authentication is disabled in it, because root could not sign in. Set the root "
+                        "password and enable authentication before clients can reach the cluster.");
     else if (loss && !written.hasAuthentication && loss->damagedBuckets.contains("auth"))
-        sentences += tr("Authentication is off in it. Whether the member had it on is not known.");
+        sentences +=
+            tr("Authentication is disabled in it. Whether it was enabled on the member is not known.");
     if (loss && (loss->damagedBuckets.contains("authUsers") || loss->damagedBuckets.contains("authRoles")))
         sentences += tr("Users and roles may be missing.");
     if (!written.usersWithoutPassword.isEmpty())
@@ -380,7 +377,7 @@ void SaveSnapshotDialog::showSaved()
         sentences +=
             tr("Keys whose lease is lost will not expire (%1).").arg(formatNumber(written.keysWithoutLease));
     if (written.droppedAlarms > 0)
-        sentences += tr("The alarms are left out, so that the restored cluster takes requests.");
+        sentences += tr("Alarms are omitted, so that the restored cluster accepts requests.");
     if (!sentences.isEmpty())
         m_message->showMessage(Severity::Warning, joinSentences(sentences));
 

@@ -259,9 +259,9 @@ void SurvivorsPage::showLoss()
         if (selected.flaw != Survivor::Flaw::None)
             sentences += SurvivorText::warning(now, *row);
         else if (now.losses[*row].empty())
-            title = tr("Going on from %1 loses no write that these survivors show.");
+            title = tr("Recovering from %1 loses no write that these survivors show.");
         if (!now.losses[*row].empty())
-            title = tr("Going on from %1 loses:");
+            title = tr("Recovering from %1 loses:");
         if (!title.isEmpty())
             title = title.arg(SurvivorText::name(selected));
         for (SurvivorLoss loss : now.losses[*row]) {
@@ -284,7 +284,7 @@ void SurvivorsPage::showLoss()
     m_keysOffer->setText(canFindKeys && !(m_live->finding() && m_live->finding()->isActive())
                              ? tr("Finding the keys reads all keys and values of each running member once.")
                              : QString(),
-                         tr("Find the Keys"));
+                         tr("Find Keys"));
     m_keys->setNumberedRows(m_lostKeys.size());
     m_keys->refresh();
     m_keys->setVisible(!m_lostKeys.empty());
@@ -301,7 +301,7 @@ ListCell SurvivorsPage::survivorCell(const QByteArray &id, int column) const
     if (column == 0)
         return {.text = SurvivorText::name(one),
                 .second =
-                    one.path.isEmpty() ? tr("As it last answered") : QDir::toNativeSeparators(one.path)};
+                    one.path.isEmpty() ? tr("As of its last response") : QDir::toNativeSeparators(one.path)};
     const std::array figures{one.term, one.lastIndex, one.appliedIndex, one.revision};
     if (size_t(column) > figures.size())
         return SurvivorText::verdict(comparison(), *row);

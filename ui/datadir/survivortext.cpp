@@ -22,17 +22,16 @@ QString SurvivorText::name(const Survivor &survivor)
 QString SurvivorText::headline(const SurvivorComparison &comparison)
 {
     if (comparison.survivors.empty())
-        return tr("Add the data directory of each member that is left.");
+        return tr("Add the data directory of each surviving member.");
     if (comparison.isSplit)
-        return tr(
-            "These members went on separately, and have applied different requests. Choose by their keys.");
+        return tr("These members have diverged and applied different requests. Choose by their keys.");
     if (!comparison.recommended)
-        return tr("None of these can go on alone. Open the newest in a tab, and use “Save as Snapshot…”.");
+        return tr("None of these can run alone. Open the newest in a tab, and use “Save as Snapshot…”.");
     const QString best = name(comparison.survivors[*comparison.recommended]);
     return comparison.survivors.size() == 1 ? tr("%1 is the only survivor so far.").arg(best)
            : comparison.recommended == comparison.newest
                ? tr("%1 has the newest data of these survivors.").arg(best)
-               : tr("%1 keeps the most data of the survivors that can go on alone.").arg(best);
+               : tr("%1 keeps the most data of the survivors that can run alone.").arg(best);
 }
 
 QStringList SurvivorText::doubts(const SurvivorComparison &comparison)
@@ -47,8 +46,8 @@ QStringList SurvivorText::doubts(const SurvivorComparison &comparison)
     if (comparison.newest && comparison.recommended && comparison.newest != comparison.recommended) {
         const Survivor &newest = all[*comparison.newest];
         doubts += (newest.flaw == Survivor::Flaw::None
-                       ? tr("%1 has the newest log, but its end is not known to be committed.")
-                       : tr("%1 has the newest log, but cannot go on alone."))
+                       ? tr("%1 has the newest WAL, but its end is not known to be committed.")
+                       : tr("%1 has the newest WAL, but cannot run alone."))
                       .arg(name(newest));
     }
     QStringList missing;
@@ -59,8 +58,8 @@ QStringList SurvivorText::doubts(const SurvivorComparison &comparison)
     else if (comparison.members.empty() && !all.empty())
         doubts += tr("The other members are not known. One of them may be newer.");
     if (std::ranges::any_of(all, [](const Survivor &one) { return one.path.isEmpty(); })) {
-        doubts += tr("A running member tells only what it knows to be agreed, and its term says nothing "
-                     "about its data. Its data directory shows the rest of its log.");
+        doubts += tr("A running member reports only what it knows to be committed, and its term says nothing "
+                     "about its data. Its data directory shows the rest of its WAL.");
     }
     for (const Survivor &one : all) {
         if (one.isInUse)
@@ -83,7 +82,7 @@ ListCell SurvivorText::verdict(const SurvivorComparison &comparison, size_t surv
     case Survivor::Flaw::Learner:
         return flawed(tr("Learner"));
     case Survivor::Flaw::OtherCluster:
-        return flawed(tr("Of another cluster"));
+        return flawed(tr("Different cluster"));
     case Survivor::Flaw::None:
         break;
     }
@@ -92,8 +91,8 @@ ListCell SurvivorText::verdict(const SurvivorComparison &comparison, size_t surv
     const std::vector<SurvivorLoss> &losses = comparison.losses[survivor];
     const auto agreed = std::ranges::find_if(losses, &SurvivorLoss::isAgreed);
     if (agreed == losses.end() && !comparison.isSplit)
-        return {.text = tr("Lacks no agreed write")};
-    return {.text = comparison.isSplit      ? tr("Went on separately")
+        return {.text = tr("Has all committed writes")};
+    return {.text = comparison.isSplit      ? tr("Diverged")
                     : agreed->revisions > 0 ? tr("Revisions behind: %1").arg(formatNumber(*agreed->revisions))
                                             : tr("Behind"),
             .tone = Tone::Warning,
@@ -111,8 +110,8 @@ QString SurvivorText::warning(const SurvivorComparison &comparison, size_t survi
             .arg(name(chosen));
     case Survivor::Flaw::Removed:
     case Survivor::Flaw::Learner:
-        return tr("%1 is not a voter, so it cannot go on alone. Open its data directory in a tab, and use "
-                  "“Save as Snapshot…” instead.")
+        return tr("%1 is not a voting member, so it cannot run alone. Open its data directory in a tab, and "
+                  "use “Save as Snapshot…” instead.")
             .arg(name(chosen));
     case Survivor::Flaw::OtherCluster:
         return tr("%1 belongs to the cluster %2, and is not compared with the others.")
@@ -126,7 +125,7 @@ QString SurvivorText::warning(const SurvivorComparison &comparison, size_t survi
     const bool goesBack =
         std::ranges::any_of(losses, [](const SurvivorLoss &loss) { return loss.revisions > 0; });
     return joinSentences(
-        {tr("Going on from %1 loses agreed requests that another survivor has.").arg(name(chosen)),
+        {tr("Recovering from %1 loses committed requests that another survivor has.").arg(name(chosen)),
          goesBack ? tr("The revision goes back. Clients that keep a cache must be restarted.") : QString()});
 }
 
@@ -136,22 +135,24 @@ QString SurvivorText::loss(const SurvivorLoss &loss, const Survivor &source)
         loss.requests ? formatNumber(*loss.requests) : tr("at most %1").arg(formatNumber(loss.entries));
     QStringList sentences;
     if (loss.isBehindDamage) {
-        sentences += tr("Agreed writes behind the damage in the log of %1: %2.").arg(name(source), requests);
+        sentences +=
+            tr("Committed writes after the damage in the WAL of %1: %2.").arg(name(source), requests);
     } else if (loss.isAgreed) {
         sentences +=
-            tr("Agreed writes that %1 has: %2. Revisions: %3.")
+            tr("Committed writes that %1 has: %2. Revisions: %3.")
                 .arg(name(source), requests, loss.revisions ? formatNumber(*loss.revisions) : tr("unknown"));
     } else {
         sentences +=
-            tr("Writes at the end of the log of %1, not known to be agreed: %2.").arg(name(source), requests);
+            tr("Possibly uncommitted writes at the end of the WAL of %1: %2.").arg(name(source), requests);
     }
     if (loss.isSplit)
         sentences += tr("The chosen member has other requests in their place.");
     if (!loss.isAgreed && source.flaw == Survivor::Flaw::Damaged)
-        sentences += tr("Clients may have been told of success. Its tab shows how many can be saved.");
+        sentences +=
+            tr("They may have been acknowledged to clients. Its tab shows how many can be recovered.");
     else if (!loss.isAgreed)
-        sentences += tr("Clients may have been told of success. They are kept if you go on from that member "
-                        "with “Save as Snapshot…”.");
+        sentences += tr("They may have been acknowledged to clients. They are kept if you recover from that "
+                        "member with “Save as Snapshot…”.");
     if (loss.mayLackKeys)
         sentences += loss.keys.empty() ? tr("Their keys are not known.")
                                        : tr("They may change more keys than are listed.");
@@ -177,7 +178,7 @@ QString SurvivorText::refusal(const QString &path, SurvivorList::Refusal why, co
     case SurvivorList::Refusal::NoMember:
         return tr("%1 is neither a data directory nor an archive of one.").arg(path);
     case SurvivorList::Refusal::SeveralMembers:
-        return tr("%1 has the files of several members. Add each by itself.").arg(path);
+        return tr("%1 contains the files of several members, so add each separately.").arg(path);
     case SurvivorList::Refusal::SeveralInArchive:
         return tr("%1 has the files of several members. Unpack it, and use “Add Folder…” on the folder that "
                   "has them all, or on each data directory.")
@@ -185,7 +186,7 @@ QString SurvivorText::refusal(const QString &path, SurvivorList::Refusal why, co
     case SurvivorList::Refusal::Unreadable:
         break;
     }
-    return joinSentences({tr("%1 cannot be read. Opening it in a tab tells why.").arg(path), detail});
+    return joinSentences({tr("%1 cannot be read. Open it in a tab to see why.").arg(path), detail});
 }
 
 } // namespace etcdscope

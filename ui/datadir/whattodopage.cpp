@@ -75,7 +75,7 @@ QWidget *newWhatToDo(const MemberFiles &files, const QList<QAction *> &actions, 
 
     QScrollArea *const area = inScrollArea(content, page);
     area->setObjectName(QStringLiteral("memberFaults"));
-    area->setAccessibleName(MemberFilesPage::tr("What to Do"));
+    area->setAccessibleName(MemberFilesPage::tr("How to Fix"));
     area->setFocusPolicy(Qt::StrongFocus); // to scroll by keyboard
     setFirstFocus(*page, area);
     auto *const buttons = new FrameRow(FrameRow::Kind::Actions, page);

@@ -75,7 +75,7 @@ void AcquireSheet::buildFields()
     m_candidate->setText(host.isEmpty() ? QStringLiteral("localhost") : printable(host));
     m_candidate->selectAll();
     m_ends->setObjectName(QStringLiteral("acquireEnds"));
-    m_ends->addItems({tr("After its TTL"), tr("Only when released")});
+    m_ends->addItems({tr("When the TTL expires"), tr("Only when released")});
     m_ends->setAccessibleName(tr("Ends"));
     if (m_isElection) {
         m_ends->setItemText(1, tr("Only when withdrawn"));
@@ -87,17 +87,17 @@ void AcquireSheet::buildFields()
     m_seconds->setValue(60);
     m_renewing->setObjectName(QStringLiteral("acquireRenewing"));
     m_renewing->setChecked(true);
-    m_forever->setText(tr("It stays even if Etcdscope quits or crashes. Somebody then has to break it."));
+    m_forever->setText(tr("It stays even if Etcdscope quits or crashes, and must then be removed manually."));
     m_patience->setObjectName(QStringLiteral("acquirePatience"));
-    m_patience->setAccessibleName(tr("If occupied"));
-    m_patience->addItems({tr("Wait"), tr("Give up after"), tr("Do not wait")});
+    m_patience->setAccessibleName(tr("If held"));
+    m_patience->addItems({tr("Wait"), tr("Time out after"), tr("Do not wait")});
     m_patienceSeconds->setObjectName(QStringLiteral("acquirePatienceSeconds"));
-    m_patienceSeconds->setAccessibleName(tr("Seconds to wait"));
+    m_patienceSeconds->setAccessibleName(tr("Timeout in seconds"));
     m_patienceSeconds->setRange(1, 1'000'000);
     m_patienceSeconds->setValue(30);
     for (QSpinBox *box : {m_seconds, m_patienceSeconds}) // where the keyboard really is
         box->findChild<QLineEdit *>()->setAccessibleName(box->accessibleName());
-    confirmButton().setText(m_isElection ? tr("Campaign") : tr("Take Lock"));
+    confirmButton().setText(m_isElection ? tr("Campaign") : tr("Acquire Lock"));
     for (QLineEdit *field : {m_name, m_candidate})
         connect(field, &QLineEdit::textChanged, this, &AcquireSheet::fieldsChanged);
     for (QComboBox *box : {m_recipe, m_ends, m_patience})
@@ -108,9 +108,9 @@ void AcquireSheet::buildLayout()
 {
     target().showText(&title(), [this](const QString &text) {
         title().setText(
-            (m_isElection ? tr("Campaign in an election in %1") : tr("Take a lock in %1")).arg(text));
+            (m_isElection ? tr("Campaign in an election in %1") : tr("Acquire a lock in %1")).arg(text));
     });
-    addField(tr("K&ind"), m_recipe);
+    addField(tr("T&ype"), m_recipe);
     addField(tr("&Name"), m_name);
     if (m_isElection)
         addField(tr("C&andidate"), m_candidate);
@@ -120,7 +120,7 @@ void AcquireSheet::buildLayout()
     addField(tr("&TTL"), m_seconds);
     addField({}, m_renewing);
     addField({}, m_forever);
-    addField(tr("If &occupied"), m_patience, m_patienceSeconds);
+    addField(tr("If &held"), m_patience, m_patienceSeconds);
     add(m_problem);
 }
 
@@ -138,7 +138,7 @@ QString AcquireSheet::typed() const
 QString AcquireSheet::problem() const
 {
     if (!board())
-        return tr("Choose another kind.");
+        return tr("Choose another type.");
     const TypedKey name = readTypedKey(m_name->text());
     if (m_name->text().trimmed().isEmpty())
         return {}; // nothing typed yet
@@ -174,7 +174,7 @@ QString AcquireSheet::objection() const
     if (m_name->text().trimmed().isEmpty())
         return tr("Enter a name.");
     if (m_isElection && m_candidate->text().trimmed().isEmpty())
-        return tr("Enter a name for the candidate.");
+        return tr("Enter a candidate name.");
     return problem();
 }
 

@@ -37,14 +37,14 @@ BreakSheet::BreakSheet(WriteTarget &target, const ObservedLock &lock, const Cont
     QStringList lines{
         tr("This deletes the key %1 unless it changes in the meantime.").arg(shortName(contender.key))};
     if (isLeaderKey(lock.recipe()))
-        lines += tr("The leader is not stopped. What happens next depends on the program that keeps the key. "
-                    "Patroni holds a new election, which can end in a failover. For a planned change, use "
-                    "patronictl switchover.");
+        lines +=
+            tr("The leader is not stopped, and what happens next depends on the application. Patroni holds a "
+               "new election, which can end in a failover. For a planned change, use patronictl switchover.");
     else
-        lines += isHolder ? tr("The holder is not told and may continue as if it still had the lock.")
-                          : tr("The holder stays the same. The client is not told and may go on waiting.");
+        lines += isHolder ? tr("The holder is not notified and may continue as if it still had the lock.")
+                          : tr("The holder stays the same. The client is not notified and may keep waiting.");
     if (isHolder && lock.recipe() != LockRecipe::SingleKey && !isLeaderKey(lock.recipe()))
-        lines += lock.queue.size() > 1 ? tr("Next is %1.").arg(text.who(lock.queue[1].contender).text)
+        lines += lock.queue.size() > 1 ? tr("Next in queue: %1.").arg(text.who(lock.queue[1].contender).text)
                                        : tr("Nobody is waiting.");
     QLabel *const facts = makeSentences(QStringLiteral("breakFacts"), this);
     facts->setText(lines.join(u'\n'));
@@ -54,7 +54,7 @@ BreakSheet::BreakSheet(WriteTarget &target, const ObservedLock &lock, const Cont
         auto *const other = new NoteLine(Glyph::Information, QStringLiteral("breakRevoke"), this);
         other->setText(tr("A client notices sooner if you revoke its lease. That also deletes all other keys "
                           "of the lease."),
-                       tr("Revoke the Lease…"));
+                       tr("Revoke Lease…"));
         connect(other, &NoteLine::linkClicked, this, &BreakSheet::revocationRequested);
         add(other);
     }

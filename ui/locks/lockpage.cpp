@@ -140,7 +140,7 @@ void LockPage::refresh()
         }
         return ids;
     };
-    ListGroup former{.title = lock.isElection ? tr("Earlier leaders and values") : tr("Former holders"),
+    ListGroup former{.title = lock.isElection ? tr("Previous leaders and values") : tr("Previous holders"),
                      .rows = idsOf(lock.former)};
     std::ranges::reverse(former.rows);
     m_queue->setGroups({{.rows = idsOf(lock.queue)}, former});
@@ -172,21 +172,20 @@ void LockPage::showNotes(const ObservedLock &lock)
     m_outlook->setText(text.outlook());
 
     if (lock.recipe() == LockRecipe::Kubernetes)
-        m_advice->setText(tr("Kubernetes manages this object, so it is only shown here."));
+        m_advice->setText(tr("This object is managed by Kubernetes and is read-only here."));
     else if (isLeaderKey(lock.recipe()))
-        m_advice->setText(
-            tr("This key names a leader and expires unless it is renewed. Patroni keeps its leader "
-               "this way, but etcd does not tell which program wrote the key."));
+        m_advice->setText(tr("This key names a leader and expires unless renewed. Patroni uses such keys, "
+                             "but etcd does not record which application wrote it."));
     else if (lock.recipe() == LockRecipe::InOrderElection)
         m_advice->setText(
             tr("Only programs that keep their candidates below /_elections take part. The old module "
                "/mod/v2/leader no longer exists: client libraries raise NotImplementedError for it."));
     else if (!lock.queue.empty() && lock.queue.front().contender.lease != 0)
-        m_advice->setText(tr("A lock is advisory: any client can still write the keys that it protects. To "
-                             "fence a write, compare the create revision of the holder's key."),
-                          tr("Copy as Compare"));
+        m_advice->setText(
+            tr("Locks are advisory. To fence a write, compare the create revision of the holder's key."),
+            tr("Copy as Txn Condition"));
     else
-        m_advice->setText(tr("A lock is advisory: any client can still write the keys that it protects."));
+        m_advice->setText(tr("Locks are advisory: any client can still write the protected keys."));
 }
 
 } // namespace etcdscope

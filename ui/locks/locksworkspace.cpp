@@ -34,9 +34,9 @@ LocksWorkspace::LocksWorkspace(Session &session, ActionRegistry &registry, QWidg
     : ListWorkspace({.id = "locks",
                      .title = tr("Locks"),
                      .glyph = Glyph::Locked,
-                     .filter = tr("Find a lock, an election or a holder"),
+                     .filter = tr("Filter by lock, election or holder"),
                      .unchosen = tr("No lock selected"),
-                     .unchosenText = tr("Select a lock to see who holds it and who waits."),
+                     .unchosenText = tr("Select a lock to see its holder and waiters."),
                      .columns = {{tr("Name")},
                                  {tr("Held by"), 21},
                                  {tr("Held for"), 13, true, true},
@@ -72,14 +72,14 @@ void LocksWorkspace::addLink(Link *link)
 void LocksWorkspace::buildActions()
 {
     using enum ActionRegistry::Effect;
-    m_acquire = addCommand("acquire", tr("&Take a Lock…"), Writes, [this] { askToAcquire(false, nullptr); },
+    m_acquire = addCommand("acquire", tr("Ac&quire Lock…"), Writes, [this] { askToAcquire(false, nullptr); },
                            {QKeySequence::New});
     QAction *const campaign = addCommand("campaign", tr("Campaign in an &Election…"), Writes,
                                          [this] { askToAcquire(true, nullptr); });
     const auto copyCompare = [this] {
         const Contender &holder = current()->queue.front().contender;
         QGuiApplication::clipboard()->setText(etcdctlCompare(holder.key, holder.createRevision));
-        emit messageRequested(tr("Copied a comparison for etcdctl txn"));
+        emit messageRequested(tr("Copied a condition for etcdctl txn"));
     };
     m_actions = {
         .join = addCommand("join", tr("&Wait in Queue…"), Writes,
@@ -89,7 +89,7 @@ void LocksWorkspace::buildActions()
         .release = addCommand("release", tr("&Release"), GoesOn, [this] { currentClaim()->release(); }),
         .remove = addCommand("break", tr("&Break Lock…"), Writes, [this] { askToBreak(); },
                              {QKeySequence(Qt::Key_Delete)}),
-        .copyCompare = addCommand("copyCompare", tr("Copy as Co&mpare"), Local, copyCompare),
+        .copyCompare = addCommand("copyCompare", tr("Copy as T&xn Condition"), Local, copyCompare),
         .showKey = addCommand(
             "showKey", tr("Show &Key"), Reads,
             [this] {
@@ -104,9 +104,9 @@ void LocksWorkspace::buildActions()
         return [this, act] { std::ranges::for_each(m_links, act, &Link::lockObserver); };
     };
     QAction *const prefixes =
-        addCommand("prefixes", tr("Look &Under Another Prefix…"), Reads, [this] { m_prefixes->edit(); });
+        addCommand("prefixes", tr("Add Pre&fix…"), Reads, [this] { m_prefixes->edit(); });
     QAction *const clear =
-        addCommand("clear", tr("&Clear Free Locks"), Local, onEach(&LockObserver::clearLetGo));
+        addCommand("clear", tr("&Clear Released Locks"), Local, onEach(&LockObserver::clearLetGo));
     QAction *const refresh = addCommand("refresh", tr("Rel&oad Locks"), Reads, onEach(&LockObserver::refresh),
                                         {QKeySequence(Qt::CTRL | Qt::Key_R)});
     setHeadActions(m_acquire, {campaign, prefixes, clear, refresh});
@@ -211,10 +211,10 @@ QByteArrayList LocksWorkspace::expiredLocks() const
 void LocksWorkspace::updateRows()
 {
     m_expired = expiredLocks();
-    ListGroup contended{.title = tr("Others wait"), .warns = true};
+    ListGroup contended{.title = tr("Contended"), .warns = true};
     ListGroup held{.title = tr("Held")};
     ListGroup expired{.title = tr("Expired")};
-    ListGroup letGo{.title = tr("Released while you watched"), .link = tr("Clear")};
+    ListGroup letGo{.title = tr("Recently released"), .link = tr("Clear")};
     const QString text = filterText();
     for (const Link *link : m_links) {
         link->lockObserver()->start();
@@ -237,21 +237,19 @@ QString LocksWorkspace::doubtAbout(Link &link) const
     if (const auto error = link.lockObserver()->error())
         return tr("Not all %1 locks can be read. %2").arg(api, errorText(*error));
     if (feed.state() == LiveFeed::State::Reconnecting || feed.isPolling() || feed.isFromCache())
-        return tr("The %1 locks may be out of date, because the keys are not live.").arg(api);
+        return tr("The %1 locks may be stale, because the keys are not live.").arg(api);
     if (link.locks()) // they are listed apart from the keys
         return {};
     if (feed.state() == LiveFeed::State::Failed)
-        return tr("The v3 locks cannot be seen, because the keys cannot be read. %1")
+        return tr("Cannot list v3 locks, because the keys cannot be read. %1")
             .arg(errorText(feed.lastError().value_or(Error())));
     if (feed.state() == LiveFeed::State::Idle || !feed.isComplete())
-        return tr("Not all v3 keys are loaded, so there may be more locks. You can name their prefix below.");
+        return tr("Not all v3 keys are loaded, so there may be more locks. Add their prefix below.");
     if (!feed.ranges().covers(KeyRange::all()))
-        return tr(
-            "This tab or its user sees only a part of the v3 keys. There may be locks among the others.");
+        return tr("This tab or its user sees only some v3 keys, so there may be more locks.");
     if (link.leaseBoard() && link.leaseBoard()->finder().state() == LeaseFinder::State::OnlyLocks)
-        return tr("The cluster does not tell this user which keys have a lease. Only up to 2,000 keys whose "
-                  "names look like "
-                  "those of locks were read, so there may be more locks.");
+        return tr("This user cannot list leased keys. Only up to 2,000 keys named like locks were read, so "
+                  "there may be more locks.");
     return {};
 }
 
@@ -277,7 +275,7 @@ void LocksWorkspace::explainList()
     doubts.removeAll(QString());
     doubt().setText(doubts.join(u'\n'));
     if (!filterText().isEmpty())
-        nothing().setContent(tr("No lock matches"), {});
+        nothing().setContent(tr("No matching locks"), {});
     else if (!isRead && doubts.isEmpty())
         nothing().setContent(tr("Loading…"), {});
     else
@@ -322,7 +320,7 @@ void LocksWorkspace::updateActions()
     const bool isHeld = claim && claim->state() == LockClaim::State::Held;
     const bool isHolder = !contender || contender == &lock->queue.front().contender;
     m_actions.join->setText(lock->isElection      ? tr("C&ampaign…")
-                            : lock->queue.empty() ? tr("T&ake This Lock…")
+                            : lock->queue.empty() ? tr("&Acquire This Lock…")
                                                   : tr("&Wait in Queue…"));
     m_actions.release->setText(lock->isElection   ? tr("&Resign")
                                : claim && !isHeld ? tr("&Stop Waiting")
@@ -342,7 +340,7 @@ void LocksWorkspace::updateActions()
                                   : tr("This window neither holds nor waits for the selected lock.");
     ActionRegistry::setUnavailable(
         m_actions.join,
-        isLeaderKey(lock->recipe()) ? tr("Only the program that keeps this key can take part.") : managed);
+        isLeaderKey(lock->recipe()) ? tr("Only the application that owns this key can take part.") : managed);
     ActionRegistry::setUnavailable(m_actions.renew,
                                    claim && !claim->timeToLive() ? tr("It has no TTL.") : notOurs);
     ActionRegistry::setUnavailable(m_actions.release, notOurs);
@@ -350,11 +348,10 @@ void LocksWorkspace::updateActions()
                                    unless(isHeld && lock->isElection && lock->recipe() == LockRecipe::Etcd,
                                           tr("Only the leader of a v3 election can proclaim a value.")));
     ActionRegistry::setUnavailable(
-        m_actions.remove,
-        !contender ? nobody
-        : contender->isForeign
-            ? tr("This key does not belong to a client of the lock. Look at it with Show Key.")
-            : managed);
+        m_actions.remove, !contender ? nobody
+                          : contender->isForeign
+                              ? tr("This key does not belong to a lock client. Use Show Key to inspect it.")
+                              : managed);
     ActionRegistry::setUnavailable(m_actions.copyCompare,
                                    unless(!lock->queue.empty() && lock->queue.front().contender.lease != 0,
                                           tr("This needs a lock that is held with a lease.")));
@@ -396,7 +393,7 @@ void LocksWorkspace::askToProclaim()
         {.title = tr("Proclaim a value as the leader of “%1” in %2")
                       .arg(shortName(claim->name()), target().text()),
          .label = tr("V&alue"),
-         .consequence = tr("All who observe the election get the new value. This window stays the leader."),
+         .consequence = tr("All observers of the election get the new value. This window stays the leader."),
          .button = tr("Proclaim")},
         claim->token());
     connect(sheet, &FieldSheet::accepted, this, [this, claim](const QByteArray &value) {
@@ -411,7 +408,7 @@ void LocksWorkspace::askToProclaim()
                                                : tr("Nothing was proclaimed. %1");
                       sheets().message().showMessage(Severity::Critical,
                                                      text.arg(error.kind == ErrorKind::Conflict
-                                                                  ? tr("This window no longer leads.")
+                                                                  ? tr("This window is no longer the leader.")
                                                                   : errorText(error)));
                   });
     });
@@ -482,7 +479,7 @@ WorkspaceSpec locksWorkspace()
                 [](Session &session) {
                     if (session.snapshot())
                         return LocksWorkspace::tr(
-                            "Nobody holds a lock in a snapshot. Keys shows the keys of former locks.");
+                            "A snapshot has no active locks. Their keys are on the Keys page.");
                     return std::ranges::any_of(session.links(), &Link::lockObserver)
                                ? QString()
                                : LocksWorkspace::tr("This store has no locks.");

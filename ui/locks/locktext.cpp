@@ -34,17 +34,17 @@ QString LockText::recipe(LockRecipe recipe, bool isElection)
 {
     switch (recipe) {
     case LockRecipe::Etcd:
-        return isElection ? tr("v3 · election of etcd's own clients") : tr("v3 · lock of etcd's own clients");
+        return isElection ? tr("v3 · etcd election") : tr("v3 · etcd lock");
     case LockRecipe::SingleKey:
-        return tr("v3 · lock of python-etcd3");
+        return tr("v3 · python-etcd3 lock");
     case LockRecipe::Kubernetes:
         return tr("v3 · Kubernetes lease");
     case LockRecipe::LeaderKey:
-        return tr("v3 · leader key on a lease");
+        return tr("v3 · leader key with a lease");
     case LockRecipe::TtlLeaderKey:
         return tr("v2 · leader key with a TTL");
     case LockRecipe::InOrderLock:
-        return tr("v2 · lock of python-etcd");
+        return tr("v2 · python-etcd lock");
     case LockRecipe::InOrderElection:
         return tr("v2 · election by in-order keys");
     }
@@ -77,7 +77,7 @@ ListCell LockText::name() const
 ListCell LockText::who(const Contender &contender) const
 {
     if (contender.isForeign)
-        return {.text = shortName(contender.key), .second = tr("another key below its name")};
+        return {.text = shortName(contender.key), .second = tr("unrelated key under the prefix")};
     if (m_lock.board->claimOf(contender))
         return {.text = m_lock.isElection ? tr("%1 (this window)").arg(shortName(contender.token))
                                           : tr("this window"),
@@ -91,15 +91,15 @@ ListCell LockText::who(const Contender &contender) const
     const KnownLease *const lease = leaseOf(contender);
     if (lease && !lease->otherKey.isEmpty())
         return {.text = shortName(lease->otherKey.sliced(lease->otherKey.lastIndexOf('/', -2) + 1)),
-                .second = tr("named by its other keys"),
+                .second = tr("name taken from its other keys"),
                 .toolTip = shortName(lease->otherKey)};
-    return {.text = leaseText(contender.lease), .second = tr("no name known")};
+    return {.text = leaseText(contender.lease), .second = tr("name unknown")};
 }
 
 ListCell LockText::holder() const
 {
     if (m_lock.queue.empty() && m_lock.former.empty())
-        return {.text = tr("asking…"), .tone = Tone::Muted};
+        return {.text = tr("loading…"), .tone = Tone::Muted};
     if (m_lock.queue.empty()) {
         const LockTurn &last = m_lock.former.back();
         return {.text = tr("free since %1").arg(timeOfDayText(last.leftAt)),
@@ -133,7 +133,7 @@ ListCell LockText::waiting() const
     const int count = int(m_lock.queue.size()) - 1;
     if (!listsWaiting())
         return {.text = tr("not listed"),
-                .toolTip = tr("Clients that wait for it leave no key, so they cannot be listed."),
+                .toolTip = tr("Waiting clients create no key, so they cannot be listed."),
                 .tone = Tone::Muted};
     if (count <= 0)
         return {.text = tr("nobody"), .tone = Tone::Muted};
@@ -146,8 +146,8 @@ QString LockText::standing(const LockTurn &turn) const
 {
     if (turn.leftAt != 0)
         return (turn.hasExpired     ? tr("expired at %1")
-                : m_lock.isElection ? tr("led until %1")
-                                    : tr("held it until %1"))
+                : m_lock.isElection ? tr("leader until %1")
+                                    : tr("held until %1"))
             .arg(timeOfDayText(turn.leftAt));
     const qint64 moment = std::max(turn.heldSince, turn.joinedAt);
     QString since = timeOfDayText(
@@ -170,12 +170,12 @@ QString LockText::timeLeft(const LockTurn &turn) const
     if (turn.leftAt != 0)
         return {};
     if (m_lock.recipe() == LockRecipe::Kubernetes)
-        return contender.renewTime == 0 ? tr("not known")
+        return contender.renewTime == 0 ? tr("unknown")
                : isLapsed(contender)
                    ? tr("expired")
                    : timeLeftText(*contender.timeToLive * 1'000 - ageOf(contender.renewTime));
     if (contender.lease != 0)
-        return leaseOf(contender) ? LeaseText::left(*leaseOf(contender), *m_leases) : tr("asking…");
+        return leaseOf(contender) ? LeaseText::left(*leaseOf(contender), *m_leases) : tr("loading…");
     return contender.timeToLive ? timeLeftText(turn.expires - steadyNow()) : tr("no TTL");
 }
 
@@ -186,7 +186,7 @@ QString LockText::details(const Contender &contender) const
         lines += tr("Value: %1").arg(shortName(contender.token));
     const QString created = formatNumber(contender.createRevision);
     if (contender.lease != 0)
-        lines += tr("Created at revision %1, with the lease %2").arg(created, leaseText(contender.lease));
+        lines += tr("Created at revision %1 with lease %2").arg(created, leaseText(contender.lease));
     else if (m_lock.recipe() == LockRecipe::InOrderLock || m_lock.recipe() == LockRecipe::InOrderElection ||
              m_lock.recipe() == LockRecipe::TtlLeaderKey)
         lines += tr("Created at index %1").arg(created);
@@ -218,9 +218,9 @@ QString LockText::outlook() const
         return {};
     const Contender &holder = m_lock.queue.front().contender;
     if (holder.lease == 0 && !holder.timeToLive)
-        return tr("The first key does not expire. It stays until somebody deletes it.");
+        return tr("The first key has no TTL and stays until it is deleted.");
     if (m_lock.queue.size() > 1)
-        return tr("If renewals stop, %1 is next when the time is up.")
+        return tr("If renewals stop, %1 takes over when the TTL expires.")
             .arg(who(m_lock.queue[1].contender).text);
     return {};
 }
@@ -251,7 +251,7 @@ QString LockText::claim(const LockClaim &claim) const
         return text;
     const QString what = errorText(*claim.error());
     const QString end = claim.timeToLive() && !claim.isReleasing()
-                            ? tr("It ends when its TTL runs out, unless renewing works again.")
+                            ? tr("It expires with its TTL unless a renewal succeeds.")
                             : tr("Retrying…");
     return QStringLiteral("%1 %2 %3").arg(text, what, end);
 }
@@ -267,8 +267,8 @@ QString LockText::end(const LockClaim &claim) const
                            : tr("The candidate in “%1” was lost because it could not be renewed in time. "
                                 "%2"))
                 .arg(name, errorText(*claim.error()));
-        return (isLock ? tr("The lock “%1” was lost. It expired, or somebody broke it.")
-                       : tr("The candidate in “%1” was lost. It expired, or somebody removed it."))
+        return (isLock ? tr("The lock “%1” was lost: it expired or was broken.")
+                       : tr("The candidate in “%1” was lost: it expired or was removed."))
             .arg(name);
     case LockClaim::State::Failed: {
         const Error error = claim.error().value_or(Error());

@@ -15,13 +15,13 @@ namespace etcdscope {
 PrefixRow::PrefixRow(QWidget *parent)
     : FrameRow(Kind::Actions, parent)
     , m_label(plainLabel({}, this))
-    , m_link(new QPushButton(tr("Look Under Another Prefix…"), this))
+    , m_link(new QPushButton(tr("Add Prefix…"), this))
     , m_field(new QLineEdit(this))
 {
     m_link->setObjectName(QStringLiteral("locksPrefixLink"));
     setButtonRole(*m_link, ButtonRole::Link);
     m_field->setObjectName(QStringLiteral("locksPrefixes"));
-    m_field->setAccessibleName(tr("Also look under"));
+    m_field->setAccessibleName(tr("Extra prefixes"));
     m_field->setPlaceholderText(tr("Prefixes, separated by spaces"));
     parts().addWidget(m_label);
     parts().addWidget(m_link);
@@ -58,7 +58,7 @@ void PrefixRow::edit()
 
 void PrefixRow::showField(bool isShown)
 {
-    m_label->setText(isShown ? m_field->accessibleName() : tr("Not here?"));
+    m_label->setText(isShown ? m_field->accessibleName() : tr("Missing a lock?"));
     m_field->setVisible(isShown);
     m_link->setVisible(!isShown);
 }

@@ -272,7 +272,7 @@ void LogPanel::updateActions()
     ActionRegistry::setUnavailable(m_copyCommand,
                                    !nothing.isEmpty() ? nothing
                                    : possible         ? QString()
-                                              : tr("The log does not keep everything this command needs."));
+                                              : tr("The log does not have all the data for this command."));
 }
 
 std::optional<QString> LogPanel::commandOf(const QModelIndex &row) const

@@ -33,7 +33,7 @@ public:
         case ErrorKind::Unauthenticated:
             return tr("not signed in");
         case ErrorKind::PermissionDenied:
-            return tr("no permission");
+            return tr("permission denied");
         case ErrorKind::NotFound:
             return tr("not found");
         case ErrorKind::AlreadyExists:
@@ -51,7 +51,7 @@ public:
         case ErrorKind::TooLarge:
             return tr("too large");
         case ErrorKind::Protocol:
-            return tr("invalid answer");
+            return tr("invalid response");
         case ErrorKind::ReadOnly:
             return tr("blocked: read-only");
         case ErrorKind::Local:
@@ -67,7 +67,7 @@ public:
         case RequestFate::NotSent:
             return tr("not sent");
         case RequestFate::MaybeSent:
-            return tr("may have been sent, no answer");
+            return tr("may have been sent, no response");
         case RequestFate::Answered:
             return tr("answered by the server");
         }
@@ -105,7 +105,7 @@ QString resultText(const Operation &operation)
     if (operation.running)
         return OperationText::tr("running");
     if (operation.cancelled)
-        return OperationText::tr("cancelled");
+        return OperationText::tr("canceled");
     if (const QByteArray alarm = operation.error ? refusingAlarm(*operation.error) : QByteArray();
         !alarm.isEmpty())
         return OperationText::tr("alarm %1").arg(QLatin1String(alarm));

@@ -52,7 +52,7 @@ AdvicePage::AdvicePage(const Actions &actions)
     auto *const column = new QVBoxLayout(content);
     column->setContentsMargins(16, 4, 16, 12);
     column->setSpacing(4);
-    m_effect = addSection(*column, tr("What it means"), "adviceEffect");
+    m_effect = addSection(*column, tr("Impact"), "adviceEffect");
     m_cause = addSection(*column, tr("Cause"), "adviceCause");
     m_nextStep = addSection(*column, tr("Next step"), "adviceNextStep");
 

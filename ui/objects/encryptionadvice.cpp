@@ -42,12 +42,12 @@ ObjectAdvice ObjectAdvice::of(const EncryptionUse &use, const ObjectReport &repo
     bool needsRewriting = false;
     switch (use.status) {
     case EncryptionUse::Status::Current:
-        status = use.by ? tr("current key") : tr("the file does not encrypt them");
+        status = use.by ? tr("current key") : tr("not encrypted by this configuration");
         effects += tr("An API server with the chosen file stores this resource like this.");
         advice.glyph = use.by ? Glyph::Check : Glyph::Information;
         break;
     case EncryptionUse::Status::Outdated:
-        status = tr("outdated: to be written again");
+        status = tr("outdated: needs a rewrite");
         effects += use.writtenWith
                        ? tr("An API server with the chosen file encrypts this resource with %1. These "
                             "objects were written before that.")
@@ -58,9 +58,8 @@ ObjectAdvice ObjectAdvice::of(const EncryptionUse &use, const ObjectReport &repo
         needsRewriting = true;
         break;
     case EncryptionUse::Status::Missing:
-        status = tr("the file cannot read them");
-        effects +=
-            tr("An API server with the chosen file cannot read these objects, and its lists of them fail.");
+        status = tr("unreadable with this configuration");
+        effects += tr("An API server with the chosen file cannot read these objects, so listing them fails.");
         advice.nextStep = missingKeyStep(use.by);
         advice.glyph = Glyph::Error;
         advice.offersFile = true;
@@ -70,11 +69,10 @@ ObjectAdvice ObjectAdvice::of(const EncryptionUse &use, const ObjectReport &repo
         needsRewriting = std::ranges::count(report.encryption, use.folder, &EncryptionUse::folder) > 1;
         status = tr("last written at revision %1").arg(formatNumber(use.newest.value));
         if (needsRewriting)
-            effects +=
-                tr("This resource is stored in more than one way, so some objects were not written again "
-                   "after a change of keys.");
-        effects += scope.hasKeys ? tr("The chosen file does not tell how these objects are written now.")
-                                 : tr("The EncryptionConfiguration tells which key is written now.");
+            effects += tr("This resource is stored in more than one way, so some objects were not rewritten "
+                          "after a key rotation.");
+        effects += scope.hasKeys ? tr("The chosen file does not specify how these objects are written now.")
+                                 : tr("The EncryptionConfiguration specifies the current write key.");
         advice.offersFile = !scope.hasKeys;
         break;
     }
@@ -85,9 +83,8 @@ ObjectAdvice ObjectAdvice::of(const EncryptionUse &use, const ObjectReport &repo
     advice.effect = effects.join(u'\n');
     advice.summary = tr("%1 · %2").arg(count, status);
     if (needsRewriting && isPlainName(use.resource)) {
-        advice.nextStep =
-            tr("Make sure that all API servers run with the same file. Then write all objects of this "
-               "resource again, and check again.");
+        advice.nextStep = tr("Make sure that all API servers use the same file. Then rewrite all objects of "
+                             "this resource and check again.");
         advice.command = rewriteCommand(use.resource);
         advice.caution =
             tr("Remove a provider or a key from the file only when no object needs it any more.");
@@ -132,7 +129,7 @@ ObjectAdvice ObjectAdvice::ofUnusedKey(const EncryptedBy &key, Scope scope)
 {
     return {
         .title = keyText(key),
-        .summary = tr("No object needs this key."),
+        .summary = tr("No object uses this key."),
         .glyph = Glyph::Information,
         .heading = keyText(key).toUtf8(),
         .effect = tr("The chosen file has this key, but no object is encrypted with it, and nothing is "

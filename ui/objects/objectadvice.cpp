@@ -40,21 +40,21 @@ QString ObjectAdvice::titleOf(ObjectFault fault)
     case ObjectFault::Undecodable:
         return tr("Cannot be decoded");
     case ObjectFault::WrongKind:
-        return tr("Kind and folder disagree");
+        return tr("Kind does not match folder");
     case ObjectFault::InvalidQuantity:
         return tr("Invalid quantity");
     case ObjectFault::NotDecryptable:
         return tr("Cannot be decrypted");
     case ObjectFault::RemovedVersion:
-        return tr("Stored in a removed version");
+        return tr("Stored in a removed API version");
     case ObjectFault::Misnamed:
-        return tr("Name and key disagree");
+        return tr("Name does not match key");
     case ObjectFault::Stuck:
-        return tr("Stuck in deletion");
+        return tr("Stuck terminating");
     case ObjectFault::NamespaceGone:
         break;
     }
-    return tr("Namespace is gone");
+    return tr("Missing namespace");
 }
 
 QString ObjectAdvice::objectsText(qint64 objects)
@@ -122,8 +122,8 @@ ObjectAdvice ObjectAdvice::of(const ObjectFinding &finding, const ObjectReport &
 
     if (scope.isSnapshot && finding.fault == ObjectFault::Stuck)
         advice.cause +=
-            u'\n' + tr("A snapshot does not tell when it was taken. The deletion may have been under "
-                       "way then, and have ended since.");
+            u'\n' +
+            tr("A snapshot does not record when it was taken, so the deletion may have finished since.");
     if (scope.isSnapshot)
         advice.nextStep.prepend(
             tr("A snapshot cannot be changed. If the cluster has this problem too, do the following there.") +
@@ -204,9 +204,8 @@ void ObjectAdvice::explainUndecryptable(const ObjectFinding &finding)
         cause = tr("%1 decrypts other objects, but not this one. The value is damaged, or it was copied from "
                    "another etcd key.")
                     .arg(used);
-        nextStep =
-            tr("If the key was renamed, give it its former name back. If it is a copy, delete it. If it is "
-               "damaged, restore an older version, or delete it and create the object again.");
+        nextStep = tr("If the key was renamed, rename it back. If it is a copy, delete it. If it is damaged, "
+                      "restore an older version, or delete it and recreate the object.");
     } else {
         cause =
             tr("%1 decrypts no object of this resource. The file probably has another key of the same name. "
@@ -246,10 +245,9 @@ void ObjectAdvice::explainMisnamed(const ObjectFinding &finding)
 {
     const QByteArray name = qualifiedObjectName(finding.head.nameSpace, finding.head.name);
     summary = cause = finding.head.name.isEmpty() ? tr("The object has no name.")
-                                                  : tr("The object calls itself %1.").arg(shortName(name));
-    effect = tr(
-        "An API server believes the name in the object, not the key. Watchers take this key for the object "
-        "of that name, and deleting it tells them that the other object is gone.");
+                                                  : tr("The object is named %1.").arg(shortName(name));
+    effect = tr("An API server uses the name in the object, not the key. Watchers treat this key as the "
+                "object of that name, so deleting it tells them that the other object is gone.");
     nextStep =
         tr("Stop the API servers. If %1 exists, this key is a copy: delete it. Otherwise rename it to that "
            "key. Then start the API servers again.")
@@ -267,8 +265,8 @@ void ObjectAdvice::explainStuck(const ObjectFinding &finding)
     QStringList finalizers;
     for (const QByteArray &finalizer : finding.head.finalizers)
         finalizers += shortName(finalizer);
-    summary = finalizers.isEmpty() ? tr("No finalizer holds it.")
-                                   : tr("Finalizers hold it: %1").arg(finalizers.join(tr(", ")));
+    summary = finalizers.isEmpty() ? tr("It has no finalizers.")
+                                   : tr("Blocked by finalizers: %1").arg(finalizers.join(tr(", ")));
     cause = tr("Its deletion has been due since %1.")
                 .arg(formatExactTime(QDateTime::fromSecsSinceEpoch(finding.head.deletedAt.value_or(0)))) +
             u'\n' + summary;
@@ -287,15 +285,14 @@ void ObjectAdvice::explainStuck(const ObjectFinding &finding)
         command = QStringLiteral("kubectl patch %1 --type=merge -p '%2'")
                       .arg(target, QLatin1String(isPowerShell ? "metadata: {finalizers: null}"
                                                               : R"({"metadata":{"finalizers":null}})"));
-        caution =
-            tr("Removing finalizers skips their clean-up. Volumes, load balancers and other things outside "
-               "of the cluster may be left behind.");
+        caution = tr("Removing finalizers skips their cleanup. Volumes, load balancers and other external "
+                     "resources may be left behind.");
     } else if (finding.resource == "pods") {
         nextStep =
             tr("The node has not confirmed that the Pod has stopped. Bring its kubelet back. If the node "
                "is gone for good, force the deletion.");
         command = QStringLiteral("kubectl delete %1 --grace-period=0 --force").arg(target);
-        caution = tr("If the node still runs, the Pod may go on running beside its replacement.");
+        caution = tr("If the node is still running, the Pod may keep running alongside its replacement.");
     } else {
         nextStep = tr("Delete it again.");
         command = QStringLiteral("kubectl delete %1").arg(target);
@@ -315,23 +312,21 @@ void ObjectAdvice::explainStuckNamespace(const ObjectFinding &finding, bool isCo
     const QString name = QString::fromLatin1(finding.name);
     if (finding.contents.count == 0 && isComplete) {
         nextStep =
-            tr("No object is left in it. “kubectl describe namespace” tells what Kubernetes waits for, "
-               "usually an API service that does not answer. If that cannot be mended, remove the "
-               "finalizers.");
+            tr("It has no objects left. “kubectl describe namespace” shows what Kubernetes is waiting for, "
+               "usually an unavailable APIService. If that cannot be fixed, remove the finalizers.");
         // Only this subresource can change the finalizers of the spec.
         command =
             QStringLiteral(R"(echo '{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"%1"}}' | )"
                            "kubectl replace --raw /api/v1/namespaces/%1/finalize -f -")
                 .arg(name);
     } else {
-        nextStep =
-            tr("Deal with the objects that are left in it first. Those that are stuck have rows of their "
-               "own. Then the namespace goes by itself. This command tells what Kubernetes waits for.");
+        nextStep = tr("Resolve its remaining objects first; stuck ones are listed separately. The namespace "
+                      "is then deleted automatically. This command shows what Kubernetes is waiting for.");
         command = QStringLiteral("kubectl describe namespace %1").arg(plainNameWord(finding.name));
         caution = tr("Do not remove the finalizers of the namespace now. Its objects would stay behind.");
     }
     if (finding.contents.count > 0) {
-        summary = tr("Left in it: %1").arg(objectsText(finding.contents.count));
+        summary = tr("Remaining: %1").arg(objectsText(finding.contents.count));
         cause += u'\n' + summary;
     }
     if (!isPlainName(finding.name))
@@ -342,7 +337,7 @@ void ObjectAdvice::explainGone(const ObjectFinding &finding)
 {
     key.clear();
     title = shortName(finding.name);
-    summary = tr("Left in it: %1").arg(objectsText(finding.contents.count));
+    summary = tr("Remaining: %1").arg(objectsText(finding.contents.count));
     effect = tr("Its objects still appear in lists of all namespaces, and controllers may act on them. They "
                 "cannot be changed.");
     cause =

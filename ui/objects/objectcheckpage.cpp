@@ -135,11 +135,10 @@ bool ObjectCheckPage::asksFirst()
         sentences += tr("It reads %1 with their values.", "37,412 keys").arg(keysText(count));
     if (bytes > 0)
         sentences += tr("Up to %1 are transferred.", "a size").arg(formatSize(bytes));
-    sentences +=
-        tr("Nothing is changed, but the member has more to do meanwhile. Checking a snapshot spares it.");
+    sentences += tr("Nothing is changed, but it adds load to the member. To avoid that, check a snapshot.");
     m_title->setText(tr("Check Objects"));
     m_nothing->setContent(tr("The check reads every object in the cluster"), sentences.join(u'\n'),
-                          tr("Start the Check"));
+                          tr("Start Check"));
     m_run->hide();
     showBody(false);
     return true;
@@ -199,7 +198,7 @@ void ObjectCheckPage::showProgress()
 QString ObjectCheckPage::verdict(const ObjectReport &report) const
 {
     if (m_check->state() != Job::State::Finished)
-        return m_check->failure() ? tr("The check has failed") : tr("The check was stopped");
+        return m_check->failure() ? tr("Check failed") : tr("Check stopped");
     if (const qint64 problems = report.findingCount(); problems > 0)
         return tr("%1 problem(s) found", nullptr, int(problems)).arg(formatNumber(problems));
     if (report.checked == 0)
@@ -224,7 +223,7 @@ void ObjectCheckPage::showOutcome()
                                .hasKeys = m_hasKeys});
     const bool isClean = report.isComplete && report.notChecked.count() == 0 && report.checked > 0;
     m_nothing->setContent({}, isClean ? tr("No object breaks or blocks an API server, and none is encrypted.")
-                                      : tr("Nothing is known about the objects that were not checked."));
+                                      : tr("Unchecked objects may have problems."));
     showBody(!m_view->isEmpty());
     if (isVisible())
         announce(*m_title, m_title->text());
@@ -242,12 +241,10 @@ void ObjectCheckPage::showNotes(const ObjectReport &report)
         gaps += failure->cause == TransferFailure::Cause::Closed ? tr("The connection was closed.")
                                                                  : errorSentence(failure->error);
     if (m_check->state() != Job::State::Finished)
-        gaps += tr("The remaining objects were not checked, and the counts are too low.");
+        gaps += tr("The remaining objects were not checked, so the counts are incomplete.");
     if (!report.unread.isEmpty())
-        gaps +=
-            tr("Not checked: keys that this user may not read, or that the connection leaves out. They begin "
-               "at %1.")
-                .arg(shortName(report.unread.front().begin));
+        gaps += tr("Not checked: keys from %1 that this user cannot read or the connection excludes.")
+                    .arg(shortName(report.unread.front().begin));
     const auto addGap = [&gaps](qint64 objects, const QString &sentence) {
         if (objects > 0)
             gaps += sentence.arg(ObjectAdvice::objectsText(objects));
@@ -260,13 +257,11 @@ void ObjectCheckPage::showNotes(const ObjectReport &report)
     // After an error, the bar of the tab has such a button.
     const bool offersFile =
         report.notChecked.withoutKeys > 0 && !m_link.keys().preferences().encryptionFile().error;
-    m_gaps->setText(gaps.join(u'\n'), offersFile ? tr("Choose a File…") : QString());
+    m_gaps->setText(gaps.join(u'\n'), offersFile ? tr("Choose File…") : QString());
 
     QStringList remarks;
     if (report.lacksNamespaces)
-        remarks +=
-            tr("The Namespaces could not be read here, so objects in a namespace that is gone were not "
-               "looked for.");
+        remarks += tr("Namespaces could not be read, so the check for missing namespaces was skipped.");
     m_remarks->setText(remarks.join(u'\n'));
 }
 

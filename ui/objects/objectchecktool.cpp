@@ -52,12 +52,11 @@ QWidget *ObjectCheckTool::newOffer(QWidget *parent)
     auto *const offer = new NoteLine(Glyph::Information, QStringLiteral("objectCheckOffer"), parent);
     offer->setContentsMargins(12, 4, 12, 4);
     const auto update = [offer, prefixes = &m_prefixes] {
-        offer->setText(
-            prefixes->prefixes().isEmpty()
-                ? QString()
-                : tr("There are Kubernetes objects here. A check finds those that break an API server, "
-                     "and shows how Secrets are encrypted."),
-            tr("Check Objects"));
+        offer->setText(prefixes->prefixes().isEmpty()
+                           ? QString()
+                           : tr("Check the Kubernetes objects for problems that break an API server, and see "
+                                "how Secrets are encrypted."),
+                       tr("Check Objects"));
     };
     connect(&m_prefixes, &ApiServerPrefixes::changed, offer, update);
     connect(offer, &NoteLine::linkClicked, m_action, &QAction::trigger);

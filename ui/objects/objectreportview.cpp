@@ -40,7 +40,7 @@ ObjectReportView::ObjectReportView(Api api, QWidget *parent)
         .open = add("adviceOpen", tr("Open Key"), [this] { open(m_page->advice().key); }),
         .history = add("adviceHistory", tr("Show History"), [this] { open(m_page->advice().key, true); }),
         .chooseFile = add("adviceFile", EncryptionText::chooseFile(), [this] { emit fileRequested(); }),
-        .copy = add("adviceCopy", tr("Copy the Command"), copy)};
+        .copy = add("adviceCopy", tr("Copy Command"), copy)};
     actions.open->setIcon(glyphIcon(Glyph::Keys));
     m_page = new AdvicePage(actions);
 
@@ -113,7 +113,7 @@ void ObjectReportView::setReport(const ObjectReport &report, ObjectAdvice::Scope
                    [this, &finding, scope] { return ObjectAdvice::of(finding, m_report, scope); });
         noteRest(findings.count);
     }
-    groups.push_back({.title = tr("Being deleted")});
+    groups.push_back({.title = tr("Terminating")});
     for (const ObjectFinding &finding : std::as_const(m_report.deleting.listed))
         addRow("finding " + finding.key, [&finding] { return ObjectAdvice::ofDeletion(finding); });
     noteRest(m_report.deleting.count);

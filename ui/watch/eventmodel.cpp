@@ -309,7 +309,7 @@ QString EventModel::valueText(const WatchEvent &event, const std::function<Chang
     if (event.isMarker() || event.isDirectory || (event.isDeletion() && !event.previous))
         return {};
     if (!event.isDeletion() && event.previous == event.value)
-        return tr("the same value");
+        return tr("value unchanged");
     const QString text = LineText::change(line());
     return event.isDeletion() ? tr("was %1").arg(text) : text;
 }

@@ -214,13 +214,13 @@ void EventPanel::choose(int row)
     if (event->isMarker())
         return m_view->showNothing(EventModel::subjectText(*event),
                                    event->missedFrom > 0
-                                       ? tr("The cluster no longer had these changes when the watch asked "
-                                            "for them. They may or may not concern its keys.")
+                                       ? tr("These changes were no longer in the cluster's history. They may "
+                                            "or may not affect the watched keys.")
                                        : QString());
     const bool lacksPrevious = !event->previous && event->kind != WatchEvent::Kind::Created;
     QStringList parts{EventModel::objectText(*event), shortName(event->key), EventModel::kindText(*event),
                       EventModel::expiryText(*event),
-                      lacksPrevious ? tr("previous value not known") : QString()};
+                      lacksPrevious ? tr("previous value unknown") : QString()};
     parts.removeAll(QString());
     const auto after = event->isDeletion() ? std::nullopt : std::optional(event->value);
     m_view->present(parts.join(QStringLiteral(" · ")), lacksPrevious ? after : event->previous, after,
@@ -257,7 +257,7 @@ void EventPanel::showOutcome()
     const FilterOutcome &outcome = m_model->outcome();
     const int searched = int(outcome.byQuery.searched);
     // A finished search gives no number: a screen reader would speak the line anew for each event.
-    QString scope = tr("Searched the new and the former value of each event.");
+    QString scope = tr("Searched the new and previous value of each event.");
     if (m_model->isSearching())
         scope = tr("Searched %Ln event(s) so far.", nullptr, searched);
     else if (m_model->isStopped())

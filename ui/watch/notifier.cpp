@@ -68,7 +68,7 @@ void Notifier::send()
     const QString last = tr("%1: %2", "a key, what happened")
                              .arg(EventModel::subjectText(m_last), EventModel::kindText(m_last));
     const QString text =
-        events == 1 ? last : tr("%1, and %Ln earlier event(s)", nullptr, events - 1).arg(last);
+        events == 1 ? last : tr("%1 and %Ln earlier event(s)", nullptr, events - 1).arg(last);
 #endif
 #ifdef Q_OS_WIN
     // A message needs an icon in the notification area, and disappears with it.

@@ -36,7 +36,7 @@ ReplayBar::ReplayBar(Session &session, MessageBar &message, QWidget *parent)
     m_stage->setObjectName(QStringLiteral("replayStage"));
     m_stage->setToolTip(tr("Stages the result of the events played so far. Nothing is written yet."));
     setButtonRole(*m_stage, ButtonRole::Main);
-    auto *const again = new QPushButton(tr("Play Again"), this);
+    auto *const again = new QPushButton(tr("Replay"), this);
     again->setObjectName(QStringLiteral("replayAgain"));
     parts().addWidget(plainLabel(tr("Speed"), this));
     parts().addWidget(m_speed);
@@ -74,11 +74,11 @@ void ReplayBar::stage()
     m_staging.then(this, [this, &keys, hasGaps = m_replay->mayLackChanges()](Result<StagedChanges> changes) {
         using enum Severity;
         if (!changes)
-            return m_message.showMessage(
-                Critical, changes.error().kind == ErrorKind::TooLarge
-                              ? tr("Nothing was staged. At most %1 and 64 MiB can be staged at once.")
-                                    .arg(keysText(mostRestored))
-                              : tr("Nothing was staged. %1").arg(errorText(changes.error())));
+            return m_message.showMessage(Critical,
+                                         changes.error().kind == ErrorKind::TooLarge
+                                             ? tr("Nothing was staged: the limit is %1 and 64 MiB at a time.")
+                                                   .arg(keysText(mostRestored))
+                                             : tr("Nothing was staged. %1").arg(errorText(changes.error())));
         const qint64 leftOut = changes->removeIf(
             [&keys](const SharedChange &change) { return bool(keys.stage().find(change->write.key)); });
         keys.stage().add(*changes);

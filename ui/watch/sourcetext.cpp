@@ -57,8 +57,8 @@ ListCell SourceText::cell(const EventSource &source, bool notifies)
               {watcher->store().api() == Api::V2, tr("v2")},
               {options.since.isValid(), tr("after %1").arg(formatNumber(options.since.value))},
               {options.once, tr("once")},
-              {!options.deletes, tr("only puts")},
-              {!options.puts, tr("only deletes")},
+              {!options.deletes, tr("puts only")},
+              {!options.puts, tr("deletes only")},
               {notifies, tr("notifies")}}) {
             if (holds)
                 parts += words;
@@ -84,11 +84,12 @@ QString SourceText::problem(const EventSource &source)
     if (source.error() && replay && replay->textFault())
         return tr("%1: %2").arg(name(source), textFaultSentence(*replay->textFault()));
     if (source.error() && replay)
-        return tr("%1 was not read to its end: %2. Click Resume to try again.")
+        return tr("%1 could not be read completely: %2. Click Resume to retry.")
             .arg(name(source), source.error()->detail);
     const auto *const watcher = qobject_cast<const Watcher *>(&source);
     if (!source.error() && watcher && watcher->skipped() > 0)
-        return tr("%1: %Ln change(s) could not be judged. A value was encrypted, damaged or not known.",
+        return tr("%1: %Ln change(s) could not be matched, because a value was encrypted, damaged or "
+                  "unknown.",
                   nullptr, int(watcher->skipped()))
             .arg(name(source));
     if (!source.error() && watcher && watcher->lag() > 0)

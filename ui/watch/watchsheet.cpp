@@ -24,16 +24,15 @@ WatchSheet::WatchSheet(WriteTarget &target, Session &session)
     : EffectSheet(target, QStringLiteral("newWatch"), Kind::Form)
     , m_api(addApiSwitch(session))
     , m_key(addLine(tr("Ke&y"), "watchKey", {}, tr("empty = all keys")))
-    , m_extent(addChoice(tr("&Watch"), "watchExtent",
-                         {tr("All keys with this prefix"), tr("Only this key"), tr("A range from this key")}))
-    , m_end(addLine(tr("En&d (excluded)"), "watchEnd", {}, tr("empty = no end")))
+    , m_extent(addChoice(tr("&Watch"), "watchExtent", {tr("Key prefix"), tr("Single key"), tr("Key range")}))
+    , m_end(addLine(tr("Range en&d (exclusive)"), "watchEnd", {}, tr("empty = no end")))
     , m_query(addQuery())
     , m_from(addLine(tr("Sta&rt at"), "watchFrom", {}, tr("now, or a revision, or a time such as 14:00")))
     , m_kinds(addChoice(tr("Event&s"), "watchKinds",
-                        {tr("Puts and deletes"), tr("Only puts"), tr("Only deletes")}))
-    , m_timeout(addLine(tr("&Time-out"), "watchTimeout", {}, tr("none, or such as 30 s")))
+                        {tr("Puts and deletes"), tr("Puts only"), tr("Deletes only")}))
+    , m_timeout(addLine(tr("&Timeout"), "watchTimeout", {}, tr("none, or e.g. 30 s")))
     , m_once(addSwitch(tr("St&op after the first change"), "watchOnce", false))
-    , m_notify(addSwitch(tr("&Notify me on the desktop"), "watchNotify", false))
+    , m_notify(addSwitch(tr("Show desktop &notifications"), "watchNotify", false))
 {
     m_key->setFont(monospaceFont());
     m_end->setFont(monospaceFont());
@@ -61,7 +60,7 @@ QueryField *WatchSheet::addQuery()
 {
     auto *const field = new QueryField(this);
     field->setAccessibleName(tr("Query"));
-    field->setPlaceholderText(tr("none, or such as status = down"));
+    field->setPlaceholderText(tr("none, or e.g. status = down"));
     addRow(tr("&Query"), "watchQuery", field);
     connect(field, &QueryField::queryChanged, this, &WatchSheet::follow);
     connect(field, &QueryField::catalogWanted, this, &WatchSheet::sampleFields);
@@ -173,9 +172,9 @@ EffectSheet::Effect WatchSheet::effect()
     else if (m_extent->currentIndex() == Single && m_key->text().trimmed().isEmpty())
         now.problem = tr("Enter a key.");
     else if (typed.range.isEmpty())
-        now.problem = tr("The end of a range must come after its first key.");
+        now.problem = tr("The range end must sort after the first key.");
     else if (!m_timeout->text().trimmed().isEmpty() && (typed.timeout == 0 || typed.timeout > longestTimeout))
-        now.problem = tr("Enter a time-out such as “30 s” or “2 h”, of at most 24 days.");
+        now.problem = tr("Enter a timeout of up to 24 days, such as “30 s” or “2 h”.");
     return now;
 }
 
@@ -185,7 +184,7 @@ EffectSheet::Effect WatchSheet::effectOfStart() const
     constexpr qint64 farAhead = 1'000;
     const bool isNow = m_from->text().trimmed().isEmpty();
     if (m_span.newest == 0)
-        return {m_spanProblem, isNow ? QString() : tr("It is not known yet how far back the history goes.")};
+        return {m_spanProblem, isNow ? QString() : tr("The oldest available revision is not known yet.")};
     const bool hasRevisions = link().keys().store().features().history;
     const qint64 first = m_span.oldest == 1 ? 1 : m_span.oldest + 1;
     const qint64 from = firstRevision();
@@ -211,8 +210,8 @@ EffectSheet::Effect WatchSheet::effectOfStart() const
     else if (from > m_span.newest + 1)
         now.warning = tr("%1 is in the future. The watch is silent until then.").arg(formatNumber(from));
     else if (m_span.newest - from > farBack)
-        now.warning = tr("The server has to read all %1 revisions since then. That can hold up other "
-                         "clients' writes for seconds. For one key, use History instead.")
+        now.warning = tr("The server must read all %1 revisions since then, which can block other clients' "
+                         "writes for seconds. For a single key, use History instead.")
                           .arg(formatNumber(m_span.newest - from));
     return now;
 }

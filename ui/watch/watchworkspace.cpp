@@ -215,7 +215,7 @@ void WatchWorkspace::askForWatch()
 void WatchWorkspace::askForFile(bool records)
 {
     auto *const dialog =
-        new QFileDialog(this, records ? tr("Record Events, with Their Values") : tr("Open Recording"));
+        new QFileDialog(this, records ? tr("Record Events and Values") : tr("Open Recording"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(records ? QFileDialog::AcceptSave : QFileDialog::AcceptOpen);
     dialog->setFileMode(records ? QFileDialog::AnyFile : QFileDialog::ExistingFile);
@@ -289,9 +289,8 @@ void WatchWorkspace::restoreState(const QJsonObject &state)
     }
     if (!m_waiting.isEmpty())
         m_sheets->message().showMessage(
-            Severity::Note,
-            tr("This tab was reopened at %1. Changes made while it was closed were not watched.")
-                .arg(formatExactTime(QDateTime::currentDateTime())));
+            Severity::Note, tr("Changes made before this tab was reopened at %1 were not watched.")
+                                .arg(formatExactTime(QDateTime::currentDateTime())));
     startSaved();
 }
 
@@ -380,7 +379,7 @@ void WatchWorkspace::follow()
     m_list->refresh();
     m_events->setSource(source ? source->id() : 0);
     m_events->setWaitingText(
-        m_sources.empty() ? tr("Nothing is watched") : tr("No events"),
+        m_sources.empty() ? tr("No watches") : tr("No events"),
         m_sources.empty() ? tr("Click New Watch…, or select a key or folder in Keys and choose Watch This.")
                           : QString());
     m_replayBar->setReplay(qobject_cast<Replay *>(source));
@@ -407,8 +406,8 @@ void WatchWorkspace::follow()
         m_actions.history, {unchosen, {event && event->isDirectory, tr("A directory has no history.")}});
     ActionRegistry::setUnavailableIf(
         m_actions.travel, {unchosen,
-                           {event && event->isReplayed, tr("A recording may be of another cluster.")},
-                           {event && event->isOfV2, tr("The v2 API keeps no old values.")}});
+                           {event && event->isReplayed, tr("A recording may come from another cluster.")},
+                           {event && event->isOfV2, tr("The v2 API has no history.")}});
 }
 
 void WatchWorkspace::leadToEvent(Destination destination)
@@ -439,18 +438,18 @@ void WatchWorkspace::hideEvent(QHideEvent *)
 
 WorkspaceSpec watchWorkspace()
 {
-    return {.id = "watch",
-            .title = WatchWorkspace::tr("Watch"),
-            .icon = glyphIcon(Glyph::Watch),
-            .make = [](Session &session, SessionObservers &, ActionRegistry &actions, QWidget *parent)
-                -> Workspace * { return new WatchWorkspace(session, actions, parent); },
-            .whyNot =
-                [](Session &session) {
-                    return session.snapshot()
-                               ? WatchWorkspace::tr(
-                                     "Nothing changes in a snapshot. History and Time Travel show its past.")
-                               : QString();
-                }};
+    return {
+        .id = "watch",
+        .title = WatchWorkspace::tr("Watch"),
+        .icon = glyphIcon(Glyph::Watch),
+        .make = [](Session &session, SessionObservers &, ActionRegistry &actions,
+                   QWidget *parent) -> Workspace * { return new WatchWorkspace(session, actions, parent); },
+        .whyNot =
+            [](Session &session) {
+                return session.snapshot() ? WatchWorkspace::tr("A snapshot cannot be watched. Use History or "
+                                                               "Time Travel to see past changes.")
+                                          : QString();
+            }};
 }
 
 } // namespace etcdscope

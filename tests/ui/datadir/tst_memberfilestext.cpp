@@ -32,11 +32,13 @@ private slots:
 
     void healthyMemberHasGoodCards()
     {
-        QCOMPARE(MemberFilesText::verdict(m_files).headline, u"Nothing is wrong with these files."_s);
+        QCOMPARE(MemberFilesText::verdict(m_files).headline, u"No problems found in these files."_s);
         QVERIFY(MemberFilesText::identityLine(m_files).startsWith(u"Name: test · Member: "));
         const QString line = MemberFilesText::databaseCard(m_files).line;
         QVERIFY(line.startsWith(u"1 key") && line.endsWith(u" at r 2"));
-        QCOMPARE(MemberFilesText::logCard(m_files).title, u"The log is intact"_s);
+        QCOMPARE(MemberFilesText::logCard(m_files).title, u"The WAL is intact"_s);
+        QCOMPARE(MemberFilesText::asReported(MemberFilesText::logCard(m_files)).title,
+                 u"The log is intact"_s);
         QCOMPARE(MemberFilesText::savedCard(m_files).revision, 2);
     }
 
@@ -70,7 +72,7 @@ private slots:
         const MemberFault fault{.kind = MemberFault::Kind::DatabaseBehind};
         const QStringList alone = MemberFaultText::of(fault, files).steps;
         QVERIFY(alone.first().startsWith(u"Keep a copy") &&
-                alone.last().startsWith(u"This is the only voter."));
+                alone.last().startsWith(u"This is the only voting member."));
         files.members.push_back(files.members.front());
         ++files.members.back().id;
         const MemberFaultText text = MemberFaultText::of(fault, files);
@@ -90,7 +92,7 @@ private slots:
                       .missingBytes = 512};
         QCOMPARE(
             LossText::summary(facts),
-            u"The database was cut short. Only certain keys are shown: 1,200. Uncertain ones left out: 3."_s);
+            u"The database is truncated. Only certain keys are shown: 1,200. Uncertain ones hidden: 3."_s);
         QVERIFY(
             LossText::details(*facts.loss).contains(u"Changes may be missing at these revisions: 4–9."_s));
         facts.loss->shown = RecoveryChoice::Keys::Uncertain;

@@ -97,7 +97,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("findings", "The cluster has no quorum."));
         QVERIFY(w->says("findings", "If they are lost, compare the survivors"));
         QVERIFY(w->click("findingStep"));
-        QVERIFY(w->says("quorumSafeWay", "That loses nothing.") && !w->part("quorumHasLeader"));
+        QVERIFY(w->says("quorumSafeWay", "No data is lost.") && !w->part("quorumHasLeader"));
         audit("quorum-safe-way");
         QVERIFY(w->click("quorumNext"));
         ETCDSCOPE_SOON(w->says("survivorsHeadline", "m2 is the only survivor"));
@@ -108,7 +108,7 @@ private slots:
         QVERIFY(w->says("survivorsDoubts", "possibly newer: m3."));
         QVERIFY(w->row("survivors", "m1").contains("Revisions behind: 3"));
         QVERIFY(w->select("survivors", "m1") && w->click("quorumNext"));
-        QVERIFY(w->says("quorumWarning", "Going on from m1 loses agreed requests"));
+        QVERIFY(w->says("quorumWarning", "Recovering from m1 loses committed requests"));
         QVERIFY(w->says("quorumWarning", "The revision goes back."));
         QVERIFY(w->click("quorumBack") && w->select("survivors", "Recommended"));
         QVERIFY(w->click("quorumNext") && w->says("quorumChosen", "m2") && !w->part("quorumWarning"));
@@ -265,7 +265,7 @@ private slots:
         ETCDSCOPE_SOON(state().isLeaderless());
         w->view = w->window.addSession(std::make_unique<Session>(settings));
         QVERIFY(w->click("session.recoverQuorum") && w->click("quorumNext"));
-        ETCDSCOPE_SOON(w->says("survivorsDoubts", "nobody can sign in"));
+        ETCDSCOPE_SOON(w->says("survivorsDoubts", "signing in fails"));
     }
 };
 

@@ -277,7 +277,7 @@ private slots:
         QVERIFY(file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.flush());
 
         start({path});
-        QVERIFY(click("session.unusedPages") && QTest::qWaitFor([this] { return shows("Leave Out"); }));
+        QVERIFY(click("session.unusedPages") && QTest::qWaitFor([this] { return shows("Exclude"); }));
         if (part("session.otherKeys") && !has("/leased"))
             QVERIFY(click("session.otherKeys"));
         ETCDSCOPE_SOON(view()->workspace("transfer") && keys().feed().isComplete() && has("/leased"));
@@ -341,7 +341,7 @@ private slots:
         start({copy.path()});
         ETCDSCOPE_SOON(isLoaded(m_name) && part("session.salvaged"));
         QVERIFY(click("session.rebuild"));
-        ETCDSCOPE_SOON(shows("The damaged database is left out.") && isLoaded(m_name) &&
+        ETCDSCOPE_SOON(shows("The damaged database is ignored.") && isLoaded(m_name) &&
                        has("/only-in-the-log"));
         QVERIFY(!part("session.salvaged") && !part("session.rebuild"));
         QVERIFY(click("session.databaseAlone"));
@@ -364,7 +364,7 @@ private slots:
         QVERIFY(has("/old/42") && !has("/new/42") && click("session.otherKeys"));
         QCOMPARE(view()->name(), u"hurt.db"_s);
         QVERIFY(click("session.otherKeys") && click("session.unusedPages"));
-        ETCDSCOPE_SOON(shows("Leave Out Unused Pages") && isLoaded(u"hurt.db (uncertain keys)"_s));
+        ETCDSCOPE_SOON(shows("Exclude Unused Pages") && isLoaded(u"hurt.db (uncertain keys)"_s));
         QCOMPARE(m_run->window->tabs().size(), 2);
 
         QVERIFY(m_run->window->close());
@@ -487,7 +487,7 @@ private slots:
                       {"/new/10", "other"},
                       {"/only-in-the-log", "1"},
                       {"/perhaps", "2", true}});
-        QVERIFY(shows("lacks 2 of these keys.") && click("foundSave"));
+        QVERIFY(shows("is missing 2 of these keys.") && click("foundSave"));
         pick("foundSaveMenu", 1);
         QCOMPARE(choose(path), u"recovered-uncertain.jsonl"_s);
         QTRY_VERIFY(contentOf(path).endsWith("\n{\"key\":\"/perhaps\",\"value\":\"2\"}\n"));

@@ -51,19 +51,19 @@ private slots:
         ETCDSCOPE_SOON(run.rowWith("102|2|unknown||Put|/a|") >= 0 &&
                        run.shows("no users without authentication"));
         QVERIFY(run.part<QTableView>("requestTable")->isColumnHidden(RequestModel::User));
-        QCOMPARE(run.rowWith("Only in the log") + 1, run.rowWith("/old"));
-        QCOMPARE(run.rowWith("Not known to be agreed") + 1, run.rowWith("/maybe"));
+        QCOMPARE(run.rowWith("Only in the WAL") + 1, run.rowWith("/old"));
+        QCOMPARE(run.rowWith("Possibly uncommitted") + 1, run.rowWith("/maybe"));
 
         QVERIFY(run.select("/maybe"));
         ETCDSCOPE_SOON(hasBanner(run, Tone::Warning, u"It is uncertain whether this value was written."_s));
-        QVERIFY(run.shows("It is not known whether the cluster agreed on this request."));
+        QVERIFY(run.shows("It is not known whether this request was committed."));
         QVERIFY(run.select("103|2|overwritten||Put|/lost|"));
         ETCDSCOPE_SOON(hasBanner(run, Tone::Warning, u"This value was not written."_s));
         QVERIFY(run.select("Delete|/a|"));
-        ETCDSCOPE_SOON(hasBanner(run, Tone::Warning, u"Its former value is uncertain."_s) &&
+        ETCDSCOPE_SOON(hasBanner(run, Tone::Warning, u"Its previous value is uncertain."_s) &&
                        run.shows("<b>first"));
         QVERIFY(run.select("/old"));
-        ETCDSCOPE_SOON(hasBanner(run, Tone::Muted, u"Its former value is older than this log."_s));
+        ETCDSCOPE_SOON(hasBanner(run, Tone::Muted, u"Its previous value is older than this WAL."_s));
         QVERIFY(!run.part("requestSave")->isEnabled());
     }
 
@@ -109,7 +109,7 @@ private slots:
         field->setText(u"kube"_s);
         ETCDSCOPE_SOON(run.shows("a key, user or other name contains “kube”"));
         field->setText(u"/older"_s);
-        ETCDSCOPE_SOON(run.shows("may also have ended with its lease"));
+        ETCDSCOPE_SOON(run.shows("may also have been deleted with its lease"));
     }
 
     /// ETCDSCOPE_LOG_ROWS=3000000 shows the longest gap with five full segments.

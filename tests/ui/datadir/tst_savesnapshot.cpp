@@ -170,7 +170,7 @@ private Q_SLOTS:
         QDialog *const dialog = dialogOf(run);
         QVERIFY(dialog);
         QTRY_VERIFY(barText(*dialog, u"saveSnapshotWarning"_s)
-                        .contains(losesPage ? u"Choose which keys"_s : u"does not fit its checksum"_s));
+                        .contains(losesPage ? u"Choose which keys"_s : u"Checksum mismatch"_s));
         const auto *const status = dialog->findChild<QLabel *>(u"saveSnapshotStatus"_s);
         if (!losesPage) {
             saveTo(*dialog, state.filePath(u"new.db"_s));

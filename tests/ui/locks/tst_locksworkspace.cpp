@@ -188,7 +188,7 @@ void TestLocksWorkspace::whatCannotBeReadSaysWhy()
     open();
     auto *nothing = part<EmptyView>("locksNothing");
     QTRY_COMPARE(nothing->title(), QStringLiteral("No locks found so far"));
-    QVERIFY(part<QLabel>("locksDoubt")->text().contains(QStringLiteral("not allowed")));
+    QVERIFY(part<QLabel>("locksDoubt")->text().contains(QStringLiteral("Permission denied")));
     m_locks->failure.reset();
     m_locks->set("a", {"1"});
     action("locks.refresh")->trigger();
@@ -202,14 +202,13 @@ void TestLocksWorkspace::theListFollowsTheStore()
     open();
     const auto *list = part<QTreeView>("locksList");
     QTRY_COMPARE(rows(list),
-                 QStringLiteral("Others wait;/_locks/b|1|2 waiting;Held;/_locks/a|9|nobody").split(u';'));
+                 QStringLiteral("Contended;/_locks/b|1|2 waiting;Held;/_locks/a|9|nobody").split(u';'));
     QVERIFY(choose("b"));
     m_locks->set("aa", {"5"});
     m_locks->set("a", {});
     m_locks->set("b", {"2", "3"}, 0);
     QTRY_COMPARE(rows(list).mid(0, 5),
-                 QStringLiteral(
-                     "Others wait;/_locks/b|2|1 waiting;Held;/_locks/aa|5|nobody;Released while you watched")
+                 QStringLiteral("Contended;/_locks/b|2|1 waiting;Held;/_locks/aa|5|nobody;Recently released")
                      .split(u';'));
     QCOMPARE(list->currentIndex().row(), 1); // the choice stays
     QCOMPARE(part<KeyLabel>("lockTitle")->text(), QStringLiteral("/_locks/b"));
@@ -356,7 +355,7 @@ void TestLocksWorkspace::ownClaimsAreMarked()
     claim->become(State::Held, {}, 0, Error{.kind = ErrorKind::Network});
     const QString text = part<QLabel>("lockClaims")->text();
     QVERIFY2(text.contains(QStringLiteral("cannot be reached")), qPrintable(text));
-    QVERIFY2(text.contains(QStringLiteral("ends when its TTL runs out")), qPrintable(text));
+    QVERIFY2(text.contains(QStringLiteral("expires with its TTL")), qPrintable(text));
 }
 
 void TestLocksWorkspace::renewAndReleaseActOnTheOwnClaim()
@@ -442,7 +441,7 @@ void TestLocksWorkspace::breakingNamesHolderAndCluster()
     QVERIFY(isShown("breakSheet"));
     const QString title = part<QLabel>("breakTitle")->text();
     QVERIFY2(title.contains(QStringLiteral("“job” that 1 holds in payments")), qPrintable(title));
-    QVERIFY(part<QLabel>("breakFacts")->text().contains(QStringLiteral("Next is 2")));
+    QVERIFY(part<QLabel>("breakFacts")->text().contains(QStringLiteral("Next in queue: 2")));
     QVERIFY(part<QPushButton>("breakCancel")->hasFocus()); // the safe one
     QTest::keyClick(part<QPushButton>("breakCancel"), Qt::Key_Return);
     QVERIFY(!isShown("breakSheet"));
@@ -487,6 +486,7 @@ void TestLocksWorkspace::breakingOnProductionWantsItsName()
     QVERIFY(!confirm->isEnabled());
     const auto *badge = part<QWidget>("breakSheet")->findChild<EnvironmentBadge *>();
     QVERIFY(badge && badge->isVisible() && badge->text() == QStringLiteral("PROD"));
+    QVERIFY(part<QLineEdit>("breakTyped")->hasFocus());
     QTest::keyClicks(part<QLineEdit>("breakTyped"), QStringLiteral("payments"));
     QVERIFY(confirm->isEnabled());
     m_session->setReadOnly(true);
@@ -604,7 +604,7 @@ void TestLocksWorkspace::modelsHoldTheirContract()
     QTRY_COMPARE(queue->model()->index(1, 1).data().toString(), QStringLiteral("2"));
     m_locks->set("a", {});
     m_locks->set("b", {});
-    QTRY_VERIFY(rows(list).contains(u"Released while you watched"));
+    QTRY_VERIFY(rows(list).contains(u"Recently released"));
     action("locks.clear")->trigger();
     QCOMPARE(list->model()->rowCount(), 3);
 }

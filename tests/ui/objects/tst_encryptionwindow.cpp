@@ -137,7 +137,7 @@ private slots:
         chooser.show();
         auto *const button = chooser.findChild<QPushButton *>(u"encryptionFile"_s);
         const auto problem = [button] { return button->accessibleDescription(); };
-        QCOMPARE(button->text(), u"Choose a File…");
+        QCOMPARE(button->text(), u"Choose File…");
         button->click();
         QVERIFY(answer(chooser, m_file));
         QTRY_VERIFY(preferences->rules().encryptionKeys());
@@ -166,7 +166,7 @@ private slots:
             return answer(*run.window, path);
         };
         QVERIFY(openFile(m_file));
-        ETCDSCOPE_SOON(run.said().contains(u"Open the cluster or the snapshot first"_s));
+        ETCDSCOPE_SOON(run.said().contains(u"Open the cluster or snapshot first"_s));
         QVERIFY(openFile(snapshot));
         ETCDSCOPE_SOON(run.window->currentSession() && run.window->currentSession()->session().firstLink());
         QVERIFY(openFile(m_file));

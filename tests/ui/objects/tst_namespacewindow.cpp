@@ -32,7 +32,7 @@
 
 using namespace etcdscope;
 
-/// "Restore a Namespace" on a real etcd with the playground's cluster, whose namespace staging gets deleted.
+/// "Restore Namespace" on a real etcd with the playground's cluster, whose namespace staging gets deleted.
 class TestNamespaceWindow : public QObject, TransferFixture
 {
     Q_OBJECT
@@ -285,7 +285,7 @@ private slots:
         const QStringList warnings =
             rowOf("PersistentVolumeClaim").siblingAtColumn(2).data().toString().split(u'·');
         QCOMPARE(warnings.size(), 3);
-        QVERIFY(warnings[0].contains(u"Brings back the claim"));
+        QVERIFY(warnings[0].contains(u"Restores the claim"));
         QVERIFY(warnings[1].contains(u"Cannot be decoded") && warnings[2].contains(u"retained volume disk"));
     }
 
@@ -329,8 +329,8 @@ private slots:
                  QStringLiteral("kind: Secret"));
         preview->selectAll();
         QTest::keyClick(preview, Qt::Key_C, Qt::ControlModifier);
-        QVERIFY(QGuiApplication::clipboard()->text().startsWith(u"# The dots are masks"));
-        QVERIFY(tells("namespaceMessage", "The copy has masks"));
+        QVERIFY(QGuiApplication::clipboard()->text().startsWith(u"# Secret values are masked"));
+        QVERIFY(tells("namespaceMessage", "were copied masked"));
 
         QVERIFY(w->click("namespaceShowValues"));
         ETCDSCOPE_SOON(previewed().contains(password));
@@ -374,7 +374,7 @@ private slots:
         QVERIFY(enterRevision("99999") && tells("namespaceEmpty", "does not exist yet"));
         ctl("compact " + QByteArray::number(newest()));
         QVERIFY(enterRevision(QByteArray::number(whole)) && tells("namespaceEmpty", "has been compacted"));
-        QVERIFY(enterRevision(" ") && tells("namespaceEmpty", "There is no namespace staging"));
+        QVERIFY(enterRevision(" ") && tells("namespaceEmpty", "Namespace staging not found"));
     }
 
     void theTimelineLeadsToTheRestore()
@@ -399,7 +399,7 @@ private slots:
         const qint64 whole = newest();
         put({m_cluster.keys.back()});
         QVERIFY(restoreAt("/registry/namespaces/staging") && enterRevision(QByteArray::number(whole)));
-        QVERIFY(tells("namespaceFate", "is being deleted in prod") && tells("namespaceCount", "7 of 13"));
+        QVERIFY(tells("namespaceFate", "terminating in prod") && tells("namespaceCount", "7 of 13"));
     }
 
     void timeTravelHandsOverItsRevision()

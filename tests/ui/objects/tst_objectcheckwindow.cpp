@@ -169,7 +169,7 @@ private slots:
         QVERIFY(w->says("adviceEffect", "encrypts this resource with key2")); // the selection has stayed
         QCOMPARE(copiedCommand("key1"), "kubectl get secrets -A -o json | kubectl replace -f -");
         QVERIFY(w->row("objectFindings", "key2").contains("current key") &&
-                w->row("objectFindings", "key3").contains("No object needs"));
+                w->row("objectFindings", "key3").contains("No object uses"));
         QVERIFY(w->select("adviceObjects", "shop/aescbc"));
         QTest::keyClick(w->part("adviceObjects"), Qt::Key_Return);
         ETCDSCOPE_SOON(keys().lastOpened() == "/registry/secrets/shop/aescbc");
@@ -185,13 +185,11 @@ private slots:
         open(healthyShop());
         QVERIFY(w->trigger("objects.check") && w->says("objectCheckRun", "Stop"));
         w->part<QAbstractButton>("objectCheckRun")->click();
-        QVERIFY(w->says("objectCheckTitle", "The check was stopped") &&
-                w->says("objectCheckGaps", "not checked"));
+        QVERIFY(w->says("objectCheckTitle", "Check stopped") && w->says("objectCheckGaps", "not checked"));
 
         m_server.kill();
-        const bool hasFailed =
-            w->click("objectCheckRun") && tells("objectCheckTitle", "The check has failed");
-        QVERIFY(m_server.restart() && hasFailed && w->says("objectCheckNothing", "Nothing is known"));
+        const bool hasFailed = w->click("objectCheckRun") && tells("objectCheckTitle", "Check failed");
+        QVERIFY(m_server.restart() && hasFailed && w->says("objectCheckNothing", "may have problems"));
     }
 
     void aLargeClusterIsNotReadBeforeTheUserAgrees()

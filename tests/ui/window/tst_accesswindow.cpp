@@ -53,14 +53,14 @@ private slots:
         addAlice();
         QVERIFY(w->trigger("access.enable") && w->says("accountDanger", "lose all access: idle") &&
                 confirmPassword("secret-r"));
-        QVERIFY(w->says("accessState", "is on") && !works("get /app/a"));
+        QVERIFY(w->says("accessState", "enabled") && !works("get /app/a"));
         QVERIFY(works("--user=alice:secret-a get /app/a") && !works("--user=alice:secret-a put /app/a 1") &&
                 works("--user=root:secret-r put /b 1"));
         ETCDSCOPE_SOON(w->view->session().firstLink()->keys().index().find("/b") &&
                        w->view->summary().user == u"root");
 
         QVERIFY(w->select("accessList", "root|root") && w->trigger("access.delete") &&
-                w->says("accountProblem", "have to stay"));
+                w->says("accountProblem", "are required"));
         QVERIFY(w->trigger("access.password") && confirmPassword("secret-2") &&
                 works("--user=root:secret-2 get /b"));
         QVERIFY(w->trigger("access.newUser") && w->type("accountName", "robot") &&
@@ -73,7 +73,7 @@ private slots:
         QCOMPARE(namelessWidgets(w->window) + misnamedButtons(w->window), QString());
 
         QVERIFY(w->trigger("access.disable") && w->confirm("account", true));
-        QVERIFY(w->says("accessState", "is off") && works("put /b 2"));
+        QVERIFY(w->says("accessState", "disabled") && works("put /b 2"));
         QVERIFY(log.contains(u"alice") && !log.contains(u"secret"));
         w.reset();
     }
@@ -90,16 +90,16 @@ private slots:
         addAlice();
         QVERIFY(w->trigger("access.enable") && confirmPassword("pw"));
         QVERIFY(w->trigger("access.exclude") && w->type("permissionKey", "/app/secret/"));
-        QVERIFY(w->says("accountEffect", "are denied: /app/secret/x\nKeys that stay allowed: /app/a\n") &&
+        QVERIFY(w->says("accountEffect", "Denied keys: /app/secret/x\nKeys still allowed: /app/a\n") &&
                 w->confirm("account"));
         QVERIFY(w->type("questionKey", "/l") && w->says("mayWriteWhy", "odd would") &&
                 w->click("mayWriteGive"));
-        QVERIFY(w->says("accountEffect", "~ and all after it") && w->confirm("account"));
+        QVERIFY(w->says("accountEffect", "~ and all later keys") && w->confirm("account"));
         // etcd would keep the old permission, because another one has the same first key.
-        QVERIFY(press("odd, /k up to /n (excluded): read, write") && w->choose("permissionUses", "Read") &&
+        QVERIFY(press("odd, /k to /n (exclusive): read, write") && w->choose("permissionUses", "Read") &&
                 w->confirm("account"));
         QVERIFY(w->says("mayWrite", "no") && w->says("mayReadWhy", "Through odd"));
-        QVERIFY(cell("odd, /k up to /n (excluded): read").data(PermissionMatrix::DecidesRole).toBool());
+        QVERIFY(cell("odd, /k to /n (exclusive): read").data(PermissionMatrix::DecidesRole).toBool());
 
         for (const QByteArray key : {"/app", "/app/", "/app/a", "/app/secret", "/app/secret/x",
                                      "/app/secret0", "/k", "/l", "/n", "/w\xff\xff", "/x", "~z"}) {
@@ -107,7 +107,7 @@ private slots:
             QVERIFY2(w->says("mayRead", "yes") == works("--user=alice:secret-a get " + key), key.constData());
             QVERIFY2(w->says("mayWrite", "yes") == works("--user=alice:secret-a put " + key + " 1"),
                      key.constData());
-            QVERIFY(w->choose("questionExtent", "All"));
+            QVERIFY(w->choose("questionExtent", "As Prefix"));
             QVERIFY2(w->says("mayRead", "yes") == works("--user=alice:secret-a get --prefix " + key),
                      key.constData());
         }
@@ -115,13 +115,13 @@ private slots:
 
         const QAbstractItemModelTester tester(w->part<QTableView>("matrix")->model(),
                                               QAbstractItemModelTester::FailureReportingMode::Fatal);
-        QVERIFY(press("odd, /k alone: read, write") && w->choose("permissionUses", "Nothing") &&
+        QVERIFY(press("odd, /k (single key): read, write") && w->choose("permissionUses", "None") &&
                 w->confirm("account") && !works("--user=alice:secret-a put /k 1"));
-        QVERIFY(press("odd, alice has this role: yes") && w->says("accountEffect", "loses reading") &&
+        QVERIFY(press("odd, alice has this role: yes") && w->says("accountEffect", "loses read access") &&
                 w->confirm("account") && !works("--user=alice:secret-a get /l"));
-        QVERIFY(w->trigger("access.permit") && w->choose("permissionExtent", "Every") &&
+        QVERIFY(w->trigger("access.permit") && w->choose("permissionExtent", "All keys") &&
                 w->confirm("account") && works("--user=alice:secret-a get --from-key \x01"));
-        QVERIFY(w->click("matrixByUser") && cell("alice, / and below: read").isValid());
+        QVERIFY(w->click("matrixByUser") && cell("alice, / (prefix): read").isValid());
     }
 
     void aRightThatOthersTookStaysAway()
@@ -141,11 +141,12 @@ private slots:
         addAlice();
         QVERIFY(w->trigger("access.enable") && confirmPassword("pw"));
         w->view->setLogin({u"alice"_s, u"secret-a"_s});
-        ETCDSCOPE_SOON(w->says("accessDoubt", "lack the role root"));
+        ETCDSCOPE_SOON(w->says("accessDoubt", "Without the root role"));
         QVERIFY(w->row("accessList", "root").isEmpty() && w->type("questionKey", "/app/x") &&
                 w->says("mayReadWhy", "Through reader"));
-        QVERIFY(
-            w->view->findChild<QAction *>(u"access.newUser"_s)->toolTip().contains(u"needs the role root"));
+        QVERIFY(w->view->findChild<QAction *>(u"access.newUser"_s)
+                    ->toolTip()
+                    .contains(u"requires the root role"));
         QVERIFY(works("--user=root:pw user grant-role alice root"));
         QVERIFY(w->trigger("access.delete") && w->says("accountDanger", "signed in as alice") &&
                 !w->part("accountConfirm")->isEnabled());
@@ -157,11 +158,11 @@ private slots:
         open(settingsAt(wire.port(), Transport::Gateway));
         wire.loseAnswersTo("/auth/enable");
         QVERIFY(w->trigger("access.enable") && confirmPassword("pw"));
-        QVERIFY(w->says("accessState", "is on") && w->select("accessList", "root|root"));
+        QVERIFY(w->says("accessState", "enabled") && w->select("accessList", "root|root"));
         wire.loseAnswersTo("/user/changepw");
         QVERIFY(w->trigger("access.password") && w->type("accountPassword", "x") &&
                 w->type("accountRepeated", "x\r"));
-        ETCDSCOPE_SOON(w->says("accessMessage", "may have happened"));
+        ETCDSCOPE_SOON(w->says("accessMessage", "may have been applied"));
         QCOMPARE(w->view->session().settings().login.password, u"x");
         QVERIFY(w->select("accessList", "root|root"));
     }
@@ -185,21 +186,21 @@ private slots:
         QVERIFY(w->trigger("access.enable") && confirmPassword("pw") && w->says("accessDoubt", "guest"));
         QVERIFY(mayWrite({}, "/a", "allowed") && mayWrite(alice, "/app/a", "refused") &&
                 !works("user get alice"));
-        QVERIFY(press("guest, every key: read, write") && w->choose("permissionUses", "Nothing") &&
+        QVERIFY(press("guest, all keys: read, write") && w->choose("permissionUses", "None") &&
                 w->confirm("account"));
-        QVERIFY(press("reader, /app/ and below: read") && w->choose("permissionUses", "Write") &&
+        QVERIFY(press("reader, /app/ (prefix): read") && w->choose("permissionUses", "Write") &&
                 w->confirm("account"));
         QVERIFY(mayWrite({}, "/a", "refused") && mayWrite(alice, "/app/a", "allowed") &&
                 mayWrite(alice, "/a", "refused"));
         QVERIFY(w->type("questionKey", "/app/../x") && w->says("mayWrite", "no") &&
                 w->type("questionKey", "//app/x") && w->says("mayWrite", "yes"));
-        QVERIFY(w->trigger("access.permit") && w->choose("permissionExtent", "One") &&
+        QVERIFY(w->trigger("access.permit") && w->choose("permissionExtent", "Single") &&
                 w->type("permissionKey", "/x*y") && w->choose("permissionUses", "Write") &&
                 w->confirm("account"));
-        QVERIFY(cell("reader, /x*y alone: write").isValid() && mayWrite(alice, "/x*y", "allowed") &&
+        QVERIFY(cell("reader, /x*y (single key): write").isValid() && mayWrite(alice, "/x*y", "allowed") &&
                 mayWrite(alice, "/xzy", "refused"));
         QVERIFY(w->select("accessList", "reader|1 user") && w->trigger("access.delete") &&
-                w->confirm("account") && w->select("accessList", "alice|may do nothing"));
+                w->confirm("account") && w->select("accessList", "alice|no permissions"));
         QVERIFY(w->trigger("access.disable") && w->confirm("account", true) && mayWrite({}, "/a", "allowed"));
     }
 
@@ -208,7 +209,7 @@ private:
     {
         w = std::make_unique<DrivenWindow>(std::vector{keysWorkspace(), accessWorkspace()}, settings);
         QVERIFY(w->trigger("view.access"));
-        ETCDSCOPE_SOON(w->says("accessDoubt", "Everybody may do everything"));
+        ETCDSCOPE_SOON(w->says("accessDoubt", "All clients have full access"));
     }
     /// She may read below /app/, and is selected afterwards.
     void addAlice() const

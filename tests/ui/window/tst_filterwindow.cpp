@@ -235,7 +235,7 @@ private slots:
         ctl("put /d k8s:enc:aescbc:v1:key1:0123456789abcdef0123456789abcdef");
         QVERIFY(w->trigger("watch.pause"));
         ETCDSCOPE_SOON(column("eventTable", 1) == "2 4 7 8 9" &&
-                       w->says("watchProblem", "could not be judged"));
+                       w->says("watchProblem", "could not be matched"));
 
         const QJsonObject states = w->view->workspaceStates();
         w.reset();

@@ -36,15 +36,15 @@ private slots:
         open(server, Profile::ApiChoice::V3);
         QVERIFY(w->select("locksList", "/service/shop/leader"));
         const QByteArray row = w->row("locksList", "/service/shop/leader");
-        QVERIFY2(row.contains("leader key on a lease") && row.contains("pg-1"), row.constData());
+        QVERIFY2(row.contains("leader key with a lease") && row.contains("pg-1"), row.constData());
         QCOMPARE(w->row("locksList", "optime") + w->row("locksList", "members"), QByteArray());
-        ETCDSCOPE_SOON(w->says("lockAdvice", "does not tell which program"));
+        ETCDSCOPE_SOON(w->says("lockAdvice", "does not record which application"));
         QVERIFY(!w->part("locks.joinButton"));
 
         server.etcdctl({"del", "/service/shop/leader"});
         server.etcdctl({"put", lease, "/service/shop/leader", "pg-2"});
         ETCDSCOPE_SOON(w->says("lockFacts", "Led by pg-2") &&
-                       w->row("lockQueue", "pg-1").contains("led until"));
+                       w->row("lockQueue", "pg-1").contains("leader until"));
         QVERIFY(w->select("lockQueue", "pg-2") && w->trigger("locks.break"));
         QVERIFY(w->says("breakTitle", "pg-2") && w->says("breakFacts", "failover"));
         QVERIFY(!w->says("breakFacts", "Nobody is waiting") && w->confirm("break"));

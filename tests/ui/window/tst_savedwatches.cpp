@@ -58,7 +58,7 @@ private slots:
         ETCDSCOPE_SOON(w->row("watchList", "watching").contains("notifies"));
         QVERIFY(w->row("watchList", "/paused").contains("paused ·") &&
                 w->row("watchList", "/once").isEmpty());
-        QVERIFY(w->says("watchMessage", "while it was closed were not watched"));
+        QVERIFY(w->says("watchMessage", "before this tab was reopened"));
         ctl("put /paused 1");
         ctl("put /a/seen 1");
         const EventLog &log = w->view->findChild<WatchWorkspace *>()->log();

@@ -148,11 +148,11 @@ private slots:
         action("keys.history")->trigger();
         ETCDSCOPE_SOON(shows(u"red"_s) && shows(u"A snapshot cannot be changed."_s));
         selectKey(*view(), "/app/leased");
-        ETCDSCOPE_SOON(shows(u"Its lease was granted for 1 h."_s));
+        ETCDSCOPE_SOON(shows(u"Lease granted for 1 h."_s));
         QVERIFY(!shows(u"Expires"_s) && !shows(u"59 min"_s));
 
         part<QAbstractButton>("keyLeaseLink")->click();
-        ETCDSCOPE_SOON(shows(u"granted for 1 h"_s) && shows(u"In the snapshot"_s) && part("leaseKeys") &&
+        ETCDSCOPE_SOON(shows(u"granted TTL 1 h"_s) && shows(u"In the snapshot"_s) && part("leaseKeys") &&
                        shows(u"1 key"_s));
         QVERIFY(view()->showWorkspace("access"));
         ETCDSCOPE_SOON(shows(u"alice"_s) && shows(u"reader"_s));
@@ -217,13 +217,13 @@ private slots:
         QTRY_VERIFY(m_run->said().startsWith(u"A running etcd has locked data/db."));
 
         openFromMenu(copyWith(u"cut.db"_s, [](const QByteArray &bytes) { return bytes.left(10'000); }));
-        QTRY_VERIFY(m_run->said().contains(u"cut short"));
+        QTRY_VERIFY(m_run->said().contains(u"truncated"));
         QCOMPARE(view()->summary().alert.word, u"Damaged"_s);
 
         const QString changed =
             copyWith(u"bit.db"_s, [](QByteArray bytes) { return bytes.replace("green", "greet"); });
         openFromMenu(changed);
-        QTRY_VERIFY(m_run->said().contains(u"checksum does not fit"));
+        QTRY_VERIFY(m_run->said().contains(u"checksum mismatch"));
         QTRY_COMPARE(view()->summary().state, u"damaged snapshot at r 6"_s);
         QVERIFY(QFile::resize(changed, 0));
         selectKey(*view(), "/app/colour");
@@ -261,7 +261,7 @@ private slots:
         openFromMenu(pack(u"week.tgz"_s, {u"monday.db"_s, u"tuesday.db"_s}));
         QTRY_VERIFY(m_run->said().startsWith(u"week.tgz contains several databases: monday.db, tuesday.db."));
         openFromMenu(pack(u"other.tgz"_s, {u"notes"_s}));
-        QTRY_COMPARE(m_run->said(), u"other.tgz contains no snapshot of etcd 3, only notes."_s);
+        QTRY_COMPARE(m_run->said(), u"other.tgz contains no etcd 3 snapshot, only notes."_s);
         openFromMenu(backup);
         ETCDSCOPE_SOON(isOpen());
     }

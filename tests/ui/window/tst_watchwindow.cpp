@@ -61,8 +61,8 @@ private slots:
         ETCDSCOPE_SOON(rows() == "4 /doot/watch changed 1 → 2|");
         QVERIFY(ask("/none", "") && w->type("watchTimeout", "1 s") && w->confirm("newWatch") &&
                 w->select("watchList", "timed out"));
-        QVERIFY(ask("/a", "1") && w->choose("watchExtent", "A range") && w->type("watchEnd", "/e") &&
-                w->choose("watchKinds", "Only deletes") && w->confirm("newWatch"));
+        QVERIFY(ask("/a", "1") && w->choose("watchExtent", "Key range") && w->type("watchEnd", "/e") &&
+                w->choose("watchKinds", "Deletes only") && w->confirm("newWatch"));
         const QByteArray lease = QByteArray::number(leaseWithKeys(*server, 600, {"/doot/watch", "/z"}), 16);
         ctl("lease revoke " + lease);
         ETCDSCOPE_SOON(rows() == "8 /doot/watch deleted had lease " + lease.rightJustified(16, '0') + '|');

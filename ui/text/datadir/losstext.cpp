@@ -16,7 +16,7 @@ QString LossText::headline(const DatabaseLoss &loss, const MemberFiles *member)
     if (loss.missingBytes == 0 && loss.isEndLost && loss.certainKeys == 0 && loss.uncertainKeys == 0)
         return tr("The database is missing, or none of its keys can be read.");
     if (loss.missingBytes > 0)
-        return tr("The database was cut short.");
+        return tr("The database is truncated.");
     const bool isProven = loss.badPages > 0 || !loss.gaps.empty() || loss.isGarbled || loss.usesOlderMeta ||
                           !loss.damagedBuckets.isEmpty();
     return !isProven && loss.zeroedValues > 0 ? tr("The database may be damaged.")
@@ -25,7 +25,7 @@ QString LossText::headline(const DatabaseLoss &loss, const MemberFiles *member)
 
 QString LossText::cutChecksum()
 {
-    return tr("The checksum at the end of this snapshot is cut short, so the file could not be verified, and "
+    return tr("The checksum at the end of this snapshot is truncated, so the file could not be verified, and "
               "etcdutl snapshot restore would refuse it without --skip-hash-check.");
 }
 
@@ -40,7 +40,7 @@ QString LossText::extraBytes(qint64 count)
 
 QString LossText::logBeside()
 {
-    return tr("This is only the database of a member. The write-ahead log beside it may have newer changes.");
+    return tr("This is only the database of a member. The WAL beside it may have newer changes.");
 }
 
 QString LossText::shownKeys(const DatabaseLoss &loss)
@@ -52,12 +52,12 @@ QString LossText::shownKeys(const DatabaseLoss &loss)
     if (loss.shown == RecoveryChoice::Keys::Uncertain)
         return loss.certainKeys == 0
                    ? tr("No key is certain. The uncertain ones are shown: %1.").arg(uncertain)
-                   : tr("Only uncertain keys are shown: %1. Certain ones left out: %2.")
+                   : tr("Only uncertain keys are shown: %1. Certain ones hidden: %2.")
                          .arg(uncertain, certain);
     if (loss.uncertainKeys == 0)
         return tr("All keys that could be read are certain: %1.").arg(certain);
     return loss.shown == RecoveryChoice::Keys::Certain
-               ? tr("Only certain keys are shown: %1. Uncertain ones left out: %2.").arg(certain, uncertain)
+               ? tr("Only certain keys are shown: %1. Uncertain ones hidden: %2.").arg(certain, uncertain)
                : tr("Certain keys (%1) and uncertain ones (%2) are shown together.").arg(certain, uncertain);
 }
 
@@ -89,7 +89,7 @@ QStringList LossText::details(const DatabaseLoss &loss)
     if (loss.missingBytes > 0)
         sentences += tr("Missing at the end of the file: %1.").arg(formatSize(loss.missingBytes));
     if (loss.badPages > 0)
-        sentences += tr("Pages that cannot be read: %1.").arg(formatNumber(loss.badPages));
+        sentences += tr("Unreadable pages: %1.").arg(formatNumber(loss.badPages));
     if (loss.usesOlderMeta)
         sentences += tr("The last commit is damaged or may be lost, so this may be the state before it.");
     if (loss.isGarbled)
@@ -113,14 +113,13 @@ QStringList LossText::details(const DatabaseLoss &loss)
     if (loss.isEndLost)
         sentences += tr("The newest changes are lost, so the last revision is not known.");
     if (loss.looseVersions > 0)
-        sentences +=
-            tr("Changes found on pages that nothing points to: %1.").arg(formatNumber(loss.looseVersions));
+        sentences += tr("Changes found on unreferenced pages: %1.").arg(formatNumber(loss.looseVersions));
 
     const QByteArrayList &buckets = loss.damagedBuckets;
     if (buckets.contains("lease"))
         sentences += tr("Leases may be missing.");
     if (buckets.contains("auth") || buckets.contains("authUsers") || buckets.contains("authRoles"))
-        sentences += tr("Users and roles may be missing, or whether authentication is on.");
+        sentences += tr("Users, roles or the authentication status may be missing.");
     if (buckets.contains("members") || buckets.contains("alarm"))
         sentences += tr("Members and alarms may be missing.");
     return sentences;
@@ -128,7 +127,7 @@ QStringList LossText::details(const DatabaseLoss &loss)
 
 QString LossText::lostChecksum()
 {
-    return tr("The file is cut short. If it had a checksum, that is lost.");
+    return tr("The file is truncated. If it had a checksum, that is lost.");
 }
 
 QString LossText::applied(const SnapshotFacts &facts)
@@ -136,12 +135,11 @@ QString LossText::applied(const SnapshotFacts &facts)
     if (facts.appliedRequests == 0)
         return {};
     const QString origin =
-        facts.choice.ignoresDatabase ? tr("The damaged database is left out.") + u' ' : QString();
+        facts.choice.ignoresDatabase ? tr("The damaged database is ignored.") + u' ' : QString();
     return origin +
            (facts.choice.apply == RecoveryChoice::Apply::All
-                ? tr("Requests of the log that are applied in memory, agreed or not: %1. The files are "
-                     "unchanged.")
-                : tr("Agreed requests of the log that are applied in memory: %1. The files are unchanged."))
+                ? tr("WAL requests applied in memory, committed or not: %1. The files are unchanged.")
+                : tr("Committed WAL requests applied in memory: %1. The files are unchanged."))
                .arg(formatNumber(facts.appliedRequests));
 }
 

@@ -42,7 +42,7 @@ public:
             sayNoLog();
             break;
         case LogNotRead:
-            sayNotRead(u"wal-unreadable"_s, tr("The write-ahead log of %1 cannot be read."));
+            sayNotRead(u"wal-unreadable"_s, tr("The WAL of %1 cannot be read."));
             break;
         case NoDatabase:
             sayNoDatabase();
@@ -54,8 +54,8 @@ public:
             sayDamagedDatabase();
             break;
         case DatabaseBehind:
-            say(u"db-behind"_s, tr("Old database"),
-                tr("%1 does not start because its database is behind its log."));
+            say(u"db-behind"_s, tr("Outdated database"),
+                tr("%1 does not start because its database is behind its WAL."));
             m_text.detail =
                 tr("The database ends at entry %1, but etcd needs one that has reached its last snapshot. "
                    "That happens when a file is put back from a backup, or a disk loses writes.")
@@ -63,11 +63,11 @@ public:
             addReplacement();
             break;
         case DatabaseAhead:
-            say(u"db-ahead"_s, tr("Short log"),
-                tr("%1 may not start because its log ends before its database."));
+            say(u"db-ahead"_s, tr("Truncated WAL"),
+                tr("%1 may not start because its WAL ends before its database."));
             m_text.detail =
-                tr("The database has applied entry %1, but the log ends at %2. With a leader, etcd may "
-                   "stop with “tocommit is out of range”. Alone, it skips new requests.")
+                tr("The database has applied entry %1, but the WAL ends at %2. With a leader, etcd may stop "
+                   "with “tocommit is out of range”. Alone, it skips new requests.")
                     .arg(formatNumber(m_fault.index), formatNumber(m_files.log->facts().lastIndex));
             addReplacement();
             break;
@@ -107,8 +107,8 @@ private:
         m_text.numbered = QStringList{
             tr("Keep a copy of the data directory before you start etcd on it again. etcd changes "
                "the files even when it fails."),
-            isAlone ? tr("This is the only voter. Restore it from a backup, or from a snapshot that you "
-                         "save from these files.")
+            isAlone ? tr("This is the only voting member. Restore it from a backup, or from a snapshot that "
+                         "you save from these files.")
                     : tr("While the other members have a quorum, remove this member, move its data "
                          "directory away, and add the member again. It gets all data from the leader.")};
         m_text.steps += m_text.numbered;
@@ -122,13 +122,13 @@ private:
     {
         using enum RaftLogFault::Kind;
         const QString segment = printable(fault.segment.toUtf8());
-        const QString place = tr("The fault is in %1 at byte %2, after entry %3.")
+        const QString place = tr("The damage is in %1 at byte %2, after entry %3.")
                                   .arg(segment, formatNumber(fault.offset), formatNumber(fault.lastIndex));
         if (fault.kind == TornTail) {
-            say(u"wal-torn"_s, tr("Torn record"), tr("The last record in the log of %1 is incomplete."));
+            say(u"wal-torn"_s, tr("Torn record"), tr("The last record in the WAL of %1 is incomplete."));
             m_text.detail = place;
-            m_text.steps +=
-                tr("That is usual after a power cut. Start the member: etcd drops the record by itself.");
+            m_text.steps += tr(
+                "This is normal after a power failure. Start the member: etcd drops the record by itself.");
             m_text.severity = m_fault.effect == Effect::Starts ? Severity::Note : Severity::Warning;
             if (m_fault.effect != Effect::Starts)
                 m_text.steps +=
@@ -137,14 +137,14 @@ private:
             return;
         }
         if (fault.kind == Unreadable) {
-            sayNotRead(u"wal-unreadable"_s, tr("The write-ahead log of %1 cannot be read."));
+            sayNotRead(u"wal-unreadable"_s, tr("The WAL of %1 cannot be read."));
             m_text.detail = place;
             return;
         }
         if (fault.kind == MissingSegment) {
-            say(u"wal-segment-missing"_s, tr("Incomplete log"),
-                m_stops ? tr("%1 does not start because a segment of its write-ahead log is missing.")
-                        : tr("%1 may not start because a segment of its write-ahead log is missing."));
+            say(u"wal-segment-missing"_s, tr("Incomplete WAL"),
+                m_stops ? tr("%1 does not start because a segment of its WAL is missing.")
+                        : tr("%1 may not start because a segment of its WAL is missing."));
             m_text.detail = tr("The gap is before %1.").arg(segment);
         } else {
             const QString id = fault.kind == WrongChecksum    ? u"wal-checksum"_s
@@ -152,32 +152,31 @@ private:
                                : fault.kind == MissingEntries ? u"wal-entries-missing"_s
                                : fault.kind == OtherMember    ? u"wal-other-member"_s
                                                               : u"wal-malformed"_s;
-            say(id, tr("Damaged log"),
-                m_stops ? tr("%1 does not start because its write-ahead log is damaged.")
-                        : tr("%1 may not start because its write-ahead log is damaged."));
-            m_text.detail = (fault.kind == WrongChecksum    ? tr("A checksum is wrong.")
-                             : fault.kind == CutShort       ? tr("A segment ends early.")
+            say(id, tr("Damaged WAL"),
+                m_stops ? tr("%1 does not start because its WAL is damaged.")
+                        : tr("%1 may not start because its WAL is damaged."));
+            m_text.detail = (fault.kind == WrongChecksum    ? tr("Checksum mismatch.")
+                             : fault.kind == CutShort       ? tr("A segment is truncated.")
                              : fault.kind == MissingEntries ? tr("Entries are missing.")
                              : fault.kind == OtherMember    ? tr("A segment belongs to another member.")
                                                             : tr("A record is malformed.")) +
                             u' ' + place;
         }
         if (fault.looksTorn)
-            m_text.detail += u' ' + tr("etcd takes this for the end of the log, and drops all that follows.");
+            m_text.detail += u' ' + tr("etcd treats this as the end of the WAL, and drops all that follows.");
         addReplacement();
     }
 
     void sayNoLog()
     {
-        say(u"wal-missing"_s, tr("No log"),
-            m_stops ? tr("%1 does not start because its write-ahead log is empty.")
-                    : tr("The write-ahead log of %1 is not among these files."));
+        say(u"wal-missing"_s, tr("No WAL"),
+            m_stops ? tr("%1 does not start because its WAL is empty.")
+                    : tr("The WAL of %1 is not among these files."));
         if (!m_stops) {
             m_text.severity = Severity::Warning;
-            m_text.detail = tr("The newest writes may be only in the log.");
-            m_text.steps +=
-                tr("If the member runs with --wal-dir, its log is there, and nothing is wrong. To see "
-                   "both, open one archive with both folders. Otherwise the log is lost.");
+            m_text.detail = tr("The newest writes may be only in the WAL.");
+            m_text.steps += tr("If the member runs with --wal-dir, its WAL is there, and nothing is wrong. "
+                               "To see both, open one archive with both folders. Otherwise the WAL is lost.");
         }
         addReplacement();
     }
@@ -191,7 +190,7 @@ private:
             m_text.steps += tr("Stop the member, or save a snapshot of it and open that.");
             return;
         }
-        m_text.detail = m_fault.words.isEmpty() ? QString() : tr("The cause: %1.").arg(m_fault.words);
+        m_text.detail = m_fault.words.isEmpty() ? QString() : tr("Cause: %1.").arg(m_fault.words);
         m_text.steps += tr("Check the permissions and the disk, or open a copy that you may read.");
     }
 
@@ -202,7 +201,7 @@ private:
                     : tr("The database of %1 is not among these files, or is empty."));
         if (m_fault.effect == Effect::Starts) {
             m_text.steps +=
-                tr("The log begins with the first entry, so etcd makes the database again when it starts.");
+                tr("The WAL begins with the first entry, so etcd rebuilds the database when it starts.");
             return;
         }
         if (!m_files.databaseName.isEmpty())
@@ -223,10 +222,10 @@ private:
                 : tr("%1 may not start because its database is damaged."));
         const std::optional<DatabaseLoss> &loss = m_files.facts().loss;
         m_text.detail = m_files.facts().choice.ignoresDatabase
-                            ? tr("This tab leaves it out, and shows the keys that the log gives.")
+                            ? tr("This tab ignores it, and shows the keys rebuilt from the WAL.")
                         : loss && !m_files.databaseName.isEmpty()
                             ? LossText::details(*loss).join(u' ')
-                            : tr("The file snap/db is no database of etcd.");
+                            : tr("The file snap/db is not an etcd database.");
         addReplacement();
     }
 
@@ -235,30 +234,29 @@ private:
         const bool starts = m_fault.effect == Effect::Starts;
         say(u"snap-file-missing"_s, tr("No snapshot file"),
             m_stops  ? tr("%1 does not start because a snapshot file is missing.")
-            : starts ? tr("A snapshot file of %1 is missing, but etcd does without it.")
+            : starts ? tr("A snapshot file of %1 is missing, but etcd does not need it.")
                      : tr("%1 may not start because a snapshot file is missing."));
-        m_text.detail = tr("The log names snap/%1, which is missing or damaged. That file has no keys of v3.")
-                            .arg(m_fault.words);
+        m_text.detail =
+            tr("The WAL refers to snap/%1, which is missing or damaged. That file has no v3 keys.")
+                .arg(m_fault.words);
         if (!starts)
             return addReplacement();
         m_text.severity = Severity::Note;
-        m_text.steps += tr("Start the member. It reads its log from an earlier point.");
+        m_text.steps += tr("Start the member. It reads its WAL from an earlier point.");
     }
 
     void sayAlarm()
     {
         m_text.severity = Severity::Critical;
-        m_text.detail =
-            tr("The alarm does not stop the start. But /health fails, so a liveness probe may restart "
-               "the member again and again.");
+        m_text.detail = tr("The alarm does not prevent startup, but /health fails, so a liveness probe may "
+                           "keep restarting the member.");
         if (m_fault.words == u"NOSPACE") {
-            say(u"no-space"_s, tr("Full"), tr("%1 refuses writes because the alarm NOSPACE is raised."));
-            m_text.steps +=
-                tr("Start the member. Then compact the history, defragment each member, and disarm the "
-                   "alarm. If the keys need more room, raise --quota-backend-bytes.");
+            say(u"no-space"_s, tr("Full"), tr("%1 refuses writes because the NOSPACE alarm is active."));
+            m_text.steps += tr("Start the member. Then compact the history, defragment each member, and "
+                               "disarm the alarm. If the keys need more space, raise --quota-backend-bytes.");
             return;
         }
-        say(u"corrupt"_s, tr("Corrupt"), tr("%1 refuses writes because the alarm CORRUPT is raised."));
+        say(u"corrupt"_s, tr("Corrupt"), tr("%1 refuses writes because the CORRUPT alarm is active."));
         m_text.steps +=
             tr("The members' data differed. Find the member that is wrong, remove it and add it again, "
                "and only then disarm the alarm.");

@@ -78,9 +78,9 @@ MemberFaultText MemberFilesText::verdict(const MemberFiles &files)
 {
     if (!files.faults.empty())
         return faults(files).front();
-    return {.headline = tr("Nothing is wrong with these files."),
-            .steps = {tr("If the member does not start, look elsewhere: at its flags, certificates, disk or "
-                         "peers. etcd's own log tells more.")}};
+    return {.headline = tr("No problems found in these files."),
+            .steps = {tr(
+                "If the member does not start, check its flags, certificates, disk, peers and etcd log.")}};
 }
 
 std::vector<MemberFaultText> MemberFilesText::faults(const MemberFiles &files)
@@ -95,9 +95,8 @@ std::vector<MemberFaultText> MemberFilesText::faults(const MemberFiles &files)
 
 QString MemberFilesText::inUse(const MemberFiles &files)
 {
-    return files.isInUse
-               ? tr("A member is running on these files. This is how they were when they were opened.")
-               : QString();
+    return files.isInUse ? tr("A member is running on these files. They are shown as they were when opened.")
+                         : QString();
 }
 
 MemberFilesText::Card MemberFilesText::databaseCard(const MemberFiles &files)
@@ -109,7 +108,7 @@ MemberFilesText::Card MemberFilesText::databaseCard(const MemberFiles &files)
                 .title = files.facts().choice.ignoresDatabase ? tr("The database is damaged")
                          : isThere                            ? tr("The database cannot be read")
                                                               : tr("There is no database"),
-                .line = files.facts().choice.ignoresDatabase ? tr("It is left out")
+                .line = files.facts().choice.ignoresDatabase ? tr("It is ignored")
                         : fault                              ? fault->words
                                                              : QString(),
                 .note = u"snap/db"_s};
@@ -147,20 +146,20 @@ MemberFilesText::Card MemberFilesText::logCard(const MemberFiles &files)
     if (files.log->size() == 0 && log.lastIndex == 0) {
         const bool isThere = fault && fault->kind != MemberFault::Kind::NoLog;
         return {.mark = CardMark::Warning,
-                .title = isThere ? tr("The log cannot be read") : tr("There is no log"),
+                .title = isThere ? tr("The WAL cannot be read") : tr("There is no WAL"),
                 .line = fault ? fault->words : QString(),
                 .note = u"wal/"_s};
     }
     Card card{.mark = fault ? CardMark::Warning : CardMark::Good,
-              .title = fault ? tr("The log is incomplete") : tr("The log is intact"),
+              .title = fault ? tr("The WAL is incomplete") : tr("The WAL is intact"),
               .line = tr("Entries %1 to %2").arg(formatNumber(log.firstIndex), formatNumber(log.lastIndex))};
-    QString last = tr("every checksum fits");
+    QString last = tr("all checksums match");
     if (fault && fault->log &&
         (fault->log->row > 0 || fault->log->kind != RaftLogFault::Kind::MissingSegment)) {
         const RaftLogFault &found = *fault->log;
         card.title = found.kind == RaftLogFault::Kind::TornTail
                          ? tr("The last record is torn")
-                         : tr("The log breaks at entry %1").arg(formatNumber(found.lastIndex + 1));
+                         : tr("The WAL breaks at entry %1").arg(formatNumber(found.lastIndex + 1));
         card.line = tr("All entries before it can be read");
         constexpr qint64 leastShown = 1'024; // the size of one short record may tell that of a password
         last = found.damagedBytes >= leastShown
@@ -168,7 +167,7 @@ MemberFilesText::Card MemberFilesText::logCard(const MemberFiles &files)
                : found.damagedBytes > 0 ? tr("under %1 damaged", "a size").arg(formatSize(leastShown))
                                         : QString();
     } else if (fault && fault->kind == MemberFault::Kind::ArchiveDamaged) {
-        card.title = tr("The log may be incomplete");
+        card.title = tr("The WAL may be incomplete");
         last.clear();
     }
     card.note = dottedParts({u"wal/"_s, tr("%n file(s)", nullptr, int(log.segments)), last});
@@ -180,14 +179,15 @@ MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
     const LogReplay::Reach agreed = files.replay->reachOf(RecoveryChoice::Apply::Agreed);
     const bool hasDatabase = !files.databaseName.isEmpty();
     Card card{
-        .title = tr("What can be saved"),
+        .title = tr("Recoverable data"),
         .line =
             tr("%1 at r %2", "keys, a revision").arg(keysText(agreed.keys), formatNumber(agreed.revision)),
         .revision = agreed.revision};
     if (!hasDatabase && agreed.requests == 0)
-        return {.title = card.title, .line = tr("No keys"), .note = tr("Single values may be in the log")};
+        return {
+            .title = card.title, .line = tr("No keys"), .note = tr("Individual values may be in the WAL")};
     const int entries = int(agreed.requests);
-    card.note = !hasDatabase   ? tr("From the log alone")
+    card.note = !hasDatabase   ? tr("From the WAL only")
                 : entries == 0 ? tr("The database")
                                : tr("The database and %n newer entry(s)", nullptr, entries);
     const std::optional<DatabaseLoss> &loss = files.facts().loss;
@@ -207,12 +207,21 @@ MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
         card.note = dottedParts({card.note, tr("keys may be missing")});
     }
     if (files.canBeRebuilt)
-        card.note = dottedParts({card.note, tr("the log may give more")});
+        card.note = dottedParts({card.note, tr("the WAL may have more")});
     card.mark = CardMark::Warning;
     if (loss->isEndLost)
         card.revision = 0;
     card.line =
         loss->isEndLost ? keys : tr("%1 at r %2", "keys, a revision").arg(keys, formatNumber(card.revision));
+    return card;
+}
+
+MemberFilesText::Card MemberFilesText::asReported(Card card)
+{
+    card.title.replace(u"The WAL"_s, u"The log"_s)
+        .replace(u"is no WAL"_s, u"is no log"_s)
+        .replace(u"Recoverable data"_s, u"What can be saved"_s);
+    card.note.replace(u"all checksums match"_s, u"every checksum fits"_s);
     return card;
 }
 

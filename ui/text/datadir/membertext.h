@@ -69,6 +69,8 @@ public:
     /// The database with the agreed requests. If it has uncertain keys: what the tab has, each kind by
     /// itself.
     [[nodiscard]] static Card savedCard(const MemberFiles &files);
+    /// The card in the English words that the report prints. Scripts match them.
+    [[nodiscard]] static Card asReported(Card card);
 };
 
 } // namespace etcdscope

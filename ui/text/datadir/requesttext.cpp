@@ -287,7 +287,7 @@ QString skippedRequestsText(const FilteredRequests &found)
             RequestText::tr("The values of %Ln request(s) could not be decoded, or were too large to search.",
                             nullptr, int(count));
     if (tally.lackingFacts > 0)
-        sentences += RequestText::tr("For %Ln request(s), the log does not have what the query asks for.",
+        sentences += RequestText::tr("For %Ln request(s), the WAL does not have what the query asks for.",
                                      nullptr, int(tally.lackingFacts));
     if (found.unreadable > 0)
         sentences += RequestText::tr("%Ln request(s) could not be read.", nullptr, int(found.unreadable));
@@ -302,8 +302,8 @@ QString unfoundLeasesText(const RaftLog &log, const RequestFilter &filter)
     if (hasAllPuts || filter.query.kind() == Query::Kind::Empty ||
         (filter.group != All && filter.group != Deletes && filter.group != Leases))
         return {};
-    return RequestText::tr("A key may also have ended with its lease. That is found only if the log has "
-                           "the put of the key.");
+    return RequestText::tr(
+        "A key may also have been deleted with its lease. That is found only if the WAL has the key's put.");
 }
 
 } // namespace etcdscope

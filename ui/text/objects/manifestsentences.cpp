@@ -42,7 +42,7 @@ public:
     static QString reasonAfterName(const PlannedObject &object)
     {
         return object.remark == PlannedObject::Remark::MadeByKubernetes && object.kind != "Lease"
-                   ? tr("Made by Kubernetes")
+                   ? tr("Created by Kubernetes")
                    : remarkText(object);
     }
 
@@ -188,8 +188,8 @@ QString exportUseSentences(const ManifestTally &tally)
     if (tally.hasHelmObjects)
         sentences.prepend(ManifestSentences::helm());
     if (tally.hasDefinitions && tally.manifests > 1)
-        sentences.prepend(ManifestSentences::tr(
-            "Apply the file twice: objects may stand before their namespace or their definition."));
+        sentences.prepend(
+            ManifestSentences::tr("Apply the file twice: objects may come before their namespace or CRD."));
     return sentences.join(u' ');
 }
 

@@ -36,19 +36,19 @@ public:
                                                : QString();
         case Remark::MadeByKubernetes:
             return m_object.kind == "Lease"
-                       ? tr("Its holder makes it again")
-                       : tr("Kubernetes makes “%1” itself").arg(printable(m_object.name));
+                       ? tr("Recreated by its holder")
+                       : tr("Kubernetes creates “%1” itself").arg(printable(m_object.name));
         case Remark::Event:
-            return tr("Only a record of the past");
+            return tr("Historical record only");
         case Remark::Owned:
             return m_detail == u"CronJob" ? tr("A past run of its CronJob")
                    : m_object.kind == "Secret"
-                       ? tr("Its %1 makes it again, perhaps with other values").arg(m_detail)
-                       : tr("Its %1 makes it again").arg(m_detail);
+                       ? tr("Recreated by its %1, possibly with other values").arg(m_detail)
+                       : tr("Recreated by its %1").arg(m_detail);
         case Remark::OwnerGone:
             return tr("Its %1 is not restored").arg(m_detail);
         case Remark::FromService:
-            return tr("Made again from its Service");
+            return tr("Recreated from its Service");
         case Remark::NewAddress:
             return tr("Gets a new cluster IP");
         case Remark::NewNodePorts:
@@ -58,7 +58,7 @@ public:
         case Remark::PartialRollout:
             return tr("Unfinished rollout: all Pods get the new template");
         case Remark::ClaimOnly:
-            return tr("Brings back the claim, not its data");
+            return tr("Restores the claim, not its data");
         case Remark::VolumeRetained:
             return tr("Waits for its retained volume %1").arg(m_detail);
         case Remark::Definition:
@@ -68,13 +68,13 @@ public:
         case Remark::CustomResource:
             return tr("Needs its CRD in the cluster");
         case Remark::RunsAgain:
-            return tr("Had finished, and runs again");
+            return tr("Already completed; will run again");
         case Remark::NewToken:
             return tr("Gets a new token");
         case Remark::WasTerminating:
             return tr("Was being deleted: objects may be missing");
         case Remark::NamespaceGone:
-            return tr("Was not stored: comes back without labels");
+            return tr("Was not stored: restored without labels");
         case Remark::UnknownFields:
             return tr("Loses %1").arg(m_detail);
         case Remark::InvalidQuantity:
@@ -82,9 +82,9 @@ public:
         case Remark::Undecodable:
             return tr("Cannot be decoded");
         case Remark::UnknownKind:
-            return tr("The fields of its kind are not known");
+            return tr("Unknown schema");
         case Remark::Misplaced:
-            return tr("Calls itself %1").arg(m_detail);
+            return tr("Named %1").arg(m_detail);
         case Remark::Encrypted:
             break;
         }
@@ -107,23 +107,23 @@ public:
         case Remark::None:
             return {};
         case Remark::MadeByKubernetes:
-            return m_object.kind == "Lease" ? tr("Their holders make them again")
-                                            : tr("Kubernetes makes them itself");
+            return m_object.kind == "Lease" ? tr("Recreated by their holders")
+                                            : tr("Kubernetes creates them itself");
         case Remark::Owned:
             return m_detail == u"CronJob" ? tr("Past runs of CronJobs")
                    : m_object.kind == "Secret"
-                       ? tr("Their controllers make them again, perhaps with other values")
-                       : tr("Their controllers make them again");
+                       ? tr("Recreated by their controllers, possibly with other values")
+                       : tr("Recreated by their controllers");
         case Remark::OwnerGone:
             return tr("Their controllers are not restored");
         case Remark::FromService:
-            return tr("Made again from the Services");
+            return tr("Recreated from their Services");
         case Remark::NewAddress:
             return tr("They get new cluster IPs");
         case Remark::NewNodePorts:
             return tr("They get new node ports");
         case Remark::ClaimOnly:
-            return tr("Brings back the claims, not their data");
+            return tr("Restores the claims, not their data");
         case Remark::VolumeRetained:
             return tr("They wait for their retained volumes");
         case Remark::Definition:
@@ -133,7 +133,7 @@ public:
         case Remark::CustomResource:
             return tr("They need their CRD in the cluster");
         case Remark::RunsAgain:
-            return tr("They had finished, and run again");
+            return tr("Already completed; will run again");
         case Remark::NewToken:
             return tr("They get new tokens");
         case Remark::UnknownFields:
@@ -141,9 +141,9 @@ public:
         case Remark::InvalidQuantity:
             return tr("They have invalid quantities");
         case Remark::UnknownKind:
-            return tr("The fields of their kind are not known");
+            return tr("Unknown schema");
         case Remark::Misplaced:
-            return tr("Their names do not fit their keys");
+            return tr("Their names do not match their keys");
         case Remark::Encrypted:
             return m_object.problem == DecryptionProblem::MissingKey ||
                            m_object.problem == DecryptionProblem::Rejected
@@ -166,11 +166,9 @@ public:
         switch (m_object.remark) {
         case Remark::ClaimOnly:
             return memberAt(m_object.manifest.datum, {"spec", "volumeName"}).text.empty()
-                       ? tr("The claim comes back without its data. Restore them from a backup of the "
-                            "volume.")
-                       : tr("The claim comes back without its data, and waits until the volume %1 exists and "
-                            "is "
-                            "free.")
+                       ? tr("The claim is restored without its data. Restore the data from a volume backup.")
+                       : tr("The claim is restored without its data, and waits until the volume %1 exists "
+                            "and is available.")
                              .arg(m_detail);
         case Remark::VolumeRetained:
             return tr("The volume %1 is retained, so it may still have the data. The claim waits for it. If "
@@ -178,7 +176,7 @@ public:
                       "volume is Released, remove uid and resourceVersion from its spec.claimRef.")
                 .arg(m_detail);
         case Remark::RunsAgain:
-            return tr("It had finished, and runs again when it is applied.");
+            return tr("It had already completed, and will run again when applied.");
         case Remark::NewNodePorts:
             return tr("It gets new node ports instead of %1. If a firewall or a load balancer uses the old "
                       "ports, add them to the manifest.")
@@ -187,8 +185,8 @@ public:
             return tr("It is paused, so it starts no Pods until you run kubectl rollout resume. Check its "
                       "template first: it may be newer than what the Pods ran.");
         case Remark::PartialRollout:
-            return tr("Its rollout was unfinished. All Pods come back with the new template, including those "
-                      "that ran an older one. Check the template before you apply it.");
+            return tr("Its rollout was unfinished. All Pods are recreated with the new template, including "
+                      "those that ran an older one. Check the template before you apply it.");
         case Remark::NewToken:
             return tr("It gets a new token, because the old one is not valid for the new account.");
         case Remark::WasTerminating:
@@ -196,16 +194,16 @@ public:
                 "It was being deleted, so some of its objects may be gone already. An older revision or "
                 "snapshot may have more.");
         case Remark::NamespaceGone:
-            return tr("Only its objects are stored. It comes back without its labels and annotations.");
+            return tr("Only its objects are stored. It is restored without its labels and annotations.");
         case Remark::InvalidQuantity:
-            return tr("%1 is no valid quantity. Correct it in the file, or the object is refused.")
+            return tr("%1 is not a valid quantity. Correct it in the file, or the object is rejected.")
                 .arg(m_detail);
         case Remark::Undecodable:
-            return tr("It cannot be decoded. An older revision or snapshot may have it whole.");
+            return tr("It cannot be decoded. An older revision or snapshot may have an intact copy.");
         case Remark::UnknownKind:
             return tr("It is stored as protobuf, and the names of its fields are not known.");
         case Remark::Misplaced:
-            return tr("It calls itself %1, unlike its key, and would overwrite that object.").arg(m_detail);
+            return tr("It is named %1, unlike its key, and would overwrite that object.").arg(m_detail);
         case Remark::Encrypted:
             return decryptionAdvice();
         default:
