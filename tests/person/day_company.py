@@ -32,7 +32,7 @@ def type_into_a_key_that_somebody_changes(me):
     me.sees("*This key was changed at *")
     me.sees_value("older")
     me.presses("ctrl+s")
-    me.clicks("Take Theirs")
+    me.clicks("Accept Theirs")
     me.expects("key", "new")
 
 
@@ -57,7 +57,7 @@ def take_both_changes(me):
     me.somebody_writes("key", "one\ntwo\nTHREE\n")
     me.sees("*This key was changed at *")
     me.presses("ctrl+s")
-    me.clicks("Take Both Changes")
+    me.clicks("Merge Both Changes")
     me.sees_value("ONE\ntwo\nTHREE\n")
     me.saves()
     me.expects("key", "ONE\ntwo\nTHREE\n")
@@ -85,7 +85,7 @@ def go_on_with_a_key_that_was_deleted(me):
     me.opens("key")
     me.replaces_all("kept")
     me.somebody_deletes("key")
-    me.clicks("Create Again")
+    me.clicks("Recreate")
     me.is_saved()
     me.expects("key", "kept")
 

@@ -30,11 +30,11 @@ def hear_key_value_and_conflict(me):
         me.somebody_writes("port", "9090")
         orca.says("*Warning: This key was changed at *")
         me.presses("ctrl+s")
-        orca.says("Somebody else changed this key. You edited *", "Back to the Editor*", "*Mine: 18080. Theirs, *")
-        for words in ("Resolve Conflicts*", "Take Theirs*", "9090*", "18080*", "8080*"):
+        orca.says("Another client changed this key from *", "Back to Editor*", "*Mine: 18080. Theirs, *")
+        for words in ("Resolve Conflicts*", "Accept Theirs*", "9090*", "18080*", "8080*"):
             me.presses("shift+Tab")
             orca.says(words)
-        me.clicks("Take Theirs")
+        me.clicks("Accept Theirs")
         orca.says("*Your edit was discarded.*")
 
 
@@ -51,7 +51,7 @@ def hear_what_changes_by_itself(me):
         me.presses("Return")
         orca.says("*Saved at revision *")
         me.somebody_writes("mode", "slow")
-        orca.says("*Somebody else saved revision *")
+        orca.says("*Updated to revision *")
         me.somebody_deletes("mode")
         orca.says("*This key was deleted*")
         me.cluster.stop()

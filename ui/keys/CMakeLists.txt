@@ -88,6 +88,8 @@ etcdscope_room(
   key/newkeypage.h
   key/objectpanel.cpp
   key/objectpanel.h
+  key/popover.cpp
+  key/popover.h
   key/savesheet.cpp
   key/savesheet.h
   key/targetname.h
@@ -192,8 +194,6 @@ etcdscope_room(
   tree/keycolumns.h
   tree/keyselection.cpp
   tree/keyselection.h
-  tree/keyspacehead.cpp
-  tree/keyspacehead.h
   tree/keytarget.h
   tree/keytreeaccessible.cpp
   tree/keytreeaccessible.h

@@ -52,7 +52,7 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
     history->setIcon(glyphIcon(Glyph::History));
     travel = add(workspace, "keys.travel", tr("Ti&me Travel"), Effect::Reads,
                  {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_H)});
-    watch = add(workspace, "keys.watch", tr("&Watch This"), Effect::Reads);
+    watch = add(workspace, "keys.watch", tr("&Watch"), Effect::Reads);
     compare = add(workspace, "keys.compare", tr("Compare With…"), Effect::Reads);
     table = add(workspace, "keys.table", tr("Show as Ta&ble"), Effect::Reads);
 
@@ -88,15 +88,15 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
     copyTo = add(workspace, "keys.copyTo", tr("Copy To…"), Effect::Reads);
     differences = add(workspace, "keys.differences", tr("Compare Folder With…"), Effect::Reads);
     section = MenuSection::Folders;
-    expandBelow = add(lists, "keys.expandBelow", tr("&Expand All Below"), Effect::Local);
-    collapseBelow = add(lists, "keys.collapseBelow", tr("C&ollapse All Below"), Effect::Local);
+    expandBelow = add(lists, "keys.expandBelow", tr("&Expand All"), Effect::Local);
+    collapseBelow = add(lists, "keys.collapseBelow", tr("C&ollapse All"), Effect::Local);
 
     section = MenuSection::Reading;
     readAgain = add(workspace, "keys.readAgain", tr("Reload Ke&ys"), Effect::Reads);
     stopReading =
         add(lists, "keys.stopReading", tr("S&top Loading"), Effect::Local, {QKeySequence(Qt::Key_Escape)});
     setReading(false);
-    readOnDemand = add(workspace, "keys.readOnDemand", tr("Load Folders When O&pened"), Effect::Reads);
+    readOnDemand = add(workspace, "keys.readOnDemand", tr("Load &Folders on Demand"), Effect::Reads);
     readOnDemand->setCheckable(true);
     showHidden = add(workspace, "keys.showHidden", tr("Show Hidden &Keys"), Effect::Reads);
     showHidden->setCheckable(true);
@@ -111,8 +111,8 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
     searchValues = add(workspace, "keys.searchValues", tr("Search &in Values"), Effect::Reads);
     goTo = add(workspace, "keys.goto", tr("&Go to Key…"), Effect::Reads, {ctrl(Qt::Key_L)});
     places =
-        add(workspace, "keys.places", tr("Favourites and Recent &Keys…"), Effect::Local, {ctrl(Qt::Key_E)});
-    favourite = add(workspace, "keys.favourite", tr("Fav&ourite"), Effect::Local, {ctrl(Qt::Key_D)});
+        add(workspace, "keys.places", tr("Favorites and Recent &Keys…"), Effect::Local, {ctrl(Qt::Key_E)});
+    favourite = add(workspace, "keys.favourite", tr("Fav&orite"), Effect::Local, {ctrl(Qt::Key_D)});
     favourite->setCheckable(true);
     favourite->setIcon(glyphIcon(Glyph::Star));
     find = add(workspace, "keys.find", tr("Find in &Value"), Effect::Local);
@@ -126,11 +126,11 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
     if (!m_features.binaryKeysAndValues)
         ActionRegistry::setUnavailable(typedTables, tr("The v2 API has no binary keys."));
     schema = add(workspace, "keys.schema", tr("Schema and Key Pattern…"), Effect::Local);
-    values = add(workspace, "keys.values", tr("Values in the &List"), Effect::Reads);
+    values = add(workspace, "keys.values", tr("Show Values in &List"), Effect::Reads);
     values->setCheckable(true);
     values->setChecked(true);
     values->setProperty("remembered", true);
-    fitNames = add(workspace, "keys.fitNames", tr("Fit the Key Column"), Effect::Local);
+    fitNames = add(workspace, "keys.fitNames", tr("Fit Key Column"), Effect::Local);
     fitNames->setCheckable(true);
     fitNames->setChecked(true);
     fitNames->setProperty("remembered", true);
@@ -185,13 +185,13 @@ void KeyActions::updateAvailability()
     const QString notKey = target.isDirectory() ? tr("This is a folder, not a key.") : nothing;
     const QString gone = target.isGoing ? tr("This key was deleted.")
                          : target.isStaged && !m_hasSeveral
-                             ? tr("This is only staged. Apply or discard it in Changes.")
+                             ? tr("Staged only. Apply or unstage it in Changes.")
                              : QString();
     const bool hasNul = target.bytes.contains('\0');
     const QString notThis = m_hasSeveral       ? QString() // the others can be copied
                             : notKey.isEmpty() ? gone
                                                : notKey;
-    const QString noServer = tr("A snapshot has no server to send a command to.");
+    const QString noServer = tr("Commands are not available for a snapshot.");
     const QString noCommand = !m_hasCommands        ? tr("These commands only work with the v3 API.")
                               : !m_features.changes ? noServer
                               : m_hasSeveral        ? QString()
@@ -209,7 +209,7 @@ void KeyActions::updateAvailability()
     ActionRegistry::setUnavailable(copyGet, noCommand);
     ActionRegistry::setUnavailable(copyPut, noCommand.isEmpty() ? notThis : noCommand);
     ActionRegistry::setUnavailable(copyRemove, noCommand);
-    const QString noPast = m_features.history ? QString() : tr("The v2 API keeps no old values.");
+    const QString noPast = m_features.history ? QString() : tr("The v2 API has no history.");
     ActionRegistry::setUnavailable(history, target.isStaged ? gone : target.isDirectory() ? noPast : nothing);
     ActionRegistry::setUnavailable(travel, noPast);
     const auto setForResultsOr = [this](QAction *action, const QString &reason) {
@@ -217,12 +217,12 @@ void KeyActions::updateAvailability()
     };
     for (QAction *const action : {exportKeys, copyTo, differences})
         setForResultsOr(action, {});
-    setForResultsOr(watch, m_features.changes ? nothing : tr("Nothing changes in a snapshot."));
+    setForResultsOr(watch, m_features.changes ? nothing : tr("A snapshot cannot be watched."));
     ActionRegistry::setUnavailable(newKeyHere, nothing);
     const QString oneByOne =
         m_features.transactions
             ? QString()
-            : tr("The v2 API cannot do this in one step. Create a new key and delete this one.");
+            : tr("The v2 API cannot do this atomically. Create a new key and delete this one.");
     setForResultsOr(remove, nothing.isEmpty() ? gone : nothing);
     for (QAction *const action : {rename, duplicate})
         ActionRegistry::setUnavailable(action, !nothing.isEmpty() ? nothing
@@ -232,7 +232,7 @@ void KeyActions::updateAvailability()
     ActionRegistry::setUnavailable(collapseBelow, forDirectory);
 }
 
-QMenu *KeyActions::makeMenu(QWidget *parent) const
+QMenu *KeyActions::makeMenu(QWidget *parent, const QList<QAction *> &more) const
 {
     auto *const menu = new QMenu(parent);
     menu->setObjectName(QStringLiteral("keyMenu"));
@@ -247,7 +247,7 @@ QMenu *KeyActions::makeMenu(QWidget *parent) const
         actions += newDirectory;
     if (m_features.hiddenKeys)
         actions += showHidden;
-    fillMenu(*menu, actions);
+    fillMenu(*menu, actions + more);
     return menu;
 }
 

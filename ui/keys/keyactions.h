@@ -43,8 +43,9 @@ public:
     /// Makes stopReading available while keys are being read.
     void setReading(bool isReading);
 
-    /// A menu for the target. The menu deletes itself when it closes.
-    [[nodiscard]] QMenu *makeMenu(QWidget *parent) const;
+    /// A menu for the target, with the actions of `more` in their sections. The menu deletes itself when it
+    /// closes.
+    [[nodiscard]] QMenu *makeMenu(QWidget *parent, const QList<QAction *> &more = {}) const;
 
     QAction *save;
     QAction *stage;

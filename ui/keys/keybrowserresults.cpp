@@ -158,7 +158,7 @@ ResultScope KeyBrowser::resultScope() const
         if (m_found->isSearching() || !m_found->server().position().isValid() || m_found->server().error())
             scope.refusal = unfinished;
     } else if (KeyMatcher(scope.query.pattern).fault()) {
-        scope.refusal = tr("This is not a regular expression.");
+        scope.refusal = tr("Invalid regular expression.");
     } else if (m_found->isSearching() || m_found->search().gaveUp() ||
                (hasValues && m_values->state() != QuerySearch::State::Complete)) {
         scope.refusal = unfinished;

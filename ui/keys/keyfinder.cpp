@@ -45,7 +45,7 @@ QList<Finder::Found> KeyFinder::foundQueries(const QString &typed) const
                                       .api = m_keys.store().api(),
                                       .query = std::make_shared<QueryText>(kept.text)};
         queries.append(
-            {.name = kept.name, .place = tr("Kept query"), .rank = rank, .open = [this, destination] {
+            {.name = kept.name, .place = tr("Saved query"), .rank = rank, .open = [this, destination] {
                  Workspace::lead(static_cast<QWidget *>(parent()), destination);
              }});
     }

@@ -53,7 +53,7 @@ void KeyPlaces::showMenu(QWidget &list)
             menu->addAction(glyphIcon(glyph), withPlainAmpersands(shortName(key)), this,
                             [this, key] { emit chosen(key); });
     };
-    add(m_preferences.favourites(), Glyph::Star, tr("No favourites. Ctrl+D adds one."));
+    add(m_preferences.favourites(), Glyph::Star, tr("No favorites. Ctrl+D adds one."));
     menu->addSeparator();
     add(m_preferences.recent(), Glyph::Clock, tr("No recent keys."));
     menu->popup(list.mapToGlobal(QPoint(8, FrameRow::heightOf(FrameRow::Kind::Head, list.fontMetrics()))));

@@ -102,7 +102,7 @@ void KeySpaceView::connectActions()
     connect(copying, &RowCopying::refused, this, &KeySpaceView::messageRequested);
     on(m_actions->expandBelow, [this] {
         if (!m_browser->tree().expandAllBelow())
-            emit messageRequested(tr("Too many keys to expand everything"));
+            emit messageRequested(tr("Too many keys to expand all"));
     });
     on(m_actions->collapseBelow, [this] { m_browser->tree().collapseAllBelow(); });
     on(m_actions->readAgain, [this] { refresh(); });
@@ -201,7 +201,7 @@ void KeySpaceView::showTableOfCurrent()
     else if (!folder.isEmpty())
         showTable(folder, false);
     else
-        emit messageRequested(tr("This key is in no folder"));
+        emit messageRequested(tr("This key is not in a folder"));
 }
 
 void KeySpaceView::startTransfer(TransferRequest::Kind kind)

@@ -76,9 +76,9 @@ void NoKeysNotice::sayNoKeys()
     switch (feed.state()) {
     case LiveFeed::State::Loading:
         if (!feed.lastError())
-            say(tr("Loading the keys…"), {}, Remedy::None);
+            say(tr("Loading keys…"), {}, Remedy::None);
         else
-            say(tr("The keys could not be loaded yet"), why, Remedy::Refresh, tr("Try Again"));
+            say(tr("Keys not loaded yet"), why, Remedy::Refresh, tr("Retry"));
         break;
     case LiveFeed::State::Idle:
         say(tr("No keys loaded"), tr("Loading was stopped."), Remedy::Refresh, tr("Load Keys"));
@@ -88,9 +88,9 @@ void NoKeysNotice::sayNoKeys()
             say(tr("Not signed in"), tr("Sign in to see the keys."), Remedy::SignIn, tr("Sign In…"));
             break;
         }
-        say(tr("The keys cannot be loaded"),
+        say(tr("Cannot load keys"),
             feed.lastError()->kind == ErrorKind::PermissionDenied && !m_refusal.isEmpty() ? m_refusal : why,
-            Remedy::Refresh, tr("Try Again"));
+            Remedy::Refresh, tr("Retry"));
         break;
     case LiveFeed::State::CatchingUp:
     case LiveFeed::State::Live:
@@ -133,7 +133,7 @@ void NoKeysNotice::sayNoResult()
         text += QLatin1Char(' ') + absence;
     const QString title = noResultTitle(m_keys, m_found);
     if (onServer)
-        say(title, text, Remedy::SearchServer, tr("Search the Server"));
+        say(title, text, Remedy::SearchServer, tr("Search Server"));
     else if (isLoaded && !m_search.searchesValues())
         say(title, text, Remedy::SearchValues, tr("Search in Values"));
     else

@@ -119,7 +119,7 @@ QString ComparePage::objectionTo(size_t target) const
     const Side &from = m_sides[1 - target];
     if (!to.isRead || !from.isRead || !keysOf(to) || !keysOf(from) || m_isComparing ||
         (m_changes.isEmpty() && to.value().has_value() == from.value().has_value()))
-        return tr("There is no change to take.");
+        return tr("There is no change to copy.");
     if (!keysOf(to)->store().features().changes)
         return unchangeableText();
     if (keysOf(to)->drafts().contains(keyOf(to)))
@@ -138,7 +138,7 @@ void ComparePage::updateTaking()
                         : m_chosen.count > 1
                             ? tr("%1 of %2 changes").arg(formatNumber(m_chosen.count), count)
                             : tr("Change %1 of %2").arg(formatNumber(m_chosen.first + 1), count));
-    const std::array copies{tr("Take to Left"), tr("Take to Right")};
+    const std::array copies{tr("Copy to Left"), tr("Copy to Right")};
     const std::array deletions{tr("Stage Deletion on Left"), tr("Stage Deletion on Right")};
     for (const size_t i : {0, 1}) {
         const Side &side = m_sides[i];
@@ -147,7 +147,7 @@ void ComparePage::updateTaking()
         side.take->setText(deletes ? deletions[i] : copies[i]);
         side.take->setEnabled(objection.isEmpty());
         side.take->setToolTip(plainToolTip(
-            objection.isEmpty() ? tr("Collects this in Changes. Nothing is written yet.") : objection));
+            objection.isEmpty() ? tr("Stages this in Changes. Nothing is written yet.") : objection));
         const qsizetype first = m_changes.value(m_chosen.first).first;
         side.rows->setMarkedRows(int(first), int(m_changes.value(m_chosen.end() - 1).end()));
     }
@@ -172,12 +172,12 @@ void ComparePage::takeTo(size_t target)
             const Side &to = m_sides[target];
             QString refusal = objectionTo(target);
             if (!taken)
-                refusal = tr("Changes cannot be taken across in this format.");
+                refusal = tr("Changes cannot be copied in this format.");
             else if (taken->error)
-                refusal = tr("Nothing was staged. %1. Select several changes to take them together.")
+                refusal = tr("Nothing was staged. %1. Select several changes to copy them together.")
                               .arg(DecodingText::damage(*taken->error));
             else if (hasSecretObject && !isAnySecret(keyOf(to), taken->bytes)) // the stage would store it
-                refusal = tr("The data of a Secret can only be taken into another Secret.");
+                refusal = tr("The data of a Secret can only be copied to another Secret.");
             else if (refusal.isEmpty())
                 refusal = valueProblem(keysOf(to)->store().features(), taken->bytes);
             refusal.isEmpty() ? stageIn(to, taken->bytes)

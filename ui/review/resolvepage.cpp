@@ -205,8 +205,7 @@ void ResolvePage::present(const Draft &mine, const Entry &theirs, const Encoding
         return;
     if (isSameDraft && m_isBegun)
         return m_message->showMessage(
-            Severity::Note,
-            tr("Somebody changed this key again. Finish here, and that change is merged next."));
+            Severity::Note, tr("This key changed again. That change is merged after you finish here."));
     m_pause.stop();
     m_encoding.cancel();
     m_message->dismiss();

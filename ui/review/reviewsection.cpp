@@ -108,7 +108,7 @@ RowTextView *ReviewSection::addSide()
 {
     auto *const side = new RowTextView(this);
     side->setObjectName(QStringLiteral("reviewRows"));
-    side->setAccessibleName(tr("Difference"));
+    side->setAccessibleName(tr("Diff"));
     m_sides->addWidget(side, 1);
     m_head->raise();
     return side;
@@ -158,13 +158,13 @@ void ReviewSection::showAlert()
     }
     const bool canMerge = m_merged && m_item.takeBoth;
     const QString text =
-        canMerge ? tr("%1 Their change does not touch yours.").arg(m_item.alert) : m_item.alert;
+        canMerge ? tr("%1 Their change does not conflict with yours.").arg(m_item.alert) : m_item.alert;
     if (!m_alert->isHidden() && m_alert->text() == text && m_alert->property("key") == m_item.key)
         return;
     m_alert->setProperty("key", m_item.key);
     m_alert->showMessage(Severity::Warning, text);
     if (canMerge)
-        connect(m_alert->addButton(tr("Take Both"), QStringLiteral("reviewTakeBoth")), &QPushButton::clicked,
+        connect(m_alert->addButton(tr("Merge Both"), QStringLiteral("reviewTakeBoth")), &QPushButton::clicked,
                 this, [this] { std::function(m_item.takeBoth)(*m_merged); });
     for (qsizetype i = 0; i < m_item.remedies.size(); ++i)
         connect(m_alert->addButton(m_item.remedies[i].text, QLatin1String(m_item.remedies[i].name)),

@@ -53,7 +53,7 @@ QString validityLines(const QDateTime &now, const QDateTime &begin, const QDateT
     if (end.isValid() && end < now)
         state = CredentialText::tr("expired %1 ago").arg(timeSpanText(end, now));
     else if (begin.isValid() && now < begin)
-        state = CredentialText::tr("begins in %1").arg(timeSpanText(now, begin));
+        state = CredentialText::tr("valid in %1").arg(timeSpanText(now, begin));
     else if (end.isValid())
         state = CredentialText::tr("expires in %1").arg(timeSpanText(now, end));
     return factLines(CredentialText::tr("Validity"), {state}) +
@@ -74,14 +74,14 @@ QStringList colonHexLines(const QByteArray &bytes)
 QString certificateLines(const Certificate &certificate, const QDateTime &now)
 {
     const QString key = certificate.keyType.isEmpty()
-                            ? CredentialText::tr("of an unknown type")
+                            ? CredentialText::tr("unknown type")
                             : CredentialText::tr("%1, %2 bits")
                                   .arg(certificate.keyType, QString::number(certificate.keyBits));
     return factLines(CredentialText::tr("Subject"), {certificate.subject}) +
            factLines(CredentialText::tr("Issuer"), {certificate.issuer}) +
-           factLines(CredentialText::tr("Alt. names"), certificate.names) +
+           factLines(CredentialText::tr("SANs"), certificate.names) +
            validityLines(now, certificate.notBefore, certificate.notAfter) +
-           factLines(CredentialText::tr("Used for"),
+           factLines(CredentialText::tr("Key usage"),
                      {certificate.isAuthority ? CredentialText::tr("signing certificates (CA)") : QString(),
                       certificate.isForServers ? CredentialText::tr("TLS servers") : QString(),
                       certificate.isForClients ? CredentialText::tr("TLS clients") : QString()}) +
@@ -120,7 +120,7 @@ CredentialText CredentialText::ofCertificates(const QByteArray &value, const QDa
             (count > 1 ? tr("Certificate %1 of %2").arg(position, formatNumber(count)) : tr("Certificate")) +
             u'\n' +
             (certificate ? certificateLines(*certificate, now)
-                         : factLines(tr("Content"), {tr("damaged or incomplete")}));
+                         : factLines(tr("Content"), {tr("corrupt or incomplete")}));
         if (!note.isEmpty())
             continue;
         if (!certificate)
@@ -145,9 +145,8 @@ CredentialText CredentialText::ofToken(const QByteArray &value, const QDateTime 
                          tr("Claims") + u'\n' + indentedJson(token.claims)};
     if (!times.isEmpty())
         sections.prepend(times);
-    QStringList sentences{token.isSigned
-                              ? tr("The signature is not checked. Anybody could have written these claims.")
-                              : tr("This token has no signature. Anybody could have written these claims.")};
+    QStringList sentences{token.isSigned ? tr("The signature is not verified, so the claims could be forged.")
+                                         : tr("This token has no signature, so the claims could be forged.")};
     const bool isValid = isValidAt(now, token.notBefore, token.expires);
     if (!isValid)
         sentences.prepend(token.expires.isValid() && token.expires < now ? tr("The token has expired.")

@@ -4,6 +4,7 @@
 #include "core/preferences/preferences.h"
 #include "core/values/encryption.h"
 #include "ui/text/encryptiontext.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
@@ -28,6 +29,7 @@ EncryptionChooser::EncryptionChooser(Preferences &preferences, QWidget *parent)
     setObjectName(QStringLiteral("encryptionChooser"));
     QLabel *const label = plainLabel(tr("Decrypt Secrets with"), this);
     label->setBuddy(m_button);
+    addColon(*label);
     m_button->setObjectName(QStringLiteral("encryptionFile"));
     m_button->setAutoDefault(false);
     connect(m_button, &QPushButton::clicked, this, &EncryptionChooser::chooseFile); // while it has no menu
@@ -39,7 +41,7 @@ EncryptionChooser::EncryptionChooser(Preferences &preferences, QWidget *parent)
     };
     m_menu->addAction(tr("&Choose Another File…"), this, &EncryptionChooser::chooseFile)
         ->setObjectName(QStringLiteral("encryptionChoose"));
-    m_menu->addAction(tr("&Read the File Again"), this, [choose] { choose(true); })
+    m_menu->addAction(tr("&Reload File"), this, [choose] { choose(true); })
         ->setObjectName(QStringLiteral("encryptionReload"));
     m_menu->addAction(tr("&Stop Decrypting"), this, [choose] { choose(false); })
         ->setObjectName(QStringLiteral("encryptionStop"));
@@ -66,7 +68,7 @@ void EncryptionChooser::refresh()
     const Preferences::EncryptionFile &file = m_preferences->encryptionFile();
     const bool isReading = !file.attempt.isEmpty() && !file.error;
     const QString name = QFileInfo(isReading ? file.attempt : file.path).fileName();
-    const QString words = name.isEmpty() ? tr("Choose a File…")
+    const QString words = name.isEmpty() ? tr("Choose File…")
                                          : fontMetrics().elidedText(name, Qt::ElideMiddle,
                                                                     32 * fontMetrics().averageCharWidth());
     m_button->setText(withPlainAmpersands(words));
@@ -74,9 +76,9 @@ void EncryptionChooser::refresh()
     m_button->setIcon(glyphIcon(file.error ? Glyph::Warning : isReading ? Glyph::Clock : Glyph::File));
     m_button->setMenu(file.path.isEmpty() ? nullptr : m_menu);
 
-    QStringList tip{file.path.isEmpty() ? tr("The file that the API server gets with "
-                                             "--encryption-provider-config")
-                                        : QDir::toNativeSeparators(file.path)};
+    QStringList tip{file.path.isEmpty()
+                        ? tr("The file passed to kube-apiserver as --encryption-provider-config")
+                        : QDir::toNativeSeparators(file.path)};
     if (const auto &keys = m_preferences->rules().encryptionKeys()) {
         for (const EncryptedBy &by : keys->names().mid(0, 12))
             tip += EncryptionText::name(by);

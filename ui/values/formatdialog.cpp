@@ -45,7 +45,7 @@ FormatDialog::FormatDialog(Preferences &preferences, const QByteArray &key, cons
     , m_message(new QComboBox(this))
     , m_note(makeSentences(QStringLiteral("ruleNote"), this))
 {
-    setWindowTitle(tr("Format for a Key Pattern"));
+    setWindowTitle(tr("Format Rule"));
     setAttribute(Qt::WA_DeleteOnClose);
     m_format->setAutoRaise(false);
     m_message->setObjectName(QStringLiteral("ruleMessage"));
@@ -85,10 +85,10 @@ void FormatDialog::buildLayout()
         form->labelForField(field)->setBuddy(field == m_schema ? m_schema->line() : field);
         field->setAccessibleName(withoutMnemonic(words));
     };
-    add(tr("&Keys"), m_pattern);
+    add(tr("&Key pattern:"), m_pattern);
     add(tr("&Format"), m_format);
-    add(tr("&Schema file"), m_schema);
-    add(tr("&Message or table"), m_message);
+    add(tr("&Schema file:"), m_schema);
+    add(tr("&Message or table:"), m_message);
     m_note->setMinimumHeight(3 * fontMetrics().lineSpacing());
     column->addWidget(m_note, 1);
     auto *const buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
@@ -108,7 +108,7 @@ void FormatDialog::present(const Encoding &encoding)
     m_encoding = encoding;
     const bool isProtobuf = encoding.format == "protobuf";
     m_format->setWords(encoding.isAutomatic()
-                           ? tr("Detect")
+                           ? tr("Auto-Detect")
                            : formatName(encodingName({encoding.format, encoding.wrappers})));
     m_schema->setEnabled(isProtobuf || encoding.format == "flatbuffers");
     m_schema->line()->setPlaceholderText(isProtobuf              ? tr(".proto file or descriptor set")

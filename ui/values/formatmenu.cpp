@@ -26,7 +26,7 @@ void fillCharsetMenu(QMenu &menu, const Encoding &used, const std::function<void
 void fillFormatMenu(QMenu &menu, const Encoding &used, bool isDetected,
                     const std::function<void(const Encoding &)> &choose)
 {
-    addChoice(menu, QCoreApplication::translate("FormatMenu", "Detect"), isDetected,
+    addChoice(menu, QCoreApplication::translate("FormatMenu", "Auto-Detect"), isDetected,
               [choose] { choose({}); });
     menu.addSeparator();
     auto *const others = new QMenu(QCoreApplication::translate("FormatMenu", "More Formats"), &menu);
@@ -42,7 +42,8 @@ void fillFormatMenu(QMenu &menu, const Encoding &used, bool isDetected,
     }
     menu.addMenu(others);
     menu.addSeparator();
-    QMenu *const wrappers = menu.addMenu(QCoreApplication::translate("FormatMenu", "Wrapped In"));
+    QMenu *const wrappers =
+        menu.addMenu(QCoreApplication::translate("FormatMenu", "Compression and Encoding"));
     wrappers->setEnabled(!used.isAutomatic());
     for (const ValueWrapper &wrapper : valueWrappers()) {
         // A compression replaces another one, and Base64 stands around it.

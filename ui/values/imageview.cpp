@@ -63,7 +63,7 @@ DecodedImage decodeImage(const QByteArray &bytes)
     const int frames = reader.imageCount();
     QImage image = reader.size().isEmpty() ? QImage() : reader.read();
     if (image.isNull())
-        return {{}, ImageView::tr("This %1 image is damaged or incomplete.").arg(format)};
+        return {{}, ImageView::tr("This %1 image is corrupt or incomplete.").arg(format)};
     const QString caption =
         frames > 1 ? ImageView::tr("%1 · frame 1 of %2").arg(sizeText(image.size()), formatNumber(frames))
                    : sizeText(image.size());

@@ -38,9 +38,9 @@ QString ObjectText::remarks(const ValueText &shown)
         sentences += tr("Decrypted with %1.").arg(EncryptionText::name(*shown.value.encryptedBy));
     const QString release = QString::fromLatin1(newestKubernetes());
     if (shown.isKindUnknown) {
-        sentences += tr("Kubernetes %1 does not have this kind, so only its metadata has names. The other "
-                        "fields are shown by number.")
-                         .arg(release);
+        sentences +=
+            tr("This kind is unknown to Kubernetes %1, so fields outside metadata are shown by number.")
+                .arg(release);
     } else if (!shown.unknownFields.isEmpty()) {
         constexpr qsizetype maxListed = 3;
         const bool isCut = shown.unknownFields.size() > maxListed;
@@ -70,27 +70,27 @@ QString ObjectText::defect(const ObjectDefect &defect)
 {
     if (defect.error.problem == DecodingProblem::TooLarge || defect.error.problem == DecodingProblem::TooDeep)
         return {};
-    return tr("The API server cannot read this object (%1). Listing its kind fails until it is mended or "
+    return tr("The API server cannot read this object (%1). Listing its kind fails until it is fixed or "
               "deleted.")
         .arg(placeAndCause(defect.error));
 }
 
 QString ObjectText::refusal(const DecodingError &damage)
 {
-    return tr("This edit is refused: the API server could no longer read the object, and listing its kind "
-              "would fail (%1).")
+    return tr("Edit refused: the API server could no longer read the object, and listing its kind would fail "
+              "(%1).")
         .arg(placeAndCause(damage));
 }
 
 QString ObjectText::bypassWarning()
 {
-    return tr("This write bypasses the Kubernetes API server. Nothing validates it, and controllers act on "
-              "it. kubectl is the safe way.");
+    return tr("This write bypasses the Kubernetes API server: nothing validates it, and controllers act on "
+              "it. Prefer kubectl.");
 }
 
 QString ObjectText::mendingWarning()
 {
-    return tr("This write mends an object that the Kubernetes API server cannot read. It bypasses that "
+    return tr("This write repairs an object that the Kubernetes API server cannot read. It bypasses that "
               "server, so nothing validates it, and controllers act on it.");
 }
 

@@ -39,7 +39,7 @@ SecretCover::SecretCover(const QString &name, QWidget *editor, QWidget *parent)
     , m_rows(new RowTextView(this))
 {
     m_rows->setObjectName(name + QStringLiteral("CoveredRows"));
-    m_rows->setAccessibleName(tr("Secret without its values"));
+    m_rows->setAccessibleName(tr("Secret with masked values"));
     m_tools->parts().addWidget(m_button);
     m_tools->parts().addStretch(1);
     m_button->show();

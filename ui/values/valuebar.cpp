@@ -40,7 +40,7 @@ ValueBar::ValueBar(const QString &name, QWidget *parent)
     , m_more(new DotsButton(this))
 {
     m_remark->setObjectName(name + QLatin1String("Remark"));
-    m_encoding->setToolTip(tr("Reads the value in another format. No byte is changed."));
+    m_encoding->setToolTip(tr("Shows the value in another format without changing it."));
     m_more->setObjectName(name + QLatin1String("More"));
     m_more->setIcon(glyphIcon(Glyph::More));
     m_more->setAutoRaise(true);
@@ -106,6 +106,7 @@ void ValueBar::setEncoding(const QString &encoding, const QString &format)
     m_encoding->setWords(encoding);
     m_viewers.value(decodedViewer)->setText(format);
     m_viewers.value(decodedViewer)->setAccessibleName(format);
+    m_viewers.value(decodedViewer)->setVisible(!format.isEmpty());
 }
 
 void ValueBar::setRemark(const QString &remark)

@@ -27,7 +27,8 @@ public:
     explicit ValueBar(const QString &name, QWidget *parent = nullptr);
 
     void setViewer(const ValueViewer &viewer);
-    /// `encoding` is named on the button with the menu, and `format` on that of the decoded viewer.
+    /// `encoding` is named on the button with the menu, and `format` on that of the decoded viewer,
+    /// which is hidden if `format` is empty.
     void setEncoding(const QString &encoding, const QString &format);
     /// Says what goes on with the value ("loading 40 %"), or what it is. It may be empty.
     void setRemark(const QString &remark);

@@ -40,11 +40,11 @@ ValueChangeView::ValueChangeView(const QString &name, QWidget *parent)
     m_title->setObjectName(name + QStringLiteral("Title"));
     m_nothing->setObjectName(name + QStringLiteral("Nothing"));
     m_rows->setObjectName(name + QStringLiteral("Rows"));
-    m_rows->setAccessibleName(tr("Difference"));
+    m_rows->setAccessibleName(tr("Diff"));
     m_tools->parts().addWidget(m_title, 1);
     m_tools->parts().addWidget(m_secret);
     m_tools->parts().addLayout(
-        newSegments(*m_manner, {{tr("Difference"), "showDifference"}, {tr("Value"), "showValue"}}, this));
+        newSegments(*m_manner, {{tr("Diff"), "showDifference"}, {tr("Value"), "showValue"}}, this));
     m_stack->addWidget(m_nothing);
     m_stack->addWidget(m_rows);
     m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);

@@ -283,9 +283,13 @@ void ValueEditor::updateDetection()
                  : m_content == RichContent::Certificate ? tr("Certificate")
                                                          : QStringLiteral("JWT");
     }
+    // Any text is tried as JSON, but that view is offered only for what is meant to be JSON.
+    const bool isOnlyTried = formatted == "json" && hasNoFormat(encoding()) && named.format != "json" &&
+                             m_detection.format != ValueFormat::Json && richContent() == RichContent::None &&
+                             m_viewer.id != decodedViewer;
     m_bar->setEncoding(isDetected ? tr("detected: %1").arg(m_value.isEmpty() ? tr("empty") : name)
                                   : tr("chosen: %1").arg(name),
-                       format);
+                       isOnlyTried ? QString() : format);
     m_reader->setAccessibleName(m_viewer.id == recodedViewer ? m_text->accessibleName()
                                                              : tr("Value as formatted %1").arg(format));
     if (m_viewer.decodes() && m_reader->isDecoding())

@@ -144,7 +144,7 @@ void ValueFiles::loaded(const QString &path, const FileWork &work)
         return;
     }
     if (!m_editor->isEditable()) {
-        fail(tr("Nothing was loaded: the value is being saved. Try again in a moment."));
+        fail(tr("Nothing was loaded: the value is being saved. Retry in a moment."));
         return;
     }
     if (work.bytes == m_editor->value()) {

@@ -227,7 +227,7 @@ void ValueFinder::takeMatches(const TextReplacer::Matches &matches, Replace repl
     found(std::move(stretches), {}, 0);
     if (matches.status == TextReplacer::Status::TooSlow) {
         m_bar.setResult({}, false);
-        m_bar.setProblem(tr("The regular expression is too slow, and was stopped."));
+        m_bar.setProblem(tr("The regular expression timed out."));
     } else if (replace != Replace::None && matches.status == TextReplacer::Status::TooLarge) {
         m_bar.setProblem(tr("Nothing was replaced: there are too many matches, or the result is too large."));
     } else if (replace == Replace::Current) {

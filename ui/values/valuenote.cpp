@@ -54,11 +54,10 @@ void ValueNote::update(const ValueViewer &viewer, bool isLocked, const std::opti
         sayObstacle(m_reader);
     } else if (viewer.decodes() && m_reader.decoded().value.encoding.format == "flatbuffers" &&
                !m_reader.decoded().isEditable) {
-        (void)say(tr("Without a schema, the types of the fields are guessed, and they cannot be edited."));
+        (void)say(tr("Without a schema, field types are guessed and fields cannot be edited."));
     } else if (isText ? m_text.mixesLineEndings() && m_text.isEditable()
                       : viewer.decodes() && m_reader.mixesLineEndings() && m_reader.isEditable()) {
-        (void)say(tr("This value mixes line endings. Each line keeps its own, and Enter repeats that of the "
-                     "current line."));
+        (void)say(tr("This value mixes line endings. Each line keeps its own."));
     } else {
         m_bar.dismiss();
     }
@@ -113,7 +112,7 @@ void ValueNote::propose(const Encoding &proposal)
         return;
     connect(m_bar.addButton(tr("Read as %1").arg(charsetName(charset)), QStringLiteral("noteReadAs")),
             &QPushButton::clicked, this, [this, proposal] { emit encodingChosen(Encoding(proposal)); });
-    offerCharsets(tr("Other Set…"), withCharset({"binary", proposal.wrappers}, Charset::Utf8));
+    offerCharsets(tr("Other Character Set…"), withCharset({"binary", proposal.wrappers}, Charset::Utf8));
 }
 
 void ValueNote::sayNotDecrypted(DecryptionProblem problem, const QByteArray &key)
@@ -138,7 +137,7 @@ void ValueNote::sayNotDecoded()
                           error.problem != DecodingProblem::Encrypted;
     const ValueText &shown = m_reader.decoded();
     if (!say(shown.text.isEmpty()                          ? text
-             : shown.value.encoding.format == "kubernetes" ? tr("%1 What can be read is shown.").arg(text)
+             : shown.value.encoding.format == "kubernetes" ? tr("%1 The readable part is shown.").arg(text)
                                                            : tr("%1 The original text is shown.").arg(text)))
         return;
     if (charsetNamed(error.step))
@@ -181,8 +180,7 @@ void ValueNote::sayObstacle(const CodeEditor &editor)
 /// Until update(), which comes when everything is loaded.
 void ValueNote::sayLoading()
 {
-    m_bar.showMessage(Severity::Note,
-                      tr("The value is still loading. You can edit it once everything is here."));
+    m_bar.showMessage(Severity::Note, tr("The value cannot be edited until it has loaded."));
 }
 
 void ValueNote::sayPasteLevelled()

@@ -49,7 +49,7 @@ class TestLogHistory : public QObject
     void showHistory(const QByteArray &key)
     {
         Workspace::lead(view()->workspace("keys"), {.workspace = "keys", .item = key, .wantsHistory = true});
-        ETCDSCOPE_SOON(textOf("historyNote").contains(u"The log has no times"));
+        ETCDSCOPE_SOON(textOf("historyNote").contains(u"The WAL has no timestamps"));
     }
 
     /// What is said of each version, without the number of its entry.
@@ -88,7 +88,7 @@ private slots:
         QTest::keyClick(part("keyFilter"), Qt::Key_Return);
         const auto offer = [this]() -> QPushButton * {
             for (QPushButton *const button : m_run->window->findChildren<QPushButton *>()) {
-                if (button->isVisible() && button->text() == u"Search the Log")
+                if (button->isVisible() && button->text() == u"Search WAL")
                     return button;
             }
             return nullptr;
@@ -109,7 +109,7 @@ private slots:
         ETCDSCOPE_SOON(saved.size() > 0 && saved.open(QIODevice::ReadOnly));
         QCOMPARE(saved.readAll(), "postgres://db.example/shop");
 
-        QVERIFY(story().first().startsWith(u"root wrote it. It is only in the log"));
+        QVERIFY(story().first().startsWith(u"root wrote it. It is only in the WAL"));
         QVERIFY(story().last().startsWith(u"alice deleted it."));
         part<QPushButton>("historyRequestLink")->click();
         QCOMPARE(view()->currentWorkspace(), "cluster");
@@ -135,16 +135,15 @@ private slots:
         open(dataDirectoryOf(server));
         showHistory("/k");
         QVERIFY(!QTest::currentTestFailed());
-        QVERIFY(textOf("historyNote").contains(u"names only while authentication is on"));
+        QVERIFY(textOf("historyNote").contains(u"names only while authentication is enabled"));
         const QString compacted =
-            u"it was written. It is only in the log: the database was compacted since."_s;
-        const QString lacked = u" The entry was agreed, but the database on disk lacks it."_s;
+            u"it was written. It is only in the WAL: the database was compacted since."_s;
+        const QString lacked = u" The entry was committed, but is missing from the database on disk."_s;
         QCOMPARE(story(),
-                 (QStringList{
-                     compacted, compacted,
-                     u"a request to write it. It did not happen: the transaction took its other branch."_s,
-                     u"it was written."_s, u"a request to write it. It was refused."_s + lacked,
-                     u"it was written."_s + lacked}));
+                 (QStringList{compacted, compacted,
+                              u"a request to write it. Not applied: the transaction took its other branch."_s,
+                              u"it was written."_s, u"a request to write it. It was refused."_s + lacked,
+                              u"it was written."_s + lacked}));
         QCOMPARE(copiedValue(), u"four"_s);
         part<QAbstractSlider>("versionSlider")->setValue(1);
         QCOMPARE(copiedValue(), u"two"_s);

@@ -148,7 +148,7 @@ void TestBulkOperations::manyKeysNeedTheNameOrTheNumber()
     QTRY_VERIFY(f->isShown("bulkDeleteTyped"));
     auto *const confirm = f->find<QPushButton>("bulkDeleteConfirm");
     auto *const typed = f->find<QLineEdit>("bulkDeleteTyped");
-    typed->setFocus();
+    QCOMPARE(QApplication::focusWidget(), typed);
     for (const auto &[text, accepted] : {std::pair{"120", false},
                                          {"1200", true},
                                          {"1,200", true},

@@ -66,7 +66,7 @@ private slots:
     void whatIsShownIsDeletedNotWhatWasSelected();
     void aHiddenDirectoryIsDeletedFromItsPage();
     void theRowLeftBehindCanBeClickedAgain();
-    void twoKeySpacesAreTwoHeads();
+    void onlyTheOpenKeySpaceIsRead();
     void eachKeySpaceKeepsWhatItShows();
 
 private:
@@ -78,6 +78,12 @@ private:
     }
     void type(const char *field, const QString &text);
     void choose(const QString &what);
+    void openTimeToLive(const QByteArray &key)
+    {
+        f->select(key);
+        QTRY_VERIFY(f->isShown("timeToLiveOpen"));
+        f->click("timeToLiveOpen");
+    }
 
     std::unique_ptr<KeysFixture> f;
     std::unique_ptr<Link> m_other; // outlives the window
@@ -142,9 +148,9 @@ void TestDirectories::aDirectoryIsGoneToByItsName()
 
 void TestDirectories::directoriesHaveATimeToLive()
 {
-    f->select("/empty/");
+    openTimeToLive("/empty/");
     auto *const page = f->find<QWidget>("directoryPage");
-    auto *const set = page->findChild<QPushButton *>(QStringLiteral("timeToLiveSet"));
+    auto *const set = f->find<QPushButton>("timeToLiveSet");
     QTRY_VERIFY(set->isVisible() && set->isEnabled());
     QTest::mouseClick(set, Qt::LeftButton);
     QTRY_COMPARE(writes(), 1);
@@ -159,7 +165,7 @@ void TestDirectories::directoriesHaveATimeToLive()
 
 void TestDirectories::aTimeToLiveIsSetWithTheKeysOfEveryForm()
 {
-    f->select("/app/a");
+    openTimeToLive("/app/a");
     QTRY_VERIFY(f->isShown("timeToLiveSet"));
     const auto before = writes();
     type("timeToLiveField", QStringLiteral("3 h"));
@@ -174,8 +180,8 @@ void TestDirectories::aTimeToLiveIsSetWithTheKeysOfEveryForm()
 
 void TestDirectories::aTimeToLiveIsSetChangedAndRemoved()
 {
-    f->select("/app/a");
-    QTRY_COMPARE(text("timeToLiveLeft"), QStringLiteral("Does not expire"));
+    openTimeToLive("/app/a");
+    QVERIFY(!f->isShown("timeToLiveLeft"));
     QVERIFY(!f->isShown("timeToLiveRemove"));
     f->click("timeToLiveSet");
     QTRY_VERIFY(text("timeToLiveLeft").startsWith(QLatin1String("Expires in")));
@@ -196,7 +202,7 @@ void TestDirectories::aTimeToLiveIsSetChangedAndRemoved()
 
     QTRY_VERIFY(f->find<QPushButton>("timeToLiveRemove")->isEnabled());
     f->click("timeToLiveRemove");
-    QTRY_COMPARE(text("timeToLiveLeft"), QStringLiteral("Does not expire"));
+    QTRY_VERIFY(!f->isShown("timeToLiveLeft"));
     QVERIFY(!f->store->entry("/app/a")->timeToLive);
 }
 
@@ -224,7 +230,7 @@ void TestDirectories::aKeyIsSeenToExpire()
     f->store->expire("/app/brief");
     QTRY_VERIFY(f->isShown("keyNotice"));
     QTRY_COMPARE(f->find<EmptyView>("keyNotice")->title(), QStringLiteral("This key expired"));
-    QVERIFY(!f->isShown("timeToLiveSet"));
+    QVERIFY(!f->isShown("timeToLiveOpen"));
     QTRY_VERIFY(!f->keys->index().find("/app/brief"));
     // Made again and deleted: nothing is left of what was said.
     f->store->put("/app/brief", "x");
@@ -250,7 +256,7 @@ void TestDirectories::anEditOfAKeyThatExpiresIsKept()
 void TestDirectories::refreshingTellsNobody()
 {
     f->store->setTimeToLive("/app/a", 600);
-    f->select("/app/a");
+    openTimeToLive("/app/a");
     QTRY_VERIFY(f->isShown("timeToLiveRefresh"));
     f->click("timeToLiveRefresh");
     QTRY_COMPARE(writes(), 1);
@@ -262,7 +268,7 @@ void TestDirectories::refreshingTellsNobody()
 void TestDirectories::refreshingGoesOnWhileTheKeyIsOpen()
 {
     f->store->setTimeToLive("/app/a", 12);
-    f->select("/app/a");
+    openTimeToLive("/app/a");
     QTRY_VERIFY(f->isShown("timeToLiveKeep"));
     f->find<QCheckBox>("timeToLiveKeep")->click();
     QTRY_VERIFY_WITH_TIMEOUT(writes() >= 2, 30'000); // at once, and after a third of it
@@ -279,7 +285,7 @@ void TestDirectories::refreshingGoesOnWhileTheKeyIsOpen()
 void TestDirectories::refreshingStopsWhenTheKeyIsGone()
 {
     f->store->setTimeToLive("/app/a", 3);
-    f->select("/app/a");
+    openTimeToLive("/app/a");
     QTRY_VERIFY(f->isShown("timeToLiveKeep"));
     f->find<QCheckBox>("timeToLiveKeep")->click();
     QTRY_VERIFY(writes() >= 1);
@@ -292,7 +298,7 @@ void TestDirectories::refreshingStopsWhenTheKeyIsGone()
 void TestDirectories::refreshingStopsWhenTheSessionIsReadOnly()
 {
     f->store->setTimeToLive("/app/a", 600);
-    f->select("/app/a");
+    openTimeToLive("/app/a");
     QTRY_VERIFY(f->isShown("timeToLiveKeep"));
     f->find<QCheckBox>("timeToLiveKeep")->click();
     QTRY_VERIFY(writes() >= 1);
@@ -305,7 +311,7 @@ void TestDirectories::refreshingStopsWhenTheSessionIsReadOnly()
 
 void TestDirectories::aWriteThatCameTooLateSaysSo()
 {
-    f->select("/app/a");
+    openTimeToLive("/app/a");
     QTRY_VERIFY(f->isShown("timeToLiveSet"));
     f->store->beforeNextCommit([this] { f->store->remove("/app/a"); });
     f->click("timeToLiveSet");
@@ -318,10 +324,12 @@ void TestDirectories::anEditSurvivesARefresh()
 {
     f->store->setTimeToLive("/app/a", 600);
     f->select("/app/a");
-    QTRY_VERIFY(f->isShown("timeToLiveRefresh"));
+    QTRY_VERIFY(f->isShown("timeToLiveLeft"));
     f->replaceText(QStringLiteral("mine"));
     QTRY_VERIFY(f->workspace->current().draft());
+    f->click("timeToLiveOpen");
     f->click("timeToLiveRefresh");
+    f->press(Qt::Key_Escape);
     QTRY_COMPARE(writes(), 1);
     QTRY_COMPARE(f->workspace->current().base().modRevision, f->store->entry("/app/a")->modRevision);
     QVERIFY(!f->workspace->current().isOvertaken());
@@ -516,7 +524,7 @@ void TestDirectories::whatTheApiCannotDoSaysWhy()
     f->select("/app/a");
     for (const char *id : {"keys.rename", "keys.duplicate"}) {
         QVERIFY2(!f->action(id)->isEnabled(), id);
-        QVERIFY(ActionRegistry::reasonOf(f->action(id)).contains(QLatin1String("in one step")));
+        QVERIFY(ActionRegistry::reasonOf(f->action(id)).contains(QLatin1String("atomically")));
     }
     QVERIFY(!f->action("keys.copyPut")->isEnabled());
     QVERIFY(!f->facts().contains(QLatin1String("lease")));
@@ -533,7 +541,7 @@ void TestDirectories::hiddenKeysAreReadByTheirPath()
     QVERIFY(f->isShown("hiddenKeys"));
     auto *const list = f->find<QListWidget>("hiddenList");
     QTRY_COMPARE(list->count(), 1);
-    QVERIFY(text("hiddenState").contains(QLatin1String("Load again")));
+    QVERIFY(text("hiddenState").contains(QLatin1String("Reload to")));
     emit list->itemActivated(list->item(0));
     QTRY_COMPARE(f->workspace->current().key(), QByteArray("/_locks/job/00000000000000000009"));
     QTRY_COMPARE(f->workspace->current().state(), OpenKey::State::Present);
@@ -591,9 +599,8 @@ void TestDirectories::theRowLeftBehindCanBeClickedAgain()
 
 // --- two key spaces ---
 
-void TestDirectories::twoKeySpacesAreTwoHeads()
+void TestDirectories::onlyTheOpenKeySpaceIsRead()
 {
-    QVERIFY(!f->find<QAbstractButton>("keySpaceHeadV2")); // alone it needs no head
     auto owned = std::make_unique<MemoryKeyStore>();
     MemoryKeyStore *const store = owned.get();
     store->put("/three", "v");
@@ -602,26 +609,11 @@ void TestDirectories::twoKeySpacesAreTwoHeads()
     f->workspace->add(*m_other);
     f->workspace->add(*m_other); // nothing more
     other.feed().start(KeyRange::all());
-    const auto head = [this](const char *name) {
-        const auto heads = f->window().findChildren<QAbstractButton *>(QLatin1String(name));
-        const auto shown = std::ranges::find_if(heads, [](const QWidget *one) { return one->isVisible(); });
-        return shown == heads.end() ? nullptr : *shown;
-    };
-    QVERIFY(head("keySpaceHeadV2") && head("keySpaceHeadV3"));
-    QTRY_VERIFY(head("keySpaceHeadV3")->accessibleName().contains(QLatin1String("live at revision")));
-    QTRY_VERIFY(head("keySpaceHeadV2")->accessibleName().contains(QLatin1String("live at index")));
-    QVERIFY(head("keySpaceHeadV2")->accessibleName().endsWith(QLatin1String("open")));
-    QVERIFY(head("keySpaceHeadV2")->y() < head("keySpaceHeadV3")->y());
-
-    head("keySpaceHeadV3")->setFocus();
-    f->press(Qt::Key_Return);
-    QTRY_VERIFY(head("keySpaceHeadV3")->accessibleName().endsWith(QLatin1String("open")));
+    f->workspace->openKeySpace(other);
     f->workspace->goToKey("/three");
     QTRY_COMPARE(f->workspace->current().state(), OpenKey::State::Present);
     QVERIFY(store->gets().contains("/three"));
     QVERIFY(!f->store->gets().contains("/three"));
-    store->put("/four", "v");
-    QTRY_VERIFY(head("keySpaceHeadV3")->accessibleName().contains(QLatin1String("2 key")));
     QVERIFY(f->registry->conflicts().isEmpty());
 }
 

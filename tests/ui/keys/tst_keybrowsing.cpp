@@ -273,7 +273,7 @@ void TestKeyBrowsing::expansionAndSelectionSurviveChanges()
     f->store->setOnline(true);
     QTRY_COMPARE(f->keys->feed().state(), LiveFeed::State::Live); // by listing again
     QTRY_VERIFY(f->keys->index().find("/zzz").has_value());
-    QTRY_VERIFY(f->find<QLabel>("loadText")->text().endsWith(QLatin1String("reloaded after a gap")));
+    QTRY_VERIFY(f->find<QLabel>("loadText")->text().endsWith(QLatin1String("reloaded after compaction")));
     QCOMPARE(f->currentKey(), QByteArray("/app/many/1003"));
     QVERIFY(f->tree()->isExpanded(f->indexOf("/app/many/")));
     QVERIFY(!f->tree()->isExpanded(f->indexOf("/app/aaa/")));
@@ -442,7 +442,7 @@ void TestKeyBrowsing::aStoppedLoadSaysSoAndGoesOn()
     f->open();
     f->keys->feed().start(KeyRange::all());
     QTRY_VERIFY(f->isShown("loadProgress"));
-    QCOMPARE(f->find<EmptyView>("browserEmpty")->title(), QStringLiteral("Loading the keys…"));
+    QCOMPARE(f->find<EmptyView>("browserEmpty")->title(), QStringLiteral("Loading keys…"));
     QCOMPARE(f->find<QPushButton>("loadButton")->text(), QStringLiteral("Cancel"));
     f->click("loadButton");
     QCOMPARE(f->keys->feed().state(), LiveFeed::State::Idle);
@@ -503,7 +503,7 @@ void TestKeyBrowsing::aClusterThatCannotBeReachedSaysWhy()
     f->open();
     f->keys->feed().start(KeyRange::all());
     auto *const empty = f->find<EmptyView>("browserEmpty");
-    QTRY_COMPARE(empty->title(), QStringLiteral("The keys could not be loaded yet"));
+    QTRY_COMPARE(empty->title(), QStringLiteral("Keys not loaded yet"));
     QVERIFY(empty->explanation().contains(QLatin1String("connection refused")));
     f->store->setOnline(true);
     QTRY_VERIFY(f->tree()->isVisible()); // it is tried again by itself

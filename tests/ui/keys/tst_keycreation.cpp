@@ -120,7 +120,7 @@ void TestKeyCreation::whoMayOnlyWriteIsAsked()
     f->store->failNextCommit({.kind = ErrorKind::PermissionDenied, .fate = RequestFate::Answered}, false);
     create(QStringLiteral("/app/a"), QStringLiteral("mine"));
     QTRY_VERIFY(f->isShown("writeUnreadButton"));
-    QVERIFY(f->find<MessageBar>("newKeyMessage")->text().contains(QLatin1String("cannot be checked")));
+    QVERIFY(f->find<MessageBar>("newKeyMessage")->text().contains(QLatin1String("without checking")));
     QCOMPARE(f->store->entry("/app/a")->value, QByteArray("alpha"));
     f->click("writeUnreadButton");
     QTRY_COMPARE(f->store->entry("/app/a")->value, QByteArray("mine"));

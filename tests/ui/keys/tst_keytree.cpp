@@ -712,7 +712,7 @@ void TestKeyTree::otherColumnsAreChosenInTheMenuOfTheHead()
     QStringList names;
     for (const QAction *action : menu->actions())
         names += action->text();
-    QCOMPARE(names.join(u'|'), QStringLiteral("Values|Fit the Key Column||Version|Revision|Lease"));
+    QCOMPARE(names.join(u'|'), QStringLiteral("Values|Fit Key Column||Version|Revision|Lease"));
     menu->actions().at(4)->trigger();
     QVERIFY(isShown(KeyTreeModel::RevisionColumn));
     QVERIFY(!isShown(KeyTreeModel::VersionColumn));

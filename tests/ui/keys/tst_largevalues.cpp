@@ -341,7 +341,7 @@ private slots:
         QVERIFY(!note->isVisible());
         m_keys->type(QStringLiteral("x"));
         QVERIFY(m_keys->text()->isLoading());
-        QVERIFY(note->isVisible() && note->text().contains(QStringLiteral("still loading")));
+        QVERIFY(note->isVisible() && note->text().contains(QStringLiteral("until it has loaded")));
         QTRY_VERIFY(!m_keys->text()->isLoading());
         QVERIFY(!note->isVisible());
         QVERIFY(m_keys->text()->bytes() == value);

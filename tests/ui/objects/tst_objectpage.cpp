@@ -120,8 +120,8 @@ private slots:
         QVERIFY(goTo("/registry/configmaps/shop/a") &&
                 tells("valueObjectNote", "newer than Kubernetes "_ba + newestKubernetes()) &&
                 tells("valueObjectNote", "by number: 15"));
-        QVERIFY(goTo("/registry/gizmos/shop/a") && tells("valueObjectNote", "does not have this kind"));
-        QCOMPARE(copiedManifest("is not known"), "");
+        QVERIFY(goTo("/registry/gizmos/shop/a") && tells("valueObjectNote", "This kind is unknown"));
+        QCOMPARE(copiedManifest("unknown kind"), "");
         QVERIFY(goTo("/registry/configmaps/shop/b") && shows("name: b") && !w->part("valueObjectNote"));
     }
 
@@ -187,9 +187,9 @@ private slots:
         QVERIFY(goTo(podKey) && tells("objectOwnerLink", "Owned by ReplicaSet web-c4d6898d8"));
         picture("pod");
         QVERIFY(w->click("objectOwnerLink") && shows("\nkind: ReplicaSet") &&
-                tells("objectOwner", "Owned by Deployment web, which is gone"));
+                tells("objectOwner", "Owned by Deployment web (missing)"));
         store("/registry/deployments/shop/web", realObject("Deployment").replace("c012ed3e", "00000000"));
-        QVERIFY(tells("objectOwner", "another one has its name") && !w->part("objectOwnerLink"));
+        QVERIFY(tells("objectOwner", "another object has its name") && !w->part("objectOwnerLink"));
         store("/registry/deployments/shop/web", realObject("Deployment"));
         QVERIFY(tells("objectOwnerLink", "Owned by Deployment web"));
 
@@ -207,15 +207,15 @@ private slots:
                            ownedBy({"example.com/v1 Cactus big u2", "example.com/v1 Cactus small u4",
                                     "metrics.example/v1 Sample s u5"})));
         open();
-        QVERIFY(goTo(widgetKey) && tells("objectOwner", "1 of them"));
+        QVERIFY(goTo(widgetKey) && tells("objectOwner", "1 owner is missing"));
         ETCDSCOPE_SOON(w->says("objectOwnerLink", "Owned by 3"));
         QVERIFY(w->click("objectOwnerLink"));
         QStringList entries;
         const QList<QAction *> actions = w->part<QMenu>("objectOwners")->actions();
         for (const QAction *action : actions)
             entries += (action->isEnabled() ? u"+"_s : u"-"_s) + action->text();
-        QCOMPARE(entries, QStringList({u"+Cactus big"_s, u"-Cactus small, which is gone"_s,
-                                       u"-Sample s, which cannot be looked up here"_s}));
+        QCOMPARE(entries, QStringList({u"+Cactus big"_s, u"-Cactus small (missing)"_s,
+                                       u"-Sample s (cannot be looked up)"_s}));
         QVERIFY(w->pick("Cactus big") && shows("\nkind: Cactus"));
         ETCDSCOPE_SOON(w->part("objectOwned") && !w->part("objectOwnerLink"));
     }

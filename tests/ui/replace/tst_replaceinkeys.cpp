@@ -103,7 +103,7 @@ private slots:
         w->part<QLineEdit>("replaceWith")->setText(u"中"_s);
         QVERIFY(shows("replaceSummary", "4 match") && w->click("replaceShowSkipped"));
         for (const char *row : {"/cbor, binary format (CBOR)", "/raw, binary", "/enc, encrypted",
-                                "/secret, masked", "/escaped, the match", "cannot store"})
+                                "/secret, masked", "/escaped, match contains", "cannot store"})
             QVERIFY2(!w->row("replaceSkipped", row).isEmpty(), row);
         w->part<QLineEdit>("replaceWith")->setText(u"né"_s);
         QVERIFY(stage() && apply());
@@ -180,7 +180,7 @@ private slots:
                 shows("replaceProblem", "Invalid"));
         QCOMPARE(w->part<PatternField>("replaceText")->markedText(), u"["_s);
         QVERIFY(!w->part("replaceStage")->isEnabled());
-        QVERIFY(preview("(a+)+$", "b", "Incomplete") && w->says("replaceProblem", "too slow"));
+        QVERIFY(preview("(a+)+$", "b", "Incomplete") && w->says("replaceProblem", "timed out"));
         QVERIFY(!w->part("replaceStage")->isEnabled());
     }
 

@@ -116,7 +116,7 @@ private slots:
         QCOMPARE(field("Replacement")->markedText(), u"$2"_s);
         field("Text")->setText(u"((a+)+)$"_s);
         press(Qt::Key_Return, Qt::ControlModifier);
-        QTRY_VERIFY(label("Problem").contains(u"too slow"));
+        QTRY_VERIFY(label("Problem").contains(u"timed out"));
         field("Text")->setSearch({u"a"_s});
         m_editor->setEditable(false);
         press(Qt::Key_Return, Qt::ControlModifier);

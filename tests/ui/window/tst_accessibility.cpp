@@ -73,7 +73,7 @@ private slots:
         begin(ThemeChoice::Light);
         QVERIFY(open("/app/port"));
         ctl("put /app/port 1");
-        QVERIFY(hears("Somebody else saved revision"));
+        QVERIFY(hears("Updated to revision"));
         QTest::keyClicks(m_run->window->focusWidget(), QStringLiteral("2"));
         QVERIFY(trigger("keys.save") && click("saveConfirm") && hears("Saved at revision"));
         QTest::keyClicks(m_run->window->focusWidget(), QStringLiteral("3"));

@@ -113,8 +113,8 @@ private slots:
         QVERIFY(
             QFile::copy(WorkKeeper::filesIn(stored, u"*.work"_s).value(0), shelf() + u'/' + name.fileName()));
         openKept();
-        QVERIFY(w->trigger("view.changes") && w->select("journalList", "lease not known") &&
-                w->row("journalList", "lease not known · edited").isEmpty() && w->trigger("changes.undo") &&
+        QVERIFY(w->trigger("view.changes") && w->select("journalList", "lease unknown") &&
+                w->row("journalList", "lease unknown · edited").isEmpty() && w->trigger("changes.undo") &&
                 apply());
         QCOMPARE(entry("/keep/saved").value, "saved-before");
         QVERIFY(entry("/keep/saved").lease == lease && keys().drafts().contains("/keep/draft"));
@@ -130,7 +130,7 @@ private slots:
             if (!disk.isFull())
                 QSKIP("there is no limit on the size of files here");
             isSaid = goTo("/many/") && w->trigger("keys.delete") &&
-                     QTest::qWaitFor([&] { return w->says("bulkDeleteUndoNote", "cannot be kept on disk"); },
+                     QTest::qWaitFor([&] { return w->says("bulkDeleteUndoNote", "cannot be saved to disk"); },
                                      30'000) &&
                      w->confirm("bulkDelete") &&
                      QTest::qWaitFor([&] { return w->part("bulkRunUndo"); }, 30'000);
@@ -149,7 +149,7 @@ private slots:
         journal.add({Write::create("/large", QByteArray(journal.byteLimit() - 1'000, 'x'))}, journal.newRun(),
                     {1});
         QVERIFY(goTo("/many/") && w->trigger("keys.delete"));
-        ETCDSCOPE_SOON(w->says("bulkDeleteUndoNote", "forgets its oldest 1 change"));
+        ETCDSCOPE_SOON(w->says("bulkDeleteUndoNote", "drops its oldest 1 change"));
         QVERIFY(w->confirm("bulkDelete") && w->trigger("view.changes") &&
                 w->select("journalList", "1 older change"));
     }

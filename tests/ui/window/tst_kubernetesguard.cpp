@@ -32,7 +32,7 @@ class TestKubernetesGuard : public QObject, TransferFixture
     /// The bar tells of a choice, not of a failure.
     [[nodiscard]] bool saysDeclined(const char *bar) const
     {
-        return tells(bar, "as you chose") && !w->says(bar, "Nothing was written") &&
+        return tells(bar, "write was canceled") && !w->says(bar, "Nothing was written") &&
                w->part<MessageBar>(bar)->severity() == Severity::Note;
     }
     [[nodiscard]] qint64 revision() const { return field("/", "Revision"); }
@@ -180,9 +180,11 @@ private slots:
                 w->click("timeToLiveSet") && asks("etcd deletes the object"));
         QVERIFY(ctl("lease list").startsWith("found 0"));
         QVERIFY(decline() && saysDeclined("timeToLiveMessage"));
-        QVERIFY(w->click("timeToLiveSet") && asks("etcd deletes the object") && goOn());
+        QVERIFY(w->trigger("keys.setTimeToLive") && w->click("timeToLiveSet") &&
+                asks("etcd deletes the object") && goOn());
         ETCDSCOPE_SOON(field(web, "Lease") > 0);
-        QVERIFY(w->click("timeToLiveRemove") && asks("no longer expires") && goOn());
+        QVERIFY(w->trigger("keys.setTimeToLive") && w->click("timeToLiveRemove") &&
+                asks("no longer expires") && goOn());
         ETCDSCOPE_SOON(field(web, "Lease") == 0);
     }
 

@@ -210,7 +210,7 @@ void TestLimitedUser::keyOutsideIsRefusedInWords()
     QVERIFY(view);
     selectKey(*view, "/other");
     const auto *const notice = view->findChild<EmptyView *>(QStringLiteral("keyNotice"));
-    QTRY_COMPARE(notice->title(), QStringLiteral("This user may not read this key"));
+    QTRY_COMPARE(notice->title(), QStringLiteral("No read permission for this key"));
     QVERIFY(notice->isVisible());
 }
 
@@ -218,7 +218,7 @@ void TestLimitedUser::keyThatCannotBeWrittenIsSaidSo()
 {
     SessionView *const view = open("ann");
     QVERIFY(view);
-    const auto says = [this] { return textOf("keyNote").contains(QStringLiteral("may not write this key")); };
+    const auto says = [this] { return textOf("keyNote").contains(QStringLiteral("write permission")); };
     selectKey(*view, "/etc/motd");
     QTRY_VERIFY(says());
     selectKey(*view, "/app/team1/a");

@@ -286,7 +286,7 @@ void TestLiveWindow::directoriesAreReadWhenTheyAreOpened()
     QTRY_COMPARE(tree->keys().rowCount(directory("/many/b/")), 1'300);
 
     auto *const button = view->findChild<QPushButton *>(QStringLiteral("loadButton"));
-    QTRY_COMPARE(button->text(), QStringLiteral("Load Everything"));
+    QTRY_COMPARE(button->text(), QStringLiteral("Load All"));
     button->click();
     QTRY_VERIFY_WITH_TIMEOUT(keys.feed().isComplete(), 10'000);
     QCOMPARE(keys.index().keyCount(), 2'603);

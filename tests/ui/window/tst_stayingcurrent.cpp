@@ -81,7 +81,8 @@ private slots:
         key.timeToLive = TimeToLive::of(100);
         QVERIFY(awaited(keys().writer().outcomeOf(keys().writer().start(key))));
         ETCDSCOPE_SOON(index.find("/a").has_value());
-        QVERIFY(goTo("/a") && w->type("timeToLiveField", "1 h") && w->click("timeToLiveRefresh"));
+        QVERIFY(goTo("/a") && w->click("timeToLiveOpen") && w->type("timeToLiveField", "1 h") &&
+                w->click("timeToLiveRefresh"));
         ETCDSCOPE_SOON(secondsLeft(*index.find("/a")) > 3'000);
 
         Write directory = Write::makeDirectory("/d/");

@@ -64,7 +64,7 @@ private slots:
             QCOMPARE(all(), "/a of /a");
             QCOMPARE(field("/a", "Lease"), lease);
         };
-        QVERIFY(goTo("/a") && w->click("timeToLiveRemove"));
+        QVERIFY(goTo("/a") && w->click("timeToLiveOpen") && w->click("timeToLiveRemove"));
         undo();
         QVERIFY(w->trigger("keys.new") && w->type("newKeyName", "/new") && w->click("newKeyCreate"));
         undo();
@@ -135,7 +135,7 @@ private slots:
         QCOMPARE(all(), before);
         QCOMPARE(field("/old/a", "ModRevision"), field("/old/c", "ModRevision"));
         QCOMPARE(field("/old/b", "Lease"), lease);
-        QVERIFY(w->select("journalList", "Undid the renaming of 3 key") && w->click("reviewUndo") && apply());
+        QVERIFY(w->select("journalList", "Undid the rename of 3 key") && w->click("reviewUndo") && apply());
         QCOMPARE(ctl("get --prefix --keys-only /").simplified(), "/new/a /old/b /old/c");
     }
 
@@ -170,7 +170,7 @@ private slots:
         open({leasesWorkspace()});
         QVERIFY(w->trigger("view.leases") && w->select("leasesList", "/a") && w->trigger("leases.revoke") &&
                 w->confirm("revoke") && w->click("status.offer"));
-        ETCDSCOPE_SOON(w->says("changesMessage", "Keys of locks"));
+        ETCDSCOPE_SOON(w->says("changesMessage", "Lock keys"));
         QVERIFY(w->click("reviewChooseTime") && w->type("endedLeaseTime", "2 h") &&
                 w->confirm("endedLease") && apply());
         QCOMPARE(all(), "/a of /a /b of /b");

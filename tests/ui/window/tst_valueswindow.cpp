@@ -9,11 +9,13 @@
 #include <QClipboard>
 #include <QDir>
 #include <QGuiApplication>
+#include <QMenu>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTemporaryFile>
 #include <QTest>
 #include <QTextCursor>
+#include <QToolButton>
 
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
@@ -61,6 +63,28 @@ private slots:
         QCOMPARE(field("/j", "Version"), 2);
         QVERIFY(w->confirm("save"));
         ETCDSCOPE_SOON(field("/j", "Version") == 3);
+    }
+
+    void brokenYamlIsStagedWithoutASheet()
+    {
+        server->etcdctl({"put", "/a.yaml"}, "port: 8080\n");
+        open();
+        QVERIFY(goTo("/a.yaml") && retype("8080", "a: b", "valueText"));
+        ETCDSCOPE_SOON(w->says("valueProblem", "Not valid YAML"));
+        QVERIFY(w->trigger("keys.stage") && !w->part("saveSheet"));
+        ETCDSCOPE_SOON(keys().stage().find("/a.yaml"));
+        QCOMPARE(field("/a.yaml", "Version"), 1);
+    }
+
+    void onlyJsonHasAJsonViewer()
+    {
+        server->etcdctl({"put", "/a.toml"}, "[server]\nport = 8080\n");
+        server->etcdctl({"put", "/a.json"}, "{\"port\":8080}");
+        open();
+        QVERIFY(goTo("/a.toml"));
+        ETCDSCOPE_SOON(w->says("valueFormat", "TOML") && !w->says("valueAsDecoded", "JSON"));
+        QVERIFY(goTo("/a.json"));
+        ETCDSCOPE_SOON(w->says("valueAsDecoded", "JSON") && !w->part("valueMore"));
     }
 
     void aFixTakesOneClick_data()
@@ -131,7 +155,7 @@ private slots:
             python("assert etcd.get('/c')[0] == zlib.compress(cbor2.dumps({'n': 43, 'word': 'needle'}))"));
         QVERIFY(w->click("valueFormat") && w->pick("MessagePack"));
         ETCDSCOPE_SOON(w->says("valueNote", "Not valid MessagePack (byte 3"));
-        QVERIFY(w->click("valueFormat") && w->pick("Detect") && w->click("valueAsHex"));
+        QVERIFY(w->click("valueFormat") && w->pick("Auto-Detect") && w->click("valueAsHex"));
         QVERIFY(w->says("valueInspector", "16 bit: 30876") && w->click("valueInspectorOrder") &&
                 w->says("valueInspector", "40056 or -25480"));
 

@@ -64,7 +64,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("valueImage", "6,000 × 5,000 pixels. The limit is 25 megapixels"));
         QVERIFY(w->part<ImageView>("valueImage")->image().isNull());
         QVERIFY(goTo("/cut"));
-        ETCDSCOPE_SOON(w->says("valueImage", "damaged or incomplete"));
+        ETCDSCOPE_SOON(w->says("valueImage", "corrupt or incomplete"));
     }
 
     void aChainIsShownWithoutItsKey()

@@ -47,7 +47,7 @@ bool KeyPaste::staysInPlace() const
 QString KeyPaste::refusal() const
 {
     if (!m_source)
-        return tr("The tab that these keys came from was closed. Open it and copy them again.");
+        return tr("The source tab was closed. Reopen it and copy the keys again.");
     if (m_selection.parts.empty())
         return tr("These keys are only staged. Apply them first.");
     if (!m_view.keys().store().features().changes)

@@ -27,11 +27,10 @@ void ChangeNote::follow()
     if (const SharedChange change = stage.find(m_key.key())) {
         const Write &write = change->write;
         const QString text =
-            write.wanted == Write::Wanted::Value
-                ? tr("This is your staged value. The cluster does not have it yet.")
-            : write.wanted != Write::Wanted::Gone ? tr("A change of its TTL is staged.")
+            write.wanted == Write::Wanted::Value  ? tr("Showing your staged value, which is not applied yet.")
+            : write.wanted != Write::Wanted::Gone ? tr("A TTL change is staged.")
             : write.partner.isEmpty()
-                ? tr("This key is staged to be deleted.")
+                ? tr("This key is staged for deletion.")
                 : tr("This key is staged to be renamed to %1.").arg(shortName(write.partner));
         return setText(stage.isInConflict(*change) ? tr("%1 The change has a conflict.").arg(text) : text,
                        tr("Review"));

@@ -28,7 +28,7 @@ ConflictSheet::ConflictSheet(const StoreFeatures &features, WriteTarget &target,
     , m_sides(new ThreeSides(QStringLiteral("conflictView"), features, this))
     , m_reload(new QPushButton(this))
     , m_resolve(new QPushButton(tr("Resolve Conflicts"), this))
-    , m_mergeBoth(new QPushButton(tr("Take Both Changes"), this))
+    , m_mergeBoth(new QPushButton(tr("Merge Both Changes"), this))
 {
     setObjectName(QStringLiteral("conflictSheet"));
     connect(m_sides, &ThreeSides::compared, this, &ConflictSheet::compared);
@@ -36,7 +36,7 @@ ConflictSheet::ConflictSheet(const StoreFeatures &features, WriteTarget &target,
     m_reading.setInterval(readingTime);
     connect(&m_reading, &QTimer::timeout, this, [this] { m_isUnseen = false; });
 
-    backButton().setText(tr("Back to the Editor"));
+    backButton().setText(tr("Back to Editor"));
     backButton().setObjectName(QStringLiteral("conflictBack"));
     confirmButton().setObjectName(QStringLiteral("conflictOverwrite"));
     m_reload->setObjectName(QStringLiteral("conflictReload"));
@@ -78,18 +78,17 @@ void ConflictSheet::present(const Draft &mine, const std::optional<Entry> &their
         disarm();
     if (!theirs)
         title().setText(
-            tr("Somebody else deleted this key after %1. Your edit is kept but not saved.").arg(base));
+            tr("Another client deleted this key after %1. Your edit is kept but not saved.").arg(base));
     else if (mine.base.modRevision == 0)
         title().setText(
-            tr("Somebody else created this key at %1. Your text is kept but not saved.").arg(their));
+            tr("Another client created this key at %1. Your text is kept but not saved.").arg(their));
     else if (theirs->modRevision <= mine.base.modRevision)
         title().setText(tr("This key has another value now, probably from a restored backup. Your edit is "
                            "kept but not saved."));
     else
-        title().setText(tr("Somebody else changed this key. You edited %1, the cluster now has %2. Your edit "
-                           "is kept but not saved.")
+        title().setText(tr("Another client changed this key from %1 to %2. Your edit is kept but not saved.")
                             .arg(base, their));
-    m_reload->setText(theirs ? tr("Take Theirs") : tr("Keep It Deleted"));
+    m_reload->setText(theirs ? tr("Accept Theirs") : tr("Accept Deletion"));
     m_reload->setToolTip(tr("Discards your edit. You can undo that."));
     m_resolve->setVisible(theirs.has_value());
     m_mergeBoth->setVisible(false);
@@ -134,7 +133,7 @@ void ConflictSheet::nameTheirs()
 void ConflictSheet::disarm()
 {
     m_armed = false;
-    confirmButton().setText(m_theirRevision == 0 ? tr("Create Again") : tr("Overwrite Theirs…"));
+    confirmButton().setText(m_theirRevision == 0 ? tr("Recreate") : tr("Overwrite Theirs…"));
     setButtonRole(confirmButton(), m_theirRevision == 0 ? ButtonRole::Main : ButtonRole::Ordinary);
 }
 

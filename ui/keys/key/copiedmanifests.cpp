@@ -41,9 +41,8 @@ ManifestOrReason manifestOfEntry(const Entry &entry, const EncryptionKeys *keys)
         return {.reason = CopiedManifests::tr("%1 cannot be decoded: %2.")
                               .arg(name, DecodingText::problem(*object.error))};
     if (object.isKindUnknown)
-        return {
-            .reason =
-                CopiedManifests::tr("The kind of %1 is not known, so its fields have no names.").arg(name)};
+        return {.reason =
+                    CopiedManifests::tr("%1 has an unknown kind, so its fields have no names.").arg(name)};
     return {manifestOf(std::move(object.datum))};
 }
 
@@ -76,7 +75,7 @@ CopiedManifests CopiedManifests::of(const std::vector<Entry> &entries, const Enc
             continue;
         text += (copied++ > 0 ? "---\n" : "") + manifestText(manifest);
         if (text.size() >= maxBytes)
-            return {.note = tr("Nothing was copied: the text has more than 32 MiB")};
+            return {.note = tr("Nothing was copied: the text exceeds 32 MiB")};
         addFieldNames(dropped, manifest.dropped);
         addFieldNames(lost, manifest.lost);
         hasSecret |= manifest.isSecret;
@@ -92,11 +91,11 @@ CopiedManifests CopiedManifests::of(const std::vector<Entry> &entries, const Enc
     if (const int skipped = int(entries.size()) - copied; skipped > 0)
         sentences += tr("%Ln key(s) skipped: %1", nullptr, skipped).arg(firstReason);
     if (!lost.isEmpty())
-        sentences += tr("Not kept as stored: %1.").arg(lost.join(QLatin1String(", ")));
+        sentences += tr("Not preserved exactly: %1.").arg(lost.join(QLatin1String(", ")));
     if (needsServerSide)
         sentences += tr("Use kubectl apply --server-side.");
     if (!dropped.isEmpty())
-        sentences += tr("Left out: %1.").arg(dropped.join(QLatin1String(", ")));
+        sentences += tr("Omitted: %1.").arg(dropped.join(QLatin1String(", ")));
     return {QString::fromUtf8(text), sentences.join(u' ')};
 }
 

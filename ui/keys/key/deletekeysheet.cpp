@@ -35,8 +35,8 @@ DeleteKeySheet::DeleteKeySheet(KeySpace &keys, WriteTarget &target, QWidget *par
             unstage(m_keys.stage(), m_keys.drafts(),
                     [this](const StagedChange &one) { return one.write.key == m_key; });
         if (m_keys.stage().put({Write::remove(*m_entry)}) > 0)
-            return m_facts->setText(tr("Not staged: a staged renaming gives this name to another key. "
-                                       "Discard it in Changes, or delete this key now."));
+            return m_facts->setText(tr("Not staged: a staged rename gives this name to another key. Unstage "
+                                       "it in Changes, or delete this key now."));
         emit cancelled();
     });
     connect(&target, &WriteTarget::textChanged, this, &DeleteKeySheet::showTitle);
@@ -85,11 +85,10 @@ void DeleteKeySheet::offer(const std::optional<Entry> &entry)
     m_entry = entry;
     m_stage->setEnabled(entry.has_value());
     m_objection.clear();
-    QStringList facts{
-        entry ? tr("Its value (%2) was written at %1. If somebody changes it first, nothing is deleted.")
-                    .arg(positionText(m_keys.store().features(), entry->modRevision),
-                         formatSize(entry->value.size()))
-              : unreadText()};
+    QStringList facts{entry ? tr("Its value (%2) was written at %1. If it changes first, nothing is deleted.")
+                                  .arg(positionText(m_keys.store().features(), entry->modRevision),
+                                       formatSize(entry->value.size()))
+                            : unreadText()};
     if (m_keys.drafts().contains(m_key) || hasStagedEdit())
         facts += tr("Your unsaved edit is kept.");
     m_facts->setText(facts.join(QLatin1Char('\n')));

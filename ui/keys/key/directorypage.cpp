@@ -47,7 +47,7 @@ DirectoryPage::DirectoryPage(KeySpace &keys, const KeyActions &actions, WriteTar
     : QWidget(parent)
     , m_keys(keys)
     , m_header(new KeyHeader(keys.index().separator(), this))
-    , m_timeToLive(new TimeToLivePanel(keys, target, this))
+    , m_timeToLive(new TimeToLivePanel(keys, target, parent)) // this strip is too low for the popover
     , m_message(new MessageBar(this))
     , m_contents(makeSentences(QStringLiteral("directoryContents"), this))
     , m_newKey(buttonFor(actions.newKeyHere, QStringLiteral("directoryNewKey"), this))
@@ -56,6 +56,7 @@ DirectoryPage::DirectoryPage(KeySpace &keys, const KeyActions &actions, WriteTar
     m_message->setObjectName(QStringLiteral("directoryMessage"));
     m_header->setFeatures(keys.store().features());
     m_header->useClockOf(keys.feed());
+    m_timeToLive->addTo(*m_header);
     setButtonRole(*m_newKey, ButtonRole::Main);
     m_contents->setText(tr("No visible keys. Names starting with “_” are hidden."));
     m_contents->setContentsMargins(16, 8, 16, 8);
@@ -139,8 +140,8 @@ void DirectoryPage::received(const Result<ReadResult> &result)
     if (!result) {
         m_message->showMessage(Severity::Critical,
                                tr("The directory could not be loaded. %1").arg(errorText(result.error())));
-        connect(m_message->addButton(tr("Try Again"), QStringLiteral("directoryRetry")),
-                &QPushButton::clicked, this, &DirectoryPage::read);
+        connect(m_message->addButton(tr("Retry"), QStringLiteral("directoryRetry")), &QPushButton::clicked,
+                this, &DirectoryPage::read);
         return;
     }
     m_message->dismiss();

@@ -31,7 +31,7 @@ class DirectoryPage final : public QWidget
 
 public:
     /// All are borrowed and outlive this.
-    DirectoryPage(KeySpace &keys, const KeyActions &actions, WriteTarget &target, QWidget *parent = nullptr);
+    DirectoryPage(KeySpace &keys, const KeyActions &actions, WriteTarget &target, QWidget *parent);
 
     void showDirectory(const KeyTarget &directory);
     /// Something has changed in the key space; does nothing for another directory.

@@ -15,21 +15,29 @@ class QShowEvent;
 
 namespace etcdscope {
 
+class FieldNote;
+class KeyHeader;
 class MessageBar;
+class Popover;
 class TimeToLiveField;
 class WriteTarget;
 
 /// The time left of the open key, and the controls to set, change, remove and refresh it. They are the same
 /// for both APIs. TimeToLivePanel and LeasePanel carry them out. The owner reads the key; the panel only
 /// writes.
+///
+/// The time left stands in the header of the key, and the controls are in a popover. The widget itself holds
+/// only the messages, which outlast the popover, and has no height without one.
 class ExpiryPanel : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ExpiryPanel)
 
 public:
-    /// Gives the focus to the time to live, selected.
-    void focusField();
+    /// Puts the time left and the link that opens the popover beside the metadata.
+    void addTo(KeyHeader &header);
+    /// Opens the popover, with the focus in its field.
+    void open();
 
 signals:
     /// Something was written, or may have been: the key is to be read again.
@@ -46,13 +54,13 @@ protected:
         bool isWriting = false;
     };
 
-    /// `target` is borrowed.
+    /// `target` is borrowed. The popover floats within `parent`, also if a layout moves the panel further in.
     ExpiryPanel(WriteTarget &target, QWidget *parent);
 
     virtual void write(Act act) = 0;
     virtual void toggleRenewal(bool on) = 0;
     [[nodiscard]] virtual Situation situation() const = 0;
-    /// Calls showLeft(). Called every second while the panel is visible.
+    /// Calls showLeft(). Called every second while a time is shown.
     virtual void tick() = 0;
 
     /// Whether the person wants to stage a new or removed time to live instead of writing it.
@@ -62,22 +70,28 @@ protected:
     /// `left` is in milliseconds; empty = there is no countdown.
     void showLeft(const QString &text, std::optional<qint64> left = {}, bool warns = false);
     void say(const QString &text);
-    /// Adds a row between the time and the controls.
+    /// Adds a row below the field.
     void addRow(QLayout *row);
+    /// Forgets what was said about the former key, and closes the popover.
+    void reset();
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
 
+    [[nodiscard]] Popover &popover() const { return *m_popover; }
     [[nodiscard]] TimeToLiveField &field() const { return *m_field; }
     [[nodiscard]] MessageBar &message() const { return *m_message; }
 
 private:
     void buildLayout();
     void explainField();
+    void showNewExpiry();
 
     WriteTarget &m_target;
     QTimer m_tick;
     QTimer m_typingRest;
     QLabel *m_left;
+    QPushButton *m_opener;
+    Popover *m_popover;
     QLabel *m_note;
     QCheckBox *m_stage;
     TimeToLiveField *m_field;
@@ -85,6 +99,7 @@ private:
     QPushButton *m_remove;
     QPushButton *m_refresh;
     QCheckBox *m_keep;
+    FieldNote *m_newExpiry;
     QLabel *m_fieldProblem;
     MessageBar *m_message;
 };

@@ -153,19 +153,19 @@ void FolderPage::refresh()
     facts += Fact{all == 1 ? tr("%1 key") : tr("%1 keys"), formatNumber(all)};
     if (all != contents.keys && contents.keys > 0)
         facts += source.isComplete() && contents.folders > 0
-                     ? Fact{tr("%1 of them in subfolders"), formatNumber(all - contents.keys)}
+                     ? Fact{tr("%1 in subfolders"), formatNumber(all - contents.keys)}
                      : Fact{tr("%1 of them in the table"), formatNumber(contents.keys)};
     if (contents.keys > 0)
         facts += Fact{tr("values %1"), formatSize(contents.bytes)};
     if (contents.leased > 0)
         facts += Fact{tr("%1 with a lease"), formatNumber(contents.leased)};
     if (contents.keys > 0 && contents.keys == all && source.isComplete() && m_keys.store().features().history)
-        facts += Fact{tr("newest value %1"),
+        facts += Fact{tr("last modified %1"),
                       withRevisionTime(tr("r %1").arg(formatNumber(contents.newest)), &m_keys.feed().clock(),
                                        contents.newest),
                       contents.newest};
     if (source.isReading() && source.filtering() != FolderTable::Filtering::Stopped)
-        facts += Fact{tr("reading…"), QString()};
+        facts += Fact{tr("loading…"), QString()};
     m_facts->setFacts(facts);
 }
 

@@ -163,11 +163,10 @@ void KeyCopier::copyValues(const QByteArrayList &keys)
             const QString size = formatExactSize(value.size());
 #ifdef Q_OS_WIN
             if (isText(value) && value.count('\n') > value.count("\r\n"))
-                return emit noted(
-                    tr("Value copied, %1. Other programs get its line ends as CR LF.").arg(size));
+                return emit noted(tr("Value copied, %1. Other programs get CRLF line endings.").arg(size));
 #endif
             emit noted(isText(value) ? tr("Value copied, %1").arg(size)
-                                     : tr("Value copied as hexadecimal, %1: it is not text").arg(size));
+                                     : tr("Binary value copied as hexadecimal, %1").arg(size));
             return;
         }
         QStringList lines;
@@ -206,7 +205,7 @@ void KeyCopier::copyYaml(const QByteArrayList &keys)
             },
             [this, count = int(entries.size())](const QString &text) {
                 if (text.isEmpty())
-                    return emit noted(tr("Nothing was copied: the text has more than 32 MiB"));
+                    return emit noted(tr("Nothing was copied: the text exceeds 32 MiB"));
                 put({text}, tr("%n key(s) copied as YAML", nullptr, count));
             });
     });

@@ -185,14 +185,14 @@ QString KeyFooter::noteText()
     if (m_editor->isBlocked())
         return tr("Not saved");
     if (!draft && m_passing.isEmpty() && !m_key.mayWrite())
-        return tr("This user may not write this key");
+        return tr("No write permission");
     if (!draft)
         return m_passing;
     if (!m_key.mayWrite())
-        return tr("Not saved: this user may not write this key");
+        return tr("Not saved: no write permission");
     const WorkKeeper *const keeper = m_key.keys().workKeeper();
     if (keeper && keeper->secrets().withholds(*draft))
-        return tr("Not saved, and kept only in this tab");
+        return tr("Not saved, kept only in this tab");
     return draft->base.modRevision == 0 ? tr("Not saved: new key") : changedText(*draft);
 }
 

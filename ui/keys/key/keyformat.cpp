@@ -23,8 +23,8 @@ KeyFormat::KeyFormat(OpenKey &key, ValueEditor &editor, QAction &showTable, QWid
     connect(&key, &OpenKey::opened, this, [this] {
         const QByteArray slot = slotOf(m_key.key());
         setText(slot.isEmpty() ? QString()
-                               : tr("This key looks like a row of the typed table in slot %1. An edit here "
-                                    "changes no index.")
+                               : tr("This key looks like a row of the typed table in slot %1. Editing it "
+                                    "here does not update indexes.")
                                      .arg(slotNumber(slot)),
                 tr("Show as Table"));
     });

@@ -35,7 +35,7 @@ KeyHeader::KeyHeader(char separator, QWidget *parent)
     m_key->setFont(title);
     m_copy->setObjectName(QStringLiteral("copyKeyButton"));
     m_copy->setText(tr("Copy Key"));
-    m_copy->setToolTip(tr("Copies the name of the key. Its value is under Copy As."));
+    m_copy->setToolTip(tr("Copies the key name. For the value, use Copy As."));
     m_copy->setAccessibleName(m_copy->text());
     m_copy->setIcon(glyphIcon(Glyph::Copy));
     connect(m_copy, &QToolButton::clicked, this, &KeyHeader::copyRequested);
@@ -135,9 +135,8 @@ void KeyHeader::setFacts(const std::optional<Entry> &entry, const QString &words
     } else if (m_features.leases) {
         facts += Fact{tr("no lease"), {}};
     }
-    if (m_features.timeToLive)
-        facts += e.timeToLive ? Fact{tr("TTL %1 s when loaded"), formatNumber(*e.timeToLive)}
-                              : Fact{tr("no TTL"), {}};
+    if (m_features.timeToLive && !e.timeToLive) // or the time left stands beside the facts
+        facts += Fact{tr("no TTL"), {}};
     if (e.kind == Entry::Kind::Value)
         facts += Fact{tr("value %1"), formatSize(e.value.size())};
     facts += Fact{tr("key %1"), formatSize(e.key.size())};

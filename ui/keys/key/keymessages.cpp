@@ -35,12 +35,12 @@ QString KeyMessages::statusText(const WriteOutcome &outcome, bool isDeletion, co
     if (outcome.key == open.key())
         return {};
     if (outcome.kind == WriteOutcome::Kind::Conflict)
-        return (isDeletion ? tr("Not deleted because somebody else changed it: %1")
-                           : tr("Not saved because somebody else changed it: %1"))
+        return (isDeletion ? tr("Not deleted because another client changed it: %1")
+                           : tr("Not saved because another client changed it: %1"))
             .arg(key);
     if (outcome.kind == WriteOutcome::Kind::Unknown)
-        return (isDeletion ? tr("It is not known whether this key was deleted: %1")
-                           : tr("It is not known whether this key was saved: %1"))
+        return (isDeletion ? tr("Unknown whether this key was deleted: %1")
+                           : tr("Unknown whether this key was saved: %1"))
             .arg(key);
     return (isDeletion ? tr("Not deleted. Open the key to see why: %1")
                        : tr("Not saved. Open the key to see why: %1"))
@@ -135,12 +135,10 @@ void KeyMessages::say(const Message &message)
         offer(tr("Resolve Conflicts"), "resolveButton", &KeyMessages::resolveRequested);
         break;
     case Topic::Deleted:
-        m_bar.showMessage(
-            Severity::Warning,
-            m_key.hasExpired()
-                ? tr("This key expired. Your edit is kept, and you can create the key again.")
-                : tr("Somebody else deleted this key. Your edit is kept, and you can create the key again."));
-        offer(tr("Create Again"), "createAgainButton", &KeyMessages::createAgainRequested);
+        m_bar.showMessage(Severity::Warning, m_key.hasExpired()
+                                                 ? tr("This key expired. Your edit is kept.")
+                                                 : tr("Another client deleted this key. Your edit is kept."));
+        offer(tr("Recreate"), "createAgainButton", &KeyMessages::createAgainRequested);
         offer(tr("Discard My Edit"), "putAsideButton", &KeyMessages::putAsideRequested);
         break;
     case Topic::Discarded:
@@ -188,9 +186,9 @@ void KeyMessages::sayNotDeleted()
     m_shown = {Topic::Passing, 0};
     m_bar.showMessage(Severity::Warning,
                       m_key.current()
-                          ? tr("Nothing was deleted because somebody else saved %1. It is shown now.")
+                          ? tr("Nothing was deleted: another client saved %1, which is shown now.")
                                 .arg(at(m_key.current()->modRevision))
-                          : tr("Somebody else already deleted this key."));
+                          : tr("Another client already deleted this key."));
 }
 
 void KeyMessages::offer(const QString &text, const char *name, void (KeyMessages::*request)())

@@ -87,11 +87,16 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     m_header->addHeadButton(actions.favourite)->setToolButtonStyle(Qt::ToolButtonIconOnly);
     m_header->setFeatures(key.features());
     m_header->useClockOf(key.keys().feed());
-    connect(m_header, &KeyHeader::menuRequested, this,
-            [this](const QPoint &place) { m_actions.makeMenu(this)->popup(place); });
+    connect(m_header, &KeyHeader::menuRequested, this, [this](const QPoint &place) {
+        m_actions
+            .makeMenu(this,
+                      {m_actions.setTimeToLive, m_actions.openExternally, m_actions.loadFile, m_actions.find})
+            ->popup(place);
+    });
     connect(m_header, &KeyHeader::copyRequested, actions.copyKey, &QAction::trigger);
     if (key.features().timeToLive) {
         m_timeToLive = new TimeToLivePanel(key.keys(), target, this);
+        m_timeToLive->addTo(*m_header);
         layout->addWidget(m_timeToLive);
         connect(m_timeToLive, &TimeToLivePanel::written, &key, &OpenKey::reload);
     }
@@ -100,7 +105,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
         layout->addWidget(m_leaseNote);
     } else if (link.leaseBoard()) {
         m_lease = new LeasePanel(link, target, this);
-        m_header->addBesideFacts(m_lease->opener());
+        m_lease->addTo(*m_header);
         layout->addWidget(m_lease);
         connect(m_lease, &LeasePanel::written, &key, &OpenKey::reload);
     }
@@ -125,9 +130,9 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     layout->addWidget(m_body, 1);
     layout->addWidget(m_footer);
 
-    equipEditor(*m_editor);
+    orderTabsByLayout(*this);
     connectEditor();
-    connect(m_editors, &EditorStack::added, this, &KeyPage::equipEditor);
+    connect(m_editors, &EditorStack::added, this, [this] { orderTabsByLayout(*this); });
     connect(m_editors, &EditorStack::currentChanged, this, [this] {
         m_editor->disconnect(this);
         m_editor = &m_editors->current();
@@ -247,21 +252,21 @@ void KeyPage::showNotice()
         m_notice->setContent({}, {});
         break;
     case OpenKey::State::Reading:
-        m_notice->setContent(tr("Loading the value…"), {});
+        m_notice->setContent(tr("Loading value…"), {});
         break;
     case OpenKey::State::Absent: {
         const bool writable = m_target.refusal().isEmpty(); // nothing is offered that would be refused
-        const QString search = m_hasLog ? tr("Search the Log") : QString();
+        const QString search = m_hasLog ? tr("Search WAL") : QString();
         if (m_key.hasExpired())
             m_notice->setContent(
                 tr("This key expired"),
                 tr("Expired at %1.").arg(positionText(m_key.features(), m_key.readAt().value)),
-                writable ? tr("Create Again…") : QString());
+                writable ? tr("Recreate…") : QString());
         else if (m_key.wasDeleted())
             m_notice->setContent(
                 tr("This key was deleted"),
                 tr("Deleted at %1.").arg(positionText(m_key.features(), m_key.readAt().value)),
-                writable ? tr("Create Again…") : QString());
+                writable ? tr("Recreate…") : QString());
         else if (const QString absence = absenceText(m_key.features().completeness); !absence.isEmpty())
             m_notice->setContent(tr("This key was not found"), absence, search);
         else
@@ -274,14 +279,14 @@ void KeyPage::showNotice()
     }
     case OpenKey::State::Failed:
         if (mayWriteUnread())
-            m_notice->setContent(tr("This user may not read this key"),
-                                 tr("You can still write a new value if the user is allowed to."),
-                                 tr("Write a Value…"));
+            m_notice->setContent(tr("No read permission for this key"),
+                                 tr("With write permission, you can still set a new value."),
+                                 tr("Write Value…"));
         else
             m_notice->setContent(m_key.error() && m_key.error()->kind == ErrorKind::PermissionDenied
-                                     ? tr("This user may not read this key")
+                                     ? tr("No read permission for this key")
                                      : tr("The value could not be loaded"),
-                                 errorText(m_key.error().value_or(Error())), tr("Try Again"));
+                                 errorText(m_key.error().value_or(Error())), tr("Retry"));
         break;
     }
 }
@@ -366,7 +371,7 @@ void KeyPage::followed(qint64 fromRevision)
                         runs.rbegin()->second.summary().position.value == m_key.current()->modRevision);
     if (!m_key.current() || isOwn)
         return;
-    const QString text = tr("Somebody else saved %1. It is shown now")
+    const QString text = tr("Updated to %1 by another client")
                              .arg(positionText(m_key.features(), m_key.current()->modRevision));
     m_footer->sayPassing(text);
     announce(*m_footer, text);
@@ -452,7 +457,7 @@ void KeyPage::editTimeToLive()
     if (m_lease)
         m_lease->open();
     else if (m_timeToLive)
-        m_timeToLive->focusField();
+        m_timeToLive->open();
 }
 
 void KeyPage::confirmSave(bool isWarned)

@@ -80,7 +80,6 @@ private:
     enum Page { EditorPage, SavePage, NoticePage, ConflictPage };
     void showKey();
     void openEditor();
-    void equipEditor(ValueEditor &editor);
     void connectEditor();
     void showDraft();
     void resumeTyping(const QString &text);

@@ -12,7 +12,6 @@
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/messagebar.h"
-#include "ui/widgets/taborder.h"
 
 #include <QAction>
 #include <QCoreApplication>
@@ -22,13 +21,6 @@
 #include <utility>
 
 namespace etcdscope {
-
-/// Once for each editor.
-void KeyPage::equipEditor(ValueEditor &editor)
-{
-    editor.setMenuActions({m_actions.openExternally, m_actions.loadFile, m_actions.saveFile, m_actions.find});
-    orderTabsByLayout(*this);
-}
 
 void KeyPage::connectEditor()
 {

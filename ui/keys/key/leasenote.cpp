@@ -27,7 +27,7 @@ void LeaseNote::setLease(qint64 id)
         return setText({});
     m_asking = m_leases.state(id, false).then(this, [this](const Result<LeaseState> &lease) {
         if (lease && lease->exists())
-            setText(tr("Its lease was granted for %1. A snapshot does not have the time left.")
+            setText(tr("Lease granted for %1. Snapshots do not store the remaining TTL.")
                         .arg(timeLeftText(lease->granted * 1'000)),
                     tr("Show Lease"));
         else

@@ -4,6 +4,7 @@
 #include "core/base/steadytime.h"
 #include "core/session/link.h"
 #include "core/store/lockrecipe.h"
+#include "ui/keys/key/popover.h"
 #include "ui/leases/leasetext.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
@@ -14,7 +15,6 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/timetolivefield.h"
 #include "ui/workspace/workspace.h"
-#include "ui/workspace/writetarget.h"
 
 #include <QComboBox>
 #include <QHBoxLayout>
@@ -23,6 +23,7 @@
 #include <QLineEdit>
 #include <QPushButton>
 #include <QStringList>
+#include <QVBoxLayout>
 
 #include <utility>
 
@@ -32,46 +33,28 @@ LeasePanel::LeasePanel(Link &link, WriteTarget &target, QWidget *parent)
     : ExpiryPanel(target, parent)
     , m_keys(link.keys())
     , m_board(*link.leaseBoard())
-    , m_target(target)
-    , m_opener(new QPushButton(tr("Set TTL…"), this))
-    , m_others(makeSentences(QStringLiteral("leaseOthers"), this))
-    , m_scope(new QComboBox(this))
-    , m_show(new QPushButton(tr("Show Lease"), this))
+    , m_others(makeSentences(QStringLiteral("leaseOthers"), &popover()))
+    , m_scope(new QComboBox(&popover()))
+    , m_show(new QPushButton(tr("Show Lease"), &popover()))
 {
-    m_opener->setObjectName(QStringLiteral("timeToLiveOpen"));
     m_show->setObjectName(QStringLiteral("leaseShow"));
-    setButtonRole(*m_opener, ButtonRole::Link);
     setButtonRole(*m_show, ButtonRole::Link);
     m_scope->setObjectName(QStringLiteral("leaseScope"));
     m_scope->setAccessibleName(tr("Keys to change"));
-    m_scope->addItems({tr("Only this key"), tr("All keys of the lease")});
+    m_scope->addItems({tr("Only this key"), tr("All keys on the lease")});
     m_scope->setMinimumWidth(m_scope->sizeHint().width() + 8);
     auto *const row = new QHBoxLayout;
-    row->setSpacing(8);
     row->addWidget(m_others, 1);
-    row->addWidget(m_scope);
     row->addWidget(m_show);
-    addRow(row);
-
-    connect(m_opener, &QPushButton::clicked, this, &LeasePanel::open);
+    auto *const rows = new QVBoxLayout;
+    rows->addLayout(row);
+    rows->addWidget(m_scope);
+    addRow(rows);
     connect(m_show, &QPushButton::clicked, this, [this] {
         Workspace::lead(this, {"leases", QByteArray::number(lease())});
     });
     connect(&m_board, &LeaseBoard::changed, this, &LeasePanel::tick);
-    connect(&target, &WriteTarget::changed, this, &LeasePanel::arrange);
-    arrange();
-}
-
-void LeasePanel::open()
-{
-    m_isOpened = true;
-    arrange();
-    focusField();
-}
-
-QWidget *LeasePanel::opener() const
-{
-    return m_opener;
+    check();
 }
 
 void LeasePanel::setEntry(const QByteArray &key, const std::optional<Entry> &entry)
@@ -83,25 +66,16 @@ void LeasePanel::setEntry(const QByteArray &key, const std::optional<Entry> &ent
         m_reading.cancel();
         m_renewing.cancel();
         m_writing.cancel(); // what was written is written
-        m_isOpened = false;
-        message().dismiss();
-        say({});
+        reset();
         field().setSeconds(60);
     }
     if (isOtherKey || lease() != before) {
         if (m_keepAlive && !isOtherKey)
-            say(tr("Refreshing stopped: the key has left its lease"));
+            message().showMessage(Severity::Note, tr("Keep-alive stopped: the key has left its lease."));
         m_keepAlive.reset();
         m_scope->setCurrentIndex(0);
         m_isFieldFilled = false;
     }
-    arrange();
-}
-
-void LeasePanel::arrange()
-{
-    setVisible(m_entry && (lease() != 0 || m_isOpened));
-    m_opener->setVisible(m_entry && isHidden() && m_target.refusal().isEmpty());
     tick();
     check();
 }
@@ -116,13 +90,13 @@ void LeasePanel::tick()
 {
     if (!isVisible())
         return;
-    m_board.follow(*this, {lease()});
+    lease() == 0 ? m_board.follow(*this, {}) : m_board.follow(*this, {lease()});
     const KnownLease *const known = m_board.find(lease());
     m_others->setVisible(known);
     m_show->setVisible(known);
     m_scope->setVisible(known && known->keyCount > 1);
     if (!known)
-        return showLeft(lease() == 0 ? tr("Does not expire") : QString());
+        return showLeft({});
 
     const LeaseClock &clock = known->clock;
     const qint64 left = clock.left(steadyNow());
@@ -136,11 +110,11 @@ void LeasePanel::tick()
 
     QStringList sentences;
     if (known->keyCount > 1)
-        sentences += tr("Its lease holds %Ln other key(s).", nullptr, int(known->keyCount - 1));
+        sentences += tr("Its lease has %Ln other key(s).", nullptr, int(known->keyCount - 1));
     if (known->keysAreHidden)
-        sentences += tr("Its lease also holds keys that this user may not read.");
+        sentences += tr("Its lease also has keys that this user cannot read.");
     else if (known->keyCount <= 1 && known->countedAt.isValid())
-        sentences += tr("It has a lease of its own.");
+        sentences += tr("No other key uses its lease.");
     if (m_board.isHeld(lease()))
         sentences += tr("This window keeps it alive.");
     else if (clock.renewer() == LeaseClock::Renewer::AnotherClient)
@@ -162,20 +136,18 @@ void LeasePanel::write(Act act)
     const std::optional<qint64> seconds = field().seconds();
     if (!m_entry || situation().isWriting || (act == Act::Set && !seconds))
         return;
-    m_isOpened = true;
     message().dismiss();
     say({});
     if (act == Act::Refresh)
         return refresh();
     if (recipeOf(m_entry->key, lease(), m_entry->value))
-        return message().showMessage(Severity::Warning,
-                                     tr("Nothing was written. This key is a lock, and must keep its holder's "
-                                        "lease to expire with it."));
-    if (act == Act::Set && m_board.leases().isKeptAlive(lease()))
         return message().showMessage(
             Severity::Warning,
-            tr("Nothing was written. This window keeps its lease alive, but a new TTL is a new lease, which "
-               "would expire. Stop keeping it alive first."));
+            tr("Nothing was written: this key is a lock and must keep its holder's lease."));
+    if (act == Act::Set && m_board.leases().isKeptAlive(lease()))
+        return message().showMessage(Severity::Warning,
+                                     tr("Nothing was written: a new TTL needs a new lease, which would "
+                                        "expire. Stop the keep-alive first."));
     const TimeToLive timeToLive = act == Act::Set ? TimeToLive::of(*seconds) : TimeToLive::none();
     if (m_scope->isHidden() || m_scope->currentIndex() == 0)
         return setTimeToLive({*m_entry}, timeToLive);
@@ -237,19 +209,18 @@ void LeasePanel::refresh()
 void LeasePanel::toggleRenewal(bool on)
 {
     m_keepAlive = on && lease() != 0 ? m_board.leases().keepAlive(lease()) : nullptr;
-    say(m_keepAlive ? QString() : tr("Refreshing stopped"));
+    say(m_keepAlive ? QString() : tr("Keep-alive stopped"));
     check();
     if (!m_keepAlive)
         return;
     connect(m_keepAlive.get(), &LeaseKeepAlive::renewed, this, [this](const LeaseState &state) {
-        say(tr("Refreshing, TTL %1").arg(timeLeftText(state.granted * 1'000)));
+        say(tr("Keeping alive, TTL %1").arg(timeLeftText(state.granted * 1'000)));
     });
-    connect(m_keepAlive.get(), &LeaseKeepAlive::troubled, this,
-            [this] { say(tr("No answer, trying again")); });
+    connect(m_keepAlive.get(), &LeaseKeepAlive::troubled, this, [this] { say(tr("No response, retrying")); });
     connect(m_keepAlive.get(), &LeaseKeepAlive::ended, this, [this](const Error &error) {
         m_keepAlive.release()->deleteLater();
         say({});
-        message().showMessage(Severity::Warning, tr("Refreshing stopped. %1").arg(LeaseText::error(error)));
+        message().showMessage(Severity::Warning, tr("Keep-alive stopped. %1").arg(LeaseText::error(error)));
         check();
     });
 }

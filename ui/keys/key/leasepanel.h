@@ -20,8 +20,7 @@ namespace etcdscope {
 class Link;
 
 /// The expiry of the open key in a store with leases (v3). The time to live of a lease cannot be changed, so
-/// a new time to live is a new lease. The old lease is left to its owner. For a key without a lease, the
-/// panel is hidden until the user presses opener().
+/// a new time to live is a new lease. The old lease is left to its owner.
 class LeasePanel final : public ExpiryPanel
 {
     Q_OBJECT
@@ -33,10 +32,6 @@ public:
 
     /// Without an entry the key does not exist, or is not read yet. Another key or lease ends the refreshing.
     void setEntry(const QByteArray &key, const std::optional<Entry> &entry);
-    /// A link that shows the panel. The owner gives it a place.
-    [[nodiscard]] QWidget *opener() const;
-    /// Shows the panel also for a key without a lease, with the focus in its field.
-    void open();
 
 private:
     void write(Act act) override;
@@ -46,20 +41,16 @@ private:
     void hideEvent(QHideEvent *event) override;
 
     [[nodiscard]] qint64 lease() const { return m_entry ? m_entry->lease.idIfKnown() : 0; }
-    void arrange();
     void refresh();
     void setTimeToLive(const std::vector<Entry> &entries, TimeToLive timeToLive);
 
     KeySpace &m_keys;
     LeaseBoard &m_board;
-    WriteTarget &m_target;
-    QPushButton *m_opener;
     QLabel *m_others;
     QComboBox *m_scope;
     QPushButton *m_show;
     QByteArray m_key;
     std::optional<Entry> m_entry;
-    bool m_isOpened = false;
     bool m_isFieldFilled = false; // with the time to live of the lease
     std::unique_ptr<LeaseKeepAlive> m_keepAlive;
     Call<LeaseContents> m_reading;

@@ -18,6 +18,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/formkeys.h"
 #include "ui/workspace/stagekey.h"
 #include "ui/workspace/targetheader.h"
@@ -92,7 +93,7 @@ NewKeyPage::NewKeyPage(KeySpace &keys, WriteTarget &target, const StoreFeatures 
     m_lease->setObjectName(QStringLiteral("newKeyLease"));
     m_lease->setAccessibleName(tr("Lease"));
     m_lease->setFont(monospaceFont());
-    m_lease->setPlaceholderText(tr("instead of a TTL: the ID of an existing lease"));
+    m_lease->setPlaceholderText(tr("Lease ID"));
     m_lease->setToolTip(
         tr("Lease ID as shown by etcdctl (hexadecimal). The key is deleted when the lease expires."));
     m_files->setObjectName(QStringLiteral("newKeyFiles"));
@@ -113,10 +114,18 @@ NewKeyPage::NewKeyPage(KeySpace &keys, WriteTarget &target, const StoreFeatures 
         form->addRow(tr("T&ype:"), m_make);
     form->addRow(m_keyLabel, m_key);
     form->addRow(QString(), m_keyProblem);
-    form->addRow(tr("&TTL:"), m_timeToLive);
+    auto *const timeLabel = new QLabel(tr("&TTL:"), this);
+    timeLabel->setBuddy(m_timeToLive);
+    auto *const leaseLabel = new QLabel(tr("or &lease:"), this);
+    leaseLabel->setBuddy(m_lease);
+    leaseLabel->setVisible(features.leases);
+    auto *const expiry = new QHBoxLayout;
+    expiry->setSpacing(8);
+    expiry->addWidget(m_timeToLive, 3);
+    expiry->addWidget(leaseLabel);
+    expiry->addWidget(m_lease, 2);
+    form->addRow(timeLabel, expiry);
     form->addRow(QString(), m_timeToLive->makeEndNote());
-    if (features.leases)
-        form->addRow(tr("&Lease:"), m_lease);
     m_make->setVisible(m_make->count() > 1);
     m_lease->setVisible(features.leases);
     setButtonRole(*m_create, ButtonRole::Main);
@@ -127,8 +136,9 @@ NewKeyPage::NewKeyPage(KeySpace &keys, WriteTarget &target, const StoreFeatures 
     buttons->parts().addWidget(m_cancel);
     buttons->parts().addWidget(m_stageButton);
     buttons->parts().addWidget(m_create);
+    placeCancel(*m_cancel);
     auto *const above = new QVBoxLayout;
-    above->setContentsMargins(16, 12, 16, 8);
+    above->setContentsMargins(16, 8, 16, 4);
     above->setSpacing(8);
     above->addWidget(new TargetHeader(target, this));
     above->addLayout(form);
@@ -260,10 +270,10 @@ void NewKeyPage::suggest(const QByteArray &key, Make make)
         const QString wanted = printable(key);
         if (m_key->text().startsWith(wanted))
             return;
-        m_message->showMessage(
-            Severity::Note,
-            tr("You began this key earlier and have not created it. Name it “%1” instead?").arg(wanted));
-        connect(m_message->addButton(tr("Use That Name"), QStringLiteral("useNameButton")),
+        m_message->showMessage(Severity::Note,
+                               tr("You have an unfinished new key. Rename it to “%1”?").arg(wanted));
+        m_message->markAsQuestion();
+        connect(m_message->addButton(tr("Use This Name"), QStringLiteral("useNameButton")),
                 &QPushButton::clicked, this, [this, wanted] {
                     m_message->dismiss();
                     m_key->setText(wanted);
@@ -329,7 +339,7 @@ QString NewKeyPage::problem() const
             return wrong;
     }
     if (m_timeToLive->seconds() && !m_lease->text().trimmed().isEmpty())
-        return tr("Enter a TTL or a lease, not both. A TTL makes a new lease.");
+        return tr("Enter a TTL or a lease, not both. A TTL grants a new lease.");
     if (!lease())
         return noLeaseText(m_lease->text());
     return {};
@@ -418,7 +428,7 @@ void NewKeyPage::stage()
     typed.isTyped = true;
     if (m_stage.add({sharedChange({typed})}) > 0)
         return m_message->showMessage(Severity::Warning,
-                                      tr("A change of this key is staged already. Your text is kept."));
+                                      tr("This key already has a staged change. Your text is kept."));
     clear();
     typed.isDirectory() ? emit cancelled() : emit openRequested(typed.key);
 }
@@ -458,11 +468,11 @@ void NewKeyPage::finished(const WriteOutcome &outcome)
     case WriteOutcome::Kind::Conflict:
         m_message->showMessage(
             Severity::Warning,
-            outcome.theirs ? tr("This key already exists, at %1. Nothing was written. Your text is kept.")
+            outcome.theirs ? tr("Nothing was written: this key already exists, at %1. Your text is kept.")
                                  .arg(positionText(m_features, outcome.theirs->modRevision))
             : make() == Make::Directory
                 ? tr("A key with this name already exists.")
-                : tr("Somebody else created and deleted this key. Nothing was written. Your text is kept."));
+                : tr("Nothing was written: another client created and deleted this key. Your text is kept."));
         if (outcome.theirs)
             connect(m_message->addButton(tr("Open Existing Key"), QStringLiteral("openExistingButton")),
                     &QPushButton::clicked, this, [this, key = outcome.key] { emit openRequested(key); });
@@ -480,8 +490,7 @@ void NewKeyPage::failed(const Error &error)
 {
     if (error.kind == ErrorKind::NotFound && !m_lease->text().trimmed().isEmpty())
         return m_message->showMessage(Severity::Critical,
-                                      tr("Nothing was written. The lease %1 does not exist. For a key that "
-                                         "expires, enter a TTL instead.")
+                                      tr("Nothing was written: lease %1 does not exist. Enter a TTL instead.")
                                           .arg(m_lease->text().trimmed()));
     const bool mayBeUnread = error.kind == ErrorKind::PermissionDenied && make() == Make::Key && !m_isUnread;
     if (!mayBeUnread) {
@@ -489,8 +498,8 @@ void NewKeyPage::failed(const Error &error)
         return;
     }
     m_message->showMessage(Severity::Warning,
-                           tr("Nothing was written. This user may not read the key, so its value cannot be "
-                              "checked first. Writing without checking overwrites any existing value."),
+                           tr("Nothing was written: this user may not read the key. Writing without checking "
+                              "overwrites any existing value."),
                            error.toString());
     connect(m_message->addButton(tr("Write Without Checking"), QStringLiteral("writeUnreadButton")),
             &QPushButton::clicked, this, &NewKeyPage::writeUnread);
@@ -508,21 +517,21 @@ void NewKeyPage::unknown(const WriteOutcome &outcome)
     }
     if (make() != Make::KeyInOrder) {
         m_message->showMessage(Severity::Warning,
-                               tr("The cluster did not answer, so the key may exist now. Trying again is "
-                                  "safe: an existing key is never overwritten."),
+                               tr("The cluster did not answer, so the key may exist now. Retrying is safe: "
+                                  "an existing key is never overwritten."),
                                details);
         return;
     }
     if (!outcome.theirs) {
-        m_message->showMessage(Severity::Warning,
-                               tr("The cluster did not answer. No key with this value exists yet, but trying "
-                                  "again may create two."),
-                               details);
+        m_message->showMessage(
+            Severity::Warning,
+            tr("The cluster did not answer. No key with this value exists yet, but a retry may create two."),
+            details);
         return;
     }
     m_message->showMessage(Severity::Warning,
                            tr("The cluster did not answer, but “%1” now has this value and is probably "
-                              "yours. Trying again creates another key.")
+                              "yours. A retry creates another key.")
                                .arg(printable(outcome.theirs->key)),
                            details);
     connect(m_message->addButton(tr("Open Key"), QStringLiteral("openExistingButton")), &QPushButton::clicked,

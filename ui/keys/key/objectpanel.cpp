@@ -33,7 +33,7 @@ ObjectPanel::ObjectPanel(OpenKey &key, QWidget *parent)
     , m_relations(new QWidget(this))
     , m_ownerLink(new QPushButton(m_relations))
     , m_ownerText(new CutLabel(m_relations))
-    , m_owned(new QPushButton(tr("Show What It Owns"), m_relations))
+    , m_owned(new QPushButton(tr("Show Dependents"), m_relations))
     , m_ownedBySecret(new QPushButton(m_owned->text(), this))
     , m_defect(new NoteLine(Glyph::Warning, QStringLiteral("objectDefect"), this))
 {
@@ -41,7 +41,7 @@ ObjectPanel::ObjectPanel(OpenKey &key, QWidget *parent)
     m_ownerLink->setObjectName(QStringLiteral("objectOwnerLink"));
     m_ownerText->setObjectName(QStringLiteral("objectOwner"));
     m_owned->setObjectName(QStringLiteral("objectOwned"));
-    m_owned->setToolTip(tr("Searches for the objects that name this one as their owner."));
+    m_owned->setToolTip(tr("Finds the objects with an ownerReference to this one."));
     m_ownedBySecret->setObjectName(QStringLiteral("secretOwned"));
     m_ownedBySecret->setToolTip(m_owned->toolTip());
     m_ownedBySecret->hide();
@@ -192,11 +192,11 @@ QString ObjectPanel::ownerText(const ObjectOwner &owner)
     case ObjectOwner::Status::Unverified:
         return tr("%1 (its uid cannot be read)").arg(name);
     case ObjectOwner::Status::Gone:
-        return tr("%1, which is gone").arg(name);
+        return tr("%1 (missing)").arg(name);
     case ObjectOwner::Status::Replaced:
-        return tr("%1, which is gone; another one has its name now").arg(name);
+        return tr("%1 (missing; another object has its name)").arg(name);
     case ObjectOwner::Status::Unknown:
-        return tr("%1, which cannot be looked up here").arg(name);
+        return tr("%1 (cannot be looked up)").arg(name);
     }
     return {};
 }
@@ -213,7 +213,7 @@ void ObjectPanel::showOwners()
         const auto gone = std::ranges::count_if(m_owners, [](const ObjectOwner &owner) {
             return owner.status == ObjectOwner::Status::Gone || owner.status == ObjectOwner::Status::Replaced;
         });
-        text = gone > 0 ? tr("%Ln of them gone", nullptr, int(gone)) : QString();
+        text = gone > 0 ? tr("%Ln missing owner(s)", nullptr, int(gone)) : QString();
     } else if (!m_owners.empty()) {
         (exists(m_owners.front()) ? link : text) = tr("Owned by %1").arg(ownerText(m_owners.front()));
     }

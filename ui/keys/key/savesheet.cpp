@@ -174,7 +174,7 @@ QString SaveSheet::objection() const
 {
     if (!m_problem.isEmpty())
         return m_problem;
-    return m_compared ? QString() : tr("The difference is still being calculated.");
+    return m_compared ? QString() : tr("The diff is not ready yet.");
 }
 
 void SaveSheet::confirm()

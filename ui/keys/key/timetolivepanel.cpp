@@ -23,7 +23,7 @@ TimeToLivePanel::TimeToLivePanel(KeySpace &keys, WriteTarget &target, QWidget *p
     connect(&target, &WriteTarget::changed, this, [this] {
         if (m_renewal.isActive() && !m_target.refusal().isEmpty()) {
             m_renewal.stop();
-            message().showMessage(Severity::Warning, tr("Refreshing stopped. %1").arg(m_target.refusal()));
+            message().showMessage(Severity::Warning, tr("Keep-alive stopped. %1").arg(m_target.refusal()));
         }
         check();
     });
@@ -36,8 +36,7 @@ void TimeToLivePanel::setEntry(const QByteArray &key, const std::optional<Entry>
     if (isOther) {
         m_renewal.stop();
         m_writing.cancel(); // what was written is written
-        message().dismiss();
-        say({});
+        reset();
     }
     const bool isFirst = isOther || !m_entry;
     m_key = key;
@@ -46,7 +45,6 @@ void TimeToLivePanel::setEntry(const QByteArray &key, const std::optional<Entry>
     if (isFirst && entry)
         field().setSeconds(entry->timeToLive.value_or(60));
     m_wasOverdue = false;
-    setVisible(entry.has_value() || message().isVisibleTo(this));
     tick();
     check();
 }
@@ -59,7 +57,7 @@ void TimeToLivePanel::tick()
         showLeft(left > 0 ? tr("Expires in %1").arg(timeLeftText(left)) : tr("Overdue"), left,
                  isNearEnd(left));
     else
-        showLeft(m_entry ? tr("Does not expire") : QString());
+        showLeft({});
     // Somebody may have renewed it without telling.
     if (ticks && left < -1'000 && !std::exchange(m_wasOverdue, true))
         emit written();
@@ -78,7 +76,7 @@ void TimeToLivePanel::write(Act act)
         act == Act::Remove ? TimeToLive::none() : TimeToLive::of(seconds.value_or(0));
     if (stages() && act != Act::Refresh) {
         const qint64 leftOut = m_keys.stage().put({Write::setTimeToLive(*m_entry, timeToLive)});
-        return say(leftOut > 0 ? tr("Not staged: its deletion is staged already") : tr("Staged"));
+        return say(leftOut > 0 ? tr("Not staged: already staged for deletion") : tr("Staged"));
     }
     KeyWriter &writer = m_keys.writer();
     m_writing =
@@ -107,9 +105,8 @@ void TimeToLivePanel::ended(Act act, const WriteOutcome &outcome)
     }
     case WriteOutcome::Kind::Conflict:
         message().showMessage(Severity::Warning,
-                              outcome.theirs
-                                  ? tr("Nothing was written because somebody else changed it first.")
-                                  : tr("Nothing was written because it expired or was deleted."));
+                              outcome.theirs ? tr("Nothing was written: another client changed it first.")
+                                             : tr("Nothing was written because it expired or was deleted."));
         break;
     case WriteOutcome::Kind::Failed:
         message().showMessage(severityOf(outcome.error), notWrittenText(outcome.error.value_or(Error())));
@@ -132,11 +129,11 @@ void TimeToLivePanel::toggleRenewal(bool on)
     const auto seconds = field().seconds();
     if (!on) {
         m_renewal.stop();
-        say(tr("Refreshing stopped"));
+        say(tr("Keep-alive stopped"));
     } else if (m_entry && m_entry->timeToLive && seconds) {
         message().dismiss();
         m_renewal.start(*m_entry, *seconds);
-        say(tr("Refreshing, TTL %1").arg(formatDuration(std::chrono::seconds(*seconds))));
+        say(tr("Keeping alive, TTL %1").arg(formatDuration(std::chrono::seconds(*seconds))));
     } else {
         m_renewal.stop();
     }
@@ -150,23 +147,22 @@ void TimeToLivePanel::renewalEnded(Renewal::End end, const WriteOutcome &outcome
     QString why;
     switch (end) {
     case Renewal::End::Gone:
-        why = tr("Refreshing stopped: it expired or was deleted.");
+        why = tr("Keep-alive stopped: it expired or was deleted.");
         break;
     case Renewal::End::Replaced:
-        why = tr("Refreshing stopped: somebody else replaced it.");
+        why = tr("Keep-alive stopped: another client replaced it.");
         break;
     case Renewal::End::Unlimited:
-        why = tr("Refreshing stopped: somebody else removed the TTL.");
+        why = tr("Keep-alive stopped: another client removed the TTL.");
         break;
     case Renewal::End::Failed:
         why = outcome.kind == WriteOutcome::Kind::Unknown
-                  ? tr("Refreshing stopped: the cluster did not answer. It may expire.")
-                  : tr("Refreshing stopped, so it will expire. %1")
+                  ? tr("Keep-alive stopped: the cluster did not answer. It may expire.")
+                  : tr("Keep-alive stopped, so it will expire. %1")
                         .arg(errorText(outcome.error.value_or(Error{.kind = ErrorKind::Conflict})));
         break;
     }
     message().showMessage(Severity::Warning, why);
-    setVisible(true);
     check();
     emit written();
 }

@@ -20,7 +20,7 @@ class TimeToLivePanel final : public ExpiryPanel
 
 public:
     /// Both are borrowed and outlive this.
-    TimeToLivePanel(KeySpace &keys, WriteTarget &target, QWidget *parent = nullptr);
+    TimeToLivePanel(KeySpace &keys, WriteTarget &target, QWidget *parent);
 
     /// Takes the key as it was read at `readAt`, a steadyNow(). Without an entry the key does not exist.
     /// Another key ends the refreshing.

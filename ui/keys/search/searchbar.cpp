@@ -119,7 +119,7 @@ void SearchBar::buildModes()
         addMode(tr("in values", "on a button: search in values too"), tr("In values"),
                 tr("Also searches the values. This loads them from the cluster."), "searchValues", true);
     m_values->setProperty("remembered", false); // it reads much
-    m_modeMenu = addMode(QStringLiteral("▾"), tr("Search options"), tr("Case, expressions and values"),
+    m_modeMenu = addMode(QStringLiteral("▾"), tr("Search options"), tr("Match case, regex, search in values"),
                          "searchOptions");
     m_modeMenu->setCheckable(false);
     connect(m_modeMenu, &QToolButton::clicked, this, &SearchBar::showModeMenu);
@@ -304,7 +304,7 @@ void SearchBar::startSearch()
     if (!isSamePattern) {
         const auto fault =
             m_results.setPattern(isCondition() && !m_query.couldBeText() ? KeyPattern() : text.pattern);
-        m_note->setFault(fault ? tr("Not a regular expression: %1 (at character %2)")
+        m_note->setFault(fault ? tr("Invalid regular expression: %1 (at character %2)")
                                      .arg(fault->detail, formatNumber(fault->position + 1))
                                : QString());
     }
@@ -390,7 +390,7 @@ void SearchBar::updateScope()
     if (isServer)
         m_note->setServer(m_results.server().isActive() ? tr("Cancel") : tr("Reload"), {}, true);
     else if (canSearchServer())
-        m_note->setServer(tr("Search the Server for “%1…”").arg(shortPrefix(serverPrefix())),
+        m_note->setServer(tr("Search Server for “%1…”").arg(shortPrefix(serverPrefix())),
                           tr("Loads up to %1 keys that start with exactly this text")
                               .arg(formatNumber(PrefixSearch::mostKeys)),
                           false);

@@ -119,8 +119,8 @@ void HiddenKeys::ended(const std::optional<Error> &error)
     const QString count = keysText(keys);
     m_state->setText(
         keys > mostShown
-            ? tr("First %1 of %2 at %3. Load again to see changes.").arg(formatNumber(mostShown), count, at)
-            : tr("%1 at %2. Load again to see changes.").arg(count, at));
+            ? tr("First %1 of %2 at %3. Reload to see changes.").arg(formatNumber(mostShown), count, at)
+            : tr("%1 at %2. Reload to see changes.").arg(count, at));
 }
 
 void HiddenKeys::keyPressEvent(QKeyEvent *event)

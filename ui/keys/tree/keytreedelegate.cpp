@@ -339,7 +339,7 @@ QString KeyTreeDelegate::stateText(const QModelIndex &index)
     else if (left)
         parts += tr("expired");
     if (const KeyLease lease = index.data(KeyTreeModel::LeaseRole).toLongLong(); lease != 0)
-        parts += lease.isKnown() ? tr("on lease %1").arg(leaseText(lease.stored())) : tr("lease not known");
+        parts += lease.isKnown() ? tr("on lease %1").arg(leaseText(lease.stored())) : tr("lease unknown");
     if (const QString mark = lockMark(index); !mark.isEmpty())
         parts += mark;
     if (const QString mark = index.data(KeyTreeModel::MarkRole).toString(); !mark.isEmpty())

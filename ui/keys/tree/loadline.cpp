@@ -162,18 +162,18 @@ void LoadLine::updateNow()
                        .arg(formatNumber(feed.loadedKeys()), total, revision);
         else
             text = tr("No keys loaded");
-        button = feed.isComplete() || (onDemand && position.isValid()) ? tr("Go Live") : tr("Load the Rest");
+        button = feed.isComplete() || (onDemand && position.isValid()) ? tr("Go Live") : tr("Load Remaining");
         if (!features.changes)
-            button = feed.isComplete() ? QString() : tr("Load the Rest");
+            button = feed.isComplete() ? QString() : tr("Load Remaining");
         break;
     case LiveFeed::State::Loading:
         if (!isLoading(feed)) {
             text = position.isValid()
                        ? tr("%1 of %2 keys at %3, connection lost, retrying").arg(loaded, total, revision)
                        : tr("Loading the keys failed, retrying");
-            button = tr("Try Again");
+            button = tr("Retry");
         } else {
-            text = !position.isValid() ? tr("Loading the keys…")
+            text = !position.isValid() ? tr("Loading keys…")
                    : isCounted         ? tr("%1 of %2 keys at %3").arg(loaded, total, revision)
                                        : tr("%1 so far at %2").arg(keysText(keysLoaded), revision);
             button = tr("Cancel");
@@ -181,9 +181,7 @@ void LoadLine::updateNow()
         break;
     case LiveFeed::State::CatchingUp:
         text = tr("%1 as of %2, catching up").arg(count, revision);
-        why =
-            tr("These names were kept when this connection was last closed. What has changed since is being "
-               "read.");
+        why = tr("Showing cached key names while loading the changes since the last session.");
         break;
     case LiveFeed::State::Live:
         if (feed.isComplete())
@@ -209,7 +207,7 @@ void LoadLine::updateNow()
         }
         text = tr("%1 at %2, %3 old, reconnecting")
                    .arg(count, revision, formatDuration(std::chrono::milliseconds(feed.staleFor())));
-        button = tr("Try Again");
+        button = tr("Retry");
         break;
     case LiveFeed::State::Comparing:
         if (feed.isPolling())
@@ -220,12 +218,12 @@ void LoadLine::updateNow()
             text = tr("%1 as of %2, comparing").arg(count, positionText(features, feed.position().value));
         else
             text = tr("Reloading: %1 of %2 keys at %3").arg(loaded, total, revision);
-        button = isLoading(feed) ? tr("Cancel") : tr("Try Again");
+        button = isLoading(feed) ? tr("Cancel") : tr("Retry");
         break;
     case LiveFeed::State::Failed:
         // Without rows the reason stands in their place.
         text = m_keys.index().keyCount() == 0 ? tr("Nothing loaded") : tr("%1, not live: %2").arg(count, why);
-        button = tr("Try Again");
+        button = tr("Retry");
         break;
     }
     QString details = why;
@@ -236,11 +234,11 @@ void LoadLine::updateNow()
                            "restarted %n time(s).",
                            nullptr, feed.startedOver())
                       : tr("The cluster compacts its history faster than all keys can be loaded. Loading "
-                           "restarted %n time(s). Try “Load Folders When Opened” in the Key menu.",
+                           "restarted %n time(s). Try “Load Folders on Demand”.",
                            nullptr, feed.startedOver());
     }
     if (const auto [from, to] = feed.lastGap(); from.isValid()) {
-        text = tr("%1, reloaded after a gap").arg(text);
+        text = tr("%1, reloaded after compaction").arg(text);
         details = tr("Changes after %1 up to %2 were compacted before they arrived. The keys were reloaded.")
                       .arg(positionText(features, from.value), positionText(features, to.value));
     }
@@ -275,7 +273,7 @@ QString LoadLine::describeReading(QString &text, QString &details) const
         text = tr("“%1” could not be loaded. Open it again to retry. %2")
                    .arg(printable(loader.reader().prefix()), details);
     }
-    return feed.isComplete() ? QString() : tr("Load Everything");
+    return feed.isComplete() ? QString() : tr("Load All");
 }
 
 void LoadLine::act()

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QPointer>
+#include <QWidget>
+
+namespace etcdscope {
+
+/// A small form that floats above a page and moves nothing on it. It closes with Escape, and when the user
+/// clicks or moves the focus elsewhere. Unlike a Qt::Popup it stays while a dialog asks something.
+class Popover final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(Popover)
+
+public:
+    /// It stands below the trailing end of `anchor`, within `page`. A click on `opener` is left to that
+    /// button. Both are borrowed, and lie within `page` when it opens.
+    Popover(QWidget &anchor, QWidget &opener, QWidget *page);
+
+    void open();
+    /// Hides it, and gives the focus back.
+    void dismiss();
+
+private:
+    bool event(QEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
+    void place();
+
+    QWidget &m_anchor;
+    QWidget &m_opener;
+    QPointer<QWidget> m_formerFocus;
+};
+
+} // namespace etcdscope
