@@ -11,8 +11,12 @@
 #include "core/playground/playgroundfolder.h"
 #include "core/playground/playgroundmember.h"
 #include "core/session/session.h"
+#include "ui/keys/keysworkspace.h"
+#include "ui/window/messagestack.h"
 #include "ui/window/sessionview.h"
 #include "ui/workspace/workspace.h"
+
+#include <QJsonObject>
 
 #include <utility>
 
@@ -115,6 +119,21 @@ void PlaygroundLauncher::offer(std::unique_ptr<Session> session)
     m_isStarting = false;
     connect(session.get(), &QObject::destroyed, this, &PlaygroundLauncher::end);
     emit ready(session);
+}
+
+void PlaygroundLauncher::welcome(SessionView &view)
+{
+    static constexpr char topic[] = "playground.welcome";
+    view.restoreWorkspaces({{QStringLiteral("keys"), KeysWorkspace::stateAt(limitsKey)}});
+    const auto openTour = [&view] {
+        if (Workspace *const keys = view.workspace("keys"); keys && view.showWorkspace("keys")) {
+            keys->showItem({.workspace = "keys", .item = welcomeKey});
+            view.messages().dismiss(topic);
+        }
+    };
+    view.messages().show(topic,
+                         {.text = tr("%1 suggests things to try.").arg(QLatin1String(welcomeKey)),
+                          .buttons = {{tr("Open Tour"), QStringLiteral("playground.openTour"), openTour}}});
 }
 
 void PlaygroundLauncher::prepareTab(MainWindow &window, SessionView &view)

@@ -40,7 +40,9 @@ public:
     void startFromSnapshot();
     /// Cancels a start. No signal follows.
     void cancel();
-    /// Prepares the stops of the tour in the tab that shows the session, and adds "Cause Trouble" to it.
+    /// Opens a configuration value in the tab, and offers the text of the tour.
+    static void welcome(SessionView &view);
+    /// Prepares the stops of the tour in the tab that shows the session, and adds "Scenarios" to it.
     void prepareTab(MainWindow &window, SessionView &view);
 
     [[nodiscard]] bool isStarting() const { return m_isStarting; }

@@ -30,7 +30,7 @@ struct Tour
 TourStop keysStop(const QString &folder)
 {
     std::vector<SampleKey> keys = sampleData();
-    SampleKey &limits = *std::ranges::find(keys, QByteArray("/config/payments/limits.json"), &SampleKey::key);
+    SampleKey &limits = *std::ranges::find(keys, QByteArray(limitsKey), &SampleKey::key);
     const SampleKey newest = limits;
     const SampleKey older{limits.key, limits.value.replace("\"refundDays\": 30", "\"refundDays\": 14")};
     limits.value.replace("\"perDay\": 10000.00", "\"perDay\": 5000.00");
@@ -48,7 +48,7 @@ TourStop keysStop(const QString &folder)
             .hint = Tour::tr("Open /config/payments/limits.json. Change a number and\n"
                              "press Ctrl+S. Ctrl+H shows the older versions.") +
                     u'\n' + Tour::tr("Ctrl+P finds a key. Ctrl+Shift+F replaces text in a folder.") + u'\n' +
-                    Tour::tr("Below /registry, follow a Pod of shop to its owners.") + u'\n' +
+                    Tour::tr("Under /registry, follow a Pod in shop to its owners.") + u'\n' +
                     Tour::tr("Type this into the search field, and press Enter:\n%1")
                         .arg(QLatin1String("  zone = north and weight >= 50")),
             .keys = std::move(keys),
@@ -128,24 +128,25 @@ TourStop clusterStop()
     keys.reserve(cached);
     for (int i = 0; i < cached; ++i)
         keys.push_back({"/price-cache/" + QByteArray::number(1'000 + i), "4.50"});
-    return {.workspace = "cluster",
-            .title = Tour::tr("Cluster"),
-            .hint = Tour::tr("Click Cause Trouble at the top right. Stop the leader or\n"
-                             "fill the quota, then practise the recovery.") +
-                    u'\n' + Tour::tr("Open a stopped member's data directory, and read its log.") + u'\n' +
-                    Tour::tr("Timeline shows what has happened, and when. Somebody\n"
-                             "empties /price-cache/ just after the start: find it there.") +
-                    u'\n' + Tour::tr("Check Objects finds a broken Pod and a stuck namespace."),
-            .keys = std::move(keys),
-            .emptiedFolders = {"/price-cache/"}};
+    return {
+        .workspace = "cluster",
+        .title = Tour::tr("Cluster"),
+        .hint =
+            Tour::tr("Click Scenarios at the top right. Stop the leader or\nfill the quota, then practice "
+                     "the recovery.") +
+            u'\n' + Tour::tr("Open a stopped member's data directory, and read its WAL.") + u'\n' +
+            Tour::tr("A client empties /price-cache/ just after startup.\nFind that event in the timeline.") +
+            u'\n' + Tour::tr("Check Objects finds a broken Pod and a stuck namespace."),
+        .keys = std::move(keys),
+        .emptiedFolders = {"/price-cache/"}};
 }
 
 TourStop usageStop()
 {
     return {.workspace = "usage",
             .title = Tour::tr("Usage"),
-            .hint = Tour::tr("Under Cause Trouble, start a runaway writer. See which\n"
-                             "key it writes, and when the database will be full.")};
+            .hint = Tour::tr("Under Scenarios, start a runaway writer. See which key\nit writes, and when "
+                             "the database will be full.")};
 }
 
 TourStop accessStop()
@@ -166,12 +167,14 @@ TourStop accessStop()
         changes.push_back(
             {.kind = SetPermission, .role = role, .permission = {KeyRange::prefix(prefix), true, writes}});
     }
-    return {.workspace = "access",
-            .title = Tour::tr("Access"),
-            .hint = Tour::tr("Select alice, and see what she may do to /config/shop/.\n"
-                             "The password of every user is “%1”.")
-                        .arg(QLatin1String(samplePassword)),
-            .accounts = std::move(changes)};
+    return {
+        .workspace = "access",
+        .title = Tour::tr("Access"),
+        .hint =
+            Tour::tr(
+                "Select alice, and check her permissions on /config/shop/.\nEvery user's password is “%1”.")
+                .arg(QLatin1String(samplePassword)),
+        .accounts = std::move(changes)};
 }
 
 /// As a spreadsheet saves it, with a title and more columns than are needed.
@@ -197,10 +200,9 @@ TourStop transferStop(const QString &folder)
         };
     return {.workspace = "transfer",
             .title = Tour::tr("Transfer"),
-            .hint = Tour::tr("Under Differences, compare /config/features/ with\n"
-                             "/staging/features/. Under Import and Copy, a table from\n"
-                             "a spreadsheet waits for you to click Preview.") +
-                    u'\n' + Tour::tr("Under Restore a Namespace, get the deleted staging back."),
+            .hint = Tour::tr("Compare /config/features/ with /staging/features/.\nA sample CSV file is ready "
+                             "to import: click Preview.") +
+                    u'\n' + Tour::tr("Restore the deleted Kubernetes namespace staging."),
             .keys = {{"/staging/features/answer", "42"},
                      {"/staging/features/free-samples", "true"},
                      {"/staging/features/gift-wrap", "true"},
@@ -219,14 +221,11 @@ TourStop logStop()
 
 QString moreToSeeText()
 {
-    return Tour::tr("More to see in the keys of the tea shop Kettle & Fox:\n"
-                    "  /config     many formats, a certificate and a JWT\n"
-                    "  /binary     an image, and other values that are not text\n"
-                    "  /services   select a folder to see it as a table\n"
-                    "  /metrics    a folder with 5,000 keys\n"
-                    "  /registry   a Kubernetes cluster, with encrypted Secrets\n"
-                    "  /odd        unusual names\n"
-                    "The first rows of the tree are a typed table and its index.\n");
+    return Tour::tr(
+        "More sample data from the tea shop Kettle & Fox:\n  /config     many formats, a certificate and a "
+        "JWT\n  /binary     an image and other binary values\n  /services   select a folder to see it as a "
+        "table\n  /metrics    a folder with 5,000 keys\n  /registry   a Kubernetes cluster, with encrypted "
+        "Secrets\n  /odd        unusual names\n");
 }
 
 } // namespace

@@ -48,6 +48,8 @@ struct TourStop
     std::function<void(Workspace &, Link &)> prepare = {};
 };
 
+/// The key that the playground opens on.
+inline constexpr char limitsKey[] = "/config/payments/limits.json";
 /// The key whose value is welcomeText().
 inline constexpr char welcomeKey[] = "/welcome.txt";
 /// The password of all sample users, root included.

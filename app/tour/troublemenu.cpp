@@ -5,6 +5,7 @@
 #include "core/base/foreachcall.h"
 #include "core/playground/playground.h"
 #include "core/playground/playgroundmember.h"
+#include "core/playground/sampleobjects.h"
 #include "ui/text/errortext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/window/mainwindow.h"
@@ -32,6 +33,7 @@ constexpr char membersTopic[] = "playground.members";
 constexpr char splitTopic[] = "playground.split";
 constexpr char quotaTopic[] = "playground.quota";
 constexpr char runawayTopic[] = "playground.runaway";
+constexpr char tableTopic[] = "playground.table";
 
 constexpr char ballastKey[] = "/reports/ballast";
 constexpr qsizetype ballastBytes = 1024 * 1024;
@@ -60,27 +62,28 @@ TroubleMenu::TroubleMenu(MainWindow &window, SessionView &view, Playground &play
 {
     using Effect = ActionRegistry::Effect;
     const auto add = [&](const char *id, const QString &text, Effect effect, const auto &act) {
-        QAction *const action = window.actions().add(
-            &view, {.id = id, .text = text, .group = tr("Cause Trouble"), .effect = effect});
+        QAction *const action =
+            window.actions().add(&view, {.id = id, .text = text, .group = tr("Scenarios"), .effect = effect});
         connect(action, &QAction::triggered, this, act);
         return action;
     };
-    m_stopLeader =
-        add("playground.stopLeader", tr("Stop the &Leader"), Effect::Writes, &TroubleMenu::stopLeader);
+    m_stopLeader = add("playground.stopLeader", tr("Stop &Leader"), Effect::Writes, &TroubleMenu::stopLeader);
     m_startMembers = add("playground.startMembers", tr("&Start Stopped Members"), Effect::Local,
                          &TroubleMenu::startMembers);
     m_openFiles =
-        add("playground.openFiles", tr("Open the Stopped Member's &Data Directory"), Effect::Local, [this] {
+        add("playground.openFiles", tr("Open Stopped Member's &Data Directory"), Effect::Local, [this] {
             if (m_lastEnded)
                 emit m_view.snapshotRequested(m_lastEnded->dataFolder());
         });
-    m_split = add("playground.split", tr("S&plit the Cluster"), Effect::Writes, [this] { setSplit(true); });
-    m_rejoin = add("playground.rejoin", tr("&Undo the Split"), Effect::Local, [this] { setSplit(false); });
-    m_fillQuota = add("playground.fillQuota", tr("Fill the &Quota"), Effect::Writes, &TroubleMenu::fillQuota);
-    m_startRunaway = add("playground.startRunaway", tr("Start a &Runaway Writer"), Effect::Writes,
+    m_split = add("playground.split", tr("Cause S&plit Brain"), Effect::Writes, [this] { setSplit(true); });
+    m_rejoin = add("playground.rejoin", tr("&Undo Split Brain"), Effect::Local, [this] { setSplit(false); });
+    m_fillQuota = add("playground.fillQuota", tr("Fill &Quota"), Effect::Writes, &TroubleMenu::fillQuota);
+    m_startRunaway = add("playground.startRunaway", tr("Start &Runaway Writer"), Effect::Writes,
                          &TroubleMenu::startRunaway);
-    m_stopRunaway = add("playground.stopRunaway", tr("Stop the Runaway &Writer"), Effect::Local,
-                        [this] { endRunaway(tr("You have stopped the runaway writer.")); });
+    m_stopRunaway = add("playground.stopRunaway", tr("Stop Runaway &Writer"), Effect::Local,
+                        [this] { endRunaway(tr("The runaway writer was stopped.")); });
+    m_addTable = add("playground.addTable", tr("Add Sample &Typed Table"), Effect::Writes,
+                     &TroubleMenu::addTypedTable);
     m_runaway.setTimerType(Qt::PreciseTimer);
     m_runaway.setInterval(runawayInterval);
     connect(&m_runaway, &QTimer::timeout, this, &TroubleMenu::writeRunaway);
@@ -106,9 +109,9 @@ void TroubleMenu::addButton(MainWindow &window)
 {
     m_button = new QToolButton;
     m_button->setObjectName(QStringLiteral("playground.trouble"));
-    m_button->setText(tr("Cause Trouble"));
+    m_button->setText(tr("Scenarios"));
     m_button->setAccessibleName(m_button->text());
-    m_button->setToolTip(tr("Breaks the playground, so that you can practise the recovery"));
+    m_button->setToolTip(tr("Simulate failures and practice the recovery"));
     m_button->setIcon(glyphIcon(Glyph::Playground));
     m_button->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_button->setAutoRaise(true);
@@ -119,6 +122,8 @@ void TroubleMenu::addButton(MainWindow &window)
     menu->setToolTipsVisible(true); // they say why something is not available
     menu->addActions({m_stopLeader, m_startMembers, m_openFiles, m_split, m_rejoin, m_fillQuota,
                       m_startRunaway, m_stopRunaway});
+    menu->addSeparator();
+    menu->addAction(m_addTable);
     m_button->setMenu(menu);
     window.addCornerButton(*m_button, m_view);
 }
@@ -146,9 +151,8 @@ void TroubleMenu::stopLeader()
         if (*leader)
             m_playground.stopMember(**leader);
         else
-            m_view.messages().show(leaderTopic,
-                                   {.severity = Severity::Warning,
-                                    .text = tr("No member was stopped: none says that it leads.")});
+            m_view.messages().show(leaderTopic, {.severity = Severity::Warning,
+                                                 .text = tr("No member was stopped: there is no leader.")});
         updateActions();
     });
     updateActions();
@@ -165,17 +169,16 @@ void TroubleMenu::showEnded(const PlaygroundMember &member)
     updateActions();
     if (stopped.isEmpty())
         return;
-    m_view.messages().show(membersTopic,
-                           {.severity = Severity::Warning,
-                            .text = !member.wasKilled() ? tr("%1 has ended by itself.").arg(member.name())
-                                    : stopped.size() == 1
-                                        ? tr("You have stopped the leader, %1.").arg(member.name())
-                                        : tr("These members are stopped: %1.").arg(stopped.join(u", ")),
-                            .details = member.wasKilled() ? QString() : member.lastWords(),
-                            .buttons = {{tr("Start Again"), QStringLiteral("playground.startAgain"),
-                                         [action = m_startMembers] { action->trigger(); }},
-                                        {tr("Open Data Directory"), QStringLiteral("playground.showFiles"),
-                                         [action = m_openFiles] { action->trigger(); }}}});
+    m_view.messages().show(
+        membersTopic, {.severity = Severity::Warning,
+                       .text = !member.wasKilled()   ? tr("%1 exited unexpectedly.").arg(member.name())
+                               : stopped.size() == 1 ? tr("Stopped the leader, %1.").arg(member.name())
+                                                     : tr("Stopped members: %1.").arg(stopped.join(u", ")),
+                       .details = member.wasKilled() ? QString() : member.lastWords(),
+                       .buttons = {{tr("Restart Members"), QStringLiteral("playground.startAgain"),
+                                    [action = m_startMembers] { action->trigger(); }},
+                                   {tr("Open Data Directory"), QStringLiteral("playground.showFiles"),
+                                    [action = m_openFiles] { action->trigger(); }}}});
 }
 
 void TroubleMenu::startMembers()
@@ -194,11 +197,11 @@ void TroubleMenu::setSplit(bool isSplit)
         return m_view.messages().dismiss(splitTopic);
     m_view.messages().show(splitTopic,
                            {.severity = Severity::Warning,
-                            .text = tr("You have restarted %1 alone, with an empty data directory.")
+                            .text = tr("Restarted %1 as its own cluster, with an empty data directory.")
                                         .arg(m_playground.members().constLast()->name()),
                             .buttons = {{tr("Show Health"), QStringLiteral("playground.showHealth"),
                                          [view = &m_view] { view->showFindings(); }},
-                                        {tr("Undo the Split"), QStringLiteral("playground.undoSplit"),
+                                        {tr("Undo Split Brain"), QStringLiteral("playground.undoSplit"),
                                          [action = m_rejoin] { action->trigger(); }}}});
 }
 
@@ -232,7 +235,7 @@ void TroubleMenu::showFilled(const Result<void> &outcome)
             quotaTopic,
             {.severity = Severity::Warning,
              .text = tr("Old versions of %1 have filled the quota.").arg(QLatin1String(ballastKey)),
-             .buttons = {{tr("Show What Helps"), QStringLiteral("playground.showFindings"),
+             .buttons = {{tr("How to Fix"), QStringLiteral("playground.showFindings"),
                           [view = &m_view] { view->showFindings(); }}}});
     } else {
         m_view.messages().show(
@@ -251,13 +254,13 @@ void TroubleMenu::startRunaway()
     m_runaway.start();
     m_view.messages().show(runawayTopic,
                            {.text = tr("A client rewrites one key four times a second, for five minutes."),
-                            .buttons = {{tr("Find It in Usage"), QStringLiteral("playground.showUsage"),
+                            .buttons = {{tr("Show Usage"), QStringLiteral("playground.showUsage"),
                                          [view = &m_view] {
                                              if (view->showWorkspace("usage"))
                                                  view->workspace("usage")->showItem(
                                                      {.workspace = "usage", .item = {}});
                                          }},
-                                        {tr("Stop the Writer"), QStringLiteral("playground.stopWriter"),
+                                        {tr("Stop Writer"), QStringLiteral("playground.stopWriter"),
                                          [action = m_stopRunaway] { action->trigger(); }}}});
     updateActions();
 }
@@ -266,7 +269,7 @@ void TroubleMenu::startRunaway()
 void TroubleMenu::writeRunaway()
 {
     if (++m_runawayTurns > runawayTurns)
-        return endRunaway(tr("The runaway writer has ended after five minutes."));
+        return endRunaway(tr("The runaway writer stopped after five minutes."));
     if (m_runawayWrite.isActive())
         return;
     Transaction put;
@@ -275,7 +278,7 @@ void TroubleMenu::writeRunaway()
     m_runawayWrite = m_writer.link().keys().store().commit(put);
     m_runawayWrite.then(this, [this](const Result<TransactionResult> &written) {
         if (!written && written.error().kind == ErrorKind::NoSpace && m_runaway.isActive())
-            endRunaway(tr("The runaway writer has ended, because the quota is full."));
+            endRunaway(tr("The runaway writer stopped because the quota is full."));
     });
 }
 
@@ -286,6 +289,22 @@ void TroubleMenu::endRunaway(const QString &reason)
         runawayTopic,
         {.text = tr("%1 Its old revisions stay until you compact and defragment.").arg(reason)});
     updateActions();
+}
+
+/// The keys of a typed table sort before all others, so the playground does not start with them.
+void TroubleMenu::addTypedTable()
+{
+    Transaction puts;
+    for (const SampleKey &row : sampleTypedTable())
+        puts.success.emplace_back(
+            PutStep{.key = row.key, .value = row.value, .lease = LeaseChoice::detach()});
+    m_tableWrite = m_writer.link().keys().store().commit(puts);
+    m_tableWrite.then(this, [this](const Result<TransactionResult> &written) {
+        m_view.messages().show(
+            tableTopic, {.severity = written ? Severity::Note : Severity::Critical,
+                         .text = written ? tr("Added a typed table and its index at the top of the key tree.")
+                                         : errorText(written.error())});
+    });
 }
 
 void TroubleMenu::updateActions()
@@ -304,10 +323,11 @@ void TroubleMenu::updateActions()
         m_openFiles, {isGone, {!m_lastEnded || m_lastEnded->isRunning(), tr("Stop the leader first.")}});
     ActionRegistry::setUnavailableIf(m_split, {isGone,
                                                {members.size() < 3, tr("This needs three members.")},
-                                               {m_playground.isSplit(), tr("The cluster is split already.")},
+                                               {m_playground.isSplit(), tr("The cluster is already split.")},
                                                {running < members.size(), hasNoQuorum.second}});
     ActionRegistry::setUnavailableIf(m_rejoin, {{!m_playground.isSplit(), tr("The cluster is not split.")}});
-    const std::pair isFull{m_isFull, tr("The quota is full already.")};
+    const std::pair isFull{m_isFull, tr("The quota is already full.")};
+    ActionRegistry::setUnavailableIf(m_addTable, {isGone, hasNoQuorum, isFull});
     ActionRegistry::setUnavailableIf(m_fillQuota, {isGone, hasNoQuorum, isFilling, isFull});
     ActionRegistry::setUnavailableIf(m_startRunaway,
                                      {isGone,

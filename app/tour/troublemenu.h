@@ -19,7 +19,7 @@ class PlaygroundMember;
 class SampleWriter;
 class SessionView;
 
-/// "Cause Trouble" in the tab of a playground: its actions, its button beside the tabs, and the messages that
+/// "Scenarios" in the tab of a playground: its actions, its button beside the tabs, and the messages that
 /// say what has happened and how to recover.
 class TroubleMenu final : public QObject
 {
@@ -40,6 +40,7 @@ private:
     void startRunaway();
     void writeRunaway();
     void endRunaway(const QString &reason);
+    void addTypedTable();
     void showEnded(const PlaygroundMember &member);
     void showFilled(const Result<void> &outcome);
     void updateActions();
@@ -55,6 +56,7 @@ private:
     QAction *m_fillQuota = nullptr;
     QAction *m_startRunaway = nullptr;
     QAction *m_stopRunaway = nullptr;
+    QAction *m_addTable = nullptr;
     QPointer<QToolButton> m_button;
     QPointer<const PlaygroundMember> m_lastEnded;
     Call<void> m_findingLeader;
@@ -62,6 +64,7 @@ private:
     QTimer m_runaway;
     int m_runawayTurns = 0;
     Call<TransactionResult> m_runawayWrite;
+    Call<TransactionResult> m_tableWrite;
     bool m_isFull = false;
 };
 

@@ -471,7 +471,7 @@ void Application::playgroundReady(std::unique_ptr<Session> &session)
     if (m_restore)
         m_restore->leaveOut(m_playgroundView); // its cluster ends with this program
     if (!m_commandLine.key)
-        m_playgroundView->restoreWorkspaces({{QStringLiteral("keys"), KeysWorkspace::stateAt(welcomeKey)}});
+        PlaygroundLauncher::welcome(*m_playgroundView);
     m_playground->prepareTab(*m_window, *m_playgroundView);
 }
 
@@ -556,7 +556,7 @@ SessionView *Application::showSession(std::unique_ptr<Session> session, SessionV
                                    &Application::takeScreenshot);
             });
         if (!m_commandLine.workspace.isEmpty() && !view->showWorkspace(m_commandLine.workspace))
-            complain(tr("There is no workspace “%1”.").arg(QString::fromUtf8(m_commandLine.workspace)));
+            complain(tr("There is no page “%1”.").arg(QString::fromUtf8(m_commandLine.workspace)));
     }
     m_firstShown = true;
     return view;

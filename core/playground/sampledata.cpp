@@ -3,7 +3,6 @@
 
 #include "core/playground/oddkeys.h"
 #include "core/playground/samplefiles.h"
-#include "core/playground/sampleobjects.h"
 #include "core/playground/sampleservices.h"
 
 #include <QByteArrayList>
@@ -108,7 +107,6 @@ std::vector<SampleKey> sampleData()
     std::vector<SampleKey> keys = sampleFiles();
     std::ranges::move(sampleServices(0), std::back_inserter(keys));
     std::ranges::move(oddKeys(), std::back_inserter(keys));
-    std::ranges::move(sampleTypedTable(), std::back_inserter(keys));
     addSessions(keys);
     addBinaries(keys);
     keys.push_back({"/reports/year-in-tea.json", yearInTea()});

@@ -105,7 +105,7 @@ private slots:
     void linksAskFirst();
     void aCrashLosesNoPlace();
     void addressesThatWorkedAreOfferedAgain();
-    void thePlaygroundOpensOnItsWelcomeText();
+    void thePlaygroundOpensOnAValueAndOffersItsTour();
 };
 
 void TestSessionRestore::tabsSurviveTheFile()
@@ -356,7 +356,7 @@ void TestSessionRestore::addressesThatWorkedAreOfferedAgain()
     QCOMPARE(offered(run), QStringList{QString::fromLatin1(server.endpoint())});
 }
 
-void TestSessionRestore::thePlaygroundOpensOnItsWelcomeText()
+void TestSessionRestore::thePlaygroundOpensOnAValueAndOffersItsTour()
 {
     ETCDSCOPE_NEEDS_ETCD();
     const QTemporaryDir folder;
@@ -367,6 +367,9 @@ void TestSessionRestore::thePlaygroundOpensOnItsWelcomeText()
         const auto *keys = run.window->sessions().first()->findChild<KeysWorkspace *>();
         return keys ? keys->current().key() : QByteArray();
     };
+    QTRY_COMPARE_WITH_TIMEOUT(opened(), QByteArray("/config/payments/limits.json"), 30'000);
+    QVERIFY(QMetaObject::invokeMethod(run.window->findChild<QWidget *>(QStringLiteral("playground.openTour")),
+                                      "click"));
     QTRY_COMPARE_WITH_TIMEOUT(opened(), QByteArray("/welcome.txt"), 30'000);
 }
 

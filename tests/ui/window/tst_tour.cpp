@@ -116,6 +116,9 @@ private slots:
         QCOMPARE(keysBelow("/locks/nightly-report/"), 3);
         QCOMPARE(keysBelow("/elections/checkout/"), 2);
         QCOMPARE(answerOf(link().access()->read({}))->rolesOf("alice"), QByteArrayList{"payments"});
+        QVERIFY(slotsOf(keys().index()).isEmpty());
+        action("playground.addTable")->trigger();
+        QTRY_COMPARE_WITH_TIMEOUT(slotsOf(keys().index()).size(), 2, patience);
         const auto indexes = answerOf(findIndexes(keys()));
         QVERIFY(indexes->size() == 1 && indexes->first().field);
         if (EtcdServer::hasV2())
@@ -213,7 +216,7 @@ private slots:
         QCOMPARE(usage->notes().front().key, key);
 
         QVERIFY(click("playground.stopWriter"));
-        QVERIFY(m_run->said().contains(u"You have stopped the runaway writer."));
+        QVERIFY(m_run->said().contains(u"The runaway writer was stopped."));
         const auto twoSecondsPass = [this] {
             const qint64 beats = read("/live/heartbeat").version;
             return QTest::qWaitFor([&] { return read("/live/heartbeat").version >= beats + 2; }, patience);
@@ -241,7 +244,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(leader() != 0, patience);
         const quint64 former = leader();
         action("playground.stopLeader")->trigger();
-        QTRY_VERIFY_WITH_TIMEOUT(m_run->said().contains(u"You have stopped the leader"), patience);
+        QTRY_VERIFY_WITH_TIMEOUT(m_run->said().contains(u"Stopped the leader"), patience);
         QTRY_VERIFY_WITH_TIMEOUT(leader() != 0 && leader() != former, patience);
         QCOMPARE(answering(), 2);
 
@@ -261,7 +264,7 @@ private slots:
         QVERIFY(click("playground.startAgain"));
         QVERIFY(!action("playground.openFiles")->isEnabled());
         QTRY_COMPARE_WITH_TIMEOUT(answering(), 3, patience);
-        QVERIFY(!m_run->said().contains(u"stopped the leader"));
+        QVERIFY(!m_run->said().contains(u"Stopped the leader"));
     }
 
     void adviceEndsTheFullQuota()
