@@ -234,5 +234,5 @@ qt_add_lrelease(etcdscope_app TS_FILES "${TRANSLATIONS}/etcdscope_en.ts" ${LANGU
 qt_add_resources(etcdscope_app translations PREFIX /i18n BASE "${CMAKE_CURRENT_BINARY_DIR}" FILES ${RELEASED})
 
 set(MANUAL "${CMAKE_SOURCE_DIR}/docs/manual")
-file(GLOB MANUAL_FILES CONFIGURE_DEPENDS "${MANUAL}/*.md" "${MANUAL}/pictures/*.png")
+file(GLOB MANUAL_FILES CONFIGURE_DEPENDS "${MANUAL}/*/*.md" "${MANUAL}/pictures/*.png")
 qt_add_resources(etcdscope_app manual PREFIX /manual BASE "${MANUAL}" FILES ${MANUAL_FILES})

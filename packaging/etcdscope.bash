@@ -24,7 +24,7 @@ _etcdscope() {
     fi
 
     help=$("$program" --help 2>/dev/null) || return
-    verbs=$(sed -n '/etcdscope VERB --help/,$s/^  \([a-z][a-z]*\) .*/\1/p' <<<"$help")
+    verbs=$(sed -n '/etcdscope SUBCOMMAND --help/,$s/^  \([a-z][a-z]*\) .*/\1/p' <<<"$help")
     for word in "${COMP_WORDS[@]:1:COMP_CWORD-1}"; do
         if [[ -z $verb && $before != --workspace && $'\n'$verbs$'\n' == *$'\n'"$word"$'\n'* ]]; then
             verb=$word

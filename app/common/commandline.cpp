@@ -78,7 +78,7 @@ struct Options
     QCommandLineOption measure{
         QStringLiteral("measure"),
         CommandLineText::tr(
-            "Saves timings and event loop gaps to this file (one JSON object per line), then quits."),
+            "Saves timings and UI stalls to this file (one JSON object per line), then quits."),
         QStringLiteral("FILE")};
     QCommandLineOption measureSeconds{
         QStringLiteral("measure-seconds"),
@@ -104,10 +104,11 @@ struct Options
                                                 "when opened, for slow networks and very large clusters)."),
                             QStringLiteral("MODE"), QStringLiteral("everything")};
     QCommandLineOption expandChildren{QStringLiteral("expand-children"), {}, QStringLiteral("PREFIX")};
-    QCommandLineOption workspace{QStringLiteral("workspace"),
-                                 CommandLineText::tr("Workspace to show: keys, watch, leases, locks, "
-                                                     "changes, cluster, usage, access, transfer or log."),
-                                 QStringLiteral("NAME")};
+    QCommandLineOption workspace{
+        QStringLiteral("workspace"),
+        CommandLineText::tr(
+            "Page to show: keys, watch, leases, locks, changes, cluster, usage, access, transfer or log."),
+        QStringLiteral("NAME")};
     QCommandLineOption screenshotDelay{QStringLiteral("screenshot-delay"), {}, QStringLiteral("SECONDS")};
     QCommandLineOption help{{QStringLiteral("h"), QStringLiteral("help")},
                             CommandLineText::tr("Shows this help.")};
@@ -408,12 +409,10 @@ ParsedCommandLine parseCommandLine(const QStringList &arguments, const QString &
         CommandLineText::tr(
             "etcd://host:port/key, or etcds:// for TLS. Asks first, then opens it read-only."),
         QStringLiteral("[link |"));
-    parser.addPositionalArgument(
-        QStringLiteral("file"),
-        CommandLineText::tr(
-            "A snapshot, a data directory, a file or folder of keys, a recording, a file of connections, "
-            "or logs of etcd."),
-        QStringLiteral("file]"));
+    parser.addPositionalArgument(QStringLiteral("file"),
+                                 CommandLineText::tr("A snapshot, a data directory, a file or folder of "
+                                                     "keys, a recording, a connections file, or etcd logs."),
+                                 QStringLiteral("file]"));
 
     ParsedCommandLine parsed;
     const auto refuse = [&parsed, &program](const QString &why) {

@@ -183,7 +183,7 @@ void StartList::present()
         const bool isSecure = address.way.endpoints.value(0).startsWith(u"https://");
         items.append({RecentItem::Kind::Address, address.id,
                       (isSecure ? QStringLiteral("https://") : QString()) + profileTitle(address.way),
-                      address.recent.isEmpty() ? tr("Stays here while work is waiting") : QString()});
+                      address.recent.isEmpty() ? tr("Listed while it has unsaved work") : QString()});
         statuses.insert(address.id, statusOf(address.id, {}));
     }
     const QDateTime now = QDateTime::currentDateTimeUtc();
@@ -267,7 +267,7 @@ RowStatus StartList::statusOf(const QString &id, const QString &place) const
     const WaitingWork work = workAt(id);
     status.setWork(work.staged, work.edited);
     if (work.isUnreadable)
-        status.work += tr("Saved work cannot be read");
+        status.work += tr("Local data cannot be read");
     return status;
 }
 

@@ -62,13 +62,12 @@ QString whyNotOpened(const RecognisedFile &file, const QString &name)
     case Connections:
         return {};
     case EncryptionConfiguration:
-        return FileOpener::tr("%1 has the keys with which Kubernetes encrypts objects. Open the cluster or "
-                              "the snapshot first, and then this file again.")
+        return FileOpener::tr(
+                   "%1 is an EncryptionConfiguration. Open the cluster or snapshot first, then this file.")
             .arg(name);
     case Packed:
         if (!file.detail.isEmpty())
-            return FileOpener::tr("%1 is compressed with %2, which Etcdscope does not read. Unpack it, and "
-                                  "open what is in it.",
+            return FileOpener::tr("%1 is compressed with %2, which is not supported. Extract it first.",
                                   "a file, xz or gzip + gzip")
                 .arg(name, file.detail);
         return FileOpener::tr("%1 is compressed, and no snapshot or file of keys was found in it. Unpack it, "
@@ -80,15 +79,15 @@ QString whyNotOpened(const RecognisedFile &file, const QString &name)
     case PlainOutput:
         return importFaultText({.cause = ImportFault::Cause::PlainOutput});
     case WriteAheadLog:
-        return FileOpener::tr("%1 is a write-ahead log of etcd outside of a data directory. Put it into a "
-                              "folder member/wal with the other files of that log, and open member.")
+        return FileOpener::tr("%1 is a WAL segment outside a data directory. Put it with the other segments "
+                              "into a member/wal folder, and open member.")
             .arg(name);
     case Certificate:
         return FileOpener::tr("%1 is a certificate or a key. Choose it on the TLS page of a connection.")
             .arg(name);
     case OtherFolder:
-        return FileOpener::tr("%1 has files of a write-ahead log, but is not a data directory. Put them into "
-                              "a folder member/wal, and open member.")
+        return FileOpener::tr("%1 has WAL segments, but is not a data directory. Put them into a member/wal "
+                              "folder, and open member.")
             .arg(name);
     case Missing:
         return faultSentence({SnapshotFault::Kind::Missing}, name);
@@ -97,8 +96,7 @@ QString whyNotOpened(const RecognisedFile &file, const QString &name)
     case Unknown:
         break;
     }
-    return FileOpener::tr(
-               "%1 is not a snapshot, a recording, a log of etcd, or a file of keys or connections.")
+    return FileOpener::tr("%1 is not a snapshot, a recording, an etcd log, or a file of keys or connections.")
         .arg(name);
 }
 
@@ -111,13 +109,12 @@ bool hasLogInClipboard()
 QString waitingSentence(RecognisedFile::Kind kind)
 {
     if (kind == RecognisedFile::Kind::Keys)
-        return FileOpener::tr(
-            "%1 is a file of keys. Open the cluster to import it into. You will see a preview first.");
+        return FileOpener::tr("%1 is a file of keys. Open a cluster to preview the import.");
     if (kind == RecognisedFile::Kind::KeyFolder)
-        return FileOpener::tr("%1 is not a data directory of etcd. To import its files as keys, open a "
-                              "cluster. You will see a preview first.");
-    return FileOpener::tr("%1 is a recording of a watch. Open any cluster, or the playground, to replay it. "
-                          "That writes nothing.");
+        return FileOpener::tr(
+            "%1 is not an etcd data directory. Open a cluster to preview importing its files as keys.");
+    return FileOpener::tr(
+        "%1 is a watch recording. Open any cluster or the playground to replay it; nothing is written.");
 }
 
 } // namespace
@@ -138,13 +135,13 @@ FileOpener::FileOpener(MainWindow &window, Connections &connections)
     connect(OpenTabs::of(window), &OpenTabs::pathRequested, this, &FileOpener::openSnapshot);
     const QAction *const folder =
         window.actions().add(&window, {.id = "file.openFolder",
-                                       .text = tr("Open a &Data Directory…"),
+                                       .text = tr("Open &Data Directory…"),
                                        .group = QCoreApplication::translate("etcdscope::MainWindow", "File"),
                                        .section = MenuSection::Open});
     connect(folder, &QAction::triggered, this, [this] { ask(true); });
     const QAction *const paste =
         window.actions().add(&window, {.id = "file.pasteLog",
-                                       .text = tr("Paste a &Log of etcd"),
+                                       .text = tr("Paste etcd &Log"),
                                        .group = QCoreApplication::translate("etcdscope::MainWindow", "File"),
                                        .section = MenuSection::Open});
     connect(paste, &QAction::triggered, this, &FileOpener::pasteLog);
@@ -181,7 +178,7 @@ bool FileOpener::eventFilter(QObject *watched, QEvent *event)
 
 void FileOpener::ask(bool forFolder)
 {
-    auto *const dialog = new QFileDialog(&m_window, forFolder ? tr("Open a Folder") : tr("Open a File"));
+    auto *const dialog = new QFileDialog(&m_window, forFolder ? tr("Open Folder") : tr("Open File"));
     dialog->setObjectName(QStringLiteral("fileDialog"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(forFolder ? QFileDialog::Directory : QFileDialog::ExistingFiles);
@@ -271,8 +268,7 @@ void FileOpener::takeLogs(const QList<RecognisedFile> &files)
     };
     if (std::ranges::count(files, ServerLog, &RecognisedFile::kind) == 0 ||
         !std::ranges::all_of(files, mayBeLog))
-        return emit failed(tr("Only logs of etcd can be opened together. Open other files one at a time."),
-                           {});
+        return emit failed(tr("Only etcd logs can be opened together. Open other files one at a time."), {});
     QStringList paths;
     for (const RecognisedFile &file : files) {
         paths += file.path;

@@ -32,8 +32,8 @@ constexpr std::array recentKinds{
     RecentKind{RecognisedFile::Kind::KeyFolder, "keyFolder",
                QT_TRANSLATE_NOOP("RecentFile", "Folder of keys")},
     RecentKind{RecognisedFile::Kind::Recording, "recording",
-               QT_TRANSLATE_NOOP("RecentFile", "Recording of a watch")},
-    RecentKind{RecognisedFile::Kind::ServerLog, "log", QT_TRANSLATE_NOOP("RecentFile", "Log of etcd")},
+               QT_TRANSLATE_NOOP("RecentFile", "Watch recording")},
+    RecentKind{RecognisedFile::Kind::ServerLog, "log", QT_TRANSLATE_NOOP("RecentFile", "etcd log")},
 };
 
 void writeRecentFiles(QSettings &settings, const QList<RecentFile> &files)

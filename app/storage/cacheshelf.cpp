@@ -47,14 +47,12 @@ QString flawText(IndexCache::Flaw flaw)
 {
     switch (flaw) {
     case IndexCache::Flaw::Damaged:
-        return CacheShelf::tr("The file with the key names from last time was damaged, so it was not used.");
+        return CacheShelf::tr("The key cache was corrupt and was ignored.");
     case IndexCache::Flaw::OtherHistory:
         return CacheShelf::tr(
-            "The key names from last time were not used. Another cluster answers here now, or "
-            "this one was restored from a backup.");
+            "The key cache was ignored: this is a different cluster, or it was restored from a backup.");
     case IndexCache::Flaw::OtherKeys:
-        return CacheShelf::tr("The key names from last time were not used. The user, the permissions or the "
-                              "separator have changed.");
+        return CacheShelf::tr("The key cache was ignored: the user, permissions or separator changed.");
     }
     return {};
 }
@@ -64,12 +62,10 @@ QString timelineProblemText(TimelineStore::Problem problem)
     switch (problem) {
     case TimelineStore::Problem::Damaged:
         return CacheShelf::tr(
-            "The timeline from last time could not be read. Its file was renamed, and a new "
-            "timeline begins.");
+            "The saved timeline could not be read, so its file was renamed and a new timeline begins.");
     case TimelineStore::Problem::Newer:
-        return CacheShelf::tr(
-            "The timeline from last time was saved by a newer version of Etcdscope. Its file "
-            "was renamed, and a new timeline begins.");
+        return CacheShelf::tr("The saved timeline is from a newer version of Etcdscope, so its file was "
+                              "renamed and a new timeline begins.");
     case TimelineStore::Problem::NotWritten:
         return CacheShelf::tr("The timeline cannot be saved to disk. It lasts until this tab is closed.");
     }

@@ -121,7 +121,7 @@ void WorkOffer::reportMissingKey(const QString &path)
                            {.text = tr("Other local data for a cluster with this ID cannot be decrypted, "
                                        "because its key is not available."),
                             .details = path,
-                            .buttons = {{.text = tr("Try Again"),
+                            .buttons = {{.text = tr("Retry"),
                                          .objectName = QStringLiteral("session.retryOtherKey"),
                                          .clicked = retry}}});
 }
@@ -140,27 +140,24 @@ void WorkOffer::consider(const QString &path, const SavedWork &work)
 
 void WorkOffer::offer(const QString &path, const SavedWork &work)
 {
-    const QString found =
-        work.origin.connection.isEmpty()
-            ? tr("Work from another connection is kept for a cluster with this id.")
-            : tr("Work from “%1” is kept for a cluster with this id.").arg(work.origin.connection);
-    const QString contents =
-        tr("Unsaved edits: %1, staged changes: %2, entries in “What I changed”: %3. Take it "
-           "over if this is the same cluster. That writes nothing.")
-            .arg(formatNumber(work.editCount()), formatNumber(work.staged.size()),
-                 formatNumber(qint64(work.runs.size())));
+    const QString found = work.origin.connection.isEmpty()
+                              ? tr("Another connection has local data for this cluster ID.")
+                              : tr("“%1” has local data for this cluster ID.").arg(work.origin.connection);
+    const QString contents = tr("Restore it if this is the same cluster; nothing is written. Unsaved edits: "
+                                "%1, staged changes: %2, change history entries: %3.")
+                                 .arg(formatNumber(work.editCount()), formatNumber(work.staged.size()),
+                                      formatNumber(qint64(work.runs.size())));
     MessageStack::Message message{.text = found + u' ' + contents, .details = path};
     qsizetype bytes = 0;
     for (const JournalRun &run : work.runs)
         bytes += run.summary().bytes;
     if (m_keys.journal().byteSize() + bytes > m_keys.journal().byteLimit())
-        message.text +=
-            u' ' + tr("“What I changed” has no room for both, and would forget its oldest changes.");
-    message.buttons.push_back({.text = tr("Take It Over"),
+        message.text += u' ' + tr("The change history would exceed its limit and drop its oldest entries.");
+    message.buttons.push_back({.text = tr("Restore Edits"),
                                .objectName = QStringLiteral("session.takeWork"),
                                .clicked = [this, path] { takeOver(path); }});
     if (WorkKeeper *const keeper = m_keys.workKeeper()) {
-        message.buttons.push_back({.text = tr("It Is Another Cluster"),
+        message.buttons.push_back({.text = tr("Ignore"),
                                    .objectName = QStringLiteral("session.declineWork"),
                                    .clicked = [this, keeper, path] {
                                        m_view.messages().dismiss(topicOfWork(path));
@@ -185,15 +182,15 @@ void WorkOffer::takeOver(const QString &path)
             if (!work) {
                 m_seen.remove(path);
                 m_again.start();
-                return m_view.showInformation(tr("That work is open in another tab or window now."));
+                return m_view.showInformation(tr("Those edits are now open in another tab or window."));
             }
             if (WorkKeeper *const keeper = m_keys.workKeeper())
                 keeper->addStoredSecrets(*work);
             if (!restoreWork(*work, m_keys.drafts(), m_keys.journal(), m_keys.stage(), m_keys.templates()))
                 return m_view.showInformation(
-                    tr("A part of the work was taken over. The rest stays on disk, because this tab has "
-                       "other edits of the same keys, or no room for the former values."));
-            m_view.showInformation(tr("The work was taken over. Nothing was written to the cluster."));
+                    tr("Some edits were restored. The rest stay on disk, because this tab has other edits of "
+                       "the same keys or no space for the previous values."));
+            m_view.showInformation(tr("Edits restored. Nothing was written to the cluster."));
             if (WorkKeeper *const keeper = m_keys.workKeeper()) {
                 letFinish(keeper->save(), this, [this, path](const Result<void> &saved) {
                     if (saved)

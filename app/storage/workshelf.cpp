@@ -149,12 +149,11 @@ void WorkShelf::tellOfSettled(const Journal &journal, quint64 run)
     m_view.messages().show(
         "interrupted",
         {.text =
-             !written ? tr("A change was interrupted last time. A check of its keys found nothing to undo.")
+             !written ? tr("A change was interrupted last time, and left nothing to undo.")
              : written->summary().hasUnknown
-                 ? tr("A change was interrupted last time. For some keys it is not known whether they were "
-                      "written. Their former values are in “What I changed”.")
-                 : tr("A change was interrupted last time. What it wrote can be undone in “What I "
-                      "changed”.")});
+                 ? tr("A change was interrupted last time, and some keys may have been written. Their "
+                      "previous values are in Change History.")
+                 : tr("A change was interrupted last time. You can undo what it wrote in Change History.")});
 }
 
 /// Once, and not before the cluster answers whose edits they are.
@@ -240,8 +239,8 @@ void WorkShelf::keep(KeySpace &space, const QString &path)
     connect(&keeper, &WorkKeeper::undoNotKept, this, [this](const QString &detail) {
         m_view.messages().show("undo",
                                {.severity = Severity::Warning,
-                                .text = tr("The old values could not be kept on disk. The change went ahead, "
-                                           "but Undo may only work until you close this tab."),
+                                .text = tr("The change went ahead, but its previous values could not be "
+                                           "saved to disk. Undo may only work until you close this tab."),
                                 .details = detail});
     });
     const auto noteOrigin = [&keeper, &session = m_view.session()] {
@@ -281,11 +280,9 @@ void WorkShelf::reportMissingKey(const QString &path, const QString &effect,
         topicOfKey(path),
         {.severity = Severity::Warning,
          .text = effect.isEmpty() ? missingKeyText() : QString(missingKeyText() + u' ' + effect),
-         .details =
-             tr("If the key is lost for good, delete the local data in Settings. The file is %1").arg(path),
-         .buttons = {{.text = tr("Try Again"),
-                      .objectName = QStringLiteral("session.retryKey"),
-                      .clicked = clicked}}});
+         .details = tr("If the key is lost, use Clear Local Data in Settings. The file is %1").arg(path),
+         .buttons = {
+             {.text = tr("Retry"), .objectName = QStringLiteral("session.retryKey"), .clicked = clicked}}});
 }
 
 void WorkShelf::followKey(WorkKeeper &keeper)
@@ -323,9 +320,8 @@ void WorkShelf::followSecrets(WorkKeeper &keeper)
             "secrets",
             {.text =
                  keeper.secrets().key
-                     ? tr("The values of unencrypted Secrets are not kept on disk. Their staged changes and "
-                          "their "
-                          "undo last until this tab is closed. Encrypted Secrets are kept as cipher text.")
+                     ? tr("Unencrypted Secrets are not kept on disk, so their staged changes and undo last "
+                          "until this tab is closed. Encrypted Secrets are kept as ciphertext.")
                      : tr("Without an unlocked keychain, values with a secret are not kept on disk. Their "
                           "staged changes and their "
                           "undo last until this tab is closed. The options of a saved connection can allow "
@@ -336,15 +332,14 @@ void WorkShelf::followSecrets(WorkKeeper &keeper)
             m_view.messages().dismiss("stored secrets");
             keeper.removeStoredSecrets();
         };
-        m_view.messages().show(
-            "stored secrets",
-            {.severity = Severity::Warning,
-             .text = tr("Earlier work on disk has values with secrets. If you remove them, those edits and "
-                        "their undo last until this tab is closed."),
-             .details = keeper.path(),
-             .buttons = {{.text = tr("Remove from Disk"),
-                          .objectName = QStringLiteral("session.removeSecrets"),
-                          .clicked = remove}}});
+        m_view.messages().show("stored secrets",
+                               {.severity = Severity::Warning,
+                                .text = tr("Local data contains secret values. If you remove them, those "
+                                           "edits and their undo last until this tab is closed."),
+                                .details = keeper.path(),
+                                .buttons = {{.text = tr("Remove from Disk"),
+                                             .objectName = QStringLiteral("session.removeSecrets"),
+                                             .clicked = remove}}});
     });
 }
 

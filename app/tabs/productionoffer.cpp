@@ -55,9 +55,8 @@ void ProductionOffer::offer()
     if (declined().contains(connection))
         return;
     QString text =
-        tr("This cluster holds Kubernetes objects. As production, it opens read-only and asks more "
-           "before it writes. Its undo history is then deleted from disk, and lasts only while a "
-           "tab is open.");
+        tr("This cluster holds Kubernetes objects. As production, it opens read-only and confirms more "
+           "writes. Its change history is then deleted from disk and lasts only while a tab is open.");
     if (opened.profile.isNull())
         text += u' ' + tr("The address is saved as a connection.");
     const auto accept = [this] {
@@ -73,7 +72,7 @@ void ProductionOffer::offer()
                             .buttons = {{.text = tr("Treat as Production"),
                                          .objectName = QStringLiteral("session.production"),
                                          .clicked = accept},
-                                        {.text = tr("It Is Not Production"),
+                                        {.text = tr("Not Production"),
                                          .objectName = QStringLiteral("session.notProduction"),
                                          .clicked = decline}}});
 }

@@ -68,10 +68,10 @@ private:
                 m_query = Query(kept.text);
         }
         if (names.isEmpty())
-            m_console.fail(tr("No queries are kept for this connection."));
+            m_console.fail(tr("This connection has no saved queries."));
         else if (!names.contains(m_kept))
             m_console.fail(
-                tr("No query is kept as “%1”. These are kept: %2").arg(m_kept, names.join(u", "_s)));
+                tr("There is no saved query “%1”. Saved queries: %2").arg(m_kept, names.join(u", "_s)));
         else if (m_query.mistake())
             m_console.fail(markedMistake(m_query));
         return names.contains(m_kept) && !m_query.mistake();
@@ -211,7 +211,8 @@ QString findUsageProblem(const QCommandLineParser &parser)
             std::ranges::any_of(QStringList{u"values"_s, u"text"_s, u"regex"_s, u"fuzzy"_s, u"match-case"_s},
                                 [&parser](const QString &name) { return parser.isSet(name); });
         if (queries > 0 || hasOwn || parser.value(u"kept"_s).isEmpty())
-            return FindRun::tr("--kept needs a name, which stands for the query and its options.");
+            return FindRun::tr(
+                "--kept needs the name of a saved query, and replaces the query and its options.");
     } else if (queries == 0) {
         return withShellQuotes(FindRun::tr("A query is needed. The empty query '' finds all keys."));
     }
@@ -270,11 +271,11 @@ Verb findVerb()
 {
     const QList<QCommandLineOption> own{
         {u"values"_s, FindRun::tr("Searches plain text in the values too, not only in the names.")},
-        {u"text"_s, FindRun::tr("Takes the query as plain text, even if it reads as a condition.")},
-        {u"regex"_s, FindRun::tr("Takes the query as a regular expression.")},
-        {u"fuzzy"_s, FindRun::tr("Lets anything stand between the characters of the query.")},
-        {u"match-case"_s, FindRun::tr("Tells upper and lower case apart.")},
-        {u"kept"_s, FindRun::tr("Takes the query that is kept by this name for the connection."), u"NAME"_s},
+        {u"text"_s, FindRun::tr("Treats the query as plain text, even if it looks like a condition.")},
+        {u"regex"_s, FindRun::tr("Treats the query as a regular expression.")},
+        {u"fuzzy"_s, FindRun::tr("Uses fuzzy matching.")},
+        {u"match-case"_s, FindRun::tr("Makes the search case-sensitive.")},
+        {u"kept"_s, FindRun::tr("Runs the connection's saved query with this name."), u"NAME"_s},
         {u"json"_s, FindRun::tr("Prints the keys with their values, as the lines of an export.")},
         {u"count"_s, FindRun::tr("Only prints the number of keys.")},
         {{u"0"_s, u"null"_s}, FindRun::tr("Ends each key with a null byte instead of a line break.")}};
@@ -286,11 +287,10 @@ Verb findVerb()
     return {.name = u"find"_s,
             .arguments = u"QUERY"_s,
             .summary = FindRun::tr("Prints the keys that match a query."),
-            .details =
-                FindRun::tr("A query is plain text, or conditions on fields and facts:") + u'\n' +
-                withShellQuotes(examples) + u'\n' +
-                FindRun::tr("Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379.\n"
-                            "Exit status: 0 if a key was found, 1 if none was, 2 after an error."),
+            .details = FindRun::tr("A query is plain text, or conditions on fields and key metadata:") +
+                       u'\n' + withShellQuotes(examples) + u'\n' +
+                       FindRun::tr("The default source is the ETCDCTL_ variables, then 127.0.0.1:2379.\nExit "
+                                   "status: 0 if a key was found, 1 if none was, 2 after an error."),
             .options = own + QList{encryptionOption()} + sourceOptions(),
             .start = startFind};
 }

@@ -233,7 +233,7 @@ Verb manifestsVerb()
 {
     const QList<QCommandLineOption> own{
         {{u"n"_s, u"namespace"_s}, ManifestsRun::tr("The namespace whose objects are printed."), u"NAME"_s},
-        {u"all"_s, ManifestsRun::tr("Also prints Events, and the objects that Kubernetes makes again.")},
+        {u"all"_s, ManifestsRun::tr("Also prints Events, and the objects that Kubernetes recreates.")},
         {u"no-crds"_s, ManifestsRun::tr("Omits CustomResourceDefinitions. Use it for a running cluster.")},
         encryptionOption()};
     const QString examples =
@@ -241,13 +241,13 @@ Verb manifestsVerb()
         u"  etcdscope manifests --profile staging --rev 48213 -n shop --no-crds | kubectl apply -f -\n"_s;
     return {.name = u"manifests"_s,
             .arguments = {},
-            .summary = ManifestsRun::tr("Prints a namespace of Kubernetes for kubectl apply."),
+            .summary = ManifestsRun::tr("Prints a Kubernetes namespace for kubectl apply."),
             .details =
                 ManifestsRun::tr("The output has the real values of Secrets. Standard error says what was "
                                  "left out.") +
                 u'\n' + examples + u'\n' +
-                ManifestsRun::tr("Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379.\n"
-                                 "Exit status: 0, or 2 after an error or if an object has no manifest."),
+                ManifestsRun::tr("The default source is the ETCDCTL_ variables, then 127.0.0.1:2379.\nExit "
+                                 "status: 0, or 2 after an error or if an object has no manifest."),
             .options = own + sourceOptions(),
             .start = startManifests};
 }

@@ -96,9 +96,9 @@ private:
         for (const LogFileFacts &file : logs.files) {
             m_facts.logCopies.removeOne(file.path);
             if (file.fault || file.notUnderstood == file.lines)
-                return m_console.fail(printable(file.path.toUtf8()) + u": "_s +
-                                      (file.fault ? textFaultSentence(*file.fault)
-                                                  : tr("The file has no line of etcd's log.")));
+                return m_console.fail(
+                    printable(file.path.toUtf8()) + u": "_s +
+                    (file.fault ? textFaultSentence(*file.fault) : tr("The file has no etcd log lines.")));
         }
         m_facts.logs = std::make_shared<const LogDigest>(std::move(logs));
         m_choice.source ? openCluster() : print();
@@ -228,7 +228,7 @@ private:
         if (hashes.error && hashes.error->kind == ErrorKind::Unsupported)
             m_console.say(tr("Comparing hashes needs etcd 3.3 or later."));
         else if (hashes.error)
-            m_console.say(tr("Not all hashes could be read. That needs the role root, and each member in "
+            m_console.say(tr("Not all hashes could be read. That needs the root role, and each member in "
                              "--endpoints. %1")
                               .arg(errorSentence(*hashes.error)));
         m_choice.withUsage &&m_facts.isV3 ? survey() : print();
@@ -314,7 +314,7 @@ Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
         bool isNumber = false;
         choice.keyLevels = parser.value(u"key-levels"_s).toInt(&isNumber);
         if (!isNumber || choice.keyLevels < 0)
-            return Error::local(ReportRun::tr("--key-levels needs a number from 0 on."));
+            return Error::local(ReportRun::tr("--key-levels needs a number of 0 or more."));
     }
     const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     if (choice.logs.isEmpty() || choice.withUsage || choice.comparesHashes ||
@@ -350,7 +350,7 @@ std::unique_ptr<QObject> startReport(const QCommandLineParser &parser, Console &
 Verb reportVerb()
 {
     QList<QCommandLineOption> options{
-        {u"log"_s, ReportRun::tr("Adds this log of etcd, packed or not. Can be repeated."), u"FILE"_s},
+        {u"log"_s, ReportRun::tr("Adds this etcd log, which may be compressed. Can be repeated."), u"FILE"_s},
         {u"key-levels"_s,
          ReportRun::tr("Names keys down to this many levels. The default is 2, and 0 names none."), u"N"_s},
         {u"usage"_s, ReportRun::tr("Adds an estimate of what fills the database. That reads all keys.")},
@@ -363,17 +363,16 @@ Verb reportVerb()
             option.setFlags(QCommandLineOption::HiddenFromHelp);
         options += option;
     }
-    return {.name = u"report"_s,
-            .arguments = {},
-            .summary = ReportRun::tr("Prints the health of a cluster, and what its logs say."),
-            .details = ReportRun::tr(
-                "The report is Markdown, and has no values or secrets.\n"
-                "Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379. With --log and "
-                "neither, no cluster is asked.\n"
-                "Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no report could "
-                "be made."),
-            .options = options,
-            .start = startReport};
+    return {
+        .name = u"report"_s,
+        .arguments = {},
+        .summary = ReportRun::tr("Prints the health of a cluster, and what its logs say."),
+        .details = ReportRun::tr(
+            "The report is Markdown, and has no values or secrets.\nThe default source is the ETCDCTL_ "
+            "variables, then 127.0.0.1:2379. With --log and neither, no cluster is queried.\nExit status: 0 "
+            "if nothing wrong was found, 1 for a warning or worse, 2 if no report could be made."),
+        .options = options,
+        .start = startReport};
 }
 
 } // namespace etcdscope

@@ -43,9 +43,9 @@ QList<QCommandLineOption> connectionOptions()
         {{u"endpoint"_s, u"endpoints"_s},
          OptionText::tr("Reads this cluster. Repeat it or use commas for several members."),
          u"URL"_s},
-        {u"cacert"_s, OptionText::tr("The authority of the server's certificate."), u"FILE"_s},
-        {u"cert"_s, OptionText::tr("The client's certificate."), u"FILE"_s},
-        {u"key"_s, OptionText::tr("The key of the client's certificate."), u"FILE"_s},
+        {u"cacert"_s, OptionText::tr("CA certificate that verifies the server."), u"FILE"_s},
+        {u"cert"_s, OptionText::tr("Client certificate."), u"FILE"_s},
+        {u"key"_s, OptionText::tr("Private key of the client certificate."), u"FILE"_s},
         {u"user"_s, OptionText::tr("NAME or NAME:PASSWORD. A missing password is asked for."), u"USER"_s},
         {u"password"_s, OptionText::tr("The user's password. ETCDCTL_PASSWORD hides it from other users."),
          u"PASSWORD"_s},
@@ -53,7 +53,7 @@ QList<QCommandLineOption> connectionOptions()
         {u"discovery-srv"_s, OptionText::tr("Finds the endpoints in the SRV records of this domain."),
          u"DOMAIN"_s},
         {u"dial-timeout"_s, OptionText::tr("How long to wait for a connection, such as 5s."), u"TIME"_s},
-        {u"command-timeout"_s, OptionText::tr("How long the cluster may be silent."), u"TIME"_s}};
+        {u"command-timeout"_s, OptionText::tr("How long to wait for a response."), u"TIME"_s}};
     const QString rare = u"base-path C ca-file cert-file d D discovery-srv-name insecure-discovery "
                          u"insecure-skip-tls-verify insecure-transport keepalive-time keepalive-timeout "
                          u"key-file max-recv-bytes max-request-bytes no-sync peers timeout total-timeout "
@@ -273,9 +273,8 @@ QList<QCommandLineOption> sourceOptions()
         {u"salvage"_s,
          OptionText::tr("Reads the keys of a damaged database: certain (the default) or uncertain."),
          u"KEYS"_s},
-        {u"unused-pages"_s,
-         OptionText::tr("With --salvage, also searches the pages that nothing points to.")},
-        {u"apply"_s, OptionText::tr("Applies requests of the write-ahead log in memory: agreed or all."),
+        {u"unused-pages"_s, OptionText::tr("With --salvage, also searches unreferenced pages.")},
+        {u"apply"_s, OptionText::tr("Replays the WAL in memory: agreed (committed entries) or all."),
          u"WHICH"_s}};
     QCommandLineOption listProfiles(u"list-profiles"_s); // for completion
     listProfiles.setFlags(QCommandLineOption::HiddenFromHelp);

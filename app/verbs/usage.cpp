@@ -285,9 +285,8 @@ std::unique_ptr<QObject> startUsage(const QCommandLineParser &parser, Console &c
 Verb usageVerb()
 {
     QList<QCommandLineOption> options{
-        {u"exact"_s,
-         UsageRun::tr("Measures a cluster with a snapshot of one member. Needs root, and room for "
-                      "a temporary file.")},
+        {u"exact"_s, UsageRun::tr("Measures a cluster with a snapshot of one member. Needs root, and space "
+                                  "for a temporary file.")},
         {u"json"_s, UsageRun::tr("Prints one JSON object, with sizes in bytes.")},
         {u"limit"_s,
          UsageRun::tr("Lists this many folders and keys, up to 100. The default is 10, and 100 for JSON."),
@@ -304,11 +303,9 @@ Verb usageVerb()
     return {.name = u"usage"_s,
             .arguments = {},
             .summary = UsageRun::tr("Prints what fills the database file."),
-            .details =
-                UsageRun::tr("The figures of a cluster are an estimate, unless --exact is given. Those "
-                             "of a snapshot are exact.\n"
-                             "Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379.\n"
-                             "Exit status: 0, or 2 after an error."),
+            .details = UsageRun::tr("The figures of a cluster are an estimate, unless --exact is given. "
+                                    "Those of a snapshot are exact.\nThe default source is the ETCDCTL_ "
+                                    "variables, then 127.0.0.1:2379.\nExit status: 0, or 2 after an error."),
             .options = options,
             .start = startUsage};
 }

@@ -86,7 +86,8 @@ QString parsingProblem(const QCommandLineParser &parser)
 QString verbsHelp()
 {
     constexpr qsizetype width = 11; // of "wal [QUERY]"
-    QString text = u'\n' + VerbText::tr("Verbs, which need no display (see etcdscope VERB --help):") + u'\n';
+    QString text =
+        u'\n' + VerbText::tr("Subcommands, which need no display (see etcdscope SUBCOMMAND --help):") + u'\n';
     for (const Verb &verb : allVerbs())
         text += QStringLiteral("  %1  %2\n")
                     .arg(QString(verb.name + u' ' + verb.arguments).leftJustified(width), verb.summary);

@@ -114,9 +114,8 @@ void VerbSource::takeSnapshot()
         const bool isDamage =
             fault->kind == SnapshotFault::Kind::Truncated || fault->kind == SnapshotFault::Kind::Damaged;
         if (isDamage && fault->isBeyondSalvage)
-            sentences +=
-                u' ' + tr("It cannot be salvaged while it is packed. If another program unpacks a part "
-                          "of it, give that part.");
+            sentences += u' ' + tr("It cannot be salvaged while it is compressed. If another program "
+                                   "extracts a part of it, give that part.");
         return refuseSnapshot(sentences);
     }
     const MemberFiles *const member = m_snapshot->member().get();
@@ -125,8 +124,7 @@ void VerbSource::takeSnapshot()
         m_console.say(LossText::logBeside() + u' ' +
                       tr("To read it too, give the data directory: %1").arg(folder));
     if (!member && m_request.choice.apply != RecoveryChoice::Apply::None)
-        return refuseSnapshot(
-            tr("--apply needs a data directory. %1 has no write-ahead log.").arg(m_request.snapshot));
+        return refuseSnapshot(tr("--apply needs a data directory. %1 has no WAL.").arg(m_request.snapshot));
     m_settings.loadsKeys = false;
     m_session = std::make_unique<Session>(m_settings, m_snapshot->services());
     const std::optional<DatabaseLoss> &loss = m_session->snapshot()->facts().loss;
@@ -136,9 +134,9 @@ void VerbSource::takeSnapshot()
             sentences += u' ' + tr("Details: %1.").arg(loss->detail) + u' ' +
                          tr("To read what is left of it, add --salvage.");
         else if (member->replay->reachOf(RecoveryChoice::Apply::Agreed).requests > 0)
-            sentences += u' ' + tr("To make the keys from the write-ahead log, add --apply agreed.");
+            sentences += u' ' + tr("To rebuild the keys from the WAL, add --apply agreed.");
         else
-            sentences += u' ' + tr("etcdscope wal prints the requests in the write-ahead log.");
+            sentences += u' ' + tr("etcdscope wal prints the requests in the WAL.");
         return refuseSnapshot(m_request.snapshot + QStringLiteral(": ") + sentences);
     }
     if (!loss && m_request.choice.keys == RecoveryChoice::Keys::Uncertain)
@@ -169,14 +167,14 @@ QStringList VerbSource::recoveryNotes() const
     const LogReplay::Reach agreed = member->replay->reachOf(Apply::Agreed);
     const LogReplay::Reach all = member->replay->reachOf(Apply::All);
     if (facts.choice.apply == Apply::None && agreed.revision > facts.position.value)
-        notes += tr("The write-ahead log has %Ln agreed request(s) that the database lacks.", nullptr,
+        notes += tr("The WAL has %Ln committed request(s) that the database lacks.", nullptr,
                     int(agreed.requests)) +
                  u' ' + tr("To apply them in memory, add --apply agreed.");
     if (facts.choice.apply != Apply::All && all.revision > agreed.revision)
-        notes += tr("%Ln more request(s) may have been agreed. To apply them too, use --apply all.", nullptr,
-                    int(all.requests - agreed.requests));
+        notes += tr("%Ln more request(s) may have been committed. To apply them too, use --apply all.",
+                    nullptr, int(all.requests - agreed.requests));
     if (const LogReplay::Reach &wanted = facts.choice.apply == Apply::All ? all : agreed; wanted.isCutShort)
-        notes += tr("Requests after entry %1 of the log cannot be applied, so newer changes may be missing.")
+        notes += tr("Requests after WAL entry %1 cannot be applied, so newer changes may be missing.")
                      .arg(formatNumber(wanted.lastIndex));
     if (const MemberFaultText verdict = MemberFilesText::verdict(*member); verdict.severity != Severity::Note)
         notes += verdict.headline;
@@ -389,8 +387,8 @@ QStringList VerbSource::omissions() const
         const std::optional<DatabaseLoss> &loss = files->facts().loss;
         const MemberFiles *const member = m_snapshot->member().get();
         if (loss && (loss->isEndLost || !loss->gaps.empty()) && (!member || !member->databaseName.isEmpty()))
-            sentences += tr("Pages that nothing points to may have more keys. To search them, use "
-                            "--salvage=uncertain --unused-pages.");
+            sentences += tr("Unreferenced pages may have more keys. To search them, use --salvage=uncertain "
+                            "--unused-pages.");
     }
     if (!m_settings.prefixes.isEmpty() && m_request.prefixes.isEmpty())
         sentences += tr("This connection is limited to %1.")
@@ -439,7 +437,7 @@ QString VerbSource::failureText(const Error &error) const
     if (!m_request.profile.id.isNull())
         return text;
     if (error.tlsCause == TlsCause::UnknownAuthority || error.tlsCause == TlsCause::SelfSigned)
-        text += u' ' + tr("Give its authority with --cacert.");
+        text += u' ' + tr("Give its CA certificate with --cacert.");
     else if (error.tlsCause == TlsCause::ClientCertificateRequired)
         text += u' ' + tr("Give one with --cert and --key.");
     else if (error.kind == ErrorKind::Unauthenticated && !m_settings.login.isSet())
@@ -477,12 +475,12 @@ QString verbFaultSentence(const SnapshotFault &fault, const QString &path)
     const RecognisedFile file =
         fault.kind == SnapshotFault::Kind::NoDatabase ? recogniseFile(path) : RecognisedFile();
     if (file.kind == DataDirectory)
-        return VerbSource::tr("%1 is a segment of a write-ahead log. Give the data directory instead: %2")
+        return VerbSource::tr("%1 is a WAL segment. Give the data directory instead: %2")
             .arg(QDir::toNativeSeparators(path), QDir::toNativeSeparators(file.path));
     if (file.kind == WriteAheadLog)
-        return VerbSource::tr("%1 is a segment of a write-ahead log. Give the data directory instead, which "
-                              "has all segments in member/wal.")
-            .arg(QDir::toNativeSeparators(path));
+        return VerbSource::
+            tr("%1 is a WAL segment. Give the data directory instead, which has all segments in member/wal.")
+                .arg(QDir::toNativeSeparators(path));
     return faultSentence(fault, path);
 }
 

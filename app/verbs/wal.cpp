@@ -71,7 +71,7 @@ private:
         m_files = m_opening.member();
         if (!m_files || m_files->log->facts().segments == 0)
             return m_console.fail(
-                tr("%1 has no write-ahead log. Name a data directory, which has member/wal.").arg(m_path));
+                tr("%1 has no WAL. Name a data directory, which has member/wal.").arg(m_path));
         m_reader.emplace(*m_files->log);
         m_console.showProgress([this] {
             return tr("Searched %1, found %2…", "numbers of requests")
@@ -138,21 +138,22 @@ private:
         const Query &query = m_filter.query;
         const RaftLog::Facts &facts = m_files->log->facts();
         if (m_files->log->size() == 0) {
-            m_console.say(tr("The log has no entry that can be read."));
+            m_console.say(tr("The WAL has no readable entries."));
         } else if (m_found.rows.empty()) {
             m_console.say(tr("Nothing found in the entries %1 to %2.")
                               .arg(formatNumber(facts.firstIndex), formatNumber(facts.lastIndex)));
             m_console.say(unfoundLeasesText(*m_files->log, m_filter));
             if (facts.firstIndex > 1)
-                m_console.say(tr("Older entries are not in the log."));
+                m_console.say(tr("Older entries are not in the WAL."));
             if (query.kind() != Query::Kind::Empty)
                 m_console.say(tr("The query means: %1.").arg(requestQueryMeaning(query)));
             for (const QString &advice : adviceSentences(query))
                 m_console.say(advice);
         } else if (!m_isJson) {
-            m_console.say(m_hasUser
-                              ? tr("The log has no times.")
-                              : tr("The log has no times, and names users only while authentication is on."));
+            m_console.say(
+                m_hasUser
+                    ? tr("The WAL has no timestamps.")
+                    : tr("The WAL has no timestamps, and names users only while authentication is on."));
         }
         m_console.say(skippedRequestsText(m_found));
         if (m_found.tally.encrypted > 0 && !m_filter.rules.encryptionKeys())
@@ -250,10 +251,10 @@ Verb walVerb()
             {{u"snapshot"_s, WalRun::tr("Reads this data directory, or an archive of it."), u"FOLDER"_s},
              {u"only"_s, WalRun::tr("Only prints deletes, writes, leases, members or access."), u"GROUP"_s},
              {u"values"_s, WalRun::tr("Searches plain text in the values too, not only in the names.")},
-             {u"text"_s, WalRun::tr("Takes the query as plain text, even if it reads as a condition.")},
-             {u"regex"_s, WalRun::tr("Takes the query as a regular expression.")},
-             {u"match-case"_s, WalRun::tr("Tells upper and lower case apart.")},
-             {u"json"_s, WalRun::tr("Prints one JSON object a line, with the values.")},
+             {u"text"_s, WalRun::tr("Treats the query as plain text, even if it looks like a condition.")},
+             {u"regex"_s, WalRun::tr("Treats the query as a regular expression.")},
+             {u"match-case"_s, WalRun::tr("Makes the search case-sensitive.")},
+             {u"json"_s, WalRun::tr("Prints one JSON object per line, with the values.")},
              encryptionOption()},
         .start = startWal};
 }

@@ -157,8 +157,8 @@ void ProgramDialogs::save(const ProgramSettings &settings)
         return file.status() != QSettings::AccessError;
     });
     if (!isSaved)
-        emit problemFound(tr("The settings could not be saved in %1. They last until you quit Etcdscope. "
-                             "Check the permissions and the free space there, then save again.")
+        emit problemFound(tr("The settings could not be saved in %1, and last until you quit. Check "
+                             "permissions and free space, then save again.")
                               .arg(QDir::toNativeSeparators(m_store.fileName())),
                           {});
 }
@@ -180,8 +180,10 @@ void ProgramDialogs::lookAtKept(SettingsDialog *dialog, bool deletes)
 void ProgramDialogs::openManual()
 {
     if (!m_manual) // the locale follows the language of the texts
-        m_manual = new ManualDialog(QStringLiteral(":/manual/%1.md").arg(languageFor({QLocale().name()})),
-                                    &m_window);
+        m_manual =
+            new ManualDialog(QStringLiteral(":/manual/%1").arg(languageFor({QLocale().name()})), &m_window);
+    if (const SessionView *const view = m_window.currentSession())
+        m_manual->turnTo(QString::fromLatin1(view->currentWorkspace()) + QLatin1String(".md"));
     m_manual->show();
     m_manual->raise();
     m_manual->activateWindow();

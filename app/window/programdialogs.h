@@ -31,7 +31,7 @@ signals:
     void problemFound(const QString &text, const QString &details);
 
 protected:
-    /// A QWhatsThisClickedEvent for the window opens the manual at that anchor.
+    /// A QWhatsThisClickedEvent for the window opens the manual at the chapter that it names.
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:

@@ -58,7 +58,7 @@ AuthenticationGroup::AuthenticationGroup(bool isNew, const std::function<void(Fo
 
 QString AuthenticationGroup::title() const
 {
-    return tr("Basics");
+    return tr("General");
 }
 
 void AuthenticationGroup::present(const Profile &profile)
@@ -131,23 +131,23 @@ QString AuthenticationGroup::token() const
 void AuthenticationGroup::check()
 {
     m_user->setVisible(!usesToken());
-    m_userNote->explain(
-        usesToken() ? QString()
-                    : tr("Leave empty if the cluster has no users, or knows you by a client certificate."));
+    m_userNote->explain(usesToken()
+                            ? QString()
+                            : tr("Leave empty if authentication is off or you use a client certificate."));
     m_password->setVisible(!usesToken());
     m_token->setVisible(usesToken());
     describeToken(*m_tokenNote, token());
     const bool hasUser = !usesToken() && !m_user->text().trimmed().isEmpty();
     m_password->setEnabled(hasUser);
     if (m_isNew || keeping() == Keeping::AskEachTime)
-        m_password->setPlaceholderText(tr("Asked when you connect"));
+        m_password->setPlaceholderText(tr("Prompt on connect"));
     else
         m_password->setPlaceholderText(tr("Unchanged"));
     m_token->setPlaceholderText(m_password->placeholderText());
     const bool idle = !usesToken() && keeping() == Keeping::AskEachTime && !m_password->text().isEmpty();
     m_passwordNote->explain(idle ? tr("Only used for the test.") : QString());
-    const QString all = tr("Also applies to the key's passphrase, the proxy password and the SSH login. They "
-                           "are never written to a file.");
+    const QString all = tr("Also applies to the key passphrase, proxy password and SSH login. They are never "
+                           "written to a file.");
     if (m_keychainProblem.isEmpty())
         m_keepingNote->explain(all);
     else if (keeping() == Keeping::Keychain)

@@ -32,16 +32,15 @@ Connections::Connections(ProfileStore &store, SecretKeeper &secrets, QSettings *
     , m_resolver(resolver ? *resolver : m_systemResolver)
 {
     connect(&store, &ProfileStore::saveFailed, this, [this](const Error &error) {
-        emit problemFound(
-            tr("The connections could not be saved. Etcdscope tries again after the next change."),
-            error.toString());
+        emit problemFound(tr("The connections could not be saved. Etcdscope retries after the next change."),
+                          error.toString());
     });
     connect(&store, &ProfileStore::othersChanged, this, &Connections::tellOfOthers);
     connect(&store, &ProfileStore::setAside, this, [this](const QString &path) {
-        emit problemFound(tr("Another program damaged the connections file. It was written again, and the "
-                             "damaged file was saved as %1.")
-                              .arg(QDir::toNativeSeparators(path)),
-                          {});
+        emit problemFound(
+            tr("Another program corrupted the connections file, so it was rewritten. The corrupt copy is %1.")
+                .arg(QDir::toNativeSeparators(path)),
+            {});
     });
 }
 
@@ -106,7 +105,7 @@ void Connections::askAboutSudo(const ProfileImport &read, QWidget *window,
         path = visibleText(path).left(200);
     auto *box = new QMessageBox(
         QMessageBox::Question, tr("Read Files with sudo"),
-        tr("May Etcdscope run “sudo -n cat” on %1 to read these files? They stay in memory.", "an SSH server")
+        tr("Run “sudo -n cat” on %1 to read these files? They stay in memory.", "an SSH server")
                 .arg(profile.tunnel.host) +
             QLatin1String("\n\n") + paths.join(u'\n'),
         QMessageBox::Cancel, window);

@@ -231,8 +231,9 @@ std::shared_ptr<SshAnswerer> Connections::sshAnswerer(const SessionSettings &set
                     if (!changed)
                         emit problemFound(
                             hasCredentialManager
-                                ? tr("The answer for ssh could not be saved in the Credential Manager.")
-                                : tr("The answer for ssh could not be saved in the keychain."),
+                                ? tr("The SSH password or passphrase could not be saved in the Credential "
+                                     "Manager.")
+                                : tr("The SSH password or passphrase could not be saved in the keychain."),
                             changed.error().toString());
                 });
                 m_keychainCalls.push_back(std::move(call));

@@ -127,14 +127,14 @@ void ConnectionsPage::buildActions(ActionRegistry &actions)
     m_test = add("test", tr("&Test"), {QKeySequence(Qt::CTRL | Qt::Key_T)}, Effect::Reads);
     m_check = add("check", tr("Check &Health"), {}, Effect::Reads);
     m_checkAll = add("checkAll", tr("Check &All"), {QKeySequence(Qt::Key_F5)}, Effect::Reads);
-    m_find = add("find", tr("Find a Connection"), {QKeySequence(QKeySequence::Find)});
+    m_find = add("find", tr("Find Connection"), {QKeySequence(QKeySequence::Find)});
     m_showWork = add("showWork", tr("Show Unsaved &Work"), {}, Effect::Reads);
     section = MenuSection::ChangeConnection;
     m_discardWork = add("discardWork", tr("Di&scard Unsaved Work…"), {});
     m_forget = add("forget", tr("&Remove from List"), {});
     m_edit = add("edit", tr("&Edit…"), {QKeySequence(Qt::Key_F4)});
     m_rename = add("rename", tr("Rena&me"), {QKeySequence(Qt::Key_F2)});
-    m_clone = add("clone", tr("&Clone"), {QKeySequence(Qt::CTRL | Qt::Key_D)});
+    m_clone = add("clone", tr("Dupli&cate"), {QKeySequence(Qt::CTRL | Qt::Key_D)});
     m_delete = add("delete", tr("&Delete"), {QKeySequence(Qt::Key_Delete)});
     section = MenuSection::NewConnection;
     m_create = add("create", tr("&New Connection…"), {QKeySequence(Qt::CTRL | Qt::Key_N)});
@@ -271,8 +271,8 @@ void ConnectionsPage::selectionMoved()
     ActionRegistry::setUnavailableIf(m_delete, {nothing, unsaved});
     const bool hasWork = !m_model->statusAt(m_tree->currentIndex()).work.isEmpty();
     for (QAction *action : {m_showWork, m_discardWork})
-        ActionRegistry::setUnavailableIf(
-            action, {nothing, several, {!hasWork, tr("No unsaved work is waiting here.")}});
+        ActionRegistry::setUnavailableIf(action,
+                                         {nothing, several, {!hasWork, tr("There is no unsaved work.")}});
     const bool keepsWork = std::ranges::any_of(recent, [this](const QString &id) {
         return !m_model->statusAt(m_model->indexOfRecent(id)).work.isEmpty();
     });

@@ -155,7 +155,7 @@ QWidget *ConnectionsPage::buildLinks()
     row->addStretch(1);
     for (const auto &[question, action, space] :
          {std::tuple{tr("Behind SSH or a proxy?"), m_create, 24},
-          std::tuple{tr("Got connections from a colleague?"), m_import, 0}}) {
+          std::tuple{tr("Have exported connections?"), m_import, 0}}) {
         QLabel *const label = plainLabel(question, links);
         label->setForegroundRole(QPalette::PlaceholderText);
         QPushButton *const link = buttonOfAction(action, QStringLiteral("connections.link."), links);

@@ -107,7 +107,7 @@ EndpointsGroup::EndpointsGroup(QWidget *parent)
     m_service->setPlaceholderText(tr("None"));
     m_basePath->setPlaceholderText(QStringLiteral("/"));
     m_versionPrefix->setPlaceholderText(QStringLiteral("/v2"));
-    m_srvScheme->addItem(tr("As in the SRV records"), int(SrvScheme::AsNamed));
+    m_srvScheme->addItem(tr("From SRV records"), int(SrvScheme::AsNamed));
     m_srvScheme->addItem(tr("Always (https)"), int(SrvScheme::Https));
     m_srvScheme->addItem(tr("Never (http)"), int(SrvScheme::Http));
     m_api->addItem(tr("Detect automatically"), int(Profile::ApiChoice::Auto));
@@ -239,19 +239,20 @@ void EndpointsGroup::check()
     if (const QString wrong = addressProblem(); !wrong.isEmpty())
         m_endpointsNote->complain(wrong);
     else
-        m_endpointsNote->explain(tr("One per line: host, host:port or URL. Default port: 2379. With any TLS "
-                                    "setting, the default is https://."));
+        m_endpointsNote->explain(tr("One per line: host, host:port or URL. The default port is 2379. Any TLS "
+                                    "setting implies https://."));
     for (QWidget *field : {static_cast<QWidget *>(m_service), static_cast<QWidget *>(m_srvScheme)})
         field->setEnabled(!m_domain->text().trimmed().isEmpty());
-    m_domainNote->explain(tr("Finds more endpoints through DNS, for example _etcd-client-ssl._tcp. With any "
-                             "TLS setting, they always use https://."));
+    m_domainNote->explain(tr(
+        "Discovers endpoints through DNS, such as _etcd-client-ssl._tcp. Any TLS setting forces https://."));
     const auto showPath = [this](const QLineEdit &field, FieldNote *note, const QString &usual) {
         if (const QString wrong = pathProblem(field); !wrong.isEmpty())
             note->complain(wrong);
         else
             note->explain(usual);
     };
-    showPath(*m_basePath, m_basePathNote, tr("Only needed if a proxy serves the cluster below a path."));
+    showPath(*m_basePath, m_basePathNote,
+             tr("Only needed if a proxy serves the cluster under a path prefix."));
     const bool speaksV2 = m_api->currentData().toInt() != int(Profile::ApiChoice::V3);
     showPath(*m_versionPrefix, m_versionPrefixNote, tr("Replaces /v2, as in python-etcd."));
     m_versionPrefix->setVisible(speaksV2);

@@ -45,15 +45,15 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
     , m_folder(named(new QComboBox(this), "form.folder", tr("Folder")))
     , m_kind(named(new QComboBox(this), "form.environment", tr("Environment")))
     , m_label(named(new QLineEdit(this), "form.label", tr("Label")))
-    , m_colourButton(named(new QToolButton(this), "form.colour", tr("Colour")))
+    , m_colourButton(named(new QToolButton(this), "form.colour", tr("Color")))
     , m_chip(new EnvironmentChip(this))
     , m_readOnly(named(new QCheckBox(tr("Open &read-only"), this), "form.readOnly", tr("Open read-only")))
     , m_autoOpen(named(new QCheckBox(tr("Open at start&up"), this), "form.autoOpen", tr("Open at startup")))
-    , m_keepWork(named(new QCheckBox(tr("&Keep unsaved edits, undo history and key names on disk"), this),
-                       "form.keepWork", tr("Keep unsaved edits, undo history and key names on disk")))
+    , m_keepWork(named(new QCheckBox(tr("&Keep local data (unsaved edits, change history, key cache)"), this),
+                       "form.keepWork", tr("Keep local data (unsaved edits, change history, key cache)")))
     , m_keepNote(new FieldNote(m_keepWork))
-    , m_keepSecrets(named(new QCheckBox(tr("Also keep the &values of secrets"), this), "form.keepSecrets",
-                          tr("Also keep the values of secrets")))
+    , m_keepSecrets(named(new QCheckBox(tr("Include secret &values"), this), "form.keepSecrets",
+                          tr("Include secret values")))
 {
     m_folder->setEditable(true);
     m_folder->setInsertPolicy(QComboBox::NoInsert);
@@ -69,17 +69,15 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
     m_colourButton->setPopupMode(QToolButton::InstantPopup);
     m_colourButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_colourButton->setFocusPolicy(Qt::StrongFocus);
-    m_colourButton->setText(tr("&Colour"));
+    m_colourButton->setText(tr("&Color"));
     buildColours();
-    m_keepNote->explain(tr(
-        "Unsaved edits come back after a restart, and the tree opens at once. The files contain "
-        "names and some values from the cluster. Only you can read them. Favourites and chosen formats are "
-        "always kept."));
+    m_keepNote->explain(
+        tr("Edits survive a restart, and the tree opens faster. The files hold key names and some values, "
+           "and only you can read them. Favorites and format choices are always saved."));
 
     auto *const secretsNote = new FieldNote(m_keepSecrets);
-    secretsNote->explain(tr("Without this, Kubernetes Secrets are never stored, and other secrets only if "
-                            "the files are encrypted. "
-                            "Encryption needs a keychain."));
+    secretsNote->explain(tr("When off, Kubernetes Secrets are never stored, and other secrets only in "
+                            "encrypted files, which need a keychain."));
     m_keepSecrets->setEnabled(false);
 
     auto *environmentRow = new QHBoxLayout;
@@ -209,7 +207,7 @@ void GeneralGroup::buildColours()
                                                                    {tr("&Teal"), "#1f8a8a"},
                                                                    {tr("&Blue"), "#2f7fc1"},
                                                                    {tr("&Violet"), "#8a5cc2"},
-                                                                   {tr("Gr&ey"), "#777777"}}};
+                                                                   {tr("Gr&ay"), "#777777"}}};
     for (const auto &[name, colour] : colours) {
         const QString value = QLatin1String(colour);
         menu->addAction(swatch(QColor(value), *this), name, this, [this, value] { chooseColour(value); });

@@ -12,6 +12,7 @@
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/tabcapture.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/formkeys.h"
 
 #include <QBoxLayout>
@@ -50,8 +51,7 @@ QString jsonProblem(const QByteArray &bytes)
     (void)QJsonDocument::fromJson(bytes, &error);
     if (error.error == QJsonParseError::NoError || !bytes.contains('{'))
         return {};
-    return ImportDialog::tr(
-               "The JSON is not valid in line %1: %2. Comments and trailing commas are not allowed.")
+    return ImportDialog::tr("Invalid JSON on line %1: %2. Comments and trailing commas are not allowed.")
         .arg(bytes.left(error.offset).count('\n') + 1)
         .arg(error.errorString());
 }
@@ -75,8 +75,7 @@ QString remarkText(const ProfileStore::Imported::Note &note)
                    "%1: certificates and keys were not imported. Choose their files in the connection.")
             .arg(note.name);
     case Remark::RouteMissing:
-        return ImportDialog::tr("%1 was skipped because its kind of tunnel cannot be imported.")
-            .arg(note.name);
+        return ImportDialog::tr("%1 was skipped: unsupported tunnel type.").arg(note.name);
     case Remark::JumpKeyDropped:
         return ImportDialog::tr("%1: the key file of a jump host was not imported. Add the key to your SSH "
                                 "agent, or name it in ~/.ssh/config.")
@@ -109,7 +108,7 @@ ImportDialog::ImportDialog(Purpose purpose, QWidget *parent)
     , m_cancel(named(new QPushButton(tr("Cancel"), this), "import.cancel", tr("Cancel")))
     , m_purpose(purpose)
     , m_unlocking(new QWidget(this))
-    , m_passphrase(named(new QLineEdit(m_unlocking), "import.passphrase", tr("Passphrase of the file")))
+    , m_passphrase(named(new QLineEdit(m_unlocking), "import.passphrase", tr("File passphrase")))
     , m_charsetRow(new QWidget(this))
     , m_charset(new CharsetBox(m_charsetRow))
 {
@@ -141,20 +140,19 @@ ImportDialog::ImportDialog(Purpose purpose, QWidget *parent)
     file->setVisible(purpose == Purpose::Connections);
     auto *others = new FieldNote(file);
     others->explain(purpose == Purpose::Connections
-                        ? tr("Exports of Etcdscope, dbx, etcd-workbench, TableCraft and TablePro can be "
-                             "read. Their passwords and keys are left out. For etcdkeeper, paste its command "
-                             "line and its cookie "
-                             "etcd-endpoint=… above.")
+                        ? tr("Reads exports of Etcdscope, dbx, etcd-workbench, TableCraft and TablePro, "
+                             "without their passwords and keys. For etcdkeeper, paste its command line and "
+                             "its etcd-endpoint=… cookie above.")
                         : QString());
     m_passphrase->setEchoMode(QLineEdit::Password);
     auto *unlocking = new FormLayout(m_unlocking);
     unlocking->setContentsMargins({});
-    unlocking->addRow(tr("P&assphrase of the file:"), m_passphrase);
+    unlocking->addRow(tr("File p&assphrase:"), m_passphrase);
     m_unlocking->hide();
     m_charset->setObjectName(QStringLiteral("import.charset"));
     auto *charsetRow = new FormLayout(m_charsetRow);
     charsetRow->setContentsMargins({});
-    charsetRow->addRow(tr("Character &set of the file:"), m_charset);
+    charsetRow->addRow(tr("File character &set:"), m_charset);
     m_charsetRow->hide();
     m_cancel->setAutoDefault(false);
     m_continue->setDefault(true);
@@ -203,6 +201,7 @@ ImportDialog::ImportDialog(Purpose purpose, QWidget *parent)
                                                  file,         m_cancel,  m_continue};
     for (auto next = order.begin() + 1; next != order.end(); ++next)
         setTabOrder(*(next - 1), *next);
+    placeCancel(*m_cancel);
     m_text->setFocus();
 }
 
@@ -364,7 +363,7 @@ void ImportDialog::decrypt()
         else if (plain.error().kind == ErrorKind::Unauthenticated)
             showProblem(tr("The passphrase is wrong, or the file is damaged."));
         else
-            showProblem(tr("This kind of encryption is not known. Export the connections without it."));
+            showProblem(tr("This encryption is not supported. Export the connections unencrypted."));
     });
 }
 

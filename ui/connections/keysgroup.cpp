@@ -28,8 +28,9 @@ KeysGroup::KeysGroup(QWidget *parent)
     m_separator->setMaxLength(4); // \xNN
     m_separator->setMaximumWidth(m_separator->fontMetrics().averageCharWidth() * 10);
     m_loadMode->addItem(tr("All keys"), int(LoadMode::Everything));
-    m_loadMode->addItem(tr("Folders when opened"), int(LoadMode::OnDemand));
-    m_loadNote->explain(tr("For slow networks and very large clusters, load folders when opened."));
+    m_loadMode->addItem(tr("On demand"), int(LoadMode::OnDemand));
+    m_loadNote->explain(
+        tr("On demand loads a folder when you open it. Use it for slow networks and very large clusters."));
 
     auto *layout = new FormLayout(this);
     layout->addRow(tr("&Prefixes:"), m_prefixes);
@@ -90,8 +91,8 @@ void KeysGroup::focusFirst()
 
 void KeysGroup::check()
 {
-    m_prefixesNote->explain(tr("One per line. Only keys below them are shown. Leave empty for all keys. "
-                               "Write other bytes as \\xNN."));
+    m_prefixesNote->explain(tr("One per line, or empty for all keys. Only keys with these prefixes are "
+                               "shown. Escape bytes as \\xNN."));
     if (const QString wrong = problem(); !wrong.isEmpty())
         m_separatorNote->complain(wrong);
     else

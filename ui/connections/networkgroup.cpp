@@ -42,15 +42,15 @@ NetworkGroup::NetworkGroup(QWidget *parent)
     m_transport->addItem(tr("gRPC"), int(Transport::Grpc));
     m_transport->addItem(tr("JSON gateway"), int(Transport::Gateway));
     using Kind = ProxySettings::Kind;
-    m_proxy->addItem(tr("As in File > Settings"), int(Kind::System));
+    m_proxy->addItem(tr("Default (from Settings)"), int(Kind::System));
     m_proxy->addItem(tr("None"), int(Kind::None));
     m_proxy->addItem(tr("HTTP"), int(Kind::Http));
-    m_proxy->addItem(tr("SOCKS 5"), int(Kind::Socks5));
+    m_proxy->addItem(tr("SOCKS5"), int(Kind::Socks5));
     m_port->setRange(0, 65'535);
     m_port->setSpecialValueText(tr("Port"));
     m_host->setPlaceholderText(tr("Host"));
     m_password->setEchoMode(QLineEdit::Password);
-    m_password->setPlaceholderText(tr("Saved, or asked when needed"));
+    m_password->setPlaceholderText(tr("Saved, or prompt when needed"));
 
     auto *hostRow = new QHBoxLayout;
     hostRow->setSpacing(8);

@@ -13,6 +13,7 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/formkeys.h"
 
 #include <QBoxLayout>
@@ -124,6 +125,7 @@ void ProfileForm::buildButtons()
     row->addWidget(m_open);
     row->addWidget(m_save);
     static_cast<QVBoxLayout *>(layout())->addLayout(row);
+    placeCancel(*cancel);
     connect(paste, &QPushButton::clicked, this, &ProfileForm::importRequested);
     connect(testing, &QPushButton::clicked, this, &ProfileForm::test);
     connect(cancel, &QPushButton::clicked, this, &ProfileForm::reject);

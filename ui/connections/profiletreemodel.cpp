@@ -173,7 +173,7 @@ void ProfileTreeModel::build()
         }
     };
     arrange(*m_root);
-    addGroup(tr("Opened by address"), true);
+    addGroup(tr("Recent addresses"), true);
     addGroup(tr("Recent files"), false);
 }
 
@@ -401,7 +401,7 @@ QVariant ProfileTreeModel::headerData(int section, Qt::Orientation orientation, 
 {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
         return {};
-    return QStringList{tr("Name"), tr("Last known health"), tr("Seen", "when the health was last known"),
+    return QStringList{tr("Name"), tr("Last known health"), tr("Last seen", "when the health was last known"),
                        tr("Unsaved work")}
         .value(section);
 }

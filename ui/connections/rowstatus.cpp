@@ -27,13 +27,12 @@ QString healthFacts(const KnownHealth &health, const QDateTime &now)
     if (health.answered != health.seen) {
         facts += health.words;
         if (health.answered.isValid())
-            facts +=
-                RowStatusText::tr("last answered %1", "a time ago").arg(timeAgoText(health.answered, now));
+            facts += RowStatusText::tr("last seen %1", "a time ago").arg(timeAgoText(health.answered, now));
     } else if (health.members == 0) {
-        facts += RowStatusText::tr("The members could not be listed");
+        facts += RowStatusText::tr("Member list unavailable");
     } else if (health.answering < health.members) {
-        facts += RowStatusText::tr("Status from %1 of %n member(s)", nullptr, health.members)
-                     .arg(health.answering);
+        facts +=
+            RowStatusText::tr("%1 of %n member(s) checked", nullptr, health.members).arg(health.answering);
     } else {
         facts += RowStatusText::tr("%n member(s)", nullptr, health.members);
     }
@@ -77,11 +76,11 @@ RowStatus RowStatus::of(const KnownHealth &health, const QDateTime &now)
     case Verdict::Critical:
         return status(Mark::Critical, health.words);
     case Verdict::NoAnswer:
-        return status(Mark::Silent, RowStatusText::tr("No answer"));
+        return status(Mark::Silent, RowStatusText::tr("Unreachable"));
     case Verdict::Refused:
         return status(Mark::Warning, RowStatusText::tr("Cannot connect"));
     }
-    return {.mark = Mark::Neutral, .health = RowStatusText::tr("Not known yet")};
+    return {.mark = Mark::Neutral, .health = RowStatusText::tr("Not checked yet")};
 }
 
 void RowStatus::setWork(qsizetype staged, qsizetype edited)
@@ -119,7 +118,7 @@ QString healthSummary(const QList<RowStatus> &statuses)
     if (const int troubled = count(RowStatus::Mark::Warning) + count(RowStatus::Mark::Critical); troubled > 0)
         parts += RowStatusText::tr("%n need(s) attention", "connections", troubled);
     if (const int silent = count(RowStatus::Mark::Silent); silent > 0)
-        parts += RowStatusText::tr("%n did not answer", "connections", silent);
+        parts += RowStatusText::tr("%n unreachable", "connections", silent);
     return parts.join(RowStatusText::tr(", "));
 }
 

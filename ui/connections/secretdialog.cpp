@@ -7,7 +7,9 @@
 #include "ui/connections/environmentchip.h"
 #include "ui/connections/tokentext.h"
 #include "ui/text/connections/profiletext.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/formkeys.h"
 
 #include <QBoxLayout>
@@ -178,6 +180,7 @@ void SecretDialog::addKeeping(const Profile &profile)
     m_keeping->setCurrentIndex(m_keeping->findData(int(none ? Keeping::ThisRun : profile.secretKeeping)));
     auto *label = new QLabel(tr("Sa&ve"), this);
     label->setBuddy(m_keeping);
+    addColon(*label);
     m_layout->addWidget(label);
     m_layout->addWidget(m_keeping);
     m_layout->addWidget(m_note);
@@ -211,6 +214,7 @@ void SecretDialog::addButtons()
     buttons->addWidget(cancel);
     buttons->addWidget(m_proceed);
     m_layout->addLayout(buttons);
+    placeCancel(*cancel);
     connect(m_proceed, &QPushButton::clicked, this, &SecretDialog::accept);
     connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     new FormKeys(*this, [this] { m_proceed->click(); });

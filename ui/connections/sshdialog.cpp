@@ -7,6 +7,7 @@
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/formkeys.h"
 
 #include <QBoxLayout>
@@ -96,8 +97,7 @@ void SshDialog::addQuotation(const QString &text)
 
 void SshDialog::addHostKey(const SshQuestion &question)
 {
-    addSentence("ssh.asker",
-                tr("The host key of %1 is not known yet. Its fingerprint is:").arg(question.subject));
+    addSentence("ssh.asker", tr("The host key of %1 is unknown. Its fingerprint is:").arg(question.subject));
     auto *const fingerprint =
         named(new QLineEdit(question.fingerprint, this), "ssh.fingerprint", tr("Fingerprint"));
     fingerprint->setReadOnly(true);
@@ -147,6 +147,7 @@ void SshDialog::addButtons(SshQuestion::Kind kind)
     auto *const proceed = named(new QPushButton(text, this), "ssh.proceed", text);
     connect(proceed, &QPushButton::clicked, this, &QDialog::accept);
     buttons->addWidget(proceed);
+    placeCancel(*cancel);
     if (m_field) {
         proceed->setDefault(true);
         new FormKeys(*this, [this] { accept(); });

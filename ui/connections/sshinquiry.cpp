@@ -58,9 +58,9 @@ Call<QString> SshInquiry::ask(const SshQuestion &question, bool mayAskUser, bool
                                                   : isSavedWrong || m_place == Place::MemoryByDefault,
                                .isInMemory = m_place != Place::Keychain};
     if (isSavedWrong && !m_changes.contains(id))
-        options.refusal = tr("The saved answer was refused.");
+        options.refusal = tr("The saved credentials were rejected.");
     else if (question.isRepeated)
-        options.refusal = tr("That answer was refused. Try again.");
+        options.refusal = tr("Authentication failed. Try again.");
     auto *const dialog = new SshDialog(question, options, m_window);
     const Promise<QString> promise;
     connect(dialog, &QDialog::accepted, this, [this, dialog, promise, id, isSavedWrong] {

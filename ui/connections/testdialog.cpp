@@ -89,8 +89,8 @@ TestDialog::TestDialog(const SessionSettings &settings, const QString &title, QW
     m_message->setObjectName(QStringLiteral("test.verdict"));
     m_message->setClosable(false);
     m_tree->setObjectName(QStringLiteral("test.stages"));
-    m_tree->setAccessibleName(tr("Stages"));
-    m_tree->setHeaderLabels({tr("Stage"), tr("Result"), tr("Time"), tr("Details")});
+    m_tree->setAccessibleName(tr("Steps"));
+    m_tree->setHeaderLabels({tr("Step"), tr("Result"), tr("Time"), tr("Details")});
     m_tree->setUniformRowHeights(true);
     m_tree->setAllColumnsShowFocus(true);
     m_tree->header()->setStretchLastSection(true);
@@ -269,7 +269,7 @@ void TestDialog::showVerdict()
         return;
     }
     if (working == int(deciding.size())) {
-        QString text = tr("All is well: %n endpoint(s) working.", nullptr, working);
+        QString text = tr("Test passed: %n endpoint(s) working.", nullptr, working);
         if (!deciding.empty() && deciding.front()->isOlder)
             text += QLatin1Char(' ') + tr("The v2 API uses the old port of etcd 0.4: %1.")
                                            .arg(endpointText(deciding.front()->endpoint));

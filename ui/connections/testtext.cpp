@@ -66,9 +66,9 @@ QString TestText::cause(Cause cause)
     case Cause::Unreachable:
         return tr("This address cannot be reached.");
     case Cause::NoAnswer:
-        return tr("The server did not answer in time.");
+        return tr("The server did not respond in time.");
     case Cause::ConnectionClosed:
-        return tr("The server closed the connection without an answer.");
+        return tr("The server closed the connection without a response.");
     case Cause::ProxyFailed:
         return tr("The proxy could not be used.");
     case Cause::PeerPort:
@@ -80,11 +80,11 @@ QString TestText::cause(Cause cause)
     case Cause::NotHttp:
         return tr("This server does not use HTTP.");
     case Cause::NoGrpc:
-        return tr("Only HTTP/1.1 gets through, and gRPC needs HTTP/2.");
+        return tr("gRPC needs HTTP/2, but only HTTP/1.1 is available.");
     case Cause::NoGateway:
         return tr("There is no JSON gateway.");
     case Cause::NoV2:
-        return tr("This etcd does not offer the v2 API.");
+        return tr("The v2 API is not enabled on this server.");
     case Cause::RefusedByV2:
         return tr("The cluster rejects this user. Either the password is wrong, or the user may not read "
                   "these keys.");
@@ -93,13 +93,13 @@ QString TestText::cause(Cause cause)
     case Cause::GrpcPort:
         return tr("This port only accepts gRPC.");
     case Cause::ChangesHeldBack:
-        return tr("Keys can be read, but live changes do not arrive.");
+        return tr("Reads work, but watch events do not arrive.");
     case Cause::WrongPassword:
         return tr("The user name or password is wrong.");
     case Cause::TokenRefused:
         return tr("The cluster rejects the token. It is wrong or has expired.");
     case Cause::AuthenticationDisabled:
-        return tr("This cluster does not use authentication. The user is ignored.");
+        return tr("Authentication is not enabled on this cluster. The user is ignored.");
     case Cause::LoginRequired:
         return tr("The cluster requires a user.");
     case Cause::CommonNameThroughGateway:
@@ -137,7 +137,7 @@ QString TestText::remedy(Cause cause)
     case Cause::Unreachable:
         return tr("Check the network or VPN.");
     case Cause::NoAnswer:
-        return tr("Check the address, the network and any firewall, or allow more time.");
+        return tr("Check the address, the network and any firewall, or raise the timeout.");
     case Cause::ConnectionClosed:
         return tr("Try https://, or check the server's log.");
     case Cause::ProxyFailed:
@@ -181,7 +181,7 @@ QString TestText::remedy(Cause cause)
     case Cause::Learner:
         return tr("Add another member's address, or promote this member.");
     case Cause::Overloaded:
-        return tr("Try again in a moment.");
+        return tr("Retry in a moment.");
     case Cause::PlainServer:
         return tr("Use http:// instead of https://, or ask why the cluster is not encrypted.");
     case Cause::TlsServer:

@@ -32,11 +32,11 @@ TlsGroup::TlsGroup(QWidget *parent)
     , m_placeNote(new FieldNote(m_onSshHost))
     , m_sudo(named(new QCheckBox(tr("Read them with su&do"), this), "form.sudo", tr("Read them with su&do")))
     , m_sudoNote(new FieldNote(m_sudo))
-    , m_installer(named(new QComboBox(this), "form.installer", tr("Usual paths")))
+    , m_installer(named(new QComboBox(this), "form.installer", tr("Default paths")))
     , m_useKnown(
           named(new QPushButton(tr("&Use These Files"), this), "form.useKnownFiles", tr("Use These Files")))
     , m_knownNote(new FieldNote(m_useKnown))
-    , m_authority(new FileField("form.authority", tr("Certificate authority"), this))
+    , m_authority(new FileField("form.authority", tr("CA certificate"), this))
     , m_authorityNote(new FieldNote(m_authority->line()))
     , m_certificate(new FileField("form.certificate", tr("Client certificate"), this))
     , m_certificateNote(new FieldNote(m_certificate->line()))
@@ -54,7 +54,7 @@ TlsGroup::TlsGroup(QWidget *parent)
     m_certificate->line()->setPlaceholderText(tr("None"));
     m_key->line()->setPlaceholderText(tr("None"));
     m_passphrase->setEchoMode(QLineEdit::Password);
-    m_passphrase->setPlaceholderText(tr("Saved, or asked when needed"));
+    m_passphrase->setPlaceholderText(tr("Saved, or prompt when needed"));
     m_serverName->setPlaceholderText(tr("Same as the endpoint's host"));
     m_serverNameNote->explain(tr("TLS settings only apply to https:// endpoints."));
     m_pin->setReadOnly(true);
@@ -82,10 +82,10 @@ TlsGroup::TlsGroup(QWidget *parent)
     layout->addRow(QString(), m_placeNote);
     layout->addRow(QString(), m_sudo);
     layout->addRow(QString(), m_sudoNote);
-    layout->addRow(tr("&Usual paths:"), m_installer);
+    layout->addRow(tr("Defa&ult paths:"), m_installer);
     layout->addRow(QString(), m_knownNote);
     layout->addRow(QString(), m_useKnown);
-    addFile(tr("Certificate &authority:"), m_authority, m_authorityNote);
+    addFile(tr("C&A certificate:"), m_authority, m_authorityNote);
     addFile(tr("Client c&ertificate:"), m_certificate, m_certificateNote);
     addFile(tr("Client &key:"), m_key, m_keyNote);
     layout->addRow(tr("&Passphrase:"), m_passphrase);
@@ -258,12 +258,11 @@ void TlsGroup::offerKnownFiles()
         m_knownNote->explain(tr("The certificates of %1 are in %2.", "an installer, a folder")
                                  .arg(m_known->installer, QDir::toNativeSeparators(m_known->folder)));
     else
-        m_knownNote->explain(
-            tr("%1 keeps its certificates in %2, but you may not read them. Copy that folder as "
-               "root, and choose %3 in the copy as the authority.",
-               "an installer, a folder, a file")
-                .arg(m_known->installer, QDir::toNativeSeparators(m_known->folder),
-                     QFileInfo(m_known->files.authorityFile).fileName()));
+        m_knownNote->explain(tr("%1 keeps its certificates in %2, which you cannot read. Copy that folder as "
+                                "root, and choose %3 in the copy as the CA certificate.",
+                                "an installer, a folder, a file")
+                                 .arg(m_known->installer, QDir::toNativeSeparators(m_known->folder),
+                                      QFileInfo(m_known->files.authorityFile).fileName()));
 }
 
 void TlsGroup::useKnownFiles()

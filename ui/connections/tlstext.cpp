@@ -41,12 +41,12 @@ public:
             return tr("This file is empty.");
         case TlsFile::Kind::Damaged:
             return file.damagedLine == 0
-                       ? tr("This file is damaged or cut off.")
-                       : tr("The block in line %1 is damaged or cut off.").arg(file.damagedLine);
+                       ? tr("This file is corrupt or truncated.")
+                       : tr("The block on line %1 is corrupt or truncated.").arg(file.damagedLine);
         case TlsFile::Kind::Archive:
             return tr("This is an archive. Unpack it, and choose a file from it.");
         case TlsFile::Kind::SigningRequest:
-            return tr("This is a signing request. An authority makes a certificate from it.");
+            return tr("This is a certificate signing request (CSR), not a certificate.");
         case TlsFile::Kind::PublicKey:
             return tr("This is a public key, which is neither a certificate nor a private key.");
         case TlsFile::Kind::SshKey:
@@ -56,7 +56,7 @@ public:
         case TlsFile::Kind::Kubeconfig:
             return tr("This is a kubeconfig. Its certificates are for the API server, not for etcd.");
         case TlsFile::Kind::RevocationList:
-            return tr("This is a list of revoked certificates.");
+            return tr("This is a certificate revocation list (CRL).");
         }
         return {};
     }
@@ -71,8 +71,7 @@ public:
         case TlsCause::WrongPassphrase:
             return {tr("The passphrase is wrong."), true};
         default:
-            return {tr("This kind of key is not supported: %1", "technical words").arg(file.keyError->detail),
-                    true};
+            return {tr("Unsupported key type: %1", "technical words").arg(file.keyError->detail), true};
         }
     }
 
@@ -102,9 +101,9 @@ public:
     {
         switch (key.algorithm()) {
         case QSsl::Rsa:
-            return tr("RSA key of %n bits", nullptr, key.length());
+            return tr("%n-bit RSA key", nullptr, key.length());
         case QSsl::Ec:
-            return tr("Elliptic curve key of %n bits", nullptr, key.length());
+            return tr("%n-bit EC key", nullptr, key.length());
         default:
             return tr("Private key");
         }
@@ -149,7 +148,7 @@ FileFacts factsOf(const TlsFile &file, const QSslCertificate &shown, const QStri
     const QString all = more == 0 ? text : TlsText::tr("%1, and %n more", "certificates", more).arg(text);
     if (file.damagedLine == 0)
         return {all};
-    return {TlsText::tr("%1. The damaged block in line %2 is left out.", "certificates")
+    return {TlsText::tr("%1. The corrupt block on line %2 was skipped.", "certificates")
                 .arg(all, QString::number(file.damagedLine)),
             true};
 }
@@ -169,7 +168,7 @@ FileFacts authorityFacts(const TlsFile &file)
     const auto root = std::ranges::find_if(file.certificates, &QSslCertificate::isSelfSigned);
     const QSslCertificate &shown = root != file.certificates.end() ? *root : file.certificates.first();
     if (root == file.certificates.end() && std::ranges::none_of(file.certificates, isAuthorityCertificate))
-        return {TlsText::tr("%1 is not an authority. Choose the certificate of its issuer, %2.")
+        return {TlsText::tr("%1 is not a CA. Choose the certificate of its issuer, %2.")
                     .arg(subjectText(shown), issuerText(shown)),
                 true};
     return factsOf(file, shown,
@@ -183,9 +182,8 @@ FileFacts certificateFacts(const TlsFile &file, const Result<TlsFiles::Client> &
     const QSslCertificate &own = client ? client->chain.first() : file.certificates.first();
     // With its key it may be meant: "openssl req -x509" marks every certificate as an authority.
     if (!client && !isKeyLocked && std::ranges::all_of(file.certificates, isAuthorityCertificate))
-        return {
-            TlsText::tr("%1 is an authority. It probably belongs in the field above.").arg(subjectText(own)),
-            true};
+        return {TlsText::tr("%1 is a CA. It probably belongs in the field above.").arg(subjectText(own)),
+                true};
     return factsOf(file, own, certificateText(own));
 }
 

@@ -31,7 +31,7 @@ TunnelGroup::TunnelGroup(QWidget *parent)
     m_kind->addItem(tr("kubectl port-forward"), int(TunnelSettings::Kind::Kubectl));
     m_host->setPlaceholderText(tr("user@host:port, or a name in ~/.ssh/config"));
     m_jumpHosts->setPlaceholderText(tr("Optional, separated by commas"));
-    m_identity->line()->setPlaceholderText(tr("The agent, or as in ~/.ssh/config"));
+    m_identity->line()->setPlaceholderText(tr("From ssh-agent or ~/.ssh/config"));
     m_problemNote->setObjectName(QStringLiteral("form.tunnel.problem"));
 
     m_layout->addRow(tr("T&unnel:"), m_kind);
@@ -83,7 +83,7 @@ void TunnelGroup::addChoice(Choice &choice, TunnelSettings::Field field, const c
         if (failure.cause == TunnelFailure::Cause::ForwardRefused)
             choice.note->explain(tr("You are not allowed to list these. Type the name."));
         else
-            choice.note->warn(tr("There are no proposals. %1", "why").arg(tunnelText(failure)));
+            choice.note->warn(tr("No suggestions. %1", "why").arg(tunnelText(failure)));
     });
 }
 
@@ -183,8 +183,8 @@ void TunnelGroup::showKind()
     const bool offersPort = isSsh && !sshCanUseSockets;
     m_logsInOnce->setVisible(offersPort);
     if (offersPort && m_logsInOnce->isChecked())
-        m_loginNote->warn(tr("ssh listens on a port. Other users of this computer can use it too, and reach "
-                             "all that the SSH server reaches."));
+        m_loginNote->warn(tr("ssh opens a local port. Other users of this computer can use it to reach "
+                             "everything that the SSH server reaches."));
     else
         m_loginNote->explain(offersPort ? tr("ssh logs in for each connection, so that no other user of this "
                                              "computer can use the tunnel. Log in only once if the server "
@@ -203,11 +203,10 @@ void TunnelGroup::showKind()
         isSsh
             ? tr("Enter the endpoints as the SSH server sees them: 127.0.0.1 is that server. The proxy under "
                  "Network is not used.")
-        : isKubectl
-            ? tr("The first endpoint stands for the pod or service. Give it the port of etcd, and a host "
-                 "that is in the certificate, such as 127.0.0.1:2379. Other members cannot be reached. Other "
-                 "users of this computer can use the tunnel too.")
-            : tr("A tunnel reaches a cluster through the installed ssh or kubectl."));
+        : isKubectl ? tr("The first endpoint is forwarded to the pod or service. Use etcd's port and a host "
+                         "named in the certificate, such as 127.0.0.1:2379. Other members are unreachable. "
+                         "Other users of this computer can use the tunnel too.")
+                    : tr("Tunnels use the installed ssh or kubectl."));
 }
 
 /// Only while the user looks at the fields: kubectl may start a login.
@@ -222,7 +221,7 @@ void TunnelGroup::askKubectl()
             choice.query->cancel();
             propose(choice, {});
             const bool canAsk = !above.contains(QString());
-            choice.note->explain(canAsk ? tr("Asking kubectl…") : QString());
+            choice.note->explain(canAsk ? tr("Running kubectl…") : QString());
             if (canAsk)
                 choice.query->ask(choice.field, tunnel);
         }

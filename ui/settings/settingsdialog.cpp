@@ -50,8 +50,8 @@ SettingsDialog::SettingsDialog(const ProgramSettings &saved, const ProgramSettin
     , m_menu(std::move(menu))
     , m_language(named(new QComboBox(this), "settings.language", tr("Language")))
     , m_theme(named(new QComboBox(this), "settings.theme", tr("Theme")))
-    , m_scale(named(new QComboBox(this), "settings.scale", tr("Size of everything")))
-    , m_font(named(new QComboBox(this), "settings.font", tr("Font of keys and values")))
+    , m_scale(named(new QComboBox(this), "settings.scale", tr("UI scale")))
+    , m_font(named(new QComboBox(this), "settings.font", tr("Editor font")))
     , m_fontSize(named(new QSpinBox(this), "settings.fontSize", tr("Font size")))
     , m_sample(new QLabel(QStringLiteral("/config/limits.json  {\"max\": 1080}"), this))
     , m_startNote(new FieldNote(m_language))
@@ -63,9 +63,9 @@ SettingsDialog::SettingsDialog(const ProgramSettings &saved, const ProgramSettin
     , m_proxyNote(new FieldNote(m_proxy))
     , m_shell(named(new QComboBox(this), "settings.shell", tr("Shell for copied commands")))
     , m_editor(named(new QLineEdit(this), "settings.editor", tr("External editor")))
-    , m_restores(checkBox(tr("&Restore sessions at start"), "settings.restores", this))
-    , m_keepWork(checkBox(tr("&Keep edits, undo and key names"), "settings.keepWork", this))
-    , m_delete(new QPushButton(tr("&Delete What Is Kept…"), this))
+    , m_restores(checkBox(tr("&Restore tabs at startup"), "settings.restores", this))
+    , m_keepWork(checkBox(tr("&Keep edits, change history and key cache"), "settings.keepWork", this))
+    , m_delete(new QPushButton(tr("Clear Local &Data…"), this))
     , m_kept(new FieldNote(m_delete))
 {
     setObjectName(QStringLiteral("settings"));
@@ -126,7 +126,7 @@ void SettingsDialog::addHeading(FormLayout &form, const QString &text)
 
 void SettingsDialog::addLooks(FormLayout &form, const ProgramSettings &settings)
 {
-    m_language->addItem(tr("As on the desktop"), QString());
+    m_language->addItem(tr("System default"), QString());
     // Each language has its own name, so that its speakers find it.
     m_language->addItem(QStringLiteral("English"), QStringLiteral("en"));
     m_language->addItem(QStringLiteral("Deutsch"), QStringLiteral("de"));
@@ -137,12 +137,12 @@ void SettingsDialog::addLooks(FormLayout &form, const ProgramSettings &settings)
         if (theme->isChecked())
             m_theme->setCurrentIndex(m_theme->count() - 1);
     }
-    m_scale->addItem(tr("As on the desktop"), 100);
+    m_scale->addItem(tr("System default"), 100);
     for (const int scale : {125, 150, 175, 200})
         m_scale->addItem(tr("%1 %", "per cent").arg(scale), scale);
     chooseData(*m_scale, settings.scale);
 
-    m_font->addItem(tr("As on the desktop"), QString());
+    m_font->addItem(tr("System default"), QString());
     for (const QString &family : QFontDatabase::families()) {
         if (QFontDatabase::isFixedPitch(family) && !QFontDatabase::isPrivateFamily(family))
             m_font->addItem(family, family);
@@ -156,11 +156,11 @@ void SettingsDialog::addLooks(FormLayout &form, const ProgramSettings &settings)
     addHeading(form, tr("Appearance"));
     form.addRow(tr("&Language:"), m_language);
     form.addRow(tr("&Theme:"), m_theme);
-    form.addRow(tr("Size of &everything:"), m_scale);
+    form.addRow(tr("UI scal&e:"), m_scale);
     auto *const fontRow = new QHBoxLayout;
     fontRow->addWidget(m_font, 1);
     fontRow->addWidget(m_fontSize);
-    auto *const label = new QLabel(tr("&Font of keys and values:"), this);
+    auto *const label = new QLabel(tr("Editor &font:"), this);
     label->setBuddy(m_font);
     form.addRow(label, fontRow);
     form.addRow(QString(), m_sample);
@@ -176,7 +176,7 @@ void SettingsDialog::addConnections(FormLayout &form, const ProgramSettings &set
     m_proxy->addItem(tr("System settings"), int(Kind::System));
     m_proxy->addItem(tr("None", "no proxy"), int(Kind::None));
     m_proxy->addItem(tr("HTTP"), int(Kind::Http));
-    m_proxy->addItem(tr("SOCKS 5"), int(Kind::Socks5));
+    m_proxy->addItem(tr("SOCKS5"), int(Kind::Socks5));
     chooseData(*m_proxy, int(settings.proxy.kind));
     m_host->setPlaceholderText(tr("Host"));
     m_host->setText(settings.proxy.host);
@@ -209,15 +209,14 @@ void SettingsDialog::addDisk(FormLayout &form, const ProgramSettings &settings)
     m_restores->setChecked(m_menu.restoreSessions->isChecked());
     m_keepWork->setChecked(settings.keepWork);
     auto *const keepNote = new FieldNote(m_keepWork);
-    keepNote->explain(
-        tr("You can also turn this off for a single connection. Open tabs stop saving at once."));
+    keepNote->explain(tr("Can also be turned off per connection. Open tabs stop saving immediately."));
     m_delete->setObjectName(QStringLiteral("settings.delete"));
     m_delete->setAutoDefault(false);
     m_delete->setEnabled(false);
     m_delete->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     connect(m_delete, &QPushButton::clicked, this, &SettingsDialog::confirmDeletion);
 
-    addHeading(form, tr("On disk"));
+    addHeading(form, tr("Local data"));
     for (QWidget *part : std::initializer_list<QWidget *>{m_restores, m_keepWork, keepNote, m_delete, m_kept})
         form.addRow(QString(), part);
 }
@@ -225,10 +224,9 @@ void SettingsDialog::addDisk(FormLayout &form, const ProgramSettings &settings)
 void SettingsDialog::showKept(const QString &folder, qint64 bytes)
 {
     m_delete->setEnabled(!folder.isEmpty());
-    m_kept->explain(bytes > 0
-                        ? tr("Uses %1 in %2. The work of open tabs cannot be deleted.", "a size, a folder")
-                              .arg(formatSize(bytes), QDir::toNativeSeparators(folder))
-                        : tr("No unsaved work and no lists of keys are on disk."));
+    m_kept->explain(bytes > 0 ? tr("Uses %1 in %2. Data of open tabs is not cleared.", "a size, a folder")
+                                    .arg(formatSize(bytes), QDir::toNativeSeparators(folder))
+                              : tr("No local data."));
 }
 
 ProgramSettings SettingsDialog::chosen() const
@@ -254,7 +252,7 @@ void SettingsDialog::check()
     const ProgramSettings settings = chosen();
     m_sample->setFont(monospaceFont(settings.fontFamily, settings.fontSize));
     m_startNote->warn(settings.needsNewStart(m_running)
-                          ? tr("Language, size and font change when you next start Etcdscope.")
+                          ? tr("Language, scale and font apply after a restart.")
                           : QString());
 
     const bool isOneByte = fromPrintable(m_separator->text()).size() == 1;
@@ -275,8 +273,8 @@ void SettingsDialog::check()
     else if (!isProxyWhole)
         m_proxyNote->complain(tr("Enter a host and port for the proxy."));
     else
-        m_proxyNote->explain(tr("For connections without a proxy of their own. Addresses of this computer "
-                                "are reached directly."));
+        m_proxyNote->explain(
+            tr("Default for connections without their own proxy. Local addresses bypass it."));
     m_save->setEnabled(isOneByte && isProxyWhole && !hasLogin);
 }
 
@@ -295,11 +293,10 @@ void SettingsDialog::confirmDeletion()
     question->setObjectName(QStringLiteral("settings.question"));
     question->setAttribute(Qt::WA_DeleteOnClose);
     question->setIcon(QMessageBox::Warning);
-    question->setWindowTitle(tr("Delete What Is Kept"));
+    question->setWindowTitle(tr("Clear Local Data"));
     setPlainText(
-        *question, tr("Delete the unsaved edits, the undo history and the key names on this computer?"),
-        tr("This cannot be undone. Tabs that are open keep theirs. Saved connections, favourites and "
-           "the clusters do not change."));
+        *question, tr("Delete unsaved edits, the change history and the key cache from this computer?"),
+        tr("This cannot be undone. Open tabs, saved connections, favorites and clusters are not affected."));
     QPushButton *const remove = question->addButton(tr("Delete"), QMessageBox::DestructiveRole);
     remove->setObjectName(QStringLiteral("settings.question.delete"));
     setButtonRole(*remove, ButtonRole::Danger);

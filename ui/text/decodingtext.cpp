@@ -39,7 +39,7 @@ QString DecodingText::problem(const DecodingError &error)
     case DecodingProblem::ExpectedValue:
         return tr("value expected");
     case DecodingProblem::ExpectedName:
-        return tr("name in quotation marks expected");
+        return tr("quoted name expected");
     case DecodingProblem::ExpectedColon:
         return tr("colon expected");
     case DecodingProblem::ExpectedComma:
@@ -62,7 +62,7 @@ QString DecodingText::problem(const DecodingError &error)
         return tr("too large to format (the limits are %1 and %2 items)")
             .arg(formatSize(error.mostBytes), formatNumber(error.mostItems));
     case DecodingProblem::Repetitive:
-        return tr("repeats its own parts too often");
+        return tr("too many repeated references");
     case DecodingProblem::UnknownType:
         return tr("unknown type");
     case DecodingProblem::InvalidLength:
@@ -75,21 +75,20 @@ QString DecodingText::problem(const DecodingError &error)
     case DecodingProblem::CannotStore:
         return tr("%1 cannot store %2 here").arg(formatName(error.step), error.detail);
     case DecodingProblem::OnlyScalars:
-        return tr("only single numbers and texts can be changed safely in this %1 value")
+        return tr("only single numbers and strings can be changed safely in this %1 value")
             .arg(formatName(error.step));
     case DecodingProblem::SharedPart:
-        return tr("this list, object or text stands in two or more places of the %1 value")
+        return tr("this list, object or string is referenced more than once in the %1 value")
             .arg(formatName(error.step));
     case DecodingProblem::NotANumber:
         return tr("“%1” is not a number").arg(error.detail);
     case DecodingProblem::NotAnInteger:
-        return tr("“%1” is not a whole number").arg(error.detail);
+        return tr("“%1” is not an integer").arg(error.detail);
     case DecodingProblem::NotABoolean:
         return tr("“%1” is neither true nor false").arg(error.detail);
     case DecodingProblem::TooPrecise:
-        return tr("%1 does not fit the narrow float that is stored here; type fewer digits, or float64(%1) "
-                  "to "
-                  "change its type")
+        return tr("%1 does not fit this float's precision; use fewer digits, or float64(%1) to change its "
+                  "type")
             .arg(error.detail);
     case DecodingProblem::ReadOnly:
         return tr("%1 is read-only here").arg(formatName(error.step));
@@ -108,18 +107,18 @@ QString DecodingText::problem(const DecodingError &error)
     case DecodingProblem::InvalidTime:
         return tr("“%1” is not a time; write it like 2026-01-31T12:00:00Z").arg(error.detail);
     case DecodingProblem::WrongType:
-        return tr("the field is stored with another type than it has");
+        return tr("the field's stored type does not match its schema");
     case DecodingProblem::NumberedField:
         return tr("the field %1 is known only by its number; change it in the format “Kubernetes Fields”")
             .arg(error.detail);
     case DecodingProblem::InvalidBase64:
         return tr("this field holds bytes, which are written in Base64");
     case DecodingProblem::ExpectedText:
-        return tr("text expected");
+        return tr("string expected");
     case DecodingProblem::ExpectedList:
         return tr("list expected");
     case DecodingProblem::ExpectedMap:
-        return tr("names with values expected");
+        return tr("mapping expected");
     case DecodingProblem::UnknownField:
         return tr("there is no field “%1” here").arg(error.detail);
     case DecodingProblem::DuplicateField:
@@ -127,8 +126,7 @@ QString DecodingText::problem(const DecodingError &error)
     case DecodingProblem::ChangedKind:
         return tr("the %1 of a stored object cannot be changed").arg(error.detail);
     case DecodingProblem::NeedsQuotes:
-        return tr("%1 may be read as another type than you mean; write \"%1\" if it is a text")
-            .arg(error.detail);
+        return tr("the type of %1 is ambiguous; write \"%1\" if it is a string").arg(error.detail);
     }
     return {};
 }
@@ -154,7 +152,7 @@ QString DecodingText::notDecoded(const DecodingError &error)
     case DecodingProblem::NoSchema:
         return tr("The schema cannot be used: %1").arg(error.detail);
     case DecodingProblem::Repetitive:
-        return tr("This %1 value is not decoded, because it repeats its own parts too often.")
+        return tr("This %1 value is not decoded: it has too many repeated references.")
             .arg(formatName(error.step));
     case DecodingProblem::TooLarge:
     case DecodingProblem::TooDeep:

@@ -52,7 +52,7 @@ QString EncryptionText::cause(const EncryptionFileError &error)
     case TooLarge:
         return error.fault.cause == TextFault::Cause::TooLarge
                    ? textFaultSentence(error.fault)
-                   : tr("It has far more entries than an EncryptionConfiguration has.");
+                   : tr("It has too many entries for an EncryptionConfiguration.");
     case Malformed:
         return tr("It is not valid YAML or JSON (line %1: %2).").arg(line, error.detail);
     case OtherKind:

@@ -38,13 +38,13 @@ public:
         case ErrorKind::Tls:
             return tr("The TLS connection failed.");
         case ErrorKind::Timeout:
-            return tr("The cluster did not answer in time.");
+            return tr("The cluster did not respond in time.");
         case ErrorKind::Unauthenticated:
             return error.serverMessage.contains(u"invalid auth token")
                        ? tr("The login is no longer valid.")
                        : tr("The cluster requires a user name and password.");
         case ErrorKind::PermissionDenied:
-            return tr("This user is not allowed to do that.");
+            return tr("Permission denied for this user.");
         case ErrorKind::NotFound:
             return tr("It does not exist.");
         case ErrorKind::AlreadyExists:
@@ -54,7 +54,7 @@ public:
         case ErrorKind::Compacted:
             return tr("This revision has been compacted.");
         case ErrorKind::NoSpace:
-            return tr("The alarm NOSPACE is raised: the cluster is full, and only reads and deletes.");
+            return tr("NOSPACE alarm: the cluster is full and accepts only reads and deletes.");
         case ErrorKind::Unavailable:
             return tr("The cluster has no leader or is not ready.");
         case ErrorKind::Unsupported:
@@ -62,7 +62,7 @@ public:
         case ErrorKind::TooLarge:
             return tr("The request is larger than the cluster allows.");
         case ErrorKind::Protocol:
-            return tr("The server sent an invalid answer.");
+            return tr("The server sent an invalid response.");
         case ErrorKind::ReadOnly:
             return tr("This session is read-only. Nothing was sent.");
         case ErrorKind::Local:
@@ -77,10 +77,10 @@ public:
     static QString foreignSummary(const Error &error)
     {
         if (error.kind == ErrorKind::TooLarge)
-            return tr("A proxy in front of the cluster does not let a request of this size through.");
+            return tr("A proxy in front of the cluster rejected the request as too large.");
         if (error.kind == ErrorKind::Unavailable)
-            return tr("A proxy in front of the cluster answers %1.", "an HTTP status").arg(error.httpStatus);
-        return tr("A proxy or another web server answers %1 instead of etcd.", "an HTTP status")
+            return tr("A proxy in front of the cluster returned %1.", "an HTTP status").arg(error.httpStatus);
+        return tr("A proxy or another web server, not etcd, returned %1.", "an HTTP status")
             .arg(error.httpStatus);
     }
 
@@ -90,7 +90,7 @@ public:
             return tr("Use a smaller value, or raise the proxy's limit. For nginx, that is "
                       "“client_max_body_size”.");
         if (error.httpStatus == 429)
-            return tr("The proxy limits how many requests it accepts. Wait a moment, or raise its limit.");
+            return tr("The proxy is rate-limiting requests. Wait a moment, or raise its limit.");
         if (error.kind == ErrorKind::Unavailable)
             return tr("Check that the members are running and that the proxy can reach them.");
         return tr("Check the address, and the rules of the proxy if there is one.");
@@ -106,7 +106,7 @@ public:
         case TlsCause::WrongName:
             return tr("The server's certificate is for a different name.");
         case TlsCause::UnknownAuthority:
-            return tr("The server's certificate comes from an unknown authority.");
+            return tr("The server's certificate is signed by an unknown CA.");
         case TlsCause::SelfSigned:
             return tr("The server's certificate is self-signed.");
         case TlsCause::Revoked:
@@ -133,10 +133,10 @@ public:
         case TlsCause::WrongName:
             return tr("Connect to a name in the certificate, or set the server name under TLS.");
         case TlsCause::UnknownAuthority:
-            return tr("Choose the file of the certificate authority that issued it.");
+            return tr("Choose the certificate of the CA that issued it.");
         case TlsCause::SelfSigned:
-            return tr("Choose this certificate as the authority, or check its fingerprint and accept it in "
-                      "the test of a saved connection.");
+            return tr("Choose it as the CA certificate, or test the saved connection to check its "
+                      "fingerprint and accept it.");
         case TlsCause::Revoked:
             return tr("Ask the cluster's administrator for a new one.");
         case TlsCause::NotAccepted:
@@ -145,8 +145,8 @@ public:
         case TlsCause::ClientCertificateRequired:
             return tr("Choose your client certificate and its key.");
         case TlsCause::ClientCertificateRefused:
-            return tr("Check that the cluster trusts its authority, and that its file includes any "
-                      "intermediate certificates.");
+            return tr("Check that the cluster trusts its CA, and that its file includes any intermediate "
+                      "certificates.");
         case TlsCause::NotTls:
             return tr("Check the port.");
         default:
@@ -159,19 +159,19 @@ public:
         switch (kind) {
         case ErrorKind::Network:
             return tr(
-                "Check the address and that a member is running there. Etcdscope reconnects by itself.");
+                "Check the address and that a member is running there. Etcdscope reconnects automatically.");
         case ErrorKind::Tls:
             return tr("Check the connection's certificates.");
         case ErrorKind::Timeout:
-            return tr("Try again. If it keeps happening, check the network and the cluster's load.");
+            return tr("Retry. If it keeps happening, check the network and the cluster's load.");
         case ErrorKind::Unauthenticated:
-            return tr("Sign in and try again.");
+            return tr("Sign in and retry.");
         case ErrorKind::PermissionDenied:
             return tr("Ask the cluster's administrator for a role that includes this key.");
         case ErrorKind::Compacted:
             return tr("Reload to see the latest revision.");
         case ErrorKind::NoSpace:
-            return tr("“End NOSPACE…” in the Cluster workspace makes room and disarms the alarm.");
+            return tr("Use “Clear NOSPACE Alarm…” on the Cluster page to free space and disarm the alarm.");
         case ErrorKind::Unavailable:
             return tr("Wait for an election, or check that a majority of the members is running.");
         case ErrorKind::TooLarge:
@@ -199,7 +199,7 @@ bool isSilentHandshake(const Error &error)
 QString errorSentence(const Error &error)
 {
     if (isDeclined(error))
-        return ErrorText::tr("Not written, as you chose.");
+        return ErrorText::tr("The write was canceled.");
     if (ClusterIdentity::isMismatch(error))
         return ErrorText::tr("A different cluster answers at this address.");
     if (MemberAddress::isOtherMember(error))
@@ -211,7 +211,7 @@ QString errorSentence(const Error &error)
     if (error.isOfLearner())
         summary = ErrorText::tr("This member is a learner. It serves no keys until it is promoted.");
     else if (refusingAlarm(error) == "CORRUPT")
-        summary = ErrorText::tr("The alarm CORRUPT is raised: the cluster refuses all writes.");
+        summary = ErrorText::tr("CORRUPT alarm: the cluster rejects all writes.");
     else if (error.isRedirect())
         summary = ErrorText::tr("The server redirects to another address.");
     const QString words = error.serverMessage.isEmpty() ? error.detail : error.serverMessage;
@@ -228,9 +228,9 @@ QString errorRemedy(const Error &error)
         return ErrorText::tr("Connect to the members directly, not through a load balancer.");
     if (error.isOfLearner())
         return ErrorText::tr(
-            "Add another member's address, or promote this member. Etcdscope reconnects by itself.");
+            "Add another member's address, or promote this member. Etcdscope reconnects automatically.");
     if (refusingAlarm(error) == "CORRUPT")
-        return ErrorText::tr("Replace the member that the Cluster workspace names, then disarm the alarm.");
+        return ErrorText::tr("Replace the member named on the Cluster page, then disarm the alarm.");
     if (isSilentHandshake(error))
         return ErrorText::remedy(ErrorKind::Timeout);
     if (error.isRedirect())
@@ -262,7 +262,7 @@ QString redirectRemedy()
 QString heldBackText()
 {
     return ErrorText::tr(
-        "Live changes are held back, usually by a proxy. For nginx, set “proxy_buffering off;”.");
+        "Watch events are being buffered, usually by a proxy. For nginx, set “proxy_buffering off;”.");
 }
 
 QString tlsSentence(TlsCause cause)
@@ -300,11 +300,11 @@ Severity severityOf(const std::optional<Error> &error, Severity ofFailure)
 QString changeFailureText(const Error &error)
 {
     if (error.kind == ErrorKind::PermissionDenied)
-        return ErrorText::tr("This needs the role root. (%1)").arg(error.serverMessage);
+        return ErrorText::tr("This needs the root role. (%1)").arg(error.serverMessage);
     const bool isPlainRefusal = error.fate == RequestFate::Answered && !error.mayPass() &&
                                 !error.concernsAll() && !isForeignAnswer(error) &&
                                 !error.serverMessage.isEmpty();
-    return isPlainRefusal ? ErrorText::tr("The cluster refuses: %1").arg(error.serverMessage)
+    return isPlainRefusal ? ErrorText::tr("The cluster rejected the request: %1").arg(error.serverMessage)
                           : errorText(error);
 }
 

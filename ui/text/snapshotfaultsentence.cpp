@@ -35,17 +35,16 @@ QString filesInside(const SnapshotFault &fault)
 QString noSpaceSentence(const SnapshotFault &fault, const QString &name)
 {
     const QString free = formatSize(fault.freeBytes);
-    const QString lack =
-        fault.neededBytes < 0
-            ? SnapshotFaultText::tr("Unpacked, %1 does not fit into the %2 that are free in %3.",
-                                    "a file, a size, a folder")
-                  .arg(name, free, fault.detail)
-            : SnapshotFaultText::tr("Unpacked, %1 takes %2, but only %3 are free in %4.",
-                                    "a file, two sizes, a folder")
-                  .arg(name, formatSize(fault.neededBytes), free, fault.detail);
+    const QString lack = fault.neededBytes < 0
+                             ? SnapshotFaultText::tr("Decompressed, %1 needs more than the %2 free in %3.",
+                                                     "a file, a size, a folder")
+                                   .arg(name, free, fault.detail)
+                             : SnapshotFaultText::tr("Decompressed, %1 needs %2, but only %3 are free in %4.",
+                                                     "a file, two sizes, a folder")
+                                   .arg(name, formatSize(fault.neededBytes), free, fault.detail);
     return lack + u' ' +
            SnapshotFaultText::tr(
-               "Etcdscope leaves %1 free. Make room, or set TMPDIR to a folder on a larger disk.")
+               "Etcdscope leaves %1 free. Free up space, or set TMPDIR to a folder on a larger disk.")
                .arg(formatSize(ScratchFile::usualReserve));
 }
 
@@ -59,9 +58,9 @@ QString faultSentence(const SnapshotFault &fault, const QString &name)
     case SnapshotFault::Kind::Unreadable:
         return SnapshotFaultText::tr("%1 cannot be read: %2.").arg(name, fault.detail);
     case SnapshotFault::Kind::NotAFile:
-        return SnapshotFaultText::
-            tr("%1 is neither a file nor a data directory of etcd 3, which has member/snap or member/wal.")
-                .arg(name);
+        return SnapshotFaultText::tr(
+                   "%1 is neither a file nor an etcd 3 data directory (with member/snap or member/wal).")
+            .arg(name);
     case SnapshotFault::Kind::Locked:
         return SnapshotFaultText::tr(
                    "A running etcd has locked %1. Open its data directory instead, or save a "
@@ -72,10 +71,10 @@ QString faultSentence(const SnapshotFault &fault, const QString &name)
             return SnapshotFaultText::tr("%1 is an empty file.").arg(name);
         if (fault.content == SnapshotFault::Content::Sqlite)
             return SnapshotFaultText::tr("%1 is an SQLite database, not an etcd snapshot.").arg(name);
-        return SnapshotFaultText::tr("%1 is not a snapshot of etcd 3. If it is compressed, unpack it first.")
+        return SnapshotFaultText::tr("%1 is not an etcd 3 snapshot. If it is compressed, extract it first.")
             .arg(name);
     case SnapshotFault::Kind::NotOfEtcd:
-        return SnapshotFaultText::tr("%1 is a bbolt database, but not one of etcd.").arg(name);
+        return SnapshotFaultText::tr("%1 is a bbolt database, but not an etcd database.").arg(name);
     case SnapshotFault::Kind::Truncated:
         return SnapshotFaultText::tr("%1 is incomplete: the end of the file is missing.").arg(name);
     case SnapshotFault::Kind::Changed:
@@ -83,8 +82,8 @@ QString faultSentence(const SnapshotFault &fault, const QString &name)
             .arg(name);
     case SnapshotFault::Kind::NoneInside:
         if (fault.files.isEmpty())
-            return SnapshotFaultText::tr("%1 contains no snapshot of etcd 3.").arg(name);
-        return SnapshotFaultText::tr("%1 contains no snapshot of etcd 3, only %2.", "an archive, files")
+            return SnapshotFaultText::tr("%1 contains no etcd 3 snapshot.").arg(name);
+        return SnapshotFaultText::tr("%1 contains no etcd 3 snapshot, only %2.", "an archive, files")
             .arg(name, filesInside(fault));
     case SnapshotFault::Kind::SeveralInside:
         return SnapshotFaultText::tr(
@@ -95,8 +94,7 @@ QString faultSentence(const SnapshotFault &fault, const QString &name)
         return SnapshotFaultText::tr("%1 is encrypted. Unpack it with its password, and open the snapshot.")
             .arg(name);
     case SnapshotFault::Kind::UnknownPacking:
-        return SnapshotFaultText::tr("%1 is compressed in a way that Etcdscope cannot read. Unpack it first.")
-            .arg(name);
+        return SnapshotFaultText::tr("%1 uses an unsupported compression. Extract it first.").arg(name);
     case SnapshotFault::Kind::NoSpace:
         return noSpaceSentence(fault, name);
     case SnapshotFault::Kind::NotUnpacked:

@@ -11,8 +11,6 @@
 
 #include <QCoreApplication>
 
-#include <algorithm>
-
 namespace etcdscope {
 
 namespace {
@@ -92,55 +90,14 @@ QString lagText(const LiveFeed &feed)
 QString lagReason(const LiveFeed &feed)
 {
     if (feed.isOverloaded())
-        return StoreWords::tr(
-            "More is being written than the connection can carry. Until that calms down, the "
-            "key names and the open key are reloaded regularly.");
+        return StoreWords::tr("Writes arrive faster than the connection can deliver them. Key names and the "
+                              "open key are polled until the load drops.");
     if (feed.isPolling())
         return heldBackText();
     if (feed.lag().isUnknown())
         return StoreWords::tr("The server has not reported its revision lately, so changes may arrive late.");
     return StoreWords::tr("Changes are arriving late. The cluster is at revision %1.")
         .arg(formatNumber(feed.lag().storePosition().value));
-}
-
-QString spaceState(Link &link)
-{
-    KeySpace &keys = link.keys();
-    const LiveFeed &feed = keys.feed();
-    const qint64 total = std::max(keys.index().keyCount(), feed.totalKeys());
-    const QString count =
-        keys.index().unreadCount() > 0
-            ? StoreWords::tr("%1 loaded", "keys, of nobody knows how many").arg(keysText(total))
-            : keysText(total);
-    const QString at = positionText(keys.store().features(), feed.position().value);
-    if (feed.isOverloaded())
-        return StoreWords::tr("%1 · polling at %2").arg(count, at);
-    if (feed.isPolling())
-        return StoreWords::tr("%1 · reloaded every few seconds").arg(count);
-    switch (feed.state()) {
-    case LiveFeed::State::Idle:
-        return feed.position().isValid() ? StoreWords::tr("%1 · stopped at %2").arg(count, at)
-                                         : StoreWords::tr("not loaded");
-    case LiveFeed::State::Loading:
-        return StoreWords::tr("loading…");
-    case LiveFeed::State::CatchingUp:
-        return StoreWords::tr("%1 · as of %2, catching up").arg(count, at);
-    case LiveFeed::State::Live:
-        if (link.snapshot())
-            return StoreWords::tr("%1 · snapshot at %2").arg(count, at);
-        if (link.silence() > StorePulse::longestSilence)
-            return StoreWords::tr("%1 · no answer since %2").arg(count, at);
-        if (!feed.isCurrent())
-            return StoreWords::tr("%1 · %2, %3", "keys, a revision, the lag").arg(count, at, lagText(feed));
-        return StoreWords::tr("%1 · live at %2").arg(count, at);
-    case LiveFeed::State::Reconnecting:
-        return StoreWords::tr("%1 · reconnecting").arg(count);
-    case LiveFeed::State::Comparing:
-        return StoreWords::tr("%1 · reloading").arg(count);
-    case LiveFeed::State::Failed:
-        return StoreWords::tr("cannot be loaded");
-    }
-    return {};
 }
 
 QString keyProblem(const StoreFeatures &features, const QByteArray &key)

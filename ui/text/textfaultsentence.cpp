@@ -26,18 +26,18 @@ public:
         case Unreadable:
             return tr("The file cannot be read: %1.").arg(fault.detail);
         case TooLarge:
-            return (fault.size < 0 ? tr("Unpacked, the file is too large. %1")
+            return (fault.size < 0 ? tr("The decompressed file is too large. %1")
                                    : tr("The file is too large. %1"))
                 .arg(beyondLimit(fault.size, fault.limit));
         case LongLine:
             return tr("Line %1 is too long. %2").arg(line, beyondLimit(-1, fault.limit));
         case Damaged:
-            return tr("The file is packed with %1, and is damaged or cut off.").arg(fault.detail);
+            return tr("The file is compressed with %1, and is corrupt or truncated.").arg(fault.detail);
         case Archive:
             return fault.detail == QLatin1String("zip")
                        ? tr("This is a zip archive or a workbook, not text. Unpack the archive, or save the "
                             "workbook as CSV.")
-                       : tr("The file is packed with %1. Unpack it first.").arg(fault.detail);
+                       : tr("The file is compressed with %1. Extract it first.").arg(fault.detail);
         case NotInCharset:
             return fault.proposed ? tr("Line %1 is not %2. It looks like %3.")
                                         .arg(line, charsetName(fault.charset), charsetName(*fault.proposed))
@@ -45,13 +45,13 @@ public:
         case Cancelled:
             break;
         }
-        return tr("The reading was stopped.");
+        return tr("Reading was canceled.");
     }
 
     static QString beyondLimit(qint64 size, qint64 limit)
     {
         if (size < 0)
-            return tr("It has more than the limit of %1.").arg(formatSize(limit));
+            return tr("It exceeds the limit of %1.").arg(formatSize(limit));
         const auto format = formatSize(size) == formatSize(limit) ? formatExactSize : formatSize;
         return tr("It has %1; the limit is %2.").arg(format(size), format(limit));
     }

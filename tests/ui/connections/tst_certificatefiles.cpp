@@ -150,16 +150,16 @@ private slots:
         };
         field("form.authority")->setText(pathOf("client.pem"));
         field("form.certificate")->setText(pathOf("ca.pem"));
-        QTRY_VERIFY2(said().contains(u"root is not an authority.") && said().contains(u"is an authority."),
+        QTRY_VERIFY2(said().contains(u"root is not a CA.") && said().contains(u"is a CA."),
                      qPrintable(said()));
         field("form.authority")->setText(pathOf("ca.pem"));
         field("form.certificate")->setText(pathOf("client.pem"));
-        QTRY_VERIFY2(!said().contains(u"an authority."), qPrintable(said()));
+        QTRY_VERIFY2(!said().contains(u" a CA."), qPrintable(said()));
         QTRY_VERIFY2(said().contains(u"has no key, so choose one"), qPrintable(said()));
         field("form.key")->setText(pathOf("indented.key"));
         QTRY_VERIFY2(said().contains(u"matches the certificate"), qPrintable(said()));
         field("form.key")->setText(pathOf("request.pem"));
-        QTRY_VERIFY2(said().contains(u"This is a signing request."), qPrintable(said()));
+        QTRY_VERIFY2(said().contains(u"signing request (CSR)"), qPrintable(said()));
         field("form.key")->setText(m_files.write("large", QByteArray(17 * 1024 * 1024, 'x')));
         QTRY_VERIFY2(said().contains(QRegularExpression(u"It has 17.*the limit is 16"_s)),
                      qPrintable(said()));

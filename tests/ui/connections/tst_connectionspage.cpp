@@ -485,7 +485,7 @@ void TestConnectionsPage::recentItemsOpenButCannotBeEdited()
     show();
     m_page->setRecent({{RecentItem::Kind::Address, u"address-1"_s, u"a:2379"_s},
                        {RecentItem::Kind::File, u"/b/monday.db"_s, u"monday.db"_s}});
-    QCOMPARE(names(), QStringList({u"Opened by address"_s, u"Recent files"_s}));
+    QCOMPARE(names(), QStringList({u"Recent addresses"_s, u"Recent files"_s}));
     const QSignalSpy opened(m_page, &ConnectionsPage::recentOpened);
     part<QLineEdit>("connections.search")->setText(u"mon"_s);
     QTest::keyClick(part<QLineEdit>("connections.search"), Qt::Key_Return);

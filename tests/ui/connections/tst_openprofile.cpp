@@ -248,7 +248,7 @@ void TestOpenProfile::aTestThatPassesSaysSo()
     auto *sheet = window.findChild<TestDialog *>();
     QTRY_VERIFY_WITH_TIMEOUT(window.findChild<QAbstractButton *>(QStringLiteral("test.again"))->isVisible(),
                              20'000);
-    QVERIFY2(sheet->verdict().contains(QStringLiteral("All is well")), qPrintable(sheet->verdict()));
+    QVERIFY2(sheet->verdict().contains(QStringLiteral("Test passed")), qPrintable(sheet->verdict()));
 }
 
 void TestOpenProfile::aTestThatFailsNamesStageCauseAndRemedy()
@@ -330,7 +330,7 @@ void TestOpenProfile::eachMemberHasItsOwnAcceptedCertificate()
         questions.last()->click();
         QCOMPARE(m_data.store.profile(id)->tls.acceptedFingerprints.size(), i + 1);
     }
-    QTRY_VERIFY2_WITH_TIMEOUT(sheet->verdict().contains(QStringLiteral("All is well")),
+    QTRY_VERIFY2_WITH_TIMEOUT(sheet->verdict().contains(QStringLiteral("Test passed")),
                               qPrintable(sheet->verdict()), 20'000);
 }
 

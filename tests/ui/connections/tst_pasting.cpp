@@ -161,7 +161,7 @@ void TestPasting::unusedWordsAreNamed()
 void TestPasting::whatIsMissingIsSaid()
 {
     paste("import.text", u"etcd3:\n  protocol: https\n"_s);
-    QVERIFY2(found().contains(u"These can be read: addresses"), qPrintable(found()));
+    QVERIFY2(found().contains(u"Supported: addresses"), qPrintable(found()));
     paste("import.text", u"etcdctl --user ann"_s);
     QVERIFY2(found().startsWith(u"Found: the user ann\nNo endpoint found."), qPrintable(found()));
     paste("import.text", u" --endpoints a:1"_s);

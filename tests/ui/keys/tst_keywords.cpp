@@ -69,9 +69,9 @@ void TestKeyWords::aProxysAnswerIsNotTheClusters_data()
     QTest::addColumn<int>("status");
     QTest::addColumn<QString>("says");
     QTest::newRow("too large") << ErrorKind::TooLarge << 413 << QStringLiteral("client_max_body_size");
-    QTest::newRow("no server behind it") << ErrorKind::Unavailable << 502 << QStringLiteral("answers 502");
-    QTest::newRow("unavailable") << ErrorKind::Unavailable << 503 << QStringLiteral("answers 503");
-    QTest::newRow("forbidden") << ErrorKind::Protocol << 403 << QStringLiteral("answers 403");
+    QTest::newRow("no server behind it") << ErrorKind::Unavailable << 502 << QStringLiteral("returned 502");
+    QTest::newRow("unavailable") << ErrorKind::Unavailable << 503 << QStringLiteral("returned 503");
+    QTest::newRow("forbidden") << ErrorKind::Protocol << 403 << QStringLiteral("returned 403");
 }
 
 void TestKeyWords::aProxysAnswerIsNotTheClusters()

@@ -208,7 +208,7 @@ void TestApplication::keyNamesAreOnDiskOnlyWithConsent()
     server.etcdctl({"put", "/quokkas/1", "changed"});
     QCOMPARE(visit(), QStringLiteral("as of r 12, catching up"));
     QVERIFY(QFile::resize(path("names/11111111-2222-3333-4444-555555555555.names"), 99));
-    QVERIFY(visit().contains(u"was damaged"));
+    QVERIFY(visit().contains(u"was corrupt"));
     server.etcdctl({"put", "/quokkas/1", "again"});
     const QString preferences = path("preferences/11111111-2222-3333-4444-555555555555.ini");
     QSettings(preferences, QSettings::IniFormat)

@@ -89,7 +89,7 @@ private slots:
                 part<QCheckBox>(run, "settings.restores")->setChecked(false);
                 QVERIFY(part<QComboBox>(run, "settings.language")
                             ->accessibleDescription()
-                            .contains(u"next start"));
+                            .contains(u"after a restart"));
                 part<QPushButton>(run, saves ? "settings.save" : "settings.cancel")->click();
                 QCOMPARE(isDark(QApplication::palette()), saves);
                 QCOMPARE(run.window->restoresSessions(), !saves);
@@ -124,7 +124,7 @@ private slots:
         const QTemporaryDir folder;
         const ProgramRun run(folder);
         openPage(run);
-        part<QComboBox>(run, "settings.proxy")->setCurrentText(QStringLiteral("SOCKS 5"));
+        part<QComboBox>(run, "settings.proxy")->setCurrentText(QStringLiteral("SOCKS5"));
         part<QSpinBox>(run, "settings.proxyPort")->setValue(proxy.port());
         part<QLineEdit>(run, "settings.proxyHost")->setText(QStringLiteral("me:secret@127.0.0.1"));
         QVERIFY(!part<QPushButton>(run, "settings.save")->isEnabled());
@@ -160,9 +160,8 @@ private slots:
         part<QPushButton>(run, "settings.delete")->click();
         QCOMPARE(files().size(), 1);
         part<QPushButton>(run, "settings.question.delete")->click();
-        QTRY_VERIFY(part<QPushButton>(run, "settings.delete")
-                        ->accessibleDescription()
-                        .startsWith(u"No unsaved work"));
+        QTRY_VERIFY(
+            part<QPushButton>(run, "settings.delete")->accessibleDescription().startsWith(u"No local data"));
         QCOMPARE(files(), QStringList());
         part<QCheckBox>(run, "settings.keepWork")->setChecked(false);
         save(run);

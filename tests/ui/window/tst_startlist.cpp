@@ -178,21 +178,21 @@ private slots:
         tunnelled.tunnel.host = withUser.endpoints.constFirst();
         save({mute, withUser, tunnelled, at(u"good"_s, server.port())});
         start();
-        START_SOON(lists(u"good|Not known yet"_s));
+        START_SOON(lists(u"good|Not checked yet"_s));
         QVERIFY(!silent.hasPendingConnections());
 
         trigger("checkAll");
         START_SOON(lists(u"good|Healthy, 1 member"_s));
         QVERIFY(lists(u"mute|Checking…"_s) && silent.hasPendingConnections());
-        QVERIFY(lists(u"user|Not known yet, Not checked: it needs a password"_s));
-        QVERIFY(lists(u"far|Not known yet, Not checked: it needs a tunnel"_s));
+        QVERIFY(lists(u"user|Not checked yet, Not checked: it needs a password"_s));
+        QVERIFY(lists(u"far|Not checked yet, Not checked: it needs a tunnel"_s));
         QVERIFY(!guarded.hasPendingConnections() && !m_run->window->findChild<QDialog *>());
 
         server.kill();
         start();
         START_SOON(lists(u"good|Healthy"_s));
         trigger("checkAll");
-        START_SOON(lists(u"good|No answer"_s) && lists(u"last answered"_s));
+        START_SOON(lists(u"good|Unreachable"_s) && lists(u"last seen"_s));
     }
 
     void aDeadMemberIsNotCalledWell()
@@ -206,7 +206,7 @@ private slots:
         START_SOON(lists(u"trio|Healthy, 3 member"_s));
         cluster.killMember((leader + 1) % 3);
         trigger("checkAll");
-        START_SOON(lists(u"Status from 2 of 3 member"_s));
+        START_SOON(lists(u"2 of 3 member"_s));
         QVERIFY(!lists(u"Healthy"_s));
     }
 
@@ -227,7 +227,7 @@ private slots:
         Profile moved = store.profiles().constFirst();
         moved.endpoints = QStringList{u"127.0.0.1:1"_s};
         QVERIFY(store.replace(moved) && store.saveNow());
-        START_SOON(lists(u"small|Not known yet"_s));
+        START_SOON(lists(u"small|Not checked yet"_s));
     }
 
     void workAtAnAddressWaitsOpensAndIsDiscarded()
@@ -277,7 +277,7 @@ private slots:
         QVERIFY(!files.isEmpty() && QFile::resize(files.first().filePath(), 9));
         QFile::remove(m_folder->filePath(u"tabs.json"_s));
         start();
-        START_SOON(lists(u"Saved work cannot be read"_s));
+        START_SOON(lists(u"Local data cannot be read"_s));
     }
 
     void aTabKeepsTheAmpersandOfItsName()
@@ -456,7 +456,7 @@ private slots:
         QFile segment(wal.entryInfoList({u"*.wal"_s}).value(0).filePath());
         QVERIFY(segment.rename(elsewhere.filePath(u"0.wal"_s)));
         drop(segment.fileName());
-        START_SOON(said().contains(u"is a write-ahead log of etcd outside of a data directory"));
+        START_SOON(said().contains(u"is a WAL segment outside a data directory"));
     }
 };
 

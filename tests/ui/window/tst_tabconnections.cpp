@@ -163,13 +163,13 @@ void TestTabConnections::anAcceptedCertificateOpensTheTab()
     QVERIFY(sheet);
     QTRY_VERIFY_WITH_TIMEOUT(part<QAbstractButton>("test.again")->isVisible(), 30'000);
     QVERIFY2(sheet->verdict().contains(QStringLiteral("TLS")), qPrintable(sheet->verdict()));
-    QVERIFY2(sheet->verdict().contains(QStringLiteral("authority")), qPrintable(sheet->verdict()));
+    QVERIFY2(sheet->verdict().contains(QStringLiteral("unknown CA")), qPrintable(sheet->verdict()));
     QVERIFY(!view()->session().firstLink());
     QVERIFY(click("test.accept"));
     QVERIFY(click("test.accepts"));
     QTRY_VERIFY_WITH_TIMEOUT(isLive(view()), 30'000);
     QCOMPARE(m_run->window->tabs().size(), 1);
-    QTRY_VERIFY2_WITH_TIMEOUT(sheet->verdict().contains(QStringLiteral("All is well")),
+    QTRY_VERIFY2_WITH_TIMEOUT(sheet->verdict().contains(QStringLiteral("Test passed")),
                               qPrintable(sheet->verdict()), 30'000);
     QTRY_COMPARE_WITH_TIMEOUT(kept(id).tls.acceptedFingerprints.size(), qsizetype(1), 30'000);
 }

@@ -228,7 +228,7 @@ private slots:
         QVERIFY(python("l = [1]\nfor i in range(60): l = [l, l]\netcd.put('/f/a', pickle.dumps(l, 2))"));
         open();
         QVERIFY(goTo("/f/"));
-        ETCDSCOPE_SOON(has("repeats its own parts"));
+        ETCDSCOPE_SOON(has("too many repeated references"));
         QVERIFY(goTo("/f/a"));
         ETCDSCOPE_SOON(w->part("noteEditHex") && !w->part("noteShowPlace"));
     }
@@ -288,7 +288,7 @@ private slots:
         open();
         ETCDSCOPE_SOON(keys().index().keyCount() == 10'100);
         QVERIFY(goTo("/f/"));
-        ETCDSCOPE_SOON(w->says("tableProgress", "1,000 of 10,100 read. Search"));
+        ETCDSCOPE_SOON(w->says("tableProgress", "1,000 of 10,100 loaded. Search"));
         QVERIFY(w->click("tableProgressLink"));
         ETCDSCOPE_SOON(rows()->model()->rowCount() == 10'100 && !w->part("tableProgress"));
         ctl("del /f/00001 /f/10099");

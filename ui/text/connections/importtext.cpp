@@ -30,7 +30,7 @@ QString foundText(const ProfileImport &read)
     if (!read.profile.tls.certificateFile.isEmpty())
         parts += ProfileImportText::tr("a client certificate");
     if (!read.profile.tls.authorityFile.isEmpty())
-        parts += ProfileImportText::tr("a certificate authority");
+        parts += ProfileImportText::tr("a CA certificate");
     if (read.profile.tls.isOnSshHost)
         parts += ProfileImportText::tr("files on the SSH server");
     return parts.isEmpty() ? QString()
@@ -60,7 +60,7 @@ QString unusedText(const ProfileImport &read, qsizetype maxSize)
         return ProfileImportText::tr("Not used: %1").arg(all);
     const qsizetype blank = all.lastIndexOf(u' ', maxSize);
     const qsizetype end = blank < 0 ? maxSize : blank;
-    return ProfileImportText::tr("Not used: %1 and %n more (point here to see all)", "words",
+    return ProfileImportText::tr("Not used: %1 and %n more (hover to see all)", "words",
                                  int(all.mid(end).count(u' ')))
         .arg(all.left(end));
 }
@@ -97,28 +97,27 @@ QString importNoteText(const ProfileImport::Note &note)
         return ProfileImportText::tr("A closing quote is missing.");
     case Kind::CutValue:
         return ProfileImportText::tr(
-                   "The value of %1 ends at a blank or a sign of the shell. Put it in quotes if "
-                   "more belongs to it.")
+                   "The value of %1 ends at a space or a shell metacharacter. Quote it if it is longer.")
             .arg(note.about);
     case Kind::UnresolvedWord:
         return ProfileImportText::tr(
-                   "The text does not set %1, which may stand for flags. Enter them instead.")
+                   "The text does not set %1, which may expand to flags. Enter them instead.")
             .arg(note.about);
     case Kind::ListenAddress:
         return ProfileImportText::tr(
-                   "The server listens on %1, which is no endpoint. Enter the address of its host.")
+                   "The server listens on %1, which is not an endpoint. Enter the address of its host.")
             .arg(note.about);
     case Kind::TooLarge:
         return ProfileImportText::tr("The text is too long for connection settings.") + u' ' +
                beyondLimitSentence(note.about.toLongLong(), ProfileImport::maxTextSize);
     case Kind::SeveralClusters:
-        return ProfileImportText::tr("The commands have different endpoints. The last ones were taken.");
+        return ProfileImportText::tr("The commands have different endpoints. The last ones are used.");
     case Kind::ServerSettings:
         return ProfileImportText::tr(
             "These are a server's settings. Its paths and local addresses may not be this computer's.");
     case Kind::CertificateWanted:
         return ProfileImportText::tr(
-            "The server asks for a client certificate. Its own certificate was not taken.");
+            "The server requires a client certificate. Its own certificate was not imported.");
     case Kind::Elsewhere:
         return ProfileImportText::tr(
             "The text is for a container or another host. Its paths and local addresses "
@@ -138,9 +137,8 @@ QString readableKindsText(const ProfileImport &read)
 {
     if (read.notes != QList<ProfileImport::Note>{{ProfileImport::Note::Kind::NothingFound}})
         return {};
-    return ProfileImportText::tr(
-        "These can be read: addresses, etcdctl and curl commands, ETCDCTL_ variables, and "
-        "the settings of etcd, kube-apiserver and k3s.");
+    return ProfileImportText::tr("Supported: addresses, etcdctl and curl commands, ETCDCTL_ variables, and "
+                                 "the settings of etcd, kube-apiserver and k3s.");
 }
 
 QString noEndpointText(const ProfileImport &read)

@@ -44,8 +44,8 @@ std::pair<QString, QString> TunnelText::of(const TunnelFailure &failure)
                       : tr("The Kubernetes API server cannot be reached."),
                 tr("Check its address, and the network or VPN.")};
     case NoAnswer:
-        return {tr("%1 did not get an answer in time.", "a program").arg(program),
-                isSsh ? tr("Check the network and any firewall, or allow more time.")
+        return {tr("%1 timed out.", "a program").arg(program),
+                isSsh ? tr("Check the network and any firewall, or raise the timeout.")
                       : tr("Check the network. kubectl also waits if a service has no running pod.")};
     case UnknownHostKey:
         return {tr("The host key of the SSH server or of a jump host is not known yet."),
@@ -59,7 +59,7 @@ std::pair<QString, QString> TunnelText::of(const TunnelFailure &failure)
             return {tr("The SSH server refused the login."), tr("Check the user, and the password or key.")};
         return {tr("Kubernetes refused the login."), tr("Sign in again with kubectl in a terminal.")};
     case Cancelled:
-        return {tr("The SSH login was cancelled."), {}};
+        return {tr("The SSH login was canceled."), {}};
     case NeedsAnswer:
         return {tr("ssh needs an answer from you."), tr("Try again to see its question.")};
     case AsksEachTime:
@@ -70,9 +70,9 @@ std::pair<QString, QString> TunnelText::of(const TunnelFailure &failure)
             return {tr("The SSH server does not allow forwarding to this address."),
                     tr("Ask its administrator about AllowTcpForwarding and PermitOpen.")};
         return {tr("Kubernetes does not allow this for your user."),
-                tr("A tunnel needs the rights to get pods and to create pods/portforward.")};
+                tr("A tunnel needs permission to get pods and to create pods/portforward.")};
     case FarHostNotFound:
-        return {tr("The SSH server does not know the host of the endpoint."),
+        return {tr("The SSH server cannot resolve the endpoint's host."),
                 tr("Enter the endpoints as the SSH server sees them.")};
     case NoContext:
         return {tr("kubectl does not know this context."), tr("Choose another context under Tunnel.")};
@@ -83,7 +83,7 @@ std::pair<QString, QString> TunnelText::of(const TunnelFailure &failure)
         return {tr("The pod or service does not answer on this port."),
                 tr("Check the port of the endpoint.")};
     case ForwardBroken:
-        return {tr("Kubernetes could not carry the connection to the pod."),
+        return {tr("Kubernetes could not forward the connection to the pod."),
                 tr("If this happens again, check the pod and its node.")};
     case NotForwarded:
         return {tr("kubectl forwards only the first endpoint."), tr("Remove the other endpoints.")};
@@ -107,7 +107,7 @@ std::pair<QString, QString> TunnelText::of(const TunnelFailure &failure)
         return {tr("The SSH server does not run commands for your user, so its files cannot be read."),
                 tr("Copy the certificate files to this computer, or log in as another user.")};
     }
-    return {tr("%1 has ended.", "a program").arg(program), {}};
+    return {tr("%1 exited.", "a program").arg(program), {}};
 }
 
 } // namespace
