@@ -273,10 +273,10 @@ class Person:
 
     def turns_to(self, api):
         """Opens the tree of this API."""
-        head = self.sees(f"{api} keys, *")
-        if not head.name.endswith(", open"):
-            self.desk.click(*head.middle) if self.desk.has_mouse else self.clicks(f"{api} keys, *")
-            wait_until(lambda: self.sees(f"{api} keys, *").name.endswith(", open"), f"the tree of {api} does not open")
+        button = f"{api} API", "check box"
+        if not self.sees(*button).checked:
+            self.clicks(*button)
+            wait_until(lambda: self.sees(*button).checked, f"the tree of {api} does not open")
         self.api = api
 
     def opens(self, key):

@@ -38,6 +38,10 @@ class Thing:
     def focusable(self):
         return self._states.contains(Atspi.StateType.FOCUSABLE)
 
+    @property
+    def checked(self):
+        return self._states.contains(Atspi.StateType.CHECKED)
+
     def has_focus_now(self):
         try:
             return self.object.get_state_set().contains(Atspi.StateType.FOCUSED)

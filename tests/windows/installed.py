@@ -160,7 +160,7 @@ class Installed:
         # Windows merges the user's classes into HKCR. Wine does not.
         self.wine.run("reg", "copy", r"HKCU\Software\Classes\etcd", r"HKCR\etcd", "/s", "/f")
         self.window = self.wine.start("start", "/wait", f"etcd://127.0.0.1:{free_port()}//shop")
-        self.wine.sees_window("Open a Link")
+        self.wine.sees_window("Open Link")
         self.picture("link")
         self.wine.presses("Escape")
         self.quits()

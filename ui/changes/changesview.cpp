@@ -126,12 +126,12 @@ void ChangesView::addActions(ActionRegistry &registry)
                         [this] { undoStaging(m_keys.stage(), m_keys.drafts()); }),
         .discard = add(m_sides, "discard", tr("&Discard All"), [this] { discardAll(); }),
         .undo = add(m_sides, "undo", tr("&Undo…"), [this] { m_undoer->stage(m_journal->current()); }),
-        .forget = add(m_sides, "forget", tr("Fo&rget What I Changed…"), [this] { askToForget(); }),
+        .forget = add(m_sides, "forget", tr("Clea&r Change History…"), [this] { askToForget(); }),
         .transaction =
             add(this, "transaction",
                 m_keys.store().features().transactions ? tr("&Transaction…") : tr("Co&mpare and Swap…"),
                 [this] { showTransaction(); })};
-    add(m_sides, "filter", tr("F&ind a Key"),
+    add(m_sides, "filter", tr("F&ilter Change History"),
         [this] {
             m_stack->setCurrentWidget(m_sides);
             m_journal->filter().setFocus(Qt::ShortcutFocusReason);
@@ -267,9 +267,9 @@ void ChangesView::updateActions()
     ActionRegistry::setUnavailableIf(m_actions.forget,
                                      {busy, {m_keys.journal().runs().empty(), tr("Nothing was written.")}});
     const JournalRun *const run = m_keys.journal().find(m_journal->current());
-    const QString why = run ? m_undoer->objection(run->tag.id) : tr("Select a row in “What I changed”.");
+    const QString why = run ? m_undoer->objection(run->tag.id) : tr("Select an entry in Change History.");
     ActionRegistry::setUnavailable(m_actions.undo, why);
-    m_undoText->setText(why.isEmpty() ? tr("The undo is staged first, so that you can review it.") : why);
+    m_undoText->setText(why.isEmpty() ? tr("The undo is staged for review.") : why);
 }
 
 void ChangesView::showStage(const QByteArray &key)
@@ -309,11 +309,11 @@ void ChangesView::askToForget()
 {
     m_stack->setCurrentWidget(m_sides);
     MessageBar &message = m_sheets->message();
-    message.showMessage(Severity::Warning,
-                        tr("Remove this list and all its former values from this computer? Nothing in it can "
-                           "be undone then."));
-    connect(message.addButton(tr("Forget"), QStringLiteral("journalForget")), &QPushButton::clicked, this,
-            [this] {
+    message.showMessage(Severity::Warning, tr("Clear the change history and its previous values from this "
+                                              "computer? These changes can no longer be undone."));
+    message.markAsQuestion();
+    connect(message.addButton(tr("Clear History"), QStringLiteral("journalForget")), &QPushButton::clicked,
+            this, [this] {
                 m_keys.journal().clear();
                 m_sheets->message().dismiss();
             });

@@ -64,6 +64,7 @@ ChangesWorkspace::ChangesWorkspace(Session &session, ActionRegistry &registry, Q
     connect(&m_quiet, &QTimer::timeout, this, &ChangesWorkspace::offerUndo);
     connect(m_spaces, &ApiSwitch::currentIndexChanged, this, [this](int index) { turnTo(*m_views[index]); });
     connect(&session, &Session::linkAdded, this, &ChangesWorkspace::addViews);
+    m_spaces->followAlways();
 }
 
 QIcon ChangesWorkspace::icon() const
@@ -89,8 +90,6 @@ void ChangesWorkspace::followKeys(ChangesView &view)
     const auto showCount = [this, &view, &keys] {
         const qint64 changes = keys.stage().counts().changes;
         m_spaces->setCount(int(m_views.indexOf(&view)), changes);
-        if (!isVisible() && changes > 0)
-            turnTo(view);
         emit badgeChanged();
     };
     connect(&keys.stage(), &Stage::changed, this, showCount);
@@ -128,8 +127,6 @@ void ChangesWorkspace::offerUndo()
     if (keys.isBeingWritten())
         return;
     m_quiet.stop();
-    if (!isVisible() && badge() == 0)
-        turnTo(view);
     const JournalRun *const run = keys.journal().find(m_written.undoes);
     if (!run || run->size() == 0 || run->summary().hasUnknown || run->tag.kind == RunTag::Kind::BrokenLock)
         return emit offerRequested({}, nullptr);
@@ -150,7 +147,7 @@ void ChangesWorkspace::undoLast()
     if (m_lastStaged) { // one Ctrl+Z too many must not go on to write
         if (m_lastStaged->keys().stage().canUndoLast() && !m_lastStaged->keys().apply().isActive())
             return undoStaging(m_lastStaged->keys().stage(), m_lastStaged->keys().drafts());
-        return emit messageRequested(tr("To undo an earlier write, use “What I changed”."));
+        return emit messageRequested(tr("To undo an earlier write, use Change History."));
     }
     const ChangesView &view =
         **std::ranges::max_element(m_views, {}, [](const ChangesView *one) { return one->undoer().last(); });

@@ -168,17 +168,6 @@ void KeyBrowser::setHeadActions(QAction &create, const QList<QAction *> &more)
     m_head->addWidget(m_listButtons);
 }
 
-void KeyBrowser::setHeads(const std::vector<QWidget *> &heads)
-{
-    for (QWidget *const head : m_heads)
-        head->deleteLater();
-    m_heads = heads;
-    for (size_t i = 0; i < heads.size(); ++i) {
-        m_column->insertWidget(int(i) + 1, heads[i]); // behind the field
-        heads[i]->show();
-    }
-}
-
 void KeyBrowser::connectFeed()
 {
     const LiveFeed *feed = &m_keys.feed();

@@ -70,8 +70,6 @@ public:
     /// Puts a button for `create` beside the field, and one for a menu with the other actions. All are
     /// borrowed.
     void setHeadActions(QAction &create, const QList<QAction *> &more);
-    /// Puts these widgets between the field and the tree. They replace those given before.
-    void setHeads(const std::vector<QWidget *> &heads);
     [[nodiscard]] KeyTarget currentTarget() const;
     /// All selected rows. Of more than 10,000 results only the number is given.
     [[nodiscard]] SelectedKeys selection() const;
@@ -182,7 +180,6 @@ private:
     QWidget *m_listButtons = nullptr;
     QHBoxLayout *m_head = nullptr;
     QVBoxLayout *m_column = nullptr;
-    std::vector<QWidget *> m_heads;
     QTimer m_purge;       // deleted rows are seen to go
     QByteArray m_awaited; // to be shown when it is loaded
     QString m_missingText;

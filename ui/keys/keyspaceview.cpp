@@ -78,7 +78,6 @@ KeySpaceView::KeySpaceView(Session &session, Link &link, ActionRegistry &registr
           },
           this))
     , m_parts(nullptr)
-    , m_left(nullptr)
     , m_actions(new KeyActions(this, m_browser->lists(), m_keys.store(), registry))
     , m_panel(new KeyPanel(link, *m_openKey, *m_actions, *m_target, registry, this))
     , m_tabs(new KeyTabs(*this, *m_openKey, registry))
@@ -117,11 +116,11 @@ void KeySpaceView::buildLayout(ActionRegistry &registry)
     column->addWidget(reasonBar(registry, "keyReason", right));
     column->addWidget(m_panel, 1);
     auto *const left = new QWidget(this);
-    m_left = new QVBoxLayout(left);
-    m_left->setContentsMargins(0, 0, 0, 0);
-    m_left->setSpacing(0);
-    m_left->addWidget(reasonBar(registry, "listReason", left));
-    m_left->addWidget(m_browser, 1);
+    auto *const list = new QVBoxLayout(left);
+    list->setContentsMargins(0, 0, 0, 0);
+    list->setSpacing(0);
+    list->addWidget(reasonBar(registry, "listReason", left));
+    list->addWidget(m_browser, 1);
     m_parts = new ListAndPage(QStringLiteral("keysSplitter"), left, right, this);
     connect(m_parts, &ListAndPage::coversListChanged, back,
             [this, back] { back->setVisible(m_parts->coversList()); });
@@ -261,19 +260,6 @@ void KeySpaceView::rightsChanged()
     m_browser->setLimitedByRights(isLimitedByRights(m_session, m_link));
     m_browser->setRights(isRefused ? QString() : missingText(rights),
                          isRefused ? refusalText(m_session, rights) : QString());
-}
-
-void KeySpaceView::setHeads(const std::vector<QWidget *> &above, const std::vector<QWidget *> &below)
-{
-    for (QWidget *const head : m_heads)
-        head->deleteLater();
-    m_heads = below;
-    m_browser->setHeads(above);
-    for (QWidget *const head : below) {
-        m_left->addWidget(head);
-        head->show();
-    }
-    m_browser->setHasOthers();
 }
 
 void KeySpaceView::takeLayout(const KeySpaceView &other)

@@ -11,11 +11,9 @@
 #include <QWidget>
 
 #include <utility>
-#include <vector>
 
 class QAction;
 class QMenu;
-class QVBoxLayout;
 
 namespace etcdscope {
 
@@ -51,9 +49,6 @@ public:
     [[nodiscard]] int unsavedCount() const;
     [[nodiscard]] Link &link() const { return m_link; }
     [[nodiscard]] KeySpace &keys() const { return m_keys; }
-    /// Heads of all key spaces of the session, this one's among them, above and below the tree. They replace
-    /// those given before; owned by this view from now on.
-    void setHeads(const std::vector<QWidget *> &above, const std::vector<QWidget *> &below);
     /// From now on widths and columns are those of the other one.
     void takeLayout(const KeySpaceView &other);
 
@@ -134,8 +129,6 @@ private:
     KeyBrowser *m_browser;
     Finder *m_finder; // of keys, for the command palette
     ListAndPage *m_parts;
-    QVBoxLayout *m_left;            // browser and the heads below it
-    std::vector<QWidget *> m_heads; // below
     ExternalEditor *m_external = nullptr;
     KeyActions *m_actions;
     KeyPanel *m_panel;

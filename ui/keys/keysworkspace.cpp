@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/keysworkspace.h"
 
+#include "core/edit/openkey.h"
 #include "core/objects/apiserverprefixes.h"
 #include "core/objects/lostnamespaces.h"
 #include "core/session/session.h"
@@ -10,11 +11,12 @@
 #include "ui/keys/keybrowser.h"
 #include "ui/keys/keyspaceview.h"
 #include "ui/keys/search/searchbar.h"
-#include "ui/keys/tree/keyspacehead.h"
 #include "ui/keys/tree/restoredtree.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/apiswitch.h"
 #include "ui/workspace/transferrequest.h"
 
 #include <QJsonArray>
@@ -31,15 +33,22 @@ KeysWorkspace::KeysWorkspace(Session &session, ActionRegistry &registry, QWidget
     : Workspace(parent)
     , m_session(session)
     , m_registry(registry)
+    , m_head(new FrameRow(FrameRow::Kind::Tools, this))
+    , m_api(new ApiSwitch(session, QStringLiteral("keysApi"), m_head))
     , m_stack(new PageStack(this))
 {
     setObjectName(QStringLiteral("keysWorkspace"));
+    m_head->parts().setContentsMargins(12, 0, 8, 1);
+    m_head->parts().addWidget(m_api);
+    m_head->parts().addStretch();
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(0);
+    layout->addWidget(m_head);
     layout->addWidget(m_stack);
     addJoined();
     m_restoreNamespace = registry.add(this, {.id = "keys.restoreNamespace",
-                                             .text = tr("Restore a Namespace…"),
+                                             .text = tr("Restore Namespace…"),
                                              .group = tr("Keys"),
                                              .effect = ActionRegistry::Effect::Reads,
                                              .section = MenuSection::Transfer});
@@ -47,6 +56,10 @@ KeysWorkspace::KeysWorkspace(Session &session, ActionRegistry &registry, QWidget
     connect(this, &Workspace::frontChanged, this, &KeysWorkspace::offerNamespaces);
     offerNamespaces();
     connect(&session, &Session::linkAdded, this, &KeysWorkspace::addJoined);
+    connect(m_api, &ApiSwitch::currentIndexChanged, this, &KeysWorkspace::open);
+    connect(m_api, &ApiSwitch::activated, this, &KeysWorkspace::focusFirst);
+    m_api->followAlways();
+    openWhereKeysAre();
 }
 
 KeysWorkspace::~KeysWorkspace() = default;
@@ -76,7 +89,7 @@ void KeysWorkspace::bringToFront(const QWidget &part)
     const auto view = std::ranges::find_if(
         m_views, [&part](const KeySpaceView *one) { return one == &part || one->isAncestorOf(&part); });
     if (view != m_views.end())
-        open(int(view - m_views.begin()), false);
+        open(int(view - m_views.begin()));
 }
 
 void KeysWorkspace::showItem(const Destination &destination)
@@ -272,38 +285,45 @@ void KeysWorkspace::add(Link &link)
     if (link.api() == Api::V3)
         connect(&ApiServerPrefixes::of(link.keys()), &ApiServerPrefixes::changed, this,
                 &KeysWorkspace::offerNamespaces);
-    if (m_views.size() > 1) {
-        added->takeLayout(openView());
-        makeHeads();
-    }
+    connect(&link.keys().feed(), &LiveFeed::stateChanged, this, &KeysWorkspace::openWhereKeysAre);
+    m_head->setVisible(m_views.size() > 1);
+    if (m_views.size() == 1)
+        return;
+    added->takeLayout(openView());
+    for (KeySpaceView *const view : m_views)
+        view->browser().setHasOthers();
 }
 
-void KeysWorkspace::makeHeads()
+/// Turns to v2 if only v2 has keys. This is decided once, when both are first known, and not against the
+/// user.
+void KeysWorkspace::openWhereKeysAre()
 {
-    for (size_t shown = 0; shown < m_views.size(); ++shown) {
-        std::vector<QWidget *> above;
-        std::vector<QWidget *> below;
-        for (size_t i = 0; i < m_views.size(); ++i) {
-            auto *const head = new KeySpaceHead(m_views[i]->link(),
-                                                i < shown    ? KeySpaceHead::Place::Above
-                                                : i == shown ? KeySpaceHead::Place::Open
-                                                             : KeySpaceHead::Place::Below,
-                                                m_views[shown]);
-            connect(head, &QAbstractButton::clicked, this, [this, i] { open(int(i), true); });
-            (i <= shown ? above : below).push_back(head);
-        }
-        m_views[shown]->setHeads(above, below);
-    }
+    const auto isLive = [](const KeySpaceView *one) {
+        return one->keys().feed().state() == LiveFeed::State::Live;
+    };
+    if (m_views.size() < 2 || !std::ranges::all_of(m_views, isLive) || std::exchange(m_hasSeenKeys, true))
+        return;
+    const auto isEmpty = [](KeySpace &keys) {
+        return keys.index().keyCount() == 0 && keys.index().unreadCount() == 0;
+    };
+    const bool isUsed = m_api->isChosen() || m_past || current().state() != OpenKey::State::Nothing ||
+                        !openView().keys().drafts().newKey().isEmpty();
+    if (isUsed || !isEmpty(m_views.front()->keys()) || isEmpty(m_views.back()->keys()))
+        return;
+    const bool hadFocus = m_stack->isAncestorOf(window()->focusWidget());
+    openKeySpace(m_views.back()->keys());
+    if (hadFocus)
+        focusFirst();
 }
 
 void KeysWorkspace::openKeySpace(const KeySpace &keys)
 {
     const auto view = std::ranges::find(m_views, viewOf(keys));
     if (view != m_views.end())
-        open(int(view - m_views.begin()), false);
+        open(int(view - m_views.begin()));
 }
 
-void KeysWorkspace::open(int number, bool takeFocus)
+void KeysWorkspace::open(int number)
 {
     returnToNow();
     KeySpaceView &before = openView();
@@ -311,10 +331,9 @@ void KeysWorkspace::open(int number, bool takeFocus)
     if (&before != &next) {
         next.takeLayout(before);
         m_stack->setCurrentWidget(&next);
+        m_api->setCurrentIndex(number);
         emit frontChanged();
     }
-    if (takeFocus)
-        next.focusFirst();
 }
 
 WorkspaceSpec keysWorkspace()

@@ -17,6 +17,8 @@ class QStackedWidget;
 namespace etcdscope {
 
 class ActionRegistry;
+class ApiSwitch;
+class FrameRow;
 class KeySpace;
 class KeySpaceView;
 class Link;
@@ -25,9 +27,8 @@ class RestoredTree;
 class Session;
 class TimeTravelPage;
 
-/// The keys of a session. One key space fills it; of several, one is open and the others are heads above and
-/// below its tree, each with its count, state and position, by which they are opened. What is on the right
-/// belongs to the one that is open, and each keeps what it shows while another one is.
+/// The keys of a session. Of several key spaces, the one that the ApiSwitch chooses is open. Each keeps what
+/// it shows while another one is.
 class KeysWorkspace final : public Workspace
 {
     Q_OBJECT
@@ -71,20 +72,23 @@ private:
     void takeQueryOfPast();
     void returnToNow();
     void addJoined();
-    void makeHeads();
+    void openWhereKeysAre();
     [[nodiscard]] QByteArrayList objectPrefixes() const;
     void offerNamespaces();
     void extendMenu(QMenu *menu);
     void restoreNamespace();
-    void open(int number, bool takeFocus);
+    void open(int number);
 
     Session &m_session;
     ActionRegistry &m_registry;
+    FrameRow *m_head;
+    ApiSwitch *m_api;
     QStackedWidget *m_stack;
     QAction *m_restoreNamespace = nullptr; // not a view's, because it also works in the past
     TimeTravelPage *m_past = nullptr;      // in place of m_stack; null = the present is shown
-    std::vector<KeySpaceView *> m_views;   // in the order of their heads
+    std::vector<KeySpaceView *> m_views;   // in the order of Session::links()
     QList<QPointer<RestoredTree>> m_restoring;
+    bool m_hasSeenKeys = false; // of both APIs
 };
 
 /// The entry of the rail, for every session.

@@ -18,8 +18,6 @@ struct StoreFeatures;
 
 /// "v3 keys": the name of a key space, for sessions with several.
 [[nodiscard]] QString spaceName(const KeyStore &store);
-/// "48,213 keys · live at revision 812": the heading of a key space, for sessions with several.
-[[nodiscard]] QString spaceState(Link &link);
 /// "12 s behind", "catching up" or "lag unknown"; empty unless the feed is live but not current.
 [[nodiscard]] QString lagText(const LiveFeed &feed);
 /// Explains lagText(), or why the feed is polling, in sentences.

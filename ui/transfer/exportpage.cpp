@@ -26,6 +26,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/chosenshell.h"
 #include "ui/workspace/driverights.h"
 #include "ui/workspace/savepath.h"
@@ -95,10 +96,10 @@ QList<OfferedFormat> offeredFormats()
                         "the prefix. Leases and TTLs are not kept."),
          nullptr},
         {ExportPage::tr("YAML of decoded values"), "yaml",
-         ExportPage::tr("For reading. Only values that are text can be imported again."), yamlFormat},
+         ExportPage::tr("Human-readable. Only text values can be imported again."), yamlFormat},
         {ExportPage::tr("CSV of decoded values"), "csv",
-         ExportPage::tr("For a spreadsheet. A text that looks like a formula gets an apostrophe in "
-                        "front. Only values that are text can be imported again."),
+         ExportPage::tr("For spreadsheets. Cells that look like formulas are escaped with an apostrophe. "
+                        "Only text values can be imported again."),
          csvFormat},
         {ExportPage::tr("etcdctl script"), isPosix ? "sh" : "ps1",
          isPosix
@@ -108,8 +109,8 @@ QList<OfferedFormat> offeredFormats()
                               "keys without comparing them."),
          [](const FormatRules &) { return scriptFormat(chosenShell()); }},
         {ExportPage::tr("Kubernetes manifests"), "yaml",
-         ExportPage::tr("For kubectl apply: each object without what its cluster has assigned. Secrets are "
-                        "written decrypted, with their values. Other keys are left out."),
+         ExportPage::tr("For kubectl apply, without server-assigned fields. Secrets are written decrypted, "
+                        "with their values. Other keys are skipped."),
          [](const FormatRules &rules) -> std::unique_ptr<ExportFormat> {
              return std::make_unique<ManifestExport>(rules.encryptionKeys());
          }}};
@@ -130,7 +131,7 @@ ExportPage::ExportPage(OpenPlaces &places, Session &session, QWidget *parent)
     , m_plan(new FolderPlanView(this))
     , m_previewParts(new QWidget(this))
     , m_cancel(addButton(tr("Cancel"), "Cancel"))
-    , m_proceed(addButton(tr("Change Files"), "Proceed"))
+    , m_proceed(addButton(tr("Update Files"), "Proceed"))
     , m_export(addButton(tr("Export…"), "Start"))
 {
     m_format->setObjectName(QStringLiteral("exportFormat"));
@@ -154,6 +155,7 @@ ExportPage::ExportPage(OpenPlaces &places, Session &session, QWidget *parent)
     card().add(m_plan);
     setButtonRole(*m_proceed, ButtonRole::Main);
     setButtonRole(*m_export, ButtonRole::Main);
+    placeCancel(*m_cancel);
     connect(m_source, &PlaceForm::changed, this, &ExportPage::refresh);
     connect(m_source, &PlaceForm::changed, this, [this] {
         m_mayReadValues = false;
@@ -243,8 +245,7 @@ void ExportPage::showPreview()
     if (!m_source->problem().isEmpty())
         m_count->setText({});
     else if (waitsForEnter())
-        m_count->setText(tr("To count the keys that match, the values have to be read."),
-                         tr("Count the Keys"));
+        m_count->setText(tr("Counting matches requires reading the values."), tr("Count Keys"));
     else if (outcome)
         m_count->setText(TransferText::count(*outcome), outcome->error ? tr("Count Again") : QString());
     else if (m_preview.isCounting())
@@ -290,10 +291,10 @@ void ExportPage::refresh()
         about += tr("For plain names, add “/” to the prefix.");
     if (const KeySpace *const keys = m_source->keys();
         keys && keys->feed().ranges() != KeyRanges::prefixes({}))
-        about += tr("Keys that this session does not show are left out.");
+        about += tr("Keys outside this session's scope are skipped.");
     if (KeySpace *const keys = m_source->keys(); keys && keys->store().features().explicitDirectories)
         about += isToFolder() || m_source->choice().isFiltered()
-                     ? tr("Empty directories are left out.")
+                     ? tr("Empty directories are skipped.")
                      : tr("Empty directories are exported in addition to the keys.");
     m_about->setText(about.join(u' '));
     m_salvaged->setText(m_source->keys() ? salvagedText(m_source->keys()->store().features().completeness)
@@ -302,7 +303,7 @@ void ExportPage::refresh()
     m_previewParts->setVisible(!isAsking);
     for (QWidget *const part : QList<QWidget *>{m_plan, m_cancel, m_proceed})
         part->setVisible(isAsking);
-    m_proceed->setText(m_plan->changesFiles() ? tr("Change Files") : tr("Keep Files"));
+    m_proceed->setText(m_plan->changesFiles() ? tr("Update Files") : tr("Keep Files"));
     m_export->setVisible(!isWorking() && !isAsking);
     setObjection(*m_export, m_source->problem());
     if (!isWorking())

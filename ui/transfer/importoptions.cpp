@@ -3,6 +3,7 @@
 
 #include "ui/transfer/importtext.h"
 #include "ui/widgets/charsetbox.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QBoxLayout>
@@ -66,6 +67,8 @@ Field *ImportOptions::addField(QBoxLayout &line, const QString &name, const QStr
     } else {
         QLabel *const words = plainLabel(label, this);
         words->setBuddy(field);
+        addColon(*words);
+        addColon(*words);
         m_labels.insert(field, words);
         line.addWidget(words);
     }
@@ -101,7 +104,7 @@ void ImportOptions::addGeneralFields(QBoxLayout &line, const QString &name)
                [this] { m_choice.charset = m_charset->charset(); });
 
     m_nesting = addField<QComboBox>(line, name + QLatin1String("Nesting"), tr("Nested values"));
-    m_nesting->addItems({tr("A key for each leaf"), tr("One key for each top-level name")});
+    m_nesting->addItems({tr("One key per leaf"), tr("One key per top-level name")});
     whenChosen(m_nesting, &QComboBox::currentIndexChanged,
                [this] { m_choice.splitsNested = m_nesting->currentIndex() == 0; });
 
@@ -127,8 +130,8 @@ void ImportOptions::addCheckBoxes(QBoxLayout &line, const QString &name)
     m_guards = addBox("Guards", tr("Remove apostrophes before formulas"), &ImportChoice::removesGuards);
     m_escapes = addBox("Escapes", tr("Backslashes are escapes"), &ImportChoice::unescapes);
     m_literal = addBox("Literal", tr("Keep # and backslashes"), &ImportChoice::isLiteral);
-    m_empties = addBox("Empties", tr("The values are really empty"), &ImportChoice::emptiesKeys);
-    m_empties->setToolTip(tr("Keys that exist then count as changed, and overwriting empties them."));
+    m_empties = addBox("Empties", tr("Import empty values"), &ImportChoice::emptiesKeys);
+    m_empties->setToolTip(tr("Existing keys count as changed, and overwriting empties them."));
 }
 
 void ImportOptions::addTableFields(QBoxLayout &line, const QString &name)
@@ -246,7 +249,7 @@ void ImportOptions::arrange()
 {
     const QScopedValueRollback arranging(m_isArranging, true);
     const std::optional<ImportFormat> format = m_choice.format ? m_choice.format : m_facts.used.format;
-    m_format->setPlaceholderText(format ? ImportText::formatName(*format) : tr("not recognised"));
+    m_format->setPlaceholderText(format ? ImportText::formatName(*format) : tr("not recognized"));
     m_format->setCurrentIndex(format ? m_format->findData(int(*format)) : -1);
 
     offer(m_charset, m_needsCharset || m_choice.charset);

@@ -84,7 +84,7 @@ void addChangedRows(QList<TextRow> &rows, const Difference &difference, const QL
         row.gutter = numbers(line.left, line.right, width);
         rows.append(row);
         if (saysEnding && !bytes.endsWith('\n'))
-            rows.append(headingRow(DiffRows::tr("no line break at the end")));
+            rows.append(headingRow(DiffRows::tr("no newline at end")));
     }
 }
 
@@ -181,7 +181,7 @@ QList<TextRow> unifiedRows(const Difference &difference, qsizetype context, qsiz
     if (rows.size() > fitting) {
         rows.resize(fitting);
         rows.append(headingRow(
-            DiffRows::tr("Only the first %1 lines of the difference are shown.").arg(formatNumber(fitting))));
+            DiffRows::tr("Only the first %1 lines of the diff are shown.").arg(formatNumber(fitting))));
     }
     return rows;
 }

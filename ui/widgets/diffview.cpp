@@ -26,7 +26,7 @@ DiffView::DiffView(QWidget *parent)
     m_summary->setTextFormat(Qt::PlainText);
     m_summary->setWordWrap(true);
     m_rows->setObjectName(QStringLiteral("diffRows"));
-    m_rows->setAccessibleName(tr("Difference"));
+    m_rows->setAccessibleName(tr("Diff"));
     m_rows->setAccessibleDescription(tr("Alt+Down and Alt+Up move between changes."));
     setFirstFocus(*this, m_rows);
     auto *const layout = new QVBoxLayout(this);

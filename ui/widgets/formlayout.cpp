@@ -4,6 +4,7 @@
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 
+#include <QAbstractButton>
 #include <QAbstractScrollArea>
 #include <QBoxLayout>
 #include <QEvent>
@@ -25,6 +26,18 @@ QLabel *labelOf(const QString &text, QWidget *field)
 }
 
 } // namespace
+
+void addColon(QLabel &label)
+{
+    const QString text = label.text();
+    if (text.isEmpty() || QStringView(u":：?？").contains(text.back()))
+        return;
+    QWidget *const field = label.buddy();
+    if (field && field->accessibleName().isEmpty() && !qobject_cast<QLabel *>(field) &&
+        !qobject_cast<QAbstractButton *>(field))
+        field->setAccessibleName(withoutMnemonic(text));
+    label.setText(FieldNote::tr("%1:", "the label of a field").arg(text));
+}
 
 FieldNote::FieldNote(QWidget *field)
     : QLabel(field->parentWidget())
@@ -144,6 +157,8 @@ int FormLayout::nextRow(QLabel *label)
     const int row = m_rows++;
     setRowStretch(row, 0);
     setRowStretch(row + 1, 1);
+    if (label && !label->font().bold()) // a bold one is a heading
+        addColon(*label);
     if (label)
         addWidget(label, row, 0, Qt::AlignLeft | Qt::AlignVCenter);
     return row;

@@ -35,9 +35,12 @@ private:
     Look m_look = Look::Muted;
 };
 
-/// The layout of every form: labels on the left, fields on the right, all rows at the top. A label is hidden
-/// and shown with its field. Replaces QFormLayout, which in Qt 6.4 writes outside its memory when a row with
-/// wrapped text is hidden after it was shown.
+/// Ends the label of a field with a colon, unless it has one. Screen readers get the name without it.
+void addColon(QLabel &label);
+
+/// The layout of every form: labels, each with a colon, on the left, fields on the right, all rows at the
+/// top. A label is hidden and shown with its field. Replaces QFormLayout, which in Qt 6.4 writes outside its
+/// memory when a row with wrapped text is hidden after it was shown.
 class FormLayout final : public QGridLayout
 {
 public:

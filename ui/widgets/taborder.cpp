@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/taborder.h"
 
+#include <QBoxLayout>
+#include <QDialogButtonBox>
 #include <QEvent>
-#include <QLayout>
 #include <QScrollArea>
 #include <QSplitter>
+#include <QStyle>
 #include <QWidgetList>
 
 namespace etcdscope {
@@ -59,6 +61,22 @@ void orderTabsByLayout(QWidget &root)
     collectTabStops(&root, nullptr, stops);
     for (qsizetype i = 1; i < stops.size(); ++i)
         QWidget::setTabOrder(stops[i - 1], stops[i]);
+}
+
+void placeCancel(QWidget &cancel)
+{
+    const int platform = cancel.style()->styleHint(QStyle::SH_DialogButtonLayout, nullptr, &cancel);
+    const bool isLast = platform == QDialogButtonBox::WinLayout || platform == QDialogButtonBox::KdeLayout;
+    const auto rows = cancel.parentWidget()->findChildren<QBoxLayout *>();
+    for (QBoxLayout *const row : rows) {
+        const int first = row->indexOf(&cancel);
+        if (first < 0)
+            continue;
+        if (isLast)
+            row->addItem(row->takeAt(first));
+        for (int i = first + 1; i < row->count(); ++i)
+            QWidget::setTabOrder(row->itemAt(i - 1)->widget(), row->itemAt(i)->widget());
+    }
 }
 
 void setFirstFocus(QWidget &page, QWidget *first)

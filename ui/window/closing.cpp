@@ -73,18 +73,18 @@ public:
     {
         QStringList sentences;
         if (loss.unsaved > 0)
-            sentences += tr("These edits are not kept on this computer and will be lost.");
+            sentences += tr("These edits are not saved on this computer and will be lost.");
         if (loss.stopsWriting)
             sentences +=
-                tr("An operation that is stopped now stays half done. Only a copy may be continued later.");
+                tr("Stopping an operation now leaves it half done. Only a copy may be resumed later.");
         else if (!loss.jobs.isEmpty())
-            sentences += tr("Closing stops this work, which changes nothing in the cluster. An unfinished "
-                            "export or snapshot leaves no file.");
+            sentences += tr("Closing stops these operations, which change nothing in the cluster. An "
+                            "unfinished export or snapshot leaves no file.");
         if (loss.claims > 0)
-            sentences += tr("Locks and candidates are released when you close. If that fails, they end with "
-                            "their TTL. Without a TTL, somebody has to remove them.");
+            sentences += tr("Locks and candidates are released when you close. If that fails, they expire "
+                            "with their TTL. Without a TTL, they must be removed manually.");
         if (loss.leases > 0)
-            sentences += tr("A lease that nobody keeps alive expires, and its keys are deleted.");
+            sentences += tr("Without keep-alives, a lease expires and its keys are deleted.");
         return sentences.join(QLatin1Char('\n'));
     }
     static QString goOn(const ClosingLoss &loss)

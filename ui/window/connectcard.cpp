@@ -195,7 +195,7 @@ void ConnectCard::readCommand(ProfileImport read)
     }
     QStringList remarks = importLines(read, maxUnusedOnCard);
     if (!m_password.isEmpty())
-        remarks += tr("The text is covered because it has a password or a token.");
+        remarks += tr("The text is masked because it contains a password or token.");
     offer(remarks.join(u'\n'), [this, read] { emit commandEntered(read); });
 }
 

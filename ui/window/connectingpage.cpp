@@ -92,7 +92,7 @@ void ConnectingPage::showState(const Session &session)
                                                : tr("Detecting the API…"));
         break;
     case Session::State::Retrying:
-        m_view->setContent(tr("Not connected to %1").arg(endpoint), why(), tr("&Try Again"));
+        m_view->setContent(tr("Not connected to %1").arg(endpoint), why(), tr("Re&try"));
         break;
     case Session::State::Closed:
         m_view->setContent(tr("Disconnected"), tr("The connection to %1 is closed.").arg(endpoint),

@@ -46,7 +46,7 @@ DecryptionAction::DecryptionAction(SessionView &view, ActionRegistry &actions)
                                  .group = SessionView::tr("Session"),
                                  .section = MenuSection::Session}))
 {
-    ActionRegistry::setUnavailable(m_stop, tr("No EncryptionConfiguration is chosen."));
+    ActionRegistry::setUnavailable(m_stop, tr("No EncryptionConfiguration is selected."));
     connect(m_stop, &QAction::triggered, this, [this] {
         if (Preferences *const preferences = preferencesToDecrypt(m_view.session()))
             preferences->chooseEncryptionFile({});
@@ -88,7 +88,7 @@ void DecryptionAction::tell(Preferences &preferences)
 {
     const Preferences::EncryptionFile &file = preferences.encryptionFile();
     ActionRegistry::setUnavailableIf(m_stop,
-                                     {{file.path.isEmpty(), tr("No EncryptionConfiguration is chosen.")}});
+                                     {{file.path.isEmpty(), tr("No EncryptionConfiguration is selected.")}});
     m_view.messages().dismiss(encryptionTopic);
     if (!file.attempt.isEmpty() && !file.error)
         return; // it is being read
@@ -110,12 +110,12 @@ void DecryptionAction::tell(Preferences &preferences)
         const auto count =
             std::ranges::count_if(keys ? keys->names() : QList<EncryptedBy>(),
                                   [](const EncryptedBy &name) { return name.provider != "kms"; });
-        m_view.messages().show(encryptionTopic,
-                               {.text = tr("Encrypted objects are tried with the %Ln key(s) in %1. Keys stay "
-                                           "in memory until this tab is closed.",
-                                           nullptr, int(count))
-                                            .arg(QFileInfo(file.path).fileName()),
-                                .buttons = {stop}});
+        m_view.messages().show(
+            encryptionTopic,
+            {.text = tr("Decrypting with the %Ln key(s) in %1. Keys stay in memory until this tab is closed.",
+                        nullptr, int(count))
+                         .arg(QFileInfo(file.path).fileName()),
+             .buttons = {stop}});
     }
 }
 

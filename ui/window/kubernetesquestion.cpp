@@ -44,7 +44,7 @@ public:
         switch (effect) {
         case ApiServerEffect::Unreadable:
             return tr("The new value is not an object as the API server stores it. If the API server cannot "
-                      "read it, listing this kind of object fails until the key is mended or deleted.");
+                      "read it, listing this kind of object fails until the key is fixed or deleted.");
         case ApiServerEffect::BoundToKey:
             return tr(
                 "This value can be decrypted only under the name that it was stored with, and only with "
@@ -76,14 +76,13 @@ public:
             return tr("The API server announces the object as deleted, without waiting for finalizers. "
                       "Controllers remove what belongs to it, and Undo does not create that again.");
         case ApiServerEffect::RejectedGone:
-            return tr("The chosen EncryptionConfiguration does not decrypt this value. If the API server "
-                      "uses that file, listing this kind of object fails, and deleting the key mends that. "
-                      "If it has another key that fits, it announces the object as deleted, and controllers "
-                      "remove what belongs to it.");
+            return tr("The selected EncryptionConfiguration does not decrypt this value. If the API server "
+                      "uses that file, listing this kind of object fails, and deleting the key fixes that. "
+                      "If it has another key that matches, it announces the object as deleted, and "
+                      "controllers remove what belongs to it.");
         case ApiServerEffect::Expires:
-            return tr(
-                "etcd deletes the object when its time is up, without waiting for finalizers, unless the "
-                "API server writes it again before.");
+            return tr("etcd deletes the object when its TTL expires, without waiting for finalizers, unless "
+                      "the API server rewrites it first.");
         case ApiServerEffect::Changed:
             return tr("The API server serves the change without validating it, and controllers act on it. If "
                       "it cannot read a field, listing this kind of object fails.");
@@ -102,8 +101,8 @@ public:
         for (const auto &[effect, finding] : effects.findings()) {
             QStringList lines{keys(finding)};
             if (!finding.isInUsualPlace)
-                lines += tr("This is not where an API server usually keeps its objects. The following holds "
-                            "only if one uses this prefix.");
+                lines += tr("This is not the usual prefix of an API server. The following applies only if "
+                            "one uses it.");
             lines += finding.defect.isEmpty() ? consequence(effect) : finding.defect;
             const bool isEncryptedGone =
                 effect == ApiServerEffect::EncryptedGone || effect == ApiServerEffect::RejectedGone;
@@ -118,8 +117,8 @@ public:
             paragraphs += tr("The API server reuses the lease of Events for a while. Until it takes another, "
                              "new Events may fail.");
         if (effects.isPartial)
-            paragraphs += tr("Not all keys were examined, so there may be more. Your answer holds for them "
-                             "too, but a copy or an import asks again if it finds worse.");
+            paragraphs += tr("Not all keys were checked, so there may be more. Your answer applies to them "
+                             "too, but a copy or import asks again if it finds a greater risk.");
         // kubectl cannot delete what the API server cannot read.
         if (effects.findings().size() > 1 || !effects.findings().contains(ApiServerEffect::RejectedGone))
             paragraphs +=

@@ -26,7 +26,7 @@ LinkPrompt::LinkPrompt(const EtcdLink &link, const QString &production, QWidget 
     setObjectName(QStringLiteral("linkPrompt"));
     setAttribute(Qt::WA_DeleteOnClose);
     setIcon(QMessageBox::Question);
-    setWindowTitle(tr("Open a Link"));
+    setWindowTitle(tr("Open Link"));
     QStringList hosts;
     const auto urls = link.endpoints.urls();
     for (const QUrl &url : urls)

@@ -71,8 +71,8 @@ RecoveryBars::RecoveryBars(const SnapshotInfo &files, QWidget *parent)
     if (member) {
         addRequests(facts, *member);
         if (member->isInUse)
-            offer(addBar("session.inUse", Severity::Warning, MemberFilesText::inUse(*member)),
-                  tr("Read Again"), "session.readAgain", facts.choice);
+            offer(addBar("session.inUse", Severity::Warning, MemberFilesText::inUse(*member)), tr("Reload"),
+                  "session.readAgain", facts.choice);
     } else {
         lookForLog(facts.path);
     }
@@ -87,7 +87,7 @@ void RecoveryBars::lookForLog(const QString &database)
             if (folder.isEmpty())
                 return;
             MessageBar &bar = addBar("session.logBeside", Severity::Note, LossText::logBeside());
-            connect(bar.addButton(tr("Open the Data Directory"), QStringLiteral("session.openDataDirectory")),
+            connect(bar.addButton(tr("Open Data Directory"), QStringLiteral("session.openDataDirectory")),
                     &QPushButton::clicked, this, [this, folder] { openAsTab(*this, folder); });
         });
 }
@@ -112,7 +112,7 @@ void RecoveryBars::addLoss(const SnapshotFacts &facts, const MemberFiles *member
     }
     RecoveryChoice searching = facts.choice;
     searching.readsLoosePages = !facts.choice.readsLoosePages;
-    offer(bar, searching.readsLoosePages ? tr("Search Unused Pages") : tr("Leave Out Unused Pages"),
+    offer(bar, searching.readsLoosePages ? tr("Search Unused Pages") : tr("Exclude Unused Pages"),
           "session.unusedPages", searching);
 }
 
@@ -122,10 +122,9 @@ void RecoveryBars::addRequests(const SnapshotFacts &facts, const MemberFiles &me
     const LogReplay::Reach agreed = member.replay->reachOf(Apply::Agreed);
     if (member.canBeRebuilt && !facts.choice.ignoresDatabase)
         offer(addBar("session.rebuildable", Severity::Note,
-                     tr("The write-ahead log begins with the first entry, so the keys can be rebuilt from "
-                        "it, as far as it can be applied.")),
-              tr("Rebuild from the Log"), "session.rebuild",
-              {.apply = Apply::Agreed, .ignoresDatabase = true});
+                     tr("The WAL starts at its first entry, so the keys can be rebuilt from it as far as it "
+                        "can be replayed.")),
+              tr("Rebuild from WAL"), "session.rebuild", {.apply = Apply::Agreed, .ignoresDatabase = true});
     RecoveryChoice other = facts.choice;
     if (facts.appliedRequests > 0) {
         const bool hasUnagreed = facts.appliedRequests > agreed.requests;
@@ -134,12 +133,12 @@ void RecoveryBars::addRequests(const SnapshotFacts &facts, const MemberFiles &me
         bar.setClosable(false);
         other.apply = Apply::None;
         other.ignoresDatabase = false;
-        offer(bar, tr("Show the Database Alone"), "session.databaseAlone", other);
+        offer(bar, tr("Show Database Only"), "session.databaseAlone", other);
     } else if (agreed.revision > facts.position.value && member.faults.empty()) {
         // With a fault, the tab opens on Cluster, which says this.
         other.apply = Apply::Agreed;
         offer(addBar("session.lacking", Severity::Note,
-                     tr("The write-ahead log has %Ln agreed request(s) that the database lacks.", nullptr,
+                     tr("The WAL has %Ln committed request(s) that the database lacks.", nullptr,
                         int(agreed.requests))),
               tr("Apply in Memory"), "session.applyAgreed", other);
     }
@@ -147,7 +146,7 @@ void RecoveryBars::addRequests(const SnapshotFacts &facts, const MemberFiles &me
 
 void RecoveryBars::addProgress()
 {
-    const QString text = tr("Reading the files again…");
+    const QString text = tr("Reloading the files…");
     m_progress->setObjectName(QStringLiteral("session.readingProgress"));
     m_progress->setAccessibleName(text);
     m_progress->setTextVisible(false);

@@ -53,7 +53,7 @@ void SessionView::showRefusedLogin(const Error &error)
     const QString &token = m_session->settings().login.token;
     QString text;
     if (!token.isEmpty() && error.v2Code != 0)
-        text = tr("The v2 API takes no token. Sign in with a user name and password.");
+        text = tr("The v2 API does not accept tokens. Sign in with a user name and password.");
     else if (!token.isEmpty())
         text = tr("%1 Sign in with a new one.", "why a token is refused").arg(refusedTokenText(token));
     else if (user.isEmpty())
@@ -135,7 +135,7 @@ void SessionView::askAboutOtherCluster()
                         ? tr("It has the same cluster ID, but other members or data.")
                         : tr("Its cluster ID is %1. This tab was opened on %2.")
                               .arg(QString::number(other, 16), QString::number(identity.id(), 16)),
-         .buttons = {{.text = tr("Switch to It, Read-Only"),
+         .buttons = {{.text = tr("Switch as Read-Only"),
                       .objectName = QStringLiteral("session.switchCluster"),
                       .clicked = [this, other] { m_session->switchToCluster(other); }}}});
 }
@@ -148,22 +148,22 @@ void SessionView::sayTunnelTrouble()
                         m_session->tunnel()->state() != Tunnel::State::Up;
     QString text;
     if (isDown)
-        text = (failure->mayPass() ? tr("The tunnel is down, and Etcdscope starts it again. %1", "why")
+        text = (failure->mayPass() ? tr("The tunnel is down and is being restarted. %1", "why")
                                    : tr("The tunnel is down. %1", "why"))
                    .arg(tunnelText(*failure));
     if (std::exchange(m_tunnelTrouble, text) == text)
         return;
     if (!isDown)
         return m_messages->dismiss(topic::tunnel);
-    m_messages->show(topic::tunnel,
-                     {.severity = failure->mayPass() ? Severity::Warning : Severity::Critical,
-                      .text = text,
-                      .buttons = {{.text = tr("Try Again"),
-                                   .objectName = QStringLiteral("session.restartTunnel"),
-                                   .clicked = [this] {
-                                       m_tunnelTrouble.reset(); // the same failure is news then
-                                       m_session->refresh();
-                                   }}}});
+    m_messages->show(
+        topic::tunnel,
+        {.severity = failure->mayPass() ? Severity::Warning : Severity::Critical,
+         .text = text,
+         .buttons = {
+             {.text = tr("Retry"), .objectName = QStringLiteral("session.restartTunnel"), .clicked = [this] {
+                  m_tunnelTrouble.reset(); // the same failure is news then
+                  m_session->refresh();
+              }}}});
 }
 
 void SessionView::showRefusingMember(const QUrl &endpoint, const Error &error)
@@ -246,7 +246,7 @@ void SessionView::showAlarmRefusal(const Operation &operation)
         {.severity = Severity::Critical,
          .text = tr("The cluster refuses writes because of the alarm %1.").arg(QLatin1String(alarm)),
          .details = operation.error->toString(),
-         .buttons = {{.text = tr("Show the Way Out"),
+         .buttons = {{.text = tr("How to Fix"),
                       .objectName = QStringLiteral("session.showAlarm"),
                       .clicked = [this] { showFindings(); }}}});
 }
@@ -256,15 +256,13 @@ void SessionView::showChecksum()
     const SnapshotInfo::Checksum checksum = m_session->snapshot()->checksum();
     if (checksum == SnapshotInfo::Checksum::Fits)
         return;
-    m_messages->show(
-        topic::checksum,
-        {.severity = Severity::Warning,
-         .text =
-             checksum == SnapshotInfo::Checksum::Differs
-                 ? tr("This snapshot is damaged: its SHA-256 checksum does not fit. Keys and values may be "
-                      "wrong, and etcd will refuse to restore it.")
-                 : tr("The checksum of this snapshot is unchecked, because the file has changed or cannot "
-                      "be read to its end.")});
+    m_messages->show(topic::checksum,
+                     {.severity = Severity::Warning,
+                      .text = checksum == SnapshotInfo::Checksum::Differs
+                                  ? tr("This snapshot is damaged (SHA-256 checksum mismatch): keys and "
+                                       "values may be wrong, and etcd will refuse to restore it.")
+                                  : tr("The checksum of this snapshot was not verified, because the file has "
+                                       "changed or cannot be read to its end.")});
     updateNow();
 }
 
@@ -283,10 +281,10 @@ void SessionView::offerToOpenAgain(const QString &savedAs)
     m_messages->show(
         topic::settings,
         {.text = savedAs.isEmpty()
-                     ? tr("The connection “%1” was changed. Open it again to use the new settings.")
+                     ? tr("The connection “%1” was changed. Reopen it to use the new settings.")
                            .arg(m_session->name())
-                     : tr("Saved as “%1”. This tab keeps its settings until you open it again.").arg(savedAs),
-         .buttons = {{.text = tr("Open Again"),
+                     : tr("Saved as “%1”. This tab keeps its settings until you reopen it.").arg(savedAs),
+         .buttons = {{.text = tr("Reopen"),
                       .objectName = QStringLiteral("session.openAgain"),
                       .clicked = [this] { emit openAgainRequested(); }}}});
 }
@@ -302,7 +300,7 @@ void SessionView::showGap(Api api, Position from, Position to)
     constexpr qint64 leap = 100'000'000;
     const QString cause =
         api == Api::V3 && to.value - from.value >= leap
-            ? u' ' + tr("A leap of this size can come from a backup that was restored with --bump-revision.")
+            ? u' ' + tr("A jump of this size can come from a backup that was restored with --bump-revision.")
             : QString();
     m_messages->show(topic::history,
                      {.text = text.arg(formatNumber(from.value), formatNumber(to.value)) + cause});
@@ -322,10 +320,9 @@ void SessionView::proposeLoadingOnDemand(const LiveFeed &feed)
         return m_messages->dismiss(topic::size);
     m_messages->show(
         topic::size,
-        {.text = tr("Loading all %1 keys needs more than %2 of memory, and keeps the server busy. "
-                    "You can load only the folders that you open.")
+        {.text = tr("Loading all %1 keys needs more than %2 of memory and keeps the server busy.")
                      .arg(formatNumber(keys), formatSize(keys * leastKeyBytes)),
-         .buttons = {{.text = tr("Load Folders When Opened"),
+         .buttons = {{.text = tr("Load Folders on Demand"),
                       .objectName = QStringLiteral("session.loadOnDemand"),
                       .clicked = [this] { m_session->setLoadMode(LoadMode::OnDemand); }}}});
 }

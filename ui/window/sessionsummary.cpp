@@ -85,8 +85,8 @@ QString silentText(Api api, Position position, qint64 silence)
 {
     const QString number = formatNumber(position.value);
     const QString age = formatDuration(std::chrono::milliseconds(silence));
-    return api == Api::V2 ? SessionWords::tr("index %1, last heard %2 ago").arg(number, age)
-                          : SessionWords::tr("r %1, last heard %2 ago", "a revision").arg(number, age);
+    return api == Api::V2 ? SessionWords::tr("index %1, last response %2 ago").arg(number, age)
+                          : SessionWords::tr("r %1, last response %2 ago", "a revision").arg(number, age);
 }
 
 void describeSnapshot(SpaceWords &words, const SnapshotInfo &snapshot)
@@ -128,7 +128,7 @@ void describeLive(SpaceWords &words, Link &link)
         words.level = Level::Warning;
         words.state = silentText(words.api, position, silence);
         words.detail =
-            pulse.error() ? errorText(*pulse.error()) : SessionWords::tr("The server has stopped answering.");
+            pulse.error() ? errorText(*pulse.error()) : SessionWords::tr("The server is not responding.");
     } else if (!feed.isCurrent()) {
         words.level = feed.lag().isBehind() || feed.lag().isUnknown() ? Level::Warning : Level::Busy;
         words.state = (words.api == Api::V2 ? SessionWords::tr("index %1, %2", "an index, the lag")
@@ -323,13 +323,13 @@ void describeEdits(SessionSummary &summary, const Session &session)
     if (lost > 0) {
         summary.unsaved = SessionWords::tr("%n unsaved edit(s), only in this window", nullptr, kept + lost);
         summary.unsavedDetail = losesOnlySecrets
-                                    ? SessionWords::tr("Edits with secrets are not kept on disk. They are lost "
-                                                       "if Etcdscope or the computer crashes.")
-                                    : SessionWords::tr("This session does not keep edits on disk. They are "
+                                    ? SessionWords::tr("Edits with secrets are not saved to disk. They are "
+                                                       "lost if Etcdscope or the computer crashes.")
+                                    : SessionWords::tr("This session does not save edits to disk. They are "
                                                        "lost if Etcdscope or the computer crashes.");
     } else if (kept > 0) {
         summary.unsaved = SessionWords::tr("%n unsaved edit(s)", nullptr, kept);
-        summary.unsavedDetail = SessionWords::tr("They are also kept on disk and come back after a restart.");
+        summary.unsavedDetail = SessionWords::tr("They are backed up on disk and restored after a restart.");
     }
 }
 
@@ -358,7 +358,7 @@ QString endpointWithRole(const Session &session)
         return SessionWords::tr("%1 (learner)", "an endpoint").arg(endpoint);
     return status->leaderId == status->memberId
                ? SessionWords::tr("%1 (leader)", "an endpoint").arg(endpoint)
-               : SessionWords::tr("%1 (follower, %2 leads)", "an endpoint, a member")
+               : SessionWords::tr("%1 (follower, leader is %2)", "an endpoint, a member")
                      .arg(endpoint, shortName(link->memberName(status->leaderId).toUtf8()));
 }
 

@@ -95,6 +95,7 @@ SessionView::SessionView(std::unique_ptr<Session> session, std::vector<Workspace
     , m_group(new QActionGroup(this))
 {
     setObjectName(QStringLiteral("session"));
+    MessageBar::showOneAtATime(*this);
     loadFonts(font());
     buildLayout();
     buildEntries(std::move(workspaces), actions);
@@ -258,7 +259,7 @@ void SessionView::setKept(bool kept)
     m_connecting->setEditable(kept);
     ActionRegistry::setUnavailableIf(
         m_keep, {{m_session->snapshot() != nullptr, tr("A snapshot cannot be saved as a connection.")},
-                 {m_session->settings().isTemporary, tr("The playground ends with its tab.")},
+                 {m_session->settings().isTemporary, tr("The playground is deleted when its tab is closed.")},
                  {kept, tr("This connection is already saved.")}});
     updateNow();
 }
@@ -361,7 +362,7 @@ void SessionView::buildSessionActions(ActionRegistry &actions)
                                    .shortcuts = {QKeySequence(Qt::Key_F5)},
                                    .section = MenuSection::Session});
     m_pinLog = actions.add(this, {.id = "session.pinLog",
-                                  .text = tr("Log &Below"),
+                                  .text = tr("Show Log &Below"),
                                   .group = tr("View"),
                                   .shortcuts = {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_L)},
                                   .section = MenuSection::Panels});
@@ -425,6 +426,7 @@ void SessionView::followSession()
 void SessionView::adopt(Entry &entry, Workspace *workspace)
 {
     entry.workspace = workspace;
+    MessageBar::showOneAtATime(*workspace);
     m_stack->addWidget(workspace);
     m_settings.beginGroup(QStringLiteral("layout"));
     restoreLayout(*workspace, m_settings);

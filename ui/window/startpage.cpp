@@ -59,6 +59,7 @@ StartPage::StartPage(QWidget *parent)
     setObjectName(QStringLiteral("start"));
     m_waiting->setObjectName(QStringLiteral("start.waiting"));
     m_waiting->setClosable(false);
+    MessageBar::showOneAtATime(*this);
     m_hero = buildHero();
     buildFileCard();
     m_cards->setSpacing(startGap);
@@ -114,7 +115,7 @@ QWidget *StartPage::buildHero()
 
 void StartPage::buildFileCard()
 {
-    m_fileCard = new StartCard(Glyph::File, tr("Open a File"), QStringLiteral("start.fileNote"), m_content);
+    m_fileCard = new StartCard(Glyph::File, tr("Open File"), QStringLiteral("start.fileNote"), m_content);
     m_file = cardButton("start.file", tr("Choose File…"), *m_fileCard);
     m_folder = cardButton("start.folder", tr("Choose Folder…"), *m_fileCard);
     m_folder->setToolTip(tr("The data directory of a stopped member, or files to import as keys"));
@@ -208,9 +209,8 @@ void StartPage::setFileReading(const QString &name, double share, bool isUnpacki
     const bool hadFocus = m_fileCancel->hasFocus();
     m_fileCard->setNote(isReading ? (isUnpacking ? tr("Unpacking %1…") : tr("Reading %1…"))
                                         .arg(fontMetrics().elidedText(name, Qt::ElideMiddle, 160))
-                                  : tr("A snapshot, a data directory, keys to import, a recording or logs of "
-                                       "etcd. You can also drop "
-                                       "it on this window."));
+                                  : tr("A snapshot, a data directory, keys to import, a recording or etcd "
+                                       "logs. You can also drop it on this window."));
     m_fileProgress->setValue(int(share * m_fileProgress->maximum()));
     m_fileProgress->setVisible(isReading);
     m_fileCancel->setVisible(isReading);

@@ -118,7 +118,7 @@ WorkspaceRail::WorkspaceRail(QWidget *parent)
     , m_layout(new QVBoxLayout(this))
 {
     setObjectName(QStringLiteral("session.rail"));
-    setAccessibleName(tr("Workspaces"));
+    setAccessibleName(tr("Pages"));
     m_group->setExclusive(true);
     m_layout->setContentsMargins(0, 4, 4, 4);
     m_layout->setSpacing(2);

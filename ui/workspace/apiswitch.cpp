@@ -7,10 +7,17 @@
 #include "ui/widgets/taborder.h"
 
 #include <QButtonGroup>
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QToolButton>
 
 namespace etcdscope {
+
+namespace {
+
+constexpr const char *chosenApiProperty = "chosenApi"; // of the session
+
+} // namespace
 
 ApiSwitch::ApiSwitch(Session &session, const QString &name, QWidget *parent)
     : QWidget(parent)
@@ -29,7 +36,39 @@ ApiSwitch::ApiSwitch(Session &session, const QString &name, QWidget *parent)
             return;
         setFirstFocus(*this, m_buttons->button(index));
         emit currentIndexChanged(index);
+        m_session.setProperty(chosenApiProperty, index);
     });
+    connect(m_buttons, &QButtonGroup::idClicked, this, &ApiSwitch::activated);
+    session.installEventFilter(this);
+}
+
+void ApiSwitch::followAlways()
+{
+    m_followsAlways = true;
+    follow();
+}
+
+bool ApiSwitch::isChosen() const
+{
+    return m_session.property(chosenApiProperty).isValid();
+}
+
+void ApiSwitch::follow()
+{
+    if (isChosen() && (m_followsAlways || isEnabled()))
+        setCurrentIndex(m_session.property(chosenApiProperty).toInt());
+}
+
+void ApiSwitch::showEvent(QShowEvent *)
+{
+    follow();
+}
+
+bool ApiSwitch::eventFilter(QObject *, QEvent *event)
+{
+    if (event->type() == QEvent::DynamicPropertyChange && (m_followsAlways || isVisible()))
+        follow();
+    return false;
 }
 
 void ApiSwitch::addButtons()
@@ -39,7 +78,8 @@ void ApiSwitch::addButtons()
         const bool isV2 = links[size_t(index)]->api() == Api::V2;
         auto *const button = new QToolButton(this);
         button->setObjectName(objectName() + QLatin1String(isV2 ? "V2" : "V3"));
-        button->setToolTip(tr("The v2 and the v3 API of etcd each have their own keys and users."));
+        button->setToolTip(
+            tr("The v2 and v3 APIs have separate keys and users. The choice applies to this tab."));
         button->setCheckable(true);
         button->setChecked(index == 0);
         if (index == 0)
@@ -65,9 +105,14 @@ int ApiSwitch::currentIndex() const
 
 void ApiSwitch::setCurrentIndex(int index)
 {
-    addButtons(); // the caller may have heard of a new link first
-    if (QAbstractButton *const button = m_buttons->button(index))
-        button->setChecked(true);
+    if (!m_buttons->button(index))
+        addButtons(); // the caller may have heard of a new link first
+    QAbstractButton *const button = m_buttons->button(index);
+    if (!button)
+        return;
+    button->setChecked(true);
+    if (isChosen()) // this switch may not have caught up
+        m_session.setProperty(chosenApiProperty, index);
 }
 
 void ApiSwitch::setCount(int index, qint64 count)

@@ -45,6 +45,7 @@ bool FormKeys::eventFilter(QObject *, QEvent *event)
 void askToDiscard(MessageBar &bar, const std::function<void()> &discard)
 {
     bar.showMessage(Severity::Warning, FormKeys::tr("Discard what you typed?"));
+    bar.markAsQuestion();
     QPushButton *const keep = bar.addButton(FormKeys::tr("Keep Editing"), QStringLiteral("keepEditing"));
     QPushButton *const lose = bar.addButton(FormKeys::tr("Discard"), QStringLiteral("discardTyped"));
     QObject::connect(keep, &QPushButton::clicked, &bar, &MessageBar::dismiss);

@@ -209,7 +209,7 @@ QString RecoveredKeysBar::stateIn(Session &cluster) const
     if (m_keys.size() == 1)
         return (lacking > 0 ? tr("%1 does not have this key.") : tr("%1 has this key.")).arg(cluster.name());
     return lacking == 0 ? tr("%1 has all these keys.").arg(cluster.name())
-                        : tr("%1 lacks %2 of these keys.").arg(cluster.name(), formatNumber(lacking));
+                        : tr("%1 is missing %2 of these keys.").arg(cluster.name(), formatNumber(lacking));
 }
 
 void RecoveredKeysBar::askToSave()
@@ -261,7 +261,7 @@ QString RecoveredKeysBar::cautionsOf(const QList<RecoveredKey> &keys)
     if (const auto uncertain = int(std::ranges::count_if(keys, &RecoveredKey::isUncertain)); uncertain > 0)
         sentences += tr("%Ln value(s) are uncertain. Check them before you use them.", nullptr, uncertain);
     if (const auto leased = int(std::ranges::count_if(keys, &RecoveredKey::hadLease)); leased > 0)
-        sentences += tr("%Ln key(s) had a lease, which does not come back.", nullptr, leased);
+        sentences += tr("%Ln key(s) had a lease, which is not restored.", nullptr, leased);
     return sentences.join(u' ');
 }
 
@@ -316,7 +316,8 @@ void RecoveredKeysBar::stage(const QList<RecoveredKey> &keys, Session &cluster, 
 {
     if (changes.isEmpty())
         return m_message->showMessage(
-            Severity::Note, tr("Nothing was staged, because %1 has the same already.").arg(cluster.name()));
+            Severity::Note,
+            tr("Nothing was staged, because %1 already has the same values.").arg(cluster.name()));
     const qsizetype leftOut = addUnstaged(cluster.firstLink()->keys().stage(), changes);
     const QString staged = tr("Staged %Ln key(s).", nullptr, int(changes.size()));
     RecoveredKeys taken = keys;
@@ -324,7 +325,7 @@ void RecoveredKeysBar::stage(const QList<RecoveredKey> &keys, Session &cluster, 
     QString cautions = cautionsOf(taken);
     if (leftOut > 0)
         cautions +=
-            u' ' + tr("Left out %Ln key(s) with a staged change. Apply or discard what is staged first.",
+            u' ' + tr("Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.",
                       nullptr, int(leftOut));
     const QString said = QString(staged + u' ' + cautions).simplified();
     m_message->showMessage(cautions.isEmpty() ? Severity::Note : Severity::Warning, said);

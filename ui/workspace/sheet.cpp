@@ -7,6 +7,7 @@
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
 #include "ui/workspace/confirmationfield.h"
 #include "ui/workspace/formkeys.h"
 #include "ui/workspace/problemlist.h"
@@ -17,6 +18,7 @@
 #include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QLineEdit>
 #include <QPushButton>
 
 namespace etcdscope {
@@ -33,6 +35,7 @@ Sheet::Sheet(WriteTarget &target, const QString &name, Kind kind, QWidget *paren
 {
     setAccessibleRole(*this, QAccessible::Grouping, m_title); // the question is spoken before its button
     makeBold(m_title);
+    MessageBar::showAll(*this); // each warning counts for the answer
     m_back->setObjectName(name + QStringLiteral("Cancel"));
     m_back->setAutoDefault(false);
     m_confirm->setObjectName(name + QStringLiteral("Confirm"));
@@ -40,6 +43,7 @@ Sheet::Sheet(WriteTarget &target, const QString &name, Kind kind, QWidget *paren
     setButtonRole(*m_confirm, ButtonRole::Main);
     m_card->buttons().addWidget(m_back);
     m_card->buttons().addWidget(m_confirm);
+    placeCancel(*m_back);
     add(new TargetHeader(target, this));
     add(m_title);
     add(m_loss);
@@ -75,6 +79,7 @@ void Sheet::add(QLayout *part)
 void Sheet::add(ConfirmationField *confirmation)
 {
     m_confirmation = confirmation;
+    confirmation->installEventFilter(this);
     add(static_cast<QWidget *>(confirmation));
     connect(confirmation, &ConfirmationField::changed, this, &Sheet::check);
 }
@@ -106,7 +111,7 @@ QPushButton *Sheet::addStageButton(const QString &name)
 {
     QPushButton *const button = addSideButton(tr("Stage"), name + QStringLiteral("Stage"));
     new StageKey(*this, *button);
-    button->setToolTip(tr("Collects this in Changes. Nothing is written yet."));
+    button->setToolTip(tr("Stages this in Changes. Nothing is written yet."));
     return button;
 }
 
@@ -188,9 +193,17 @@ void Sheet::keyPressEvent(QKeyEvent *event)
         QWidget::keyPressEvent(event);
 }
 
-/// A button of the sheet may appear just where the user has double-clicked to open it.
 bool Sheet::eventFilter(QObject *watched, QEvent *event)
 {
+    // A field that must be filled in is as safe a place for the focus as Cancel. It can appear later.
+    const bool mayAsk = (watched == m_confirmation && event->type() == QEvent::Show) ||
+                        (watched == m_back && event->type() == QEvent::FocusIn &&
+                         static_cast<QFocusEvent *>(event)->reason() == Qt::OtherFocusReason);
+    if (mayAsk && m_confirmation && !m_confirmation->isSatisfied() && window()->focusWidget() == m_back) {
+        m_confirmation->findChild<QLineEdit *>()->setFocus(Qt::OtherFocusReason);
+        return watched == m_back;
+    }
+    // A button of the sheet may appear just where the user has double-clicked to open it.
     return ((watched == m_confirm || watched == m_back) && event->type() == QEvent::MouseButtonDblClick) ||
            QWidget::eventFilter(watched, event);
 }

@@ -18,7 +18,7 @@ struct ProblemReport;
 class WriteTarget;
 
 /// The Card for every question that comes before a change. From top to bottom: the environment of the
-/// cluster, a title, the parts that the question adds, and two buttons. The first button cancels.
+/// cluster, a title, the parts that the question adds, and two buttons. One of them cancels.
 ///
 /// The keyboard works the same everywhere:
 /// - Escape leaves the sheet. What was typed is kept: see setAside().

@@ -18,7 +18,7 @@ TimeToLiveField::TimeToLiveField(bool mayBeEmpty, QWidget *parent)
     setInsertPolicy(QComboBox::NoInsert);
     setCompleter(nullptr); // "1" is not meant to become "1 min"
     setAccessibleName(tr("TTL"));
-    setToolTip(tr("For example 90 s, 10 min, 1 h 30 min or 7 d. Or when it ends: 14:30, 2030-01-31 18:00"));
+    setToolTip(tr("For example 90 s, 10 min, 1 h 30 min or 7 d, or an expiry time: 14:30, 2030-01-31 18:00"));
     addItem(tr("1 min"), 60);
     addItem(tr("10 min"), 600);
     addItem(tr("1 h"), 3'600);
@@ -68,9 +68,10 @@ QString TimeToLiveField::endText() const
     const QDateTime end = now.addSecs(*time);
     const QString clock = end.toString(u"HH:mm");
     const QString left = formatDuration(std::chrono::seconds(*time));
-    return end.date() == now.date() ? tr("This TTL ends in %1, at %2, unless it is renewed.").arg(left, clock)
-                                    : tr("This TTL ends in %1, on %2 at %3, unless it is renewed.")
-                                          .arg(left, end.date().toString(Qt::ISODate), clock);
+    return end.date() == now.date()
+               ? tr("If set now, it expires in %1, at %2, unless renewed.").arg(left, clock)
+               : tr("If set now, it expires in %1, on %2 at %3, unless renewed.")
+                     .arg(left, end.date().toString(Qt::ISODate), clock);
 }
 
 QWidget *TimeToLiveField::makeEndNote(Shown shown)
@@ -100,7 +101,7 @@ QString TimeToLiveField::problem() const
     if (seconds() || (m_mayBeEmpty && currentText().trimmed().isEmpty()))
         return {};
     if (currentText().trimmed().toULongLong() > 0)
-        return tr("A TTL has at most %1 seconds.").arg(formatNumber(9'000'000'000));
+        return tr("The maximum TTL is %1 seconds.").arg(formatNumber(9'000'000'000));
     return tr("“%1” is not a valid TTL. Enter a number with a unit, for example 90 s, 10 min or 7 d, or a "
               "future time such as 14:30.")
         .arg(currentText().trimmed());

@@ -27,13 +27,15 @@ QString unknownTimeText(qint64 time, const RevisionClock &clock, const QDateTime
     if (time > now.toMSecsSinceEpoch())
         return RevisionWords::tr("%1 is in the future.").arg(moment);
     if (clock.marks().empty() || clock.marks().back().notBeyondAt == 0)
-        return RevisionWords::tr("etcd stores no times, and this tab has not seen any yet. Enter a number.");
+        return RevisionWords::tr(
+            "etcd stores no timestamps, and this tab has not recorded any yet. Enter a number.");
     // Both are rounded to a second that can be typed.
     const qint64 first = clock.marks().front().seenBy;
     return time < first
-               ? RevisionWords::tr("etcd stores no times, and this tab knows them only since %1, not for %2.")
+               ? RevisionWords::tr(
+                     "etcd stores no timestamps, and this tab has recorded them only since %1, not for %2.")
                      .arg(momentText(first + 999, now.date()), moment)
-               : RevisionWords::tr("So far this tab knows the times only until %1, not for %2.")
+               : RevisionWords::tr("This tab has timestamps only until %1, not for %2.")
                      .arg(momentText(clock.marks().back().notBeyondAt, now.date()), moment);
 }
 
@@ -53,7 +55,7 @@ TypedRevision readRevision(const QString &text, const RevisionClock &clock, cons
         return TypedRevision{.revision = revision, .isTime = true, .note = note};
     };
     if (!features.changes)
-        return answer(0, RevisionWords::tr("A snapshot has no times. Enter a number."));
+        return answer(0, RevisionWords::tr("A snapshot has no timestamps. Enter a number."));
     const std::optional<RevisionClock::Revisions> found = clock.revisionAt(*time);
     if (!found)
         return answer(0, unknownTimeText(*time, clock, now));

@@ -38,14 +38,14 @@ QString UndoNote::text() const
 {
     QStringList sentences;
     if (!m_diskProblem.isEmpty())
-        sentences += tr("The former values cannot be kept on disk (%1). You can go on, but undo is lost when "
-                        "this tab is closed.")
+        sentences += tr("The previous values cannot be saved to disk (%1). You can continue, but undo is "
+                        "lost when this tab is closed.")
                          .arg(m_diskProblem);
     if (const qint64 runs = m_bytes > 0 ? m_journal.runsDisplacedBy(m_bytes) : 0; runs > 0)
-        sentences += tr("To make room for this change, “What I changed” forgets its oldest %Ln change(s).",
+        sentences += tr("To make room for this change, Change History drops its oldest %Ln change(s).",
                         nullptr, int(runs));
     else if (m_mayBeLarger && !m_journal.runs().empty())
-        sentences += tr("If the deleted keys take more than %1, “What I changed” forgets its oldest changes.")
+        sentences += tr("If the deleted keys take more than %1, Change History drops its oldest changes.")
                          .arg(formatSize(m_journal.byteLimit() - m_journal.byteSize()));
     return sentences.join(u' ');
 }

@@ -111,8 +111,8 @@ private slots:
             return u"%1 %2"_s.arg(typed.revision).arg(typed.note);
         };
         QCOMPARE(read(u"14:00"_s),
-                 u"0 etcd stores no times, and this tab has not seen any yet. Enter a number.");
-        QCOMPARE(read(u"14:00"_s, {.changes = false}), u"0 A snapshot has no times. Enter a number.");
+                 u"0 etcd stores no timestamps, and this tab has not recorded any yet. Enter a number.");
+        QCOMPARE(read(u"14:00"_s, {.changes = false}), u"0 A snapshot has no timestamps. Enter a number.");
         clock.note({100, at(u"12:00:00"_s), at(u"12:10:00"_s)});
         clock.note({400, at(u"13:05:00"_s), at(u"13:59:58"_s)});
         clock.note({420, at(u"14:00:02"_s), at(u"14:59:57"_s)});
@@ -125,10 +125,9 @@ private slots:
         QCOMPARE(read(u"12:30"_s),
                  u"0 This tab did not follow the cluster from 12:10:00 to 13:05:00, when it "
                  "went from revision 100 to revision 400. Enter a number.");
-        QCOMPARE(read(u"11:00"_s),
-                 u"0 etcd stores no times, and this tab knows them only since 12:00:00, not for 11:00:00.");
-        QCOMPARE(read(u"1 s ago"_s),
-                 u"0 So far this tab knows the times only until 14:59:57, not for 14:59:59.");
+        QCOMPARE(read(u"11:00"_s), u"0 etcd stores no timestamps, and this tab has recorded them only since "
+                                   u"12:00:00, not for 11:00:00.");
+        QCOMPARE(read(u"1 s ago"_s), u"0 This tab has timestamps only until 14:59:57, not for 14:59:59.");
         QCOMPARE(read(u"today 16:00"_s), u"0 16:00:00 is in the future.");
     }
 };

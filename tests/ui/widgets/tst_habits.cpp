@@ -173,6 +173,8 @@ private slots:
         auto *const field = new QLineEdit(&page);
         field->hide();
         form->addRow(u"&Name"_s, field);
+        QCOMPARE(form->labelForField(field)->text(), u"&Name:"_s);
+        QCOMPARE(field->accessibleName(), u"Name"_s);
         page.show();
         QVERIFY(!form->labelForField(field)->isVisible());
         field->show();

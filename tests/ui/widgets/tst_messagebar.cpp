@@ -76,6 +76,34 @@ private slots:
         QTRY_VERIFY(m_bar->findChildren<QPushButton *>().isEmpty());
     }
 
+    void theBarsOfAPageTakeTurns()
+    {
+        MessageBar::showOneAtATime(*m_window);
+        auto *const other = new MessageBar;
+        m_window->layout()->addWidget(other);
+        const auto shows = [](const MessageBar *bar) { return bar->isVisible() && bar->height() > 0; };
+        m_bar->showMessage(Severity::Warning, QStringLiteral("worse"));
+        other->showMessage(Severity::Note, QStringLiteral("newer"));
+        QTRY_VERIFY(shows(m_bar) && !shows(other) && !other->isHidden());
+        auto *const more = m_bar->findChild<QToolButton *>(QStringLiteral("messageMore"));
+        QCOMPARE(more->text(), QStringLiteral("1 more"));
+        more->click();
+        QTRY_VERIFY(!shows(m_bar) && shows(other));
+        other->dismiss();
+        QTRY_VERIFY(shows(m_bar) && more->isHidden());
+        other->showMessage(Severity::Warning, QStringLiteral("as bad, and newer"));
+        QTRY_VERIFY(!shows(m_bar) && shows(other));
+
+        m_bar->showMessage(Severity::Note, QStringLiteral("go on?"));
+        m_bar->markAsQuestion();
+        other->showMessage(Severity::Critical, QStringLiteral("worst"));
+        QTRY_VERIFY(shows(m_bar) && !shows(other));
+        other->dismiss();
+        MessageBar::showAll(*other);
+        other->showMessage(Severity::Note, QStringLiteral("in a sheet"));
+        QTRY_VERIFY(shows(m_bar) && shows(other));
+    }
+
     void closes()
     {
         QSignalSpy closed(m_bar, &MessageBar::closed);

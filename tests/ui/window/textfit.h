@@ -79,6 +79,13 @@ inline QStringList cutNumbers(const QAbstractItemView &view)
     return cut;
 }
 
+/// Whether the widget is in a message bar that waits for its turn.
+inline bool isWaiting(const QWidget &widget)
+{
+    const QWidget *const around = widget.parentWidget();
+    return around && around->inherits("etcdscope::MessageBar") && around->maximumHeight() == 0;
+}
+
 /// Returns a line for each visible text in a window that a person cannot read whole. `screen` is the room
 /// that the window has.
 inline QStringList textsThatDoNotFit(const QWidget &window, QSize screen = smallScreen)
@@ -94,7 +101,7 @@ inline QStringList textsThatDoNotFit(const QWidget &window, QSize screen = small
         note(window, "is larger than the screen",
              QStringLiteral("%1x%2").arg(window.width()).arg(window.height()));
     for (const QWidget *widget : window.findChildren<QWidget *>()) {
-        if (!widget->isVisible() || widget->window() != &window)
+        if (!widget->isVisible() || widget->window() != &window || isWaiting(*widget))
             continue;
         if (const QString text = textToFit(*widget); !text.isEmpty() && isTooSmall(*widget, text))
             note(*widget, "is too small", text);

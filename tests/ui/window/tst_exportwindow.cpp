@@ -176,6 +176,8 @@ private slots:
         beginBoth(v2Options().arguments);
         openTransfer();
         ETCDSCOPE_SOON(w->view->session().links().size() == 2);
+        for (Link *const link : w->view->session().links()) // or the tab would open on v2
+            ETCDSCOPE_SOON(link->keys().feed().state() == LiveFeed::State::Live);
         KeyWriter &writer = w->view->session().links().back()->keys().writer();
         for (const char *key : {"/app/a", "/app/_hidden/b"})
             QVERIFY(awaited(writer.outcomeOf(writer.start(Write::create(key, "1")))));
@@ -197,7 +199,7 @@ private slots:
             QVERIFY(startExport("out") && tells("exportMessage", "was not written"));
         }
         relay->setBytesPerSecond(500'000);
-        QVERIFY(startExport("out") && tells("exportStatus", "a second") && w->click("exportStop"));
+        QVERIFY(startExport("out") && tells("exportStatus", "per second") && w->click("exportStop"));
         relay->setBytesPerSecond(0);
         ctl("compact 10");
         QVERIFY(w->type("exportRevision", "5") && startExport("out") && tells("exportMessage", "compacted"));
@@ -228,11 +230,11 @@ private slots:
                                  R"({"key":"/a","value":"1"})"
                                  "\n";
         const auto add = [](const char *name, const QByteArray &bytes, const QByteArray &said) {
-            QTest::newRow(name) << bytes << QByteArray(said == "cut short" ? "copyWarning" : "copyMessage")
+            QTest::newRow(name) << bytes << QByteArray(said == "truncated" ? "copyWarning" : "copyMessage")
                                 << said;
         };
         add("empty", "", "is empty");
-        add("a line is missing", start, "cut short");
+        add("a line is missing", start, "truncated");
         add("half a line", start + R"({"key":"/b","value")", "Line 3");
         add("mistyped", start + R"({"key":"/b","vaule":"1"})", "Line 3");
         add("no base64", start + R"({"key":"/b","valueBase64":"*"})", "Line 3");

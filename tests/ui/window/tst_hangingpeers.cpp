@@ -108,7 +108,8 @@ void TestHangingPeers::silenceIsShownWithinThreeSeconds()
     relay.setPaused(true);
     QTRY_VERIFY_WITH_TIMEOUT(view->summary().level != SessionSummary::Level::Live, 30'000);
     reportTime("silence shown in the window", clock.elapsed(), 5'000);
-    QVERIFY2(view->summary().state.contains(QStringLiteral("last heard")), qPrintable(view->summary().state));
+    QVERIFY2(view->summary().state.contains(QStringLiteral("last response")),
+             qPrintable(view->summary().state));
     QVERIFY(!view->summary().state.contains(QStringLiteral("live")));
     QVERIFY(dot->isVisible());
     QTRY_VERIFY(dot->accessibleName() != before);

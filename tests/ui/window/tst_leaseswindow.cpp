@@ -60,9 +60,9 @@ private slots:
     {
         QVERIFY(w->trigger("keys.new") && w->type("newKeyName", "/long") &&
                 w->type("newKeyTimeToLive", "00:10:00"));
-        ETCDSCOPE_SOON(w->says("newKeyTimeToLive.note", "ends in 10 min"));
+        ETCDSCOPE_SOON(w->says("newKeyTimeToLive.note", "expires in 10 min"));
         w->view->findChild<QComboBox *>(u"newKeyTimeToLive"_s)->setEditText(u"9,000,000,000"_s);
-        ETCDSCOPE_SOON(w->says("newKeyTimeToLive.note", "ends in 104166 d 16 h"));
+        ETCDSCOPE_SOON(w->says("newKeyTimeToLive.note", "expires in 104166 d 16 h"));
         QVERIFY(w->click("newKeyCreate"));
         ETCDSCOPE_SOON(w->says("timeToLiveLeft", "Expires in 104166 d"));
     }

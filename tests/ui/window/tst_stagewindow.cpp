@@ -43,7 +43,14 @@ private slots:
         keys().stage().put({Write::create("/new", "3")});
         QVERIFY(w->trigger("view.changes") && w->click("changesSpacesV2") && w->select("stageList", "/old"));
         QVERIFY(w->says("changesSpacesV2", "(1)") && w->row("stageList", "/new").isEmpty());
-        QVERIFY(w->click("changesSpacesV3") && w->select("stageList", "/new"));
+        QVERIFY(w->trigger("view.keys") && w->part<QAbstractButton>("keysApiV2")->isChecked());
+        QVERIFY(w->click("keysApiV3") && w->trigger("view.changes") && w->select("stageList", "/new"));
+
+        // What is staged for v3 must not hide the history of v2.
+        KeySpace &old = w->view->session().links().back()->keys();
+        QVERIFY(w->trigger("view.keys") && w->click("keysApiV2"));
+        old.writer().start(Write::create("/brief", "1", LeaseChoice::detach(), TimeToLive::of(600)));
+        QVERIFY(w->trigger("view.changes") && w->select("journalList", "Created /brief"));
     }
 
     void everyKindOfChangeIsOneTransaction_data() { bothTransports(); }
@@ -100,7 +107,7 @@ private slots:
             if (keys().apply().isActive() && std::exchange(isFirst, false))
                 server->etcdctl({"put", "/many/1042", "a\nb\ntheirs\n"});
         });
-        QVERIFY(apply("/many/1042 has changed"));
+        QVERIFY(apply("/many/1042 was modified"));
         QCOMPARE(all().count("mine"), 0);
         QCOMPARE(keys().stage().counts().changes, 100);
         const qint64 revision = field("/", "Revision");
@@ -118,7 +125,7 @@ private slots:
         server->etcdctl({"put", "/many/1000", "a\nb\nc\n"});
         ctl("del /many/1001");
         ctl("put /taken theirs");
-        ETCDSCOPE_SOON(w->says("applyText", "Settle 2 conflict"));
+        ETCDSCOPE_SOON(w->says("applyText", "Resolve 2 conflict"));
         QVERIFY(w->click("applyLeaveOut") && apply());
         QCOMPARE(all(), "/many/1000 mine b c /many/1002 a b c /taken theirs");
     }
@@ -127,7 +134,7 @@ private slots:
     {
         stageMany(5);
         relay->loseAnswersTo("mine");
-        QVERIFY(apply("keys were read"));
+        QVERIFY(apply("verified by reading"));
         QCOMPARE(field("/many/1004", "Version"), 2);
         QVERIFY(keys().stage().changes().isEmpty());
     }
@@ -151,7 +158,7 @@ private slots:
         stageMany(212);
         const qint64 revision = field("/", "Revision");
         QVERIFY(w->trigger("view.changes") && w->trigger("changes.apply") &&
-                w->says("applyDanger", "2 part"));
+                w->says("applyDanger", "2 batch"));
         QVERIFY(w->click("applyTryOne") && w->confirm("apply"));
         ETCDSCOPE_SOON(w->says("changesMessage", "too large"));
         QCOMPARE(all().count("mine"), 0);

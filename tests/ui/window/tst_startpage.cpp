@@ -174,7 +174,7 @@ void TestStartPage::aPasswordIsNeverShown()
             m_field->displayText() + part<QLabel>("start.hint")->text() + m_field->accessibleDescription();
         QVERIFY2(!shown.contains(u"hunter2"), qPrintable(shown));
         if (text.contains(u"token"))
-            QVERIFY2(shown.contains(u"or a token"), qPrintable(shown));
+            QVERIFY2(shown.contains(u"password or token"), qPrintable(shown));
     }
     m_field->setText(u"a:2379"_s);
     QCOMPARE(m_field->displayText(), u"a:2379"_s);

@@ -136,6 +136,7 @@ void TestTwoApis::theWorseOneLeads()
 void TestTwoApis::v2AloneCountsByIndex()
 {
     QVERIFY(opens(Profile::ApiChoice::V2, 1));
+    QVERIFY(!m_view->findChild<QWidget *>(QStringLiteral("keysApi"))->isVisible());
     QVERIFY2(state().startsWith(QStringLiteral("live at index ")), qPrintable(state()));
     QVERIFY(m_view->findChild<QLabel *>(QStringLiteral("status.endpoint"))
                 ->toolTip()
@@ -306,6 +307,14 @@ void TestTwoApis::anEmptyTreeNamesTheOther()
     };
     QTRY_VERIFY_WITH_TIMEOUT(shown().startsWith(QStringLiteral("No v3 keys\n")), 30'000);
     QVERIFY2(shown().contains(QStringLiteral("other API")), qPrintable(shown()));
+
+    // With keys in v2 alone, the next tab opens there.
+    m_view = view;
+    QVERIFY(put(view->session().links()[1]->keys(), "/old"));
+    view = m_window->addSession(sessionOn(QString::fromLatin1(server.endpoint())));
+    QTRY_VERIFY_WITH_TIMEOUT(view->session().links().size() == 2, 30'000);
+    QTRY_COMPARE_WITH_TIMEOUT(openKeySpace(*view), &view->session().links()[1]->keys(), 30'000);
+    QVERIFY(view->findChild<QAbstractButton *>(QStringLiteral("keysApiV2"))->isChecked());
 }
 
 void TestTwoApis::pollsDoNotFillTheLog()

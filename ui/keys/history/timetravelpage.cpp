@@ -12,6 +12,7 @@
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/widgets/cutlabel.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
@@ -101,6 +102,7 @@ void TimeTravelPage::buildLayout()
     m_outdated->setContentsMargins(16, 4, 12, 4);
     QLabel *const label = plainLabel(tr("&Revision"), this);
     label->setBuddy(m_number);
+    addColon(*label);
     auto *const back = new QPushButton(tr("Back to Now"), this);
     back->setObjectName(QStringLiteral("travelBack"));
     connect(back, &QPushButton::clicked, this, &TimeTravelPage::left);
@@ -197,11 +199,11 @@ void TimeTravelPage::takeSpan(HistorySpan span)
     if (const qint64 wanted = m_revision; wanted < span.oldest || wanted > span.newest) {
         dropTree();
         m_revision = wanted < span.oldest ? span.oldest : span.newest;
-        m_message->showMessage(
-            Severity::Warning,
-            (wanted < span.oldest ? tr("Revision %1 has been compacted. This is %2, the oldest that is left.")
-                                  : tr("Revision %1 does not exist yet. This is %2, the newest."))
-                .arg(formatNumber(wanted), formatNumber(m_revision)));
+        m_message->showMessage(Severity::Warning,
+                               (wanted < span.oldest
+                                    ? tr("Revision %1 has been compacted. Showing %2, the oldest available.")
+                                    : tr("Revision %1 does not exist yet. Showing %2, the latest."))
+                                   .arg(formatNumber(wanted), formatNumber(m_revision)));
     }
     if (!m_tree)
         load();

@@ -90,6 +90,7 @@ void ReplacePage::buildLayout()
     buttons->parts().addStretch(1);
     buttons->parts().addWidget(m_cancel);
     buttons->parts().addWidget(m_stage);
+    placeCancel(*m_cancel);
     auto *const left = new QWidget(this);
     left->setAutoFillBackground(true);
     left->setBackgroundRole(QPalette::Window);

@@ -7,6 +7,7 @@
 #include "ui/text/keytext.h"
 #include "ui/transfer/namespace/namespacereader.h"
 #include "ui/widgets/cutlabel.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
@@ -30,8 +31,10 @@ namespace {
 QLabel *addLabelledField(FrameRow &row, const QString &text, QWidget *field, const char *name)
 {
     QLabel *const label = plainLabel(text, &row);
+    addColon(*label);
     label->setForegroundRole(QPalette::PlaceholderText);
     label->setBuddy(field);
+    addColon(*label);
     field->setObjectName(QLatin1String(name));
     field->setAccessibleName(withoutMnemonic(text));
     row.parts().addWidget(label);
@@ -164,7 +167,7 @@ void NamespaceChoice::follow()
     else
         m_hint->setText(revisionTimeText(&m_reader.keys().feed().clock(), m_reader.revision()));
     fillNames();
-    const QString fates[] = {{}, tr("still in %1"), tr("is being deleted in %1"), tr("no longer in %1")};
+    const QString fates[] = {{}, tr("still in %1"), tr("terminating in %1"), tr("no longer in %1")};
     const QString &fate = fates[m_reader.name().isEmpty() ? 0 : int(m_reader.fateOf(m_reader.name()))];
     m_fate->setText(fate.isEmpty() ? fate : fate.arg(m_reader.clusterName()));
 }
