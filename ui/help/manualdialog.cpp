@@ -21,24 +21,23 @@ namespace etcdscope {
 
 namespace {
 
-/// Each begins with its title.
-QStringList manualChapters(const QString &path)
+constexpr int markdownRole = Qt::UserRole;
+constexpr int fileNameRole = Qt::UserRole + 1;
+
+QString readManualFile(const QString &path)
 {
     QFile file(path);
-    if (!file.open(QIODevice::ReadOnly | QIODevice::Text))
-        return {};
-    return QString::fromUtf8(file.readAll()).split(QLatin1String("\n## ")).mid(1);
+    return file.open(QIODevice::ReadOnly | QIODevice::Text) ? QString::fromUtf8(file.readAll()) : QString();
 }
 
 } // namespace
 
-ManualDialog::ManualDialog(const QString &path, QWidget *parent)
+ManualDialog::ManualDialog(const QString &folder, QWidget *parent)
     : QDialog(parent)
-    , m_folder(QFileInfo(path).path())
     , m_search(new FilterField(this))
     , m_chapters(new QListWidget(this))
     , m_nothing(makeSentences(QStringLiteral("manual.nothing"), this))
-    , m_page(new ManualPage(m_folder, this))
+    , m_page(new ManualPage(QFileInfo(folder).path(), this))
 {
     setObjectName(QStringLiteral("manual"));
     setWindowTitle(tr("Manual"));
@@ -53,7 +52,7 @@ ManualDialog::ManualDialog(const QString &path, QWidget *parent)
     m_page->setObjectName(QStringLiteral("manual.page"));
     m_nothing->setText(tr("No chapter has all of these words."));
     m_nothing->hide();
-    readChapters(path);
+    readChapters(folder);
     m_chapters->setFixedWidth(std::clamp(m_chapters->sizeHintForColumn(0) + 16, 220, 340));
 
     auto *const layout = new QGridLayout(this);
@@ -73,23 +72,33 @@ ManualDialog::ManualDialog(const QString &path, QWidget *parent)
     connect(m_search, &FilterField::listRequested, this, [this] { m_chapters->setFocus(); });
     connect(m_search, &FilterField::left, this, &QDialog::reject);
     connect(m_chapters, &QListWidget::currentRowChanged, this, &ManualDialog::showChapter);
+    // Queued, because the page must not replace its text while it handles the click.
+    connect(
+        m_page, &QTextBrowser::anchorClicked, this, [this](const QUrl &url) { turnTo(url.path()); },
+        Qt::QueuedConnection);
     m_chapters->setCurrentRow(0);
 }
 
-void ManualDialog::readChapters(const QString &path)
+void ManualDialog::readChapters(const QString &folder)
 {
-    for (const QString &chapter : manualChapters(path)) {
-        auto *const item = new QListWidgetItem(chapter.section(u'\n', 0, 0), m_chapters);
-        item->setData(Qt::UserRole, QString(QLatin1String("## ") + chapter));
+    static const QRegularExpression link(QStringLiteral(R"(\]\(([\w-]+\.md)\))"));
+    for (auto links = link.globalMatch(readManualFile(folder + QLatin1String("/index.md")));
+         links.hasNext();) {
+        const QString name = links.next().captured(1);
+        QString markdown = readManualFile(folder + u'/' + name);
+        auto *const item = new QListWidgetItem(markdown.section(u'\n', 0, 0).mid(2), m_chapters);
+        // Qt's first level of headings is too large, and the page finds pictures from the manual's root.
+        markdown.prepend(u'#').replace(QLatin1String("\n#"), QLatin1String("\n##"));
+        item->setData(markdownRole, markdown.replace(QLatin1String("](../"), QLatin1String("](")));
+        item->setData(fileNameRole, name);
     }
 }
 
-void ManualDialog::turnTo(const QString &anchor)
+void ManualDialog::turnTo(const QString &fileName)
 {
-    const QStringList chapters = manualChapters(m_folder + QLatin1String("/en.md"));
     m_search->clear();
-    for (int row = 0; row < chapters.size(); ++row) {
-        if (anchor.mid(1) == chapters[row].section(u'\n', 0, 0).toLower().replace(u' ', u'-'))
+    for (int row = 0; row < m_chapters->count(); ++row) {
+        if (m_chapters->item(row)->data(fileNameRole).toString() == fileName)
             m_chapters->setCurrentRow(row);
     }
 }
@@ -102,7 +111,7 @@ QStringList ManualDialog::words() const
 /// Shows a chapter that has the words in its title, or else the first chapter that has them.
 void ManualDialog::search()
 {
-    static const QRegularExpression unseen(QStringLiteral(R"(!\[.*\]\(.*\)|[*`])"));
+    static const QRegularExpression unseen(QStringLiteral(R"(!\[.*\]\(.*\)|\]\([\w.-]+\)|[*`])"));
     const QStringList wanted = words();
     const auto hasAll = [&wanted](const QString &text) {
         return std::ranges::all_of(
@@ -111,7 +120,7 @@ void ManualDialog::search()
     int best = wanted.isEmpty() ? std::max(0, m_chapters->currentRow()) : -1;
     for (int row = 0; row < m_chapters->count(); ++row) {
         QListWidgetItem *const item = m_chapters->item(row);
-        item->setHidden(!hasAll(item->data(Qt::UserRole).toString().remove(unseen)));
+        item->setHidden(!hasAll(item->data(markdownRole).toString().remove(unseen)));
         if (!item->isHidden() &&
             (best < 0 || (hasAll(item->text()) && !hasAll(m_chapters->item(best)->text()))))
             best = row;
@@ -127,7 +136,7 @@ void ManualDialog::showChapter()
 {
     const QListWidgetItem *const item = m_chapters->currentItem();
     m_page->setAccessibleName(item ? item->text() : tr("Manual"));
-    m_page->showChapter(item ? item->data(Qt::UserRole).toString() : QString());
+    m_page->showChapter(item ? item->data(markdownRole).toString() : QString());
     m_page->mark(words());
 }
 

@@ -19,24 +19,24 @@ class ManualDialog final : public QDialog
     Q_DISABLE_COPY_MOVE(ManualDialog)
 
 public:
-    /// `path` is a Markdown file of the program's own. Each heading of the second level begins a chapter.
-    ManualDialog(const QString &path, QWidget *parent);
+    /// `folder` has the manual in one language: one Markdown file per chapter, and index.md, whose links give
+    /// their order.
+    ManualDialog(const QString &folder, QWidget *parent);
 
-    /// Turns to the chapter with this anchor in the English manual, such as "#finding-keys". All languages
-    /// have the same chapters in the same order.
-    void turnTo(const QString &anchor);
+    /// Turns to the chapter in this file, such as "keys.md", if there is one. The names are the same in all
+    /// languages.
+    void turnTo(const QString &fileName);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void readChapters(const QString &path);
+    void readChapters(const QString &folder);
     [[nodiscard]] QStringList words() const;
     void search();
     void showChapter();
     void goToNextMatch();
 
-    const QString m_folder;
     FilterField *m_search;
     QListWidget *m_chapters;
     QLabel *m_nothing;

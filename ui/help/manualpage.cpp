@@ -42,7 +42,8 @@ ManualPage::ManualPage(const QString &folder, QWidget *parent)
     , m_folder(folder)
 {
     setOpenLinks(false);
-    setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard |
+                            Qt::LinksAccessibleByMouse);
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn); // or the width of the pictures would depend on itself
     QFont text = font();
     text.setPointSizeF(text.pointSizeF() * 10 / 9);

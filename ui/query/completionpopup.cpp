@@ -120,13 +120,13 @@ QString factHint(const QString &fact)
     case Version:
         return CompletionPopup::tr("writes since the key was created");
     case Created:
-        return CompletionPopup::tr("revision of creation");
+        return CompletionPopup::tr("create revision");
     case Modified:
-        return CompletionPopup::tr("revision of the last change");
+        return CompletionPopup::tr("mod revision");
     case Lease:
-        return CompletionPopup::tr("ID of the lease");
+        return CompletionPopup::tr("lease ID");
     case TimeToLive:
-        return CompletionPopup::tr("time left, such as 10 min");
+        return CompletionPopup::tr("remaining TTL, such as 10 min");
     case Format:
         return CompletionPopup::tr("such as json, yaml or gzip");
     case Value:
@@ -175,7 +175,7 @@ CompletionPopup::CompletionPopup(QLineEdit &field)
     m_list->setItemDelegate(new CompletionDelegate(m_list));
     connect(m_list, &QListWidget::clicked, this, [this](const QModelIndex &index) { choose(index.row()); });
 
-    auto *const help = new QPushButton(tr("How to Search"), m_foot);
+    auto *const help = new QPushButton(tr("Query Syntax"), m_foot);
     help->setObjectName(QStringLiteral("queryHelp"));
     help->setAccessibleName(help->text());
     help->setFocusPolicy(Qt::NoFocus); // F1 does the same
@@ -308,7 +308,7 @@ void CompletionPopup::press(int key)
         emit dismissed();
     } else if (key == Qt::Key_F1) {
         emit dismissed();
-        QWhatsThisClickedEvent link(QStringLiteral("#finding-keys"));
+        QWhatsThisClickedEvent link(QStringLiteral("finding-keys.md"));
         QCoreApplication::sendEvent(window(), &link);
     } else {
         choose(m_list->currentRow());

@@ -207,7 +207,7 @@ private slots:
         row("a = x or b ~ 1000 and not has c", u"a is “x” or (b contains “1000” and not (c is present))"_s);
         row("id != 18446744073709551615", u"id is not 18,446,744,073,709,551,615"_s);
         row("@size >= 1 MiB", u"the size is at least 1,048,576 B"_s);
-        row("@ttl < 10 min", u"the time to live is below 600 s"_s);
+        row("@ttl < 10 min", u"the TTL is below 600 s"_s);
         row("has @lease", u"the key has a lease"_s);
         row("memory > 2Ki", u"memory is above 2,048"_s);
         row("name < m", u"name sorts before “m”"_s);
@@ -285,10 +285,10 @@ private slots:
         row("@key = key", "@key is the whole name", "@key ~ key");
         row("kind: Pod", "it was searched as text.", "kind = Pod");
         row("data.pw ~ hunter", "The data of a Secret is compared in Base64.");
-        row("price > 1,5", "price holds numbers, which were not compared with the text “1,5”.");
-        row("at > 2026", "at holds texts, which were not compared with the number 2026.");
+        row("price > 1,5", "price holds numbers, which were not compared with the string “1,5”.");
+        row("at > 2026", "at holds strings, which were not compared with the number 2026.");
         row("wait < 60", "In wait, “m” was read as thousandths");
-        row("@ttl < 5 h", "were skipped, because the time to live is not known here.");
+        row("@ttl < 5 h", "were skipped, because the TTL is not known here.");
     }
 
     void theLineSaysWhyLittleWasFound()
@@ -449,7 +449,7 @@ private slots:
         type(u" = 1 and @"_s);
         QVERIFY(offered().contains(u"@size"_s));
         QTest::mouseClick(m_page->findChild<QWidget *>(u"queryHelp"_s), Qt::LeftButton);
-        QCOMPARE(m_page->link, u"#finding-keys"_s);
+        QCOMPARE(m_page->link, u"finding-keys.md"_s);
     }
 
     void anInputMethodComposesUndisturbed()
@@ -497,8 +497,8 @@ private slots:
         QVERIFY(!choose(u"keepQuery"_s));
         type(u"kind = Pod"_s);
         QVERIFY(choose(u"keepQuery"_s));
-        QCOMPARE(giveName(u"R&D/pods"_s), u"Keep"_s);
-        QCOMPARE(m_page->star->accessibleDescription(), u"Kept as “R&D/pods”"_s);
+        QCOMPARE(giveName(u"R&D/pods"_s), u"Save"_s);
+        QCOMPARE(m_page->star->accessibleDescription(), u"Saved as “R&D/pods”"_s);
         field().clear();
         const QSignalSpy chosen(&field(), &QueryField::keptChosen);
         QVERIFY(choose(u"R&&D/pods"_s));

@@ -7,10 +7,15 @@
 #include "ui/window/sessionview.h"
 
 #include <QClipboard>
+#include <QDir>
 #include <QFile>
+#include <QLabel>
+#include <QLineEdit>
 #include <QListWidget>
+#include <QPushButton>
 #include <QRegularExpression>
 #include <QScrollBar>
+#include <QSet>
 #include <QSysInfo>
 #include <QTextBrowser>
 #include <QWhatsThisClickedEvent>
@@ -26,10 +31,20 @@ class TestHelp : public QObject
         return run.window->findChild<T *>(QLatin1String(name));
     }
 
+    static QStringList filesIn(const QString &language)
+    {
+        return QDir(QLatin1String(":/manual/") + language).entryList(QDir::Files);
+    }
+
     static QString manualIn(const QString &language)
     {
-        QFile file(QStringLiteral(":/manual/%1.md").arg(language));
-        return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+        QString text;
+        for (const QString &name : filesIn(language)) {
+            QFile file(QStringLiteral(":/manual/%1/%2").arg(language, name));
+            if (name != u"index.md" && file.open(QIODevice::ReadOnly))
+                text += QString::fromUtf8(file.readAll());
+        }
+        return text;
     }
 
 private slots:
@@ -52,7 +67,8 @@ private slots:
         part<QAction>(run, "help.manual")->trigger();
         auto *const chapters = part<QListWidget>(run, "manual.chapters");
         auto *const page = part<QTextBrowser>(run, "manual.page");
-        QCOMPARE(chapters->count(), manualIn(QStringLiteral("en")).count(u"\n## "));
+        QCOMPARE(filesIn(language), filesIn(QStringLiteral("en")));
+        QCOMPARE(chapters->count(), filesIn(language).size() - 1); // all but the index
         QVERIFY(page->toPlainText().contains(word));
         QCOMPARE(namelessWidgets(*page->window()), QString());
         for (int row = 0; row < chapters->count(); ++row) {
@@ -60,14 +76,40 @@ private slots:
             QVERIFY2(!page->toPlainText().contains(u"**"), qPrintable(page->toPlainText()));
             QTRY_COMPARE(page->horizontalScrollBar()->maximum(), 0);
         }
-        QWhatsThisClickedEvent link(QStringLiteral("#finding-keys"));
+        QWhatsThisClickedEvent link(QStringLiteral("finding-keys.md"));
         QCoreApplication::sendEvent(run.window, &link);
         QVERIFY(page->toPlainText().contains(u"@modified"));
-        auto pictures =
-            QRegularExpression(QStringLiteral(R"(!\[.+\]\((.+)\))")).globalMatch(manualIn(language));
-        QVERIFY(pictures.hasNext());
-        while (pictures.hasNext())
-            QVERIFY(!QImage(QLatin1String(":/manual/") + pictures.next().captured(1)).isNull());
+        emit page->anchorClicked(QUrl(QStringLiteral("nospace.md")));
+        QTRY_VERIFY(chapters->currentItem()->text().contains(u"NOSPACE"));
+        const QUrl picture(QStringLiteral("pictures/nospace.png"));
+        QVERIFY(page->toHtml().contains(u'"' + picture.path()));
+        QVERIFY(!page->document()->resource(QTextDocument::ImageResource, picture).isNull());
+        // Every link and picture is built in.
+        auto targets = QRegularExpression(QStringLiteral(R"(\]\(([^)]+)\))")).globalMatch(manualIn(language));
+        QVERIFY(targets.hasNext());
+        while (targets.hasNext()) {
+            const QString target = targets.next().captured(1);
+            QVERIFY2(QFile::exists(QDir::cleanPath(QStringLiteral(":/manual/%1/%2").arg(language, target))),
+                     qPrintable(target));
+        }
+    }
+
+    void theManualOpensAtTheWorkspace()
+    {
+        const QTemporaryDir folder;
+        const ProgramRun run(folder);
+        SessionView *const view = run.window->addSession(sessionOn(deafAddress()));
+        QSet<int> rows;
+        for (const char *id : {"keys", "watch", "leases", "locks", "changes", "cluster", "usage", "access",
+                               "transfer", "log"}) {
+            QVERIFY2(view->showWorkspace(id), id);
+            part<QAction>(run, "help.manual")->trigger();
+            rows.insert(part<QListWidget>(run, "manual.chapters")->currentRow());
+        }
+        QCOMPARE(rows.size(), 10);
+        QVERIFY(!rows.contains(0));
+        QCOMPARE(part<QListWidget>(run, "manual.chapters")->currentItem()->text(),
+                 QStringLiteral("Request log"));
     }
 
     void theManualIsSearched()
