@@ -68,7 +68,6 @@ Field *ImportOptions::addField(QBoxLayout &line, const QString &name, const QStr
         QLabel *const words = plainLabel(label, this);
         words->setBuddy(field);
         addColon(*words);
-        addColon(*words);
         m_labels.insert(field, words);
         line.addWidget(words);
     }

@@ -31,7 +31,6 @@ namespace {
 QLabel *addLabelledField(FrameRow &row, const QString &text, QWidget *field, const char *name)
 {
     QLabel *const label = plainLabel(text, &row);
-    addColon(*label);
     label->setForegroundRole(QPalette::PlaceholderText);
     label->setBuddy(field);
     addColon(*label);
