@@ -30,7 +30,6 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QScrollBar>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -50,7 +49,6 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
     , m_preview(addButton(tr("Preview"), "Preview"))
     , m_stage(addButton(tr("Stage"), "Stage"))
     , m_copy(addButton(tr("Copy…"), "Start"))
-    , m_cardArea(card().findChild<QScrollArea *>())
 {
     setSides(
         new PlaceForm(QStringLiteral("from"), tr("F&rom"), tr("&Prefix"), places,
@@ -58,7 +56,6 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
         new PlaceForm(QStringLiteral("to"), tr("&To"), tr("New prefi&x"), places, {.only = &session}, this),
         session);
     addChoices();
-    addBelowForms(m_querySide);
     connect(m_querySide, &NoteLine::linkClicked, this, [this] {
         m_prefersDestination = !m_prefersDestination;
         forgetSurvey();
@@ -67,6 +64,8 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
     connect(&places, &OpenPlaces::changed, this, &CopyPage::takeOpenedSnapshot, Qt::QueuedConnection);
     auto *const notes = new QVBoxLayout;
     notes->setSpacing(0);
+    notes->addWidget(m_directories);
+    notes->addWidget(m_querySide);
     notes->addWidget(m_warning);
     notes->addWidget(m_effect);
     notes->addWidget(m_problems);
@@ -91,7 +90,12 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
                   return changesOfCopy(rows, chosen, origin);
               });
     });
-    followCard();
+    // In a low window the card scrolls. The area itself only follows Tab, and no mnemonic.
+    auto *const area = card().findChild<QScrollArea *>();
+    connect(qApp, &QApplication::focusChanged, area, [area](const QWidget *, QWidget *focus) {
+        if (area->isAncestorOf(focus))
+            area->ensureWidgetVisible(focus, 0, 12);
+    });
     connect(m_copy, &QPushButton::clicked, this, [this] { needsQuestion() ? ask() : start(); });
     refresh();
 }
@@ -100,18 +104,16 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, QWidget *parent)
 void CopyPage::addChoices()
 {
     m_existing->setObjectName(QStringLiteral("copyExisting"));
-    m_existing->addItems({tr("Skip them"), tr("Overwrite, unless conflicting"), tr("Overwrite always")});
-    m_existing->setToolTip(
-        tr("A key is conflicting if somebody wrote it after the preview. When keys are copied into the "
-           "cluster that they come from, a write after the source's revision counts too."));
+    m_existing->addItems({tr("Skip"), tr("Overwrite, skip conflicts"), tr("Overwrite always")});
+    m_existing->setToolTip(tr("A conflict is a key that was modified after the preview or, within one "
+                              "cluster, after the source revision."));
     m_expiring->setObjectName(QStringLiteral("copyExpiring"));
-    m_expiring->addItems({tr("Keep their TTL"), tr("Copy without a TTL"), tr("Skip them")});
+    m_expiring->addItems({tr("Keep TTL"), tr("Copy without a TTL"), tr("Skip")});
     m_directories->setObjectName(QStringLiteral("copyDirectories"));
     m_directories->setToolTip(
         tr("The v3 API has no directories. Such a key ends with “/” and has an empty value."));
-    m_destination->addRow(tr("Ex&isting keys"), m_existing);
-    m_destination->addRow(tr("Expirin&g keys"), m_expiring);
-    m_source->addRow({}, m_directories);
+    addChoice(tr("Ex&isting keys"), m_existing);
+    addChoice(tr("Expirin&g keys"), m_expiring);
     for (const QComboBox *const box : {m_existing, m_expiring})
         connect(box, &QComboBox::currentIndexChanged, this, &CopyPage::refresh);
     connect(m_directories, &QCheckBox::toggled, this, &CopyPage::refresh);
@@ -128,6 +130,7 @@ void CopyPage::present(const TransferRequest &request, const KeySpace &to)
     if (m_run)
         return;
     message().dismiss();
+    expandForms();
     m_prefersDestination = m_awaitsSnapshot = false;
     if (request.kind == TransferRequest::Kind::Restore)
         presentRestore(request);
@@ -160,8 +163,6 @@ void CopyPage::surveyEnded(const Survey &ended)
     const std::optional<TransferFailure> &failure = ended.failure();
     if (!failure && m_destination->keys())
         followIgnoredChecks(ended);
-    m_showsEndOfCard = !failure;
-    showEndOfCard();
     if (failure && failure->cause == TransferFailure::Cause::Import &&
         message().severity() == Severity::Critical)
         offerAnswers(failure->import);
@@ -176,27 +177,6 @@ void CopyPage::followIgnoredChecks(const Survey &ended)
             QMetaObject::invokeMethod(this, &CopyPage::preview, Qt::QueuedConnection);
     };
     connect(&preferences, &Preferences::changed, &ended, repeat);
-}
-
-void CopyPage::followCard()
-{
-    const QScrollBar *const bar = m_cardArea->verticalScrollBar();
-    connect(bar, &QScrollBar::rangeChanged, this, &CopyPage::showEndOfCard);
-    connect(bar, &QScrollBar::valueChanged, this,
-            [this, bar](int value) { m_showsEndOfCard = m_showsEndOfCard && value == bar->maximum(); });
-    // The area itself only follows Tab, and no mnemonic.
-    connect(qApp, &QApplication::focusChanged, m_cardArea,
-            [area = m_cardArea](const QWidget *, QWidget *focus) {
-                if (area->isAncestorOf(focus))
-                    area->ensureWidgetVisible(focus, 0, 12);
-            });
-}
-
-/// The warnings of a preview stand last. The card gets its new height some turns after the preview.
-void CopyPage::showEndOfCard()
-{
-    if (m_showsEndOfCard)
-        m_cardArea->verticalScrollBar()->triggerAction(QScrollBar::SliderToMaximum);
 }
 
 /// Where a fault is a question with few answers, each is a button of the message.
@@ -219,9 +199,9 @@ void CopyPage::offerAnswers(const ImportFault &fault)
         offer(tr("Read as %1").arg(charsetName(*fault.text.proposed)), "copyProposedCharset",
               [&fault](ImportChoice &choice) { choice.charset = fault.text.proposed; });
     } else if (fault.cause == ImportFault::Cause::UnclearHeader) {
-        offer(tr("Column Names"), "copyIsHeader",
+        offer(tr("Use as Header"), "copyIsHeader",
               [&fault](ImportChoice &choice) { choice.headerRow = fault.line; });
-        offer(tr("A Key"), "copyIsKey", [](ImportChoice &choice) { choice.headerRow = 0; });
+        offer(tr("Use as Data"), "copyIsKey", [](ImportChoice &choice) { choice.headerRow = 0; });
     } else if (fault.cause == ImportFault::Cause::EnvOrProperties) {
         offer(tr("Read as %1").arg(ImportText::formatName(ImportFormat::Env)), "copyAsEnv",
               [](ImportChoice &choice) { choice.format = ImportFormat::Env; });
@@ -233,7 +213,7 @@ void CopyPage::offerAnswers(const ImportFault &fault)
 QString CopyPage::problem() const
 {
     if (m_destination->keys() && !m_destination->keys()->store().features().changes)
-        return tr("A snapshot cannot be changed. To restore keys, copy them in the tab of the cluster.");
+        return tr("Snapshots are read-only. Restore keys from the cluster's tab.");
     if (const QString ofSides = SurveyPage::problem(); !ofSides.isEmpty())
         return ofSides;
     const QByteArray from = m_source->prefix();
@@ -264,6 +244,7 @@ void CopyPage::refresh()
     const CopyChoices everything{CopyChoices::Existing::Overwrite, {}, true};
     m_directories->setVisible(found && found->counts().taken(everything, KeyPair::Sort::Directory) > 0);
     showQuerySide();
+    m_querySide->setEnabled(!m_run && !isWorking());
     m_preview->setVisible(!m_run && !isWorking());
     setButtonRole(*m_preview, taken > 0 ? ButtonRole::Ordinary : ButtonRole::Main);
     setObjection(*m_preview, problem());
@@ -287,13 +268,11 @@ void CopyPage::refresh()
     const bool isBegun = hasPath || m_awaitsSnapshot || !m_source->choice().query.isEmpty();
     const int lines = !found ? 0 : found->rows().isEmpty() ? 5 : 7;
     m_list->setMinimumHeight(std::max(lines * fontMetrics().height(), isBegun ? 1 : 0));
-    m_showsEndOfCard = m_showsEndOfCard && found;
     if (m_run || isWorking() || (isBegun && !found)) // the card or the message says what is going on
         return m_list->showNothing({}, {});
     if (!found)
         return m_list->showNothing(tr("Import a file, or copy keys into this cluster"),
-                                   tr("The preview writes nothing. To copy from another "
-                                      "cluster or a snapshot, open it in another tab."));
+                                   tr("To copy from another cluster or a snapshot, open it in another tab."));
     setObjection(*m_stage, found->hasAllRows()
                                ? QString()
                                : tr("At most %1 and %2 can be staged.")
@@ -378,7 +357,7 @@ void CopyPage::ask()
     const qint64 overwritten = overwrittenKeys();
     QString sourceText = TransferText::mapping(survey()->mapping());
     if (const Position at = m_source->choice().at; at.isValid())
-        sourceText += u' ' + tr("The values are those of revision %1.").arg(formatNumber(at.value));
+        sourceText += u' ' + tr("Values are read at revision %1.").arg(formatNumber(at.value));
     if (survey()->choice().isFiltered())
         sourceText +=
             u' ' + tr("Only the keys that match this query in %1 are copied: %2.")
@@ -389,11 +368,11 @@ void CopyPage::ask()
         sourceText += u' ' + skipped;
     QString text = sourceText + u'\n' + effect();
     if (counts.taken(choices()) > 1)
-        text += u'\n' + (m_destination->keys()->workPath().isEmpty()
-                             ? tr("Many keys take several transactions. Until this tab is closed, you can "
-                                  "stop, resume and undo the copy.")
-                             : tr("Many keys take several transactions. You can stop, resume and undo the "
-                                  "copy."));
+        text += u'\n' +
+                (m_destination->keys()->workPath().isEmpty()
+                     ? tr("Large copies use several transactions. You can stop, resume and undo the copy "
+                          "until this tab is closed.")
+                     : tr("Large copies use several transactions. You can stop, resume and undo the copy."));
     const EffectSheet::Effect said{
         .text = text,
         .danger = overwritten > WriteTarget::mostWithoutTyping

@@ -8,7 +8,6 @@
 
 class QCheckBox;
 class QComboBox;
-class QScrollArea;
 
 namespace etcdscope {
 
@@ -50,8 +49,6 @@ private:
     void showNoRows(const Survey &found);
     void surveyEnded(const Survey &ended) override;
     void followIgnoredChecks(const Survey &ended);
-    void followCard();
-    void showEndOfCard();
     void offerAnswers(const ImportFault &fault);
     [[nodiscard]] QString question() const;
     [[nodiscard]] QString sourceName() const;
@@ -90,13 +87,11 @@ private:
     QPushButton *m_preview;
     QPushButton *m_stage;
     QPushButton *m_copy;
-    QScrollArea *m_cardArea;
     CopyRun *m_run = nullptr;
     bool m_prefersDestination = false; // as the side for a query, if the source is a snapshot
     bool m_awaitsSnapshot = false;
-    bool m_isPaste = false;        // until the user changes the source
-    bool m_isMove = false;         // likewise
-    bool m_showsEndOfCard = false; // from a preview until the user scrolls
+    bool m_isPaste = false; // until the user changes the source
+    bool m_isMove = false;  // likewise
 };
 
 } // namespace etcdscope

@@ -49,7 +49,7 @@ void CopyPage::presentRestore(const TransferRequest &request)
     refresh();
     if (snapshot)
         return;
-    message().showMessage(Severity::Note, tr("Open the snapshot from which these keys shall be restored."));
+    message().showMessage(Severity::Note, tr("Open the snapshot to restore these keys from."));
     connect(message().addButton(tr("Open a Snapshot…"), QStringLiteral("copyOpenSnapshot")),
             &QPushButton::clicked, this, &CopyPage::askForSnapshot);
 }
@@ -96,13 +96,12 @@ bool CopyPage::isQueryOfDestination() const
 void CopyPage::showQuerySide()
 {
     if (isQueryOfDestination())
-        m_querySide->setText(tr("The query is applied to this cluster as it is now. The keys that match get "
-                                "their values from the snapshot."),
-                             tr("Apply It to the Snapshot"));
+        m_querySide->setText(
+            tr("The query is applied to this cluster, and matching keys get their values from the snapshot."),
+            tr("Query the Snapshot"));
     else if (hasQueryForSnapshot())
-        m_querySide->setText(tr("The query is applied to the snapshot. It finds the keys that matched then, "
-                                "also those that were deleted since."),
-                             tr("Apply It to This Cluster"));
+        m_querySide->setText(tr("The query is applied to the snapshot, so it also finds keys deleted since."),
+                             tr("Query This Cluster"));
     else
         m_querySide->setText({});
 }

@@ -113,7 +113,7 @@ void CopyPage::discard()
     m_run->discard();
     m_run->deleteLater();
     message().setClosable(true);
-    QString text = tr("The copy was given up. The keys that it has written stay.");
+    QString text = tr("The copy was aborted. Keys already written are kept.");
     if (m_run->unknown() > 0)
         text += u' ' + tr("It is unknown whether %1 more were written.").arg(formatNumber(m_run->unknown()));
     message().showMessage(Severity::Note, text);
@@ -170,7 +170,7 @@ void CopyPage::sayUnfinished(const QString &obstacle)
     if (m_run->canResume())
         connect(message().addButton(tr("Resume"), QStringLiteral("copyResume")), &QPushButton::clicked, this,
                 &CopyPage::resume, Qt::QueuedConnection);
-    connect(message().addButton(tr("Give Up"), QStringLiteral("copyDiscard")), &QPushButton::clicked, this,
+    connect(message().addButton(tr("Abort"), QStringLiteral("copyDiscard")), &QPushButton::clicked, this,
             &CopyPage::discard, Qt::QueuedConnection);
 }
 

@@ -30,8 +30,7 @@ namespace etcdscope {
 
 DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, QWidget *parent)
     : SurveyPage(QStringLiteral("differences"), places, parent)
-    , m_deletes(
-          new QCheckBox(tr("Also stage the &deletion of selected keys that the other side lacks"), this))
+    , m_deletes(new QCheckBox(tr("Also stage &deletions of selected keys missing on the other side"), this))
     , m_salvaged(new NoteLine(Glyph::Warning, QStringLiteral("differencesSalvaged"), this))
     , m_open(addButton(tr("Side by Side"), "SideBySide"))
     , m_toLeft(addButton({}, "ToLeft"))
@@ -56,8 +55,8 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, QWidget *
         startSurvey(Survey::Extent::BothWays);
         if (hasFolder() && !prefix.isEmpty() && !prefix.endsWith('/'))
             message().showMessage(Severity::Warning,
-                                  tr("The prefix “%1” does not end with “/”. The names of the files follow "
-                                     "it directly, and all keys that begin with it are compared.")
+                                  tr("The prefix “%1” does not end with “/”, so file names are appended to "
+                                     "it directly and all keys that start with it are compared.")
                                       .arg(shortName(prefix)));
     });
     connect(m_open, &QPushButton::clicked, this, &DifferencesPage::compareCurrent);
@@ -70,6 +69,7 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, QWidget *
 void DifferencesPage::present(const TransferRequest &request)
 {
     showSideBySide(false);
+    expandForms();
     const QList<Place> &all = m_places.all();
     const Workspace *const own = m_places.find(request.keys)->workspace;
     const auto other =
@@ -105,7 +105,7 @@ QString DifferencesPage::salvagedSides() const
             lines += words.arg(salvaged);
     }
     if (!lines.isEmpty())
-        lines += tr("A key that such a side lacks may have existed there.");
+        lines += tr("Keys missing on that side may have existed there.");
     return lines.join(u' ');
 }
 
@@ -120,12 +120,10 @@ void DifferencesPage::refresh()
     if (!found) {
         const bool isBegun = isWorking() || m_source->hasSelection() ||
                              !m_source->choice().query.isEmpty(); // the card needs the room
-        m_list->showNothing(
-            isBegun ? QString() : tr("Compare two folders or clusters"),
-            isBegun
-                ? QString()
-                : tr("Keys are matched by their names after the prefixes. To compare with another "
-                     "cluster or a snapshot, open it in another tab. One side can be a folder of files."));
+        m_list->showNothing(isBegun ? QString() : tr("Compare two folders or clusters"),
+                            isBegun ? QString()
+                                    : tr("To compare with another cluster or a snapshot, open it in another "
+                                         "tab. One side can be a folder of files."));
         if (!isWorking())
             status().setText(problem());
         return offerStaging();
@@ -150,7 +148,7 @@ void DifferencesPage::refresh()
     const bool hasQuery = found->choice().isFiltered();
     if (isSame && found->notCompared() > 0)
         m_list->showNothing(tr("No differences found"),
-                            tr("Keys that a skipped file may stand for were not compared."));
+                            tr("Keys that correspond to skipped files were not compared."));
     else if (isSame && hasQuery && counts.all() == 0)
         m_list->showNothing(tr("No keys"), tr("No key matches the query on either side."));
     else if (isSame && hasQuery)
@@ -187,7 +185,7 @@ void DifferencesPage::offerStaging()
         button->setVisible(survey() && !survey()->rows().isEmpty() && side->keys() &&
                            side->keys()->store().features().changes);
         setObjection(*button, !m_list->hasSelection()       ? tr("Select the keys to copy first.")
-                              : side->choice().at.isValid() ? tr("The past cannot be changed.")
+                              : side->choice().at.isValid() ? tr("Past revisions are read-only.")
                                                             : QString());
     }
     const auto isWritable = [](const QPushButton *button, const PlaceForm *side) {
@@ -236,7 +234,8 @@ void DifferencesPage::showSideBySide(bool isShown)
     card().setVisible(!isShown);
     m_list->setVisible(!isShown);
     m_sideBySide->setVisible(isShown);
-    setFirstFocus(*this, isShown ? static_cast<QWidget *>(m_sideBySide) : m_source);
+    QWidget *const first = isCollapsed() ? static_cast<QWidget *>(m_compare) : m_source;
+    setFirstFocus(*this, isShown ? m_sideBySide : first);
 }
 
 void DifferencesPage::stageFor(const PlaceForm &side)
@@ -247,11 +246,10 @@ void DifferencesPage::stageFor(const PlaceForm &side)
         return changesOfComparison(rows, isForSource, deletes, origin);
     };
     stage(*side.place(), changes,
-          hasFolder()
-              ? tr("Nothing was staged. The cluster cannot store these files, or the keys have no file and "
-                   "you have not asked for their deletion.")
-              : tr("Nothing was staged. These keys cannot be copied in this direction, and you have not "
-                   "asked for their deletion."));
+          hasFolder() ? tr("Nothing was staged: the cluster cannot store these files, or the keys have no "
+                           "file and deletions are turned off.")
+                      : tr("Nothing was staged: these keys cannot be copied in this direction, and deletions "
+                           "are turned off."));
 }
 
 } // namespace etcdscope

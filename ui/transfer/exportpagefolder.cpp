@@ -80,17 +80,18 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
     } else if (run.state() == Job::State::Failed) {
         const TransferFailure &failure = run.failure();
         const QString cause = failure.import.cause == ImportFault::Cause::TooManyFiles
-                                  ? tr("The folder would have more than the limit of %1 files and folders.")
+                                  ? tr("The folder would exceed the limit of %1 files and folders.")
                                         .arg(formatNumber(failure.import.limit))
                                   : TransferText::failure(failure);
         message().showMessage(
             Severity::Critical,
-            tr("The export to %1 has failed. %2 %3").arg(path, cause, FolderPlanView::unfinished(plan)));
+            tr("The export to %1 failed. %2 %3").arg(path, cause, FolderPlanView::unfinished(plan)));
     } else {
         QString missing = TransferText::leftOut(m_compared);
         if (m_compared.completeness != Completeness::Complete)
             missing +=
-                u' ' + tr("A folder cannot say that. Do not delete keys because it has no file for them.");
+                u' ' +
+                tr("The folder does not record this, so do not delete keys because their files are missing.");
         if (const QString exposed = driveRightsWarning(path); !exposed.isEmpty())
             missing += u' ' + exposed;
         message().showMessage(

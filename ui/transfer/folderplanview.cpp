@@ -34,9 +34,9 @@ qsizetype rowsOfPlanned(const QByteArrayList &paths)
 FolderPlanView::FolderPlanView(QWidget *parent)
     : QWidget(parent)
     , m_note(new NoteLine(Glyph::Warning, QStringLiteral("exportPlan"), this))
-    , m_files(new GroupedList({{tr("File")}, {tr("What happens"), 26}}, GroupedList::Lines::One,
+    , m_files(new GroupedList({{tr("File")}, {tr("Action"), 26}}, GroupedList::Lines::One,
                               std::bind_front(&FolderPlanView::cell, this), this))
-    , m_deletes(new QCheckBox(tr("&Delete the files that have no key"), this))
+    , m_deletes(new QCheckBox(tr("&Delete files that have no key"), this))
 {
     m_files->setObjectName(QStringLiteral("exportFiles"));
     m_files->setAccessibleName(tr("Files in the folder"));
@@ -57,7 +57,7 @@ void FolderPlanView::present(const FolderPlan &plan, const QString &folder)
     m_plan = plan;
     m_deletes->setChecked(false);
     m_deletes->setVisible(!plan.unmatched.isEmpty() && plan.mayDelete);
-    QStringList sentences{tr("%1 has files already.").arg(folder)};
+    QStringList sentences{tr("%1 is not empty.").arg(folder)};
     if (plan.created > 0)
         sentences += tr("%Ln file(s) will be created.", nullptr, int(plan.created));
     if (!plan.replaced.isEmpty())
@@ -95,7 +95,7 @@ ListCell FolderPlanView::cell(const QByteArray &row, int column) const
     if (isReplaced)
         return {.text = tr("will be overwritten"), .tone = Tone::Changed};
     return deletes() ? ListCell{.text = tr("no key, will be deleted"), .tone = Tone::Removed}
-                     : ListCell{.text = tr("no key, stays"), .tone = Tone::Muted};
+                     : ListCell{.text = tr("no key, will be kept"), .tone = Tone::Muted};
 }
 
 QString FolderPlanView::outcome(const FolderPlan &plan)
@@ -107,13 +107,13 @@ QString FolderPlanView::outcome(const FolderPlan &plan)
     if (const qint64 kept = plan.unmatched.size() - plan.deleted; kept > 0)
         sentences += tr("Kept %Ln file(s) without a key.", nullptr, int(kept));
     if (const qint64 gone = plan.writes() - plan.written; gone > 0) // only without a history
-        sentences += tr("Left out %Ln key(s) that disappeared during the export.", nullptr, int(gone));
+        sentences += tr("Skipped %Ln key(s) that disappeared during the export.", nullptr, int(gone));
     if (plan.skipped > 0)
-        sentences += tr("Left %Ln link(s) or special file(s) alone.", nullptr, int(plan.skipped));
+        sentences += tr("Skipped %Ln link(s) or special file(s).", nullptr, int(plan.skipped));
     if (plan.expiring > 0)
-        sentences += tr("The files do not have the TTL of %Ln key(s).", nullptr, int(plan.expiring));
+        sentences += tr("The TTL of %Ln key(s) was not exported.", nullptr, int(plan.expiring));
     if (plan.directories > 0)
-        sentences += tr("Left out %Ln empty directories.", nullptr, int(plan.directories));
+        sentences += tr("Skipped %Ln empty directories.", nullptr, int(plan.directories));
     return sentences.join(u' ');
 }
 
@@ -125,7 +125,7 @@ QString FolderPlanView::unfinished(const FolderPlan &plan)
         tr("Files written: %1 of %2.").arg(formatNumber(plan.written), formatNumber(plan.writes()))};
     if (plan.deleted > 0)
         sentences += tr("Deleted %Ln file(s).", nullptr, int(plan.deleted));
-    sentences += tr("Each file is whole, and the others are as before. Export again to complete the folder.");
+    sentences += tr("No file is partly written. Export again to complete the folder.");
     return sentences.join(u' ');
 }
 

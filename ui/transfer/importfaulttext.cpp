@@ -47,35 +47,33 @@ QString ImportFaultText::of(const ImportFault &fault)
     case Empty:
         return tr("The file is empty.");
     case UnknownFormat:
-        return tr("The format of this file is not recognised. Choose it under Format. For a snapshot, use "
-                  "File > Open a File.");
+        return tr("The file format is not recognized. Choose it under Format, or open a snapshot from the "
+                  "File menu.");
     case PlainOutput:
-        return tr("This looks like the plain output of etcdctl, which is ambiguous: a line can be a key or "
-                  "part of a value. Run etcdctl get again with -w json, and import that.");
+        return tr("Plain etcdctl output does not distinguish keys from values. Run etcdctl get with -w json "
+                  "and import that.");
 
     case JsonSyntax:
-        return tr("Line %1 is not valid JSON: “%2” cannot stand there. Look for a missing comma, quote or "
-                  "bracket.")
+        return tr("Line %1 is not valid JSON: unexpected “%2”. Look for a missing comma, quote or bracket.")
             .arg(line, name);
     case JsonCutOff:
-        return tr("Line %1 is incomplete: the file ends inside of a text, an object or an array. It may be "
-                  "cut short.")
+        return tr("Line %1 is incomplete: the file ends inside a string, object or array. It may be "
+                  "truncated.")
             .arg(line);
     case TrailingComma:
-        return tr("Line %1 has a comma too many. Remove it.").arg(line);
+        return tr("Line %1 has an extra comma. Remove it.").arg(line);
     case JsonComment:
         return tr("Line %1 has a comment, which JSON does not allow. Remove it.").arg(line);
     case WrongQuotes:
-        return tr("Line %1 has a name or text without straight double quotes (\"). JSON needs these.")
+        return tr("Line %1 has a name or string without straight double quotes (\"), which JSON requires.")
             .arg(line);
     case RawControl:
         return tr("Line %1 has a line break or tab inside of quotes. Close the quotes, or write \\n or \\t.")
             .arg(line);
     case BadEscape:
-        return tr("Line %1 has a backslash that JSON does not understand. Write \\\\ for a backslash.")
-            .arg(line);
+        return tr("Line %1 has an invalid JSON escape. Write \\\\ for a backslash.").arg(line);
     case HalfCharacter:
-        return tr("Line %1 has %2, which is only half a character. Add the other half, or remove it.")
+        return tr("Line %1 has the unpaired surrogate %2. Complete the pair, or remove it.")
             .arg(line, fault.detail);
     case BadNumber:
         return tr("Line %1 has a number that JSON does not allow, such as 007. Put it in quotes.").arg(line);
@@ -112,8 +110,8 @@ QString ImportFaultText::of(const ImportFault &fault)
     case YamlSyntax:
         return tr("Line %1 is not valid YAML: %2. Check its indentation and quotes.").arg(line, fault.detail);
     case NoMapping:
-        return tr("Line %1 begins a list or a text, which has no names for keys. Write “name: value”, or "
-                  "choose another format.")
+        return tr("Line %1 begins a list or string, which has no key names. Write “name: value”, or choose "
+                  "another format.")
             .arg(line);
     case ComplexName:
         return tr("Line %1 has a list or a mapping in place of a name. If it is text, put it in quotes.")
@@ -129,23 +127,22 @@ QString ImportFaultText::of(const ImportFault &fault)
                   "what it stands for.")
             .arg(line, name);
     case UnknownTag:
-        return tr("Line %1 has the tag “%2”, which only its own program understands. Write the value "
-                  "instead.")
+        return tr("Line %1 has the custom tag “%2”, which is not supported. Write the value instead.")
             .arg(line, name);
     case BadBinary:
         return tr("Line %1 has a !!binary value that is not Base64. Correct it.").arg(line);
     case YamlExpansion:
         return beyondLimit(
-            tr("With its aliases and nested names written out, the file is too large in line %1.").arg(line));
+            tr("The file is too large at line %1 once aliases and nested names are expanded.").arg(line));
 
     case UnclearSeparator:
         return tr("Several separators fit this table (%1). Choose one under Separator.")
             .arg(separators(fault.detail));
     case UnclearColumns:
-        return tr("The table does not say which columns have the keys and the values. Choose them under Key "
-                  "column and Value column.");
+        return tr("It is unclear which columns hold keys and values. Choose them under Key column and Value "
+                  "column.");
     case UnclearHeader:
-        return tr("Line %1 may have the names of the columns, or already a key. Say which it is.").arg(line);
+        return tr("Line %1 could be a header or data.").arg(line);
     case OpenQuote:
         return tr("Line %1 opens a quote that is never closed. Close it.").arg(line);
     case TextAfterQuote:
@@ -173,16 +170,15 @@ QString ImportFaultText::of(const ImportFault &fault)
     case NoAssignment:
         return tr("Line %1 is not NAME=value. Correct it, or choose another format.").arg(line);
     case EnvOrProperties:
-        return tr("Line %1 means one thing in .env and another in .properties. Say which the file is.")
-            .arg(line);
+        return tr("Line %1 means different things in .env and .properties. Choose the format.").arg(line);
     case BadUnicodeEscape:
-        return tr("Line %1 has a \\u that is no whole character. Write \\\\ for a backslash.").arg(line);
+        return tr("Line %1 has an invalid \\u escape. Write \\\\ for a backslash.").arg(line);
     case NotHex:
         return tr("Line %1 is not pairs of hex digits, as etcd-workbench writes them. Correct it, or choose "
                   "another format.")
             .arg(line);
     case KeyWithoutValue:
-        return tr("Line %1 has a key, but no value follows. The file may be cut short.").arg(line);
+        return tr("Line %1 has a key without a value. The file may be truncated.").arg(line);
 
     case FolderUnreadable:
         return fault.detail.isEmpty() ? tr("The folder cannot be read: %1.").arg(fault.systemReason)
@@ -192,11 +188,10 @@ QString ImportFaultText::of(const ImportFault &fault)
     case NameTooLong:
         return beyondLimit(tr("The path %1 is too long for a key.").arg(name));
     case SameKey:
-        return tr("The files %1 and %2 stand for the same key. Remove one of them.")
+        return tr("The files %1 and %2 map to the same key. Remove one of them.")
             .arg(name, shortName(fault.otherPath.toUtf8()));
     case TooManyFiles:
-        return tr("The folder has more than the limit of %1 files and folders. Choose a folder inside it.")
-            .arg(limit);
+        return tr("The folder exceeds the limit of %1 files and folders. Choose a subfolder.").arg(limit);
     case BadFileName:
         return tr("The name of %1 looks encoded, but is not one that an export writes. Rename the file.")
             .arg(name);

@@ -75,9 +75,9 @@ QString ImportText::reading(const ImportFacts &facts)
     QStringList sentences{layers.isEmpty() ? tr("Read as %1.").arg(format)
                                            : tr("Read as %1 (%2).").arg(format, layers.join(tr(", ")))};
     if (facts.titleRows > 0)
-        sentences += tr("Left out %Ln title row(s) above the header.", nullptr, int(facts.titleRows));
+        sentences += tr("Skipped %Ln title row(s) above the header.", nullptr, int(facts.titleRows));
     if (facts.repeatedKeys > 0)
-        sentences += tr("Left out %Ln exact repetition(s) of a key.", nullptr, int(facts.repeatedKeys));
+        sentences += tr("Skipped %Ln exact duplicate(s).", nullptr, int(facts.repeatedKeys));
     return sentences.join(u' ');
 }
 
@@ -89,10 +89,10 @@ QStringList ImportText::warnings(const ImportFacts &facts)
                         "empty, and existing keys keep their values.");
     if (facts.mayBeHalfDecoded)
         sentences += facts.used.format == ImportFormat::Export
-                         ? tr("Every value looks like Base64, and is imported as it stands. If jq has "
-                              "decoded only the keys, import etcdctl’s own output instead.")
-                         : tr("The values were decoded from Base64, and some give no text. If jq has decoded "
-                              "them already, import etcdctl’s own output instead.");
+                         ? tr("Every value looks like Base64 and is imported as is. If jq decoded only the "
+                              "keys, import etcdctl’s own output instead.")
+                         : tr("The values were decoded from Base64, and some are binary. If jq already "
+                              "decoded them, import etcdctl’s own output instead.");
     if (facts.isPartial)
         sentences += tr("etcd had more keys than the file has, as after --limit.");
     if (facts.guardedCells > 0 && !facts.used.removesGuards)

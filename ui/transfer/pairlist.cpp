@@ -57,9 +57,9 @@ public:
     {
         if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
             return {};
-        return (choices ? QStringList{PairList::tr("Key in the destination"), PairList::tr("What happens"),
+        return (choices ? QStringList{PairList::tr("Destination key"), PairList::tr("Action"),
                                       PairList::tr("Source"), PairList::tr("Destination")}
-                        : QStringList{PairList::tr("Key"), PairList::tr("Difference"), PairList::tr("Left"),
+                        : QStringList{PairList::tr("Key"), PairList::tr("Diff"), PairList::tr("Left"),
                                       PairList::tr("Right")})
             .value(section);
     }
@@ -129,7 +129,7 @@ public:
             .arg(seconds > 0    ? PairList::tr("TTL %1").arg(formatDuration(std::chrono::seconds(seconds)))
                  : seconds == 0 ? PairList::tr("no TTL")
                  : areLeasesUnknown && column == SourceColumn ? PairList::tr("TTL unknown")
-                                                              : PairList::tr("lease has ended"),
+                                                              : PairList::tr("lease expired"),
                  excerpt);
     }
 
@@ -167,7 +167,7 @@ private:
                    : pair.sort == KeyPair::Sort::Directory ? PairList::tr("skipped: empty directory")
                    : pair.sort != KeyPair::Sort::Ended     ? PairList::tr("skipped: has a TTL")
                    : areLeasesUnknown                      ? PairList::tr("skipped: TTL unknown")
-                                                           : PairList::tr("skipped: lease has ended");
+                                                           : PairList::tr("skipped: lease expired");
         case KeyPair::Standing::Changed:
             return isTaken ? PairList::tr("will be overwritten") : PairList::tr("skipped: already exists");
         case KeyPair::Standing::Conflicting:
@@ -225,7 +225,7 @@ PairList::PairList(const QString &name, QWidget *parent)
     halves->addWidget(m_table);
     halves->addWidget(m_difference);
     halves->setChildrenCollapsible(false);
-    halves->setSizes({3'000, 2'000});
+    halves->setSizes({2'000, 3'000});
     m_stack->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // the buttons below stay in view
     m_stack->setMinimumHeight(3 * fontMetrics().height());
     m_stack->addWidget(m_empty);

@@ -36,7 +36,7 @@ QueryRows::QueryRows(const QString &name, FormLayout &form, QWidget *parent)
     , m_line(new QueryLine(parent))
 {
     m_field->setObjectName(name + QLatin1String("Query"));
-    m_field->setAccessibleName(tr("Only keys that match"));
+    m_field->setAccessibleName(tr("Key filter"));
     m_field->setPlaceholderText(tr("text, or a condition such as status = active"));
     m_field->installEventFilter(this);
     m_line->setObjectName(name + QLatin1String("QueryLine"));
@@ -113,9 +113,9 @@ void QueryRows::showOptions()
     if (text.pattern.kind == KeyPattern::Kind::Fuzzy)
         sentences += tr("The text is a fuzzy pattern.");
     if (text.pattern.matchCase)
-        sentences += tr("Case matters.");
+        sentences += tr("The search is case-sensitive.");
     m_options->setText(sentences.join(u' '), isPlain && text.inValues  ? tr("Search Only Names")
-                                             : hasPatternOptions(text) ? tr("Reset the Options")
+                                             : hasPatternOptions(text) ? tr("Reset Options")
                                                                        : tr("Search Values Too"));
 }
 

@@ -6,6 +6,9 @@
 #include "core/edit/stage/staging.h"
 #include "core/preferences/preferences.h"
 #include "core/session/session.h"
+#include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/query/querysentences.h"
 #include "ui/transfer/importoptions.h"
 #include "ui/transfer/pairlist.h"
 #include "ui/transfer/placeform.h"
@@ -14,6 +17,7 @@
 #include "ui/widgets/messagebar.h"
 
 #include <QApplication>
+#include <QDir>
 #include <QLabel>
 
 #include <utility>
@@ -136,6 +140,12 @@ void SurveyPage::takeSurvey()
     m_list->setLeasesUnknown(m_survey->sourceFacts().mayLackTtls());
     if (failure && message().isHidden()) // the outcome of a copy matters more
         message().showMessage(Severity::Critical, TransferText::failure(*failure));
+    // The form names the keys that the query has skipped.
+    if (failure || m_survey->counts().all() + m_survey->onlyInDestination() + m_survey->notInSource() == 0 ||
+        !querySkippedSentence(m_survey->tally()).isEmpty())
+        expandForms();
+    else
+        collapseForms(summary());
     endWork();
     refresh();
     if (failure && message().severity() != Severity::Critical)
@@ -145,8 +155,30 @@ void SurveyPage::takeSurvey()
     surveyEnded(*m_survey);
 }
 
+QString SurveyPage::summary() const
+{
+    const auto describe = [this](const PlaceForm &side) {
+        const SourceChoice choice = side.choice();
+        QString text = side.place() ? m_places.nameOf(*side.place()) : QDir(choice.file).dirName();
+        if (!side.prefix().isEmpty())
+            text += u' ' + shortName(side.prefix());
+        if (choice.at.isValid())
+            text += u' ' + tr("r %1").arg(formatNumber(choice.at.value));
+        return text;
+    };
+    QStringList parts{describe(*m_source) +
+                      (m_extent == Survey::Extent::Source ? QStringLiteral(" → ") : QStringLiteral(" ↔ ")) +
+                      describe(*m_destination)};
+    if (m_survey->choice().isFiltered() || m_source->hasSelection())
+        parts += tr("filtered");
+    if (const qint64 skipped = m_survey->sourceFacts().import.skippedCount; skipped > 0)
+        parts += tr("%Ln file(s) skipped", nullptr, int(skipped));
+    return parts.join(QStringLiteral(" · "));
+}
+
 void SurveyPage::forgetSurvey()
 {
+    expandForms();
     const bool wasUnderWay = m_survey && !m_isSurveyed && isWorking();
     m_isSurveyed = false;
     m_isOutdated = false;
@@ -182,7 +214,7 @@ void SurveyPage::stage(const Place &place, const std::function<StagedChanges()> 
             message().showMessage(
                 Severity::Warning,
                 tr("Staged %Ln key(s).", nullptr, int(fresh.size())) + u' ' +
-                    tr("Left out %Ln key(s) with a staged change. Apply or discard what is staged first.",
+                    tr("Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.",
                        nullptr, int(leftOut)));
         else
             OpenPlaces::lead(*open, {"changes", {}});

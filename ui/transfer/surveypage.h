@@ -60,6 +60,7 @@ protected:
 private:
     void noteWrite();
     void takeSurvey();
+    [[nodiscard]] QString summary() const;
 
     std::unique_ptr<Survey> m_survey;
     bool m_isSurveyed = false;

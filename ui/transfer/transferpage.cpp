@@ -4,6 +4,8 @@
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/transfertext.h"
 #include "ui/widgets/card.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/jobbar.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
@@ -22,6 +24,9 @@ TransferPage::TransferPage(const QString &name, QWidget *parent)
     , m_message(new MessageBar(this))
     , m_card(new Card(this))
     , m_forms(new QWidget(this))
+    , m_strip(new QWidget(this))
+    , m_summary(new CutLabel(m_strip))
+    , m_edit(new QPushButton(tr("Edit"), m_strip))
     , m_sides(new QHBoxLayout)
     , m_column(new QVBoxLayout(this))
     , m_status(makeSentences(name + QLatin1String("Status"), this))
@@ -30,12 +35,28 @@ TransferPage::TransferPage(const QString &name, QWidget *parent)
     setObjectName(name);
     m_message->setObjectName(name + QLatin1String("Message"));
     m_progress->setFixedHeight(4);
+    m_forms->setObjectName(QStringLiteral("transferForms"));
     auto *const forms = new QVBoxLayout(m_forms);
     forms->setContentsMargins(0, 0, 0, 0);
     forms->setSpacing(8);
     forms->addLayout(m_sides);
     m_sides->setSpacing(24);
-    m_card->add(m_forms);
+
+    m_summary->setObjectName(name + QLatin1String("Summary"));
+    m_summary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_edit->setObjectName(name + QLatin1String("Edit"));
+    m_edit->setAutoDefault(true);
+    m_edit->hide();
+    m_strip->hide();
+    auto *const strip = new QHBoxLayout(m_strip);
+    strip->setContentsMargins(0, 0, 0, 0);
+    strip->setSpacing(8);
+    strip->addWidget(m_summary, 1);
+    strip->addWidget(m_edit);
+    auto *const both = new QVBoxLayout;
+    both->addWidget(m_forms);
+    both->addWidget(m_strip);
+    m_card->add(both);
     auto *const state = new QVBoxLayout;
     state->setSpacing(2);
     state->addStretch();
@@ -52,6 +73,10 @@ TransferPage::TransferPage(const QString &name, QWidget *parent)
     m_column->addWidget(m_card);
     connect(m_progress, &JobBar::ticked, this, &TransferPage::showProgress);
     connect(m_stop, &QPushButton::clicked, this, &TransferPage::stop);
+    connect(m_edit, &QPushButton::clicked, this, [this] {
+        expandForms();
+        setFocus(Qt::OtherFocusReason);
+    });
 }
 
 void TransferPage::addForm(PlaceForm *form)
@@ -65,6 +90,44 @@ void TransferPage::addForm(PlaceForm *form)
 void TransferPage::addBelowForms(QWidget *fields)
 {
     m_forms->layout()->addWidget(fields);
+}
+
+void TransferPage::addChoice(const QString &label, QWidget *field)
+{
+    QLabel *const words = plainLabel(label, m_strip);
+    words->setBuddy(field);
+    addColon(*words);
+    m_strip->layout()->addWidget(words);
+    m_strip->layout()->addWidget(field);
+    m_strip->show();
+}
+
+void TransferPage::collapseForms(const QString &summary)
+{
+    m_summary->setText(summary);
+    setCollapsed(true);
+}
+
+void TransferPage::expandForms()
+{
+    m_summary->clear();
+    setCollapsed(false);
+}
+
+void TransferPage::setCollapsed(bool collapses)
+{
+    if (collapses == isCollapsed())
+        return;
+    const bool hasChoices = m_strip->layout()->count() > 2;
+    m_strip->setVisible(collapses || hasChoices);
+    m_edit->setVisible(collapses);
+    m_forms->setVisible(!collapses);
+    QMargins margins = m_card->layout()->contentsMargins();
+    margins.setTop(collapses ? 4 : margins.left());
+    margins.setBottom(collapses ? 8 : margins.left());
+    m_card->layout()->setContentsMargins(margins);
+    if (!m_card->isHidden())
+        setFirstFocus(*this, collapses ? m_edit : m_sides->itemAt(0)->widget());
 }
 
 void TransferPage::setBody(QWidget *body)
@@ -117,6 +180,7 @@ void TransferPage::endWork()
 void TransferPage::setFormsLocked(bool isLocked)
 {
     m_forms->setEnabled(!isLocked);
+    m_strip->setEnabled(!isLocked);
 }
 
 void TransferPage::showProgress()

@@ -12,6 +12,7 @@ class QVBoxLayout;
 namespace etcdscope {
 
 class Card;
+class CutLabel;
 class Job;
 class JobBar;
 class MessageBar;
@@ -29,13 +30,19 @@ signals:
     void stateChanged();
 
 protected:
-    /// The object names of its parts are `name` + "Message", "Status" and "Stop".
+    /// The object names of its parts are `name` + "Message", "Summary", "Edit", "Status" and "Stop".
     TransferPage(const QString &name, QWidget *parent);
 
     /// The first form gets the focus of the page.
     void addForm(PlaceForm *form);
     /// Puts more fields below the forms, as wide as all of them. They are locked with the forms.
     void addBelowForms(QWidget *fields);
+    /// Adds a field below the forms that stays in view when they are collapsed. It is locked with them.
+    void addChoice(const QString &label, QWidget *field);
+    /// Replaces the forms with one line and an Edit button, so that the result gets the room.
+    void collapseForms(const QString &summary);
+    void expandForms();
+    [[nodiscard]] bool isCollapsed() const { return m_forms->isHidden(); }
     /// Puts this below the card; it takes the room that is left.
     void setBody(QWidget *body);
     /// Adds a button after the others. Its object name begins with that of the page.
@@ -60,10 +67,14 @@ protected:
 
 private:
     void showProgress();
+    void setCollapsed(bool collapses);
 
     MessageBar *m_message;
     Card *m_card;
     QWidget *m_forms;
+    QWidget *m_strip; // the summary, the choices and Edit
+    CutLabel *m_summary;
+    QPushButton *m_edit;
     QHBoxLayout *m_sides;
     QVBoxLayout *m_column;
     QLabel *m_status;

@@ -19,15 +19,14 @@ QString TransferText::failure(const TransferFailure &failure)
     switch (failure.cause) {
     case Source:
         if (failure.error.kind == ErrorKind::Compacted)
-            return tr(
-                "The source does not have this revision: it was compacted, or has not been reached yet. "
-                "Start again with the keys as they are now.");
+            return tr("The source revision was compacted or does not exist yet. Start again with the latest "
+                      "revision.");
         return tr("The source could not be read. %1").arg(errorText(failure.error));
     case Destination:
         if (failure.error.kind == ErrorKind::ReadOnly)
             return tr("The session was made read-only.");
         if (isDeclined(failure.error))
-            return tr("The rest was not written, as you chose.");
+            return tr("The remaining writes were canceled.");
         return tr("The destination could not be read or written. %1").arg(errorText(failure.error));
     case Closed:
         return tr("The tab of the other connection was closed.");
@@ -37,10 +36,10 @@ QString TransferText::failure(const TransferFailure &failure)
         return importFaultText(failure.import);
     case RepeatedKey:
         if (failure.firstLine == failure.line)
-            return tr("The key %1 stands twice in the file, with different values or TTLs. Remove one of "
+            return tr("The key %1 appears twice in the file, with different values or TTLs. Remove one of "
                       "them.")
                 .arg(shortName(failure.key));
-        return tr("The key %1 stands twice in the file, in lines %2 and %3. Remove one of them.")
+        return tr("The key %1 appears twice in the file, in lines %2 and %3. Remove one of them.")
             .arg(shortName(failure.key), formatNumber(failure.firstLine), formatNumber(failure.line));
     case Changed:
         return tr("The source has changed since the preview. Start again with a new preview.");
@@ -57,7 +56,7 @@ QString TransferText::progress(qint64 done, qint64 total, qint64 doneInTime, qin
         total >= done && total > 0 ? tr("%1 of %2").arg(formatNumber(done), keysText(total)) : keysText(done);
     return milliseconds < 500
                ? count
-               : tr("%1, %2 a second").arg(count, formatNumber(doneInTime * 1'000 / milliseconds));
+               : tr("%1, %2 per second").arg(count, formatNumber(doneInTime * 1'000 / milliseconds));
 }
 
 QString TransferText::counts(const Survey &survey)
@@ -105,15 +104,14 @@ QString TransferText::effect(const Survey &survey, const CopyChoices &choices,
                          ? tr("%Ln key(s) will get a new lease with the same TTL.", nullptr, int(expiring))
                          : tr("%Ln key(s) will get the same TTL.", nullptr, int(expiring));
     if (choices.expiring == Expiring::SameTime && ended > 0 && !survey.sourceFacts().mayLackTtls())
-        sentences += tr("%Ln key(s) whose lease has ended will be skipped.", nullptr, int(ended));
+        sentences += tr("%Ln key(s) with an expired lease will be skipped.", nullptr, int(ended));
     if (choices.expiring != Expiring::SameTime && expiring + ended > 0)
         sentences +=
             choices.expiring == Expiring::Forever
                 ? tr("%Ln expiring key(s) will be copied without a TTL.", nullptr, int(expiring + ended))
                 : tr("%Ln expiring key(s) will be skipped.", nullptr, int(expiring + ended));
     if (survey.choice().file.isEmpty() && !survey.choice().at.isValid() && counts.taken(choices) > 0)
-        sentences += tr("The source has no history, so values that change after the preview are copied as "
-                        "they are then.");
+        sentences += tr("The source has no history, so changes made after the preview are copied too.");
     if (counts.of(KeyPair::Standing::Conflicting) > 0)
         sentences += tr("“Conflicting” means that the destination's key is newer than the source or than an "
                         "earlier preview.");
@@ -141,7 +139,7 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
                         nullptr, int(unknown));
     if (const qint64 announced = survey.sourceFacts().keys; announced >= 0 && announced != survey.progress())
         sentences +=
-            tr("The file was exported with %1, but now has %2. It was filtered, edited or cut short.")
+            tr("The file was exported with %1, but now has %2. It was filtered, edited or truncated.")
                 .arg(keysText(announced), formatNumber(survey.progress()));
     if (survey.notInSource() > 0)
         sentences +=
@@ -171,7 +169,7 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
                nullptr, int(counts.of(Unfit)));
     const qint64 differing = counts.all() - counts.of(Same);
     if (differing > 0 && survey.journalBytes() / differing * counts.taken(choices) > journalLimit)
-        sentences += tr("Only a part of this can be undone, because at most %1 of former values are kept.")
+        sentences += tr("This can only be partly undone: at most %1 of previous values are kept.")
                          .arg(formatSize(journalLimit));
     return sentences.join(u' ');
 }
@@ -189,14 +187,13 @@ QString TransferText::count(const ExportPreview::Outcome &outcome)
         return tr("The number of keys is not known before the export.");
     return tr("The number of keys is not known. %1")
         .arg(outcome.error->kind == ErrorKind::Compacted
-                 ? tr("This revision was compacted, or has not been reached yet.")
+                 ? tr("This revision was compacted or does not exist yet.")
                  : errorSentence(*outcome.error));
 }
 
 QString TransferText::hiddenKeys()
 {
-    return tr("The v2 API does not list names that begin with “_”. Such keys are left out, unless you enter "
-              "them under Hidden paths.");
+    return tr("v2 keys that begin with “_” are skipped unless you enter them under Hidden paths.");
 }
 
 QString TransferText::leftOut(const SourceFacts &facts)
@@ -265,12 +262,11 @@ QString TransferText::outcome(const CopyRun &run)
     if (run.state() == CopyRun::State::Failed)
         sentences += failure(run.failure());
     if (run.unknown() > 0)
-        sentences += tr("No answer came for %Ln key(s).", nullptr, int(run.unknown()));
+        sentences += tr("No response for %Ln key(s).", nullptr, int(run.unknown()));
     if (run.unknown() > 0 && run.canResume())
-        sentences += tr("Resume finds out what was written.");
+        sentences += tr("Resume to check what was written.");
     if (job.leftAlone > 0)
-        sentences += tr("Skipped %Ln key(s) that somebody else changed after the preview.", nullptr,
-                        int(job.leftAlone));
+        sentences += tr("Skipped %Ln key(s) modified after the preview.", nullptr, int(job.leftAlone));
     if (job.refused > 0)
         sentences += tr("The cluster refused %Ln key(s).", nullptr, int(job.refused));
     if (const auto &refusal = run.firstRefusal(); refusal && refusal->error)

@@ -37,8 +37,8 @@ TransferWorkspace::TransferWorkspace(Session &session, std::shared_ptr<OpenPlace
     m_head->parts().addLayout(newSegments(*m_pages,
                                           {{tr("Export"), "transferExport"},
                                            {tr("Import and Copy"), "transferCopy"},
-                                           {tr("Differences"), "transferDifferences"},
-                                           {tr("Restore a Namespace"), "transferNamespace"}},
+                                           {tr("Compare"), "transferDifferences"},
+                                           {tr("Restore Namespace"), "transferNamespace"}},
                                           this));
     m_head->parts().addStretch();
     auto *const column = new QVBoxLayout(this);

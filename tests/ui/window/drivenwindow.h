@@ -66,7 +66,22 @@ public:
         }
     }
 
+    /// The visible part with this name. For a field of a collapsed form in Transfer, it presses Edit first.
     template<class T = QWidget> [[nodiscard]] T *part(const char *name) const
+    {
+        for (const char *const page : {"copy", "differences"}) {
+            const auto *const forms =
+                visible<QWidget>(page)
+                    ? visible<QWidget>(page)->findChild<QWidget *>(QStringLiteral("transferForms"))
+                    : nullptr;
+            if (forms && forms->isHidden() && forms->findChild<T *>(QLatin1String(name))) {
+                if (auto *const edit = visible<QAbstractButton>(QByteArray(page).append("Edit").constData()))
+                    edit->click();
+            }
+        }
+        return visible<T>(name);
+    }
+    template<class T> [[nodiscard]] T *visible(const char *name) const
     {
         const QList<T *> all = window.findChildren<T *>(QLatin1String(name));
         const auto found = std::ranges::find_if(all, &QWidget::isVisible);

@@ -42,9 +42,9 @@ private slots:
             many += "/k" + QByteArray::number(1'000 + i);
         for (const auto &[names, said] :
              {std::pair<QByteArrayList, QByteArray>{{"/a", "/a"},
-                                                    "/a stands twice in the file, in lines 2 and 3"},
-              {{"/b", "", "/a", "/c", "\\u002fa"}, "/a stands twice in the file, in lines 4 and 6"},
-              {many + QByteArrayList{"/k1005"}, "/k1005 stands twice in the file, in lines 7 and 2"}}) {
+                                                    "/a appears twice in the file, in lines 2 and 3"},
+              {{"/b", "", "/a", "/c", "\\u002fa"}, "/a appears twice in the file, in lines 4 and 6"},
+              {many + QByteArrayList{"/k1005"}, "/k1005 appears twice in the file, in lines 7 and 2"}}) {
             writeExport(names);
             QVERIFY2(previewImport("keys") && tells("copyMessage", said), said.constData());
             QVERIFY(!w->part("copyStart"));

@@ -57,7 +57,7 @@ private slots:
         QTest::addColumn<QByteArray>("choice");
         QTest::addColumn<QByteArray>("expected");
         QTest::newRow("skip") << QByteArray("Skip") << QByteArray("/b/changed old /b/late theirs");
-        QTest::newRow("unchanged") << QByteArray("Overwrite, un")
+        QTest::newRow("unchanged") << QByteArray("Overwrite, sk")
                                    << QByteArray("/b/changed 1 /b/late theirs");
         QTest::newRow("always") << QByteArray("Overwrite al") << QByteArray("/b/changed 1 /b/late 1");
     }
@@ -228,7 +228,7 @@ private slots:
         otherRelay->setBytesPerSecond(0);
         QVERIFY(tells("copyMessage", "was closed") && w->click("copyResume") &&
                 tells("copyMessage", "Open source"));
-        QVERIFY(w->click("copyDiscard") && tells("copyMessage", "given up"));
+        QVERIFY(w->click("copyDiscard") && tells("copyMessage", "aborted"));
     }
 
     void aKeyThatIsDeletedAfterThePreviewStaysDeleted()
@@ -336,7 +336,7 @@ private slots:
         QVERIFY(goTo("/a/") && w->trigger("keys.differences") && w->click("differencesStart") &&
                 tells("differencesStatus", "1 only left"));
         QVERIFY(w->part("differencesToRight") && !w->part("differencesToLeft"));
-        QVERIFY(w->click("transferCopy") && tells("copyStatus", "cannot be changed"));
+        QVERIFY(w->click("transferCopy") && tells("copyStatus", "read-only"));
         QVERIFY(goTo("/a/") && w->trigger("keys.copyTo"));
         w->view = live;
         QVERIFY(w->choose("copyExisting", "Overwrite al") && w->click("copyPreview") &&

@@ -87,7 +87,7 @@ private slots:
                                     "put /app/linked/k 1", "put /beside 1"})
             ctl(command);
         openTransfer();
-        QVERIFY(exportToFolder("/app/") && tells("exportMessage", "do not have the TTL of 2 key"));
+        QVERIFY(exportToFolder("/app/") && tells("exportMessage", "The TTL of 2 key"));
         QCOMPARE(bytesOf("git/db/port"), "1");
         ETCDSCOPE_SOON(w->part("exportKeys"));
         const QAbstractItemModel *const preview = w->part<QAbstractItemView>("exportKeys")->model();
@@ -140,6 +140,7 @@ private slots:
         openTransfer();
         QVERIFY(compare("left", "right") && tells("differencesStatus", "1 not compared"));
         QVERIFY(!w->part("differencesDelete") && !w->says("differencesEmpty", "No keys"));
+        QVERIFY(w->part("leftFolder"));
         QTest::keyClick(&w->window, Qt::Key_O, Qt::AltModifier);
         QCOMPARE(w->window.focusWidget(), w->part("leftFolder"));
         QVERIFY(w->choose("rightPlace", "Folder") && tells("differencesStatus", "Only one side"));
@@ -156,7 +157,7 @@ private slots:
             ctl(command);
         QVERIFY(startExport("git") && tells("exportPlan", "no key for 1 file"));
         QCOMPARE(w->row("exportFiles", "a|") + w->row("exportFiles", "old/c"),
-                 "a|will be overwritten|old/c|no key, stays|");
+                 "a|will be overwritten|old/c|no key, will be kept|");
         QCOMPARE(namelessWidgets(*w->view) + misnamedButtons(*w->view), QString());
         QVERIFY(w->click("exportCancel") && bytesOf("git/a") == "1" && !QFile::exists(path("git/d")));
 
@@ -168,7 +169,7 @@ private slots:
         QVERIFY(startExport("git") && w->click("exportProceed") && tells("exportMessage", "Wrote 1 file"));
         QVERIFY(startExport("git") && tells("exportProceed", "Keep Files"));
         QCOMPARE(w->window.focusWidget(), w->part("exportCancel"));
-        QVERIFY(w->click("exportDelete") && w->says("exportProceed", "Change Files") &&
+        QVERIFY(w->click("exportDelete") && w->says("exportProceed", "Update Files") &&
                 w->click("exportProceed") && tells("exportMessage", "Deleted 1 file"));
         QVERIFY(!QFile::exists(path("git/old")) && bytesOf("git/.git/HEAD") == "ref");
 
@@ -214,7 +215,7 @@ private slots:
         writeFile("git/_hidden", "2");
         settings.api = Profile::ApiChoice::V2;
         openTransfer();
-        QVERIFY(exportToFolder("/app/") && tells("exportMessage", "Left out 1 empty director"));
+        QVERIFY(exportToFolder("/app/") && tells("exportMessage", "Skipped 1 empty director"));
         QCOMPARE(filesIn("git").join(u' '), u"_hidden a"_s);
         QVERIFY(compare("left", "right") && tells("differencesStatus", "2 same") &&
                 tells("differencesEmpty", "No differences"));

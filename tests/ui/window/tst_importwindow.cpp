@@ -119,7 +119,7 @@ private slots:
             "JSON (gzip).", "/a=1");
         add("flat.yaml", "a: 1\r\nb/c: two\r\n", "YAML.", "a=1 b/c=two");
         add("nested.yaml", "t:\n  a: 1\n", "YAML.", "t/a=1", "Nesting Joiner");
-        add("sheet.csv", "Prices;\r\nkey;value\r\n/t/a;1,5\r\n", "CSV. Left out 1 title row", "/t/a=1,5",
+        add("sheet.csv", "Prices;\r\nkey;value\r\n/t/a;1,5\r\n", "CSV. Skipped 1 title row", "/t/a=1,5",
             table);
         add("sheet.txt", QByteArray("\xff\xfek\0e\0y\0\t\0v\0a\0l\0u\0e\0\n\0a\0\t\0\xfc\0\n\0", 30),
             "TSV (UTF-16", "a=ü", table);
@@ -210,11 +210,15 @@ private slots:
     {
         w->window.resize(900, 460);
         QVERIFY(previewOf("a.csv", "key,value\n/a,'=1\n/b,2\n/c,3\n") && tells("copyWarning", "apostrophe"));
-        for (const char *name : {"copyWarning", "copyEffect", "fromValueColumn"})
+        for (const char *name : {"copyWarning", "copyEffect", "copyExisting", "copyEdit"})
             QTRY_VERIFY2(w->part(name)->visibleRegion().boundingRect() == w->part(name)->rect(), name);
         const auto *const rows = w->part<QAbstractItemView>("copyRows");
         QTRY_VERIFY(rows->visualRect(rows->model()->index(2, 0)).bottom() < rows->viewport()->height());
-        QTest::keyClick(&w->window, Qt::Key_R, Qt::AltModifier);
+        QVERIFY(w->says("copySummary", "a.csv"));
+        w->window.resize(1'366, 720);
+        QTRY_VERIFY(w->part("copyRows")->parentWidget()->height() >= 720 * 55 / 100); // even with a warning
+        w->window.resize(900, 460);
+        QVERIFY(w->click("copyEdit") && !w->part("copyEdit") && w->part("copyStart"));
         QTRY_COMPARE(w->part("fromPlace")->visibleRegion().boundingRect(), w->part("fromPlace")->rect());
     }
 
@@ -302,7 +306,7 @@ private slots:
             {"flat.yaml", green + " /shop/port=8080"},
             {"jq-array.json", three},
             {"jq-pretty.json", three},
-            {"lone-surrogate.jsonl", "!Line 2 has \\ud83d, which is only half a character"},
+            {"lone-surrogate.jsonl", "!Line 2 has the unpaired surrogate \\ud83d"},
             {"nested.json", "shop/colour=green shop/port=8080"},
             {"nested.yaml", "shop/colour=green shop/port=8080"},
             {"no-head.jsonl", three},
@@ -314,7 +318,7 @@ private slots:
             {"shop.env", "COLOUR=green PORT=8080"},
             {"shop.properties", "shop.colour=green"},
             {"tablecraft.json", green},
-            {"trailing-comma.jsonl", "!Line 2 has a comma too many"},
+            {"trailing-comma.jsonl", "!Line 2 has an extra comma"},
             {"utf16.jsonl", three},
             {"v2-dump.json", green},
             {"workbench.ewkv", green}};

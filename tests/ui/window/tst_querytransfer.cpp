@@ -85,7 +85,7 @@ private slots:
         server->etcdctl({"put", "/a/secret", "k8s:enc:aescbc:v1:key1:0123456789abcdef"});
         openTransfer();
         QVERIFY(w->trigger("view.transfer") && w->type("exportQuery", "not state = down") &&
-                tells("exportCount", "have to be read"));
+                tells("exportCount", "requires reading the values"));
         QTest::keyClick(w->part("exportQuery"), Qt::Key_Return);
         QVERIFY(tells("exportCount", "2 key(s) will") &&
                 tells("exportQueryLine", "1 value(s) are encrypted"));
@@ -310,7 +310,7 @@ private slots:
         QVERIFY(tells("copyQuerySide", "applied to this cluster") && w->click("copyPreview") &&
                 tells("copyWarning", "lacks 2 key(s) of those that match: /a/new, /a/young."));
         QVERIFY(w->click("copyStart") && tells("copyingEffect", "in source are copied: state is “down”.") &&
-                !w->says("copyingEffect", "Many keys") && w->confirm("copying", w->part("copyingTyped")) &&
+                !w->says("copyingEffect", "Large copies") && w->confirm("copying", w->part("copyingTyped")) &&
                 tells("copyMessage", "Copied"));
         QCOMPARE(statesOf(*server, "/a/"), "broken=up deleted=up new=down other=on spoiled=off young=down");
         QVERIFY(tells("copyEmpty", "Nothing to copy") && w->click("copyQuerySideLink") &&
@@ -342,7 +342,7 @@ private slots:
         settings.api = Profile::ApiChoice::V2;
         openTransfer();
         request(TransferRequest::Kind::Export, {{u"state = up"_s}});
-        QVERIFY(tells("exportAbout", "Empty directories are left out"));
+        QVERIFY(tells("exportAbout", "Empty directories are skipped"));
         openOther();
         QVERIFY(w->trigger("view.transfer") && w->click("transferCopy") &&
                 w->type("fromQuery", "state = up") && preview("source", "/app/", "/app/") &&

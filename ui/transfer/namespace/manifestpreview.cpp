@@ -200,10 +200,10 @@ void ManifestPreview::refresh()
     showHead();
     if (!object()) {
         m_showValues->hide();
-        m_dropped->setText(m_plan ? tr("Select an object to see what its manifest leaves out.") : QString());
+        m_dropped->setText(m_plan ? tr("Select an object to see which fields its manifest omits.")
+                                  : QString());
         if (m_plan && showsStored())
-            return showNothing(tr("No object is selected"),
-                               tr("Open a kind, and select one of its objects."));
+            return showNothing(tr("No object selected"), tr("Expand a kind and select an object."));
         return showFile(m_file.get());
     }
     showFile(showsStored() || !m_ticked.testBit(m_selected.first) ? nullptr : m_file.get());
@@ -250,7 +250,7 @@ void ManifestPreview::showHead()
 void ManifestPreview::showFile(const PreviewedFile *file)
 {
     if (file && file->file.objects == 0)
-        return showNothing(tr("The file is empty"), tr("Tick the objects that you want to restore."));
+        return showNothing(tr("The file is empty"), tr("Check the objects to restore."));
     qsizetype first = -1;
     qsizetype end = -1;
     for (qsizetype i = m_selected.first; file && i < m_selected.first + m_selected.count; ++i) {
@@ -266,8 +266,8 @@ void ManifestPreview::showFile(const PreviewedFile *file)
 void ManifestPreview::showObject(const PreviewedObject &shown)
 {
     m_showValues->setVisible(shown.isSecret);
-    m_dropped->setText(
-        shown.dropped.isEmpty() ? QString() : tr("Left out: %1.").arg(printable(shown.dropped.join(", "))));
+    m_dropped->setText(shown.dropped.isEmpty() ? QString()
+                                               : tr("Omitted: %1.").arg(printable(shown.dropped.join(", "))));
     if (shown.uncoveredFile) {
         showFile(shown.uncoveredFile.get());
     } else if (shown.alone && shown.alone->count() > 0) {
@@ -276,7 +276,7 @@ void ManifestPreview::showObject(const PreviewedObject &shown)
         const PlannedObject &one = *object();
         const bool needsKeys = one.problem && one.problem != DecryptionProblem::Kms;
         m_advice->setText({});
-        showNothing(remarkText(one), remarkAdvice(one), needsKeys ? tr("Choose a File…") : QString());
+        showNothing(remarkText(one), remarkAdvice(one), needsKeys ? tr("Choose File…") : QString());
     }
 }
 

@@ -140,10 +140,9 @@ QString ManifestSaveBar::missingText(Missing missing)
 void ManifestSaveBar::refresh()
 {
     const bool hasObjects = m_plan && m_ticked.count(true) > 0;
-    m_howTo->setText(m_hasDefinitions
-                         ? tr("Nothing is written to a cluster. Save the file, then apply it twice. kubectl "
-                              "finds a newly defined kind only the second time:")
-                         : tr("Nothing is written to a cluster. Save the file, then apply it:"));
+    m_howTo->setText(m_hasDefinitions ? tr("Save the file, then apply it twice, because kubectl finds a new "
+                                           "CRD only on the second run:")
+                                      : tr("Nothing is written to a cluster. Save the file, then apply it:"));
     m_command->setText(hasObjects ? kubectlApplyCommand(m_savedPath.isEmpty() ? proposedName() : m_savedPath,
                                                         m_needsServerSide, m_hasHelmObjects)
                                   : QString());
@@ -158,7 +157,7 @@ void ManifestSaveBar::refresh()
     m_warning->setText(QString(salvaged + u' ' + secrets + u' ' + missingText(m_missing)).simplified());
     // It stays enabled while it saves, so that it keeps the keyboard.
     m_save->setEnabled(hasObjects);
-    m_save->setToolTip(plainToolTip(hasObjects ? QString() : tr("No object is ticked.")));
+    m_save->setToolTip(plainToolTip(hasObjects ? QString() : tr("No object is checked.")));
 }
 
 void ManifestSaveBar::askForFile()

@@ -174,7 +174,7 @@ void ManifestView::copy()
     QString text = QString::fromUtf8(m_model->text()->lines(first, last - first + 1));
     const bool hasMasks = text.contains(QString::fromUtf8(secretMask));
     if (hasMasks)
-        text.prepend(QLatin1String("# ") + tr("The dots are masks, not the values of the Secrets.") + u'\n');
+        text.prepend(QLatin1String("# ") + tr("Secret values are masked.") + u'\n');
     copyValueText(text);
     if (hasMasks)
         emit masksCopied();

@@ -70,8 +70,7 @@ NamespacePage::NamespacePage(KeySpace &keys, OpenPlaces &places, FrameRow &head,
             &EncryptionChooser::chooseFile);
     connect(m_preview, &ManifestPreview::masksCopied, this, [this] {
         m_message->showMessage(Severity::Warning,
-                               tr("The copy has masks in place of the values of Secrets. Save the file to "
-                                  "get the values."));
+                               tr("Secret values were copied masked. Save the file to get them."));
     });
     connect(m_preview, &ManifestPreview::revisionRequested, this, [this](const QByteArray &key, qint64 at) {
         Workspace::lead(this, {.workspace = "keys", .item = key, .revision = at});
@@ -228,25 +227,25 @@ void NamespacePage::warnOfPlan()
     const auto terminating =
         std::ranges::find(plan->objects, PlannedObject::Remark::WasTerminating, &PlannedObject::remark);
     if (terminating != plan->objects.end()) {
-        const QString warning = isLive() && m_reader->revision() == 0
-                                    ? tr("%1 is being deleted, so some of its objects may be missing. An "
-                                         "older revision or snapshot may have more.")
-                                    : tr("%1 was already being deleted then, so some of its objects may be "
-                                         "missing. An older revision or snapshot may have more.");
+        const QString warning =
+            isLive() && m_reader->revision() == 0
+                ? tr("%1 is being deleted, so objects may be missing. Try an older revision or snapshot.")
+                : tr("%1 was already being deleted, so objects may be missing. Try an older revision or "
+                     "snapshot.");
         m_message->showMessage(Severity::Warning, warning.arg(shortName(plan->name)));
         if (m_keys.store().features().history && plan->at.value > m_reader->history().oldest)
-            connect(m_message->addButton(tr("Go Back Further"), QStringLiteral("namespaceGoBack")),
+            connect(m_message->addButton(tr("Use Older Revision"), QStringLiteral("namespaceGoBack")),
                     &QPushButton::clicked, m_reader, &NamespaceReader::goBeforeDeletion,
                     Qt::QueuedConnection);
     } else if (const std::optional<Error> &error = m_reader->comparisonError()) {
-        m_message->showMessage(Severity::Warning, tr("It is not known which objects %1 still has. %2")
+        m_message->showMessage(Severity::Warning, tr("The current objects in %1 could not be checked. %2")
                                                       .arg(m_reader->clusterName(), errorSentence(*error)));
     }
 }
 
 void NamespacePage::explain(const QString &title, const QString &explanation, NextStep step)
 {
-    const QString buttons[] = {{}, tr("Stop"), tr("Read Again"), tr("Open Snapshot…")};
+    const QString buttons[] = {{}, tr("Stop"), tr("Reload"), tr("Open Snapshot…")};
     m_nextStep = step;
     m_empty->setContent(title, explanation, buttons[int(step)]);
 }
@@ -265,14 +264,14 @@ void NamespacePage::explainEmptyList()
         explain(name.isEmpty() ? tr("Reading the namespaces…") : tr("Reading %1…").arg(name),
                 objects > 0 ? tr("%Ln object(s) so far", nullptr, int(objects)) : QString(), NextStep::Stop);
     } else if (m_reader->state() == Stopped) {
-        explain(tr("You have stopped the reading"), {}, NextStep::ReadAgain);
+        explain(tr("Loading stopped"), {}, NextStep::ReadAgain);
     } else if (m_reader->state() == Failed) {
         explainFailure();
     } else if (const QString absence = absenceText(m_keys.store().features().completeness);
                !name.isEmpty() && !absence.isEmpty()) {
-        explain(tr("There is no namespace %1 here").arg(name), absence, NextStep::OpenSnapshot);
+        explain(tr("Namespace %1 not found").arg(name), absence, NextStep::OpenSnapshot);
     } else if (!name.isEmpty()) {
-        explain(tr("There is no namespace %1 here").arg(name),
+        explain(tr("Namespace %1 not found").arg(name),
                 tr("Choose a revision or a snapshot from before its deletion."), NextStep::OpenSnapshot);
     } else if (const QByteArrayList lost = m_reader->lostNames(); !lost.isEmpty()) {
         explain(tr("Choose a namespace"),
@@ -280,7 +279,7 @@ void NamespacePage::explainEmptyList()
                    "soon: an API server compacts the history every five minutes.",
                    nullptr, int(lost.size())));
     } else {
-        explain(tr("Choose a namespace"), tr("Its objects become a file of manifests that kubectl applies."));
+        explain(tr("Choose a namespace"), tr("Its objects are saved as manifests for kubectl apply."));
     }
 }
 
@@ -290,10 +289,10 @@ void NamespacePage::explainFailure()
     const qint64 revision = m_reader->revision();
     if (history.newest > 0 && revision > history.newest)
         explain(tr("Revision %1 does not exist yet").arg(formatNumber(revision)),
-                tr("The newest is %1.").arg(formatNumber(history.newest)));
+                tr("The latest is %1.").arg(formatNumber(history.newest)));
     else if (revision > 0 && revision < history.oldest)
         explain(tr("Revision %1 has been compacted").arg(formatNumber(revision)),
-                tr("The oldest that is left is %1. Anything older needs a snapshot.")
+                tr("The oldest available revision is %1. Anything older needs a snapshot.")
                     .arg(formatNumber(history.oldest)),
                 NextStep::OpenSnapshot);
     else if (m_reader->error().kind == ErrorKind::Compacted && !m_reader->name().isEmpty() &&

@@ -42,8 +42,8 @@ void PlanModel::setPlan(SharedPlan plan, const QBitArray &existing, const QStrin
 
 void PlanModel::addKinds()
 {
-    std::vector<TopRow> needed{{tr("To restore"), {.text = tr("in the order they are applied")}}};
-    std::vector<TopRow> others{{tr("Not needed"), {.text = tr("Events, and what controllers own")}}};
+    std::vector<TopRow> needed{{tr("To restore"), {.text = tr("in apply order")}}};
+    std::vector<TopRow> others{{tr("Not needed"), {.text = tr("Events and objects owned by controllers")}}};
     QHash<QByteArray, int> namesakes;
     for (qsizetype first = 0, end = 0; first < m_ticked.size(); first = end) {
         const PlannedObject &kind = object(first);
@@ -270,7 +270,7 @@ QVariant PlanModel::data(const QModelIndex &index, int role) const
 QVariant PlanModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     if (orientation == Qt::Horizontal && role == Qt::DisplayRole)
-        return QStringList{tr("Kind"), tr("Objects"), tr("Good to know")}.value(section);
+        return QStringList{tr("Kind"), tr("Objects"), tr("Notes")}.value(section);
     return role == Qt::TextAlignmentRole && section == CountColumn ? numberAlignment : QVariant();
 }
 
