@@ -19,7 +19,7 @@ QueryLine::Facts FilterFacts::of(const FilterOutcome &outcome, const QString &sc
     QStringList sentences;
     if (outcome.showsText()) {
         facts.tally = outcome.byText;
-        sentences += isMistaken ? tr("This is no whole condition, so it was searched as text.")
+        sentences += isMistaken ? tr("This is not a complete condition, so it was searched as text.")
                                 : tr("No value has such a field, so it was searched as text.");
     } else if (isMistaken) {
         return facts;

@@ -41,7 +41,7 @@ QueryStar::QueryStar(QueryField &field, Preferences &preferences, QWidget *paren
     , m_preferences(&preferences)
 {
     setObjectName(field.objectName() + QLatin1String("Star"));
-    setAccessibleName(tr("Kept queries"));
+    setAccessibleName(tr("Saved queries"));
     setAutoRaise(true);
     setFocusPolicy(Qt::TabFocus);
     setIconSize({14, 14});
@@ -74,7 +74,7 @@ QString QueryStar::currentName() const
 void QueryStar::updateLook()
 {
     const QString name = currentName();
-    const QString state = name.isEmpty() ? QString() : tr("Kept as “%1”").arg(name);
+    const QString state = name.isEmpty() ? QString() : tr("Saved as “%1”").arg(name);
     setIcon(glyphIcon(Glyph::Star, name.isEmpty() ? Tone::Muted : Tone::Warning));
     setAccessibleDescription(state);
     setToolTip(
@@ -95,7 +95,7 @@ void QueryStar::showChoices()
     const Query query = m_field.query();
     const QString current = currentName();
     if (current.isEmpty()) {
-        QAction *const keep = menu->addAction(tr("&Keep This Query…"), this, [this, query] {
+        QAction *const keep = menu->addAction(tr("&Save Query…"), this, [this, query] {
             askForName(query.text().toJson(), {}, query.text().pattern.text.simplified());
         });
         keep->setObjectName(QStringLiteral("keepQuery"));
@@ -149,7 +149,7 @@ void QueryStar::askForName(const QJsonObject &query, const QString &oldName, con
 {
     auto *const dialog = new QDialog(this);
     dialog->setObjectName(QStringLiteral("queryNaming"));
-    dialog->setWindowTitle(oldName.isEmpty() ? tr("Keep Query") : tr("Rename Query"));
+    dialog->setWindowTitle(oldName.isEmpty() ? tr("Save Query") : tr("Rename Query"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     auto *const name = new QLineEdit(dialog);
     name->setObjectName(QStringLiteral("queryName"));
@@ -175,7 +175,7 @@ void QueryStar::askForName(const QJsonObject &query, const QString &oldName, con
         const QString typed = name->text().simplified();
         const bool replaces = typed != oldName && m_preferences && !m_preferences->query(typed).isEmpty();
         confirm->setEnabled(!typed.isEmpty());
-        confirm->setText(replaces ? tr("Replace") : oldName.isEmpty() ? tr("Keep") : tr("Rename"));
+        confirm->setText(replaces ? tr("Replace") : oldName.isEmpty() ? tr("Save") : tr("Rename"));
         if (replaces)
             note->warn(tr("Another query has this name, and will be replaced."));
         else

@@ -111,7 +111,8 @@ private slots:
         QVERIFY(!w->part("keyPanel") && tells("resultScope", "All 4 results:"));
 
         QTest::keyClicks(w->window.focusWidget(), u"dish"_s);
-        QVERIFY(lineSays("Press Enter to read the values") && lineSays("from the search before") && table());
+        QVERIFY(lineSays("Press Enter to read the values") && lineSays("from the previous search") &&
+                table());
         QVERIFY(!table()->isEnabled() && !w->part("resultDelete")->isEnabled() && !isEnabled("keys.delete"));
         QVERIFY(run("team = blue") && lineSays("8 key"));
         QTest::keyClicks(w->window.focusWidget(), u" and port >"_s);
@@ -292,7 +293,7 @@ private slots:
         ETCDSCOPE_SOON(w->part("timeTravelPage") && column().contains("/svc/103"));
         QVERIFY(w->type("keyFilter", "@ttl < 5 h"));
         press(Qt::Key_Return);
-        QVERIFY(lineSays("time to live is not known") && w->click("travelBack"));
+        QVERIFY(lineSays("TTL is not known") && w->click("travelBack"));
         QCOMPARE(w->part<QLineEdit>("keyFilter")->text(), u"@ttl < 5 h"_s);
         ETCDSCOPE_SOON(column() == "/leased");
     }
@@ -335,7 +336,7 @@ private slots:
         QVERIFY(!all().contains("red"));
 
         QVERIFY(w->click("resultBack") && lineSays("0 key") && w->click("resultMore") &&
-                w->pick("Restore from a Snapshot…"));
+                w->pick("Restore from Snapshot…"));
         QCOMPARE(requests.last().kind, TransferRequest::Kind::Restore);
     }
 

@@ -11,7 +11,7 @@ namespace etcdscope {
 BackToResults::BackToResults(QWidget *parent)
     : FrameRow(Kind::Second, parent)
 {
-    auto *const back = new QPushButton(tr("Back to the Results"), this);
+    auto *const back = new QPushButton(tr("Back to Results"), this);
     back->setObjectName(QStringLiteral("resultBack"));
     back->setAutoDefault(false);
     setButtonRole(*back, ButtonRole::Link);

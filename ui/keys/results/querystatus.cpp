@@ -107,7 +107,7 @@ QString QueryStatus::waitingText(bool listsText) const
     if (listsText)
         sentences += tr("The keys below contain this text.");
     else if (m_search.search().rowCount() > 0)
-        sentences += tr("The grey rows are from the search before.");
+        sentences += tr("Gray rows are from the previous search.");
     return sentences.join(u' ');
 }
 
@@ -132,9 +132,9 @@ QString QueryStatus::searchedText() const
     if (search.state() == QuerySearch::State::Complete)
         sentences += completeText(search);
     else if (search.expected() >= searched && search.expected() > 0)
-        sentences += tr("%1 of %2 read.").arg(formatNumber(searched), formatNumber(search.expected()));
+        sentences += tr("%1 of %2 loaded.").arg(formatNumber(searched), formatNumber(search.expected()));
     else
-        sentences += tr("%1 read.").arg(formatNumber(searched));
+        sentences += tr("%1 loaded.").arg(formatNumber(searched));
     if (search.state() == QuerySearch::State::Stopped)
         sentences += search.error() ? errorSentence(*search.error()) : tr("Stopped.");
     if (search.state() == QuerySearch::State::Complete && features.changes && !search.isLive())

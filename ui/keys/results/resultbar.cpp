@@ -65,7 +65,7 @@ void ResultBar::setWriteRefusal(const QString &refusal)
 QString ResultBar::refusalOf(ResultAction action) const
 {
     if (action == ResultAction::Watch && m_source == Source::Snapshot)
-        return tr("Nothing changes in a snapshot.");
+        return tr("A snapshot cannot be watched.");
     if (action == ResultAction::Delete && !m_writeRefusal.isEmpty())
         return m_writeRefusal;
     if (!m_scope.refusal.isEmpty())
@@ -96,7 +96,7 @@ QString ResultBar::titleOf(ResultAction action) const
     case ResultAction::Compare:
         return tr("Compare…");
     case ResultAction::Restore:
-        return tr("Restore from a Snapshot…");
+        return tr("Restore from Snapshot…");
     case ResultAction::CopyNames:
         break;
     }

@@ -31,6 +31,12 @@ QString obstacleTitle(QueryVerdict obstacle)
                                                    : ResultModel::tr("Not known");
 }
 
+bool isNumberCell(const QueryRow &row, int column)
+{
+    return column > 0 && row.cells && size_t(column) <= row.cells->size() &&
+           (*row.cells)[size_t(column) - 1].isNumber;
+}
+
 QByteArray groupId(const QueryGroup &group)
 {
     if (group.isRest)
@@ -62,6 +68,7 @@ void ResultModel::restart()
     m_rows = 0;
     m_heads.clear();
     m_markers.clear();
+    m_numberColumns.clear();
     resetFolding();
     if (m_search.query().kind() == Query::Kind::Condition)
         collectMarkers(m_search.query().root());
@@ -108,6 +115,7 @@ void ResultModel::update()
         endRemoveRows();
     }
     findCommonFolder();
+    findNumberColumns();
     if (m_rows > 0)
         emit dataChanged(index(0, 0), index(m_rows - 1, columnCount() - 1));
     emit changed();
@@ -153,6 +161,20 @@ void ResultModel::findCommonFolder()
         m_commonFolder.truncate(differ.first - m_commonFolder.cbegin());
     }
     m_commonFolder.truncate(directorySize(m_commonFolder, m_separator));
+}
+
+/// By the first rows. It is remembered, because their cells may be dropped when they are out of view.
+void ResultModel::findNumberColumns()
+{
+    constexpr qint64 sample = 20;
+    for (qint64 result = 0; result < std::min(sample, m_search.rowCount()); ++result) {
+        for (int column = 1; column < columnCount(); ++column) {
+            if (isNumberCell(m_search.row(result), column) && !m_numberColumns.contains(subjectAt(column))) {
+                m_numberColumns += subjectAt(column);
+                emit headerDataChanged(Qt::Horizontal, column, column);
+            }
+        }
+    }
 }
 
 // --- rows ---
@@ -301,7 +323,7 @@ QVariant ResultModel::headData(int row, int role) const
     const QString name = group.isRest                 ? tr("Other values")
                          : group.name.obstacle        ? obstacleTitle(*group.name.obstacle)
                          : !group.name.text           ? tr("Without %1").arg(subjectTitle(subject))
-                         : group.name.text->isEmpty() ? tr("Empty text")
+                         : group.name.text->isEmpty() ? tr("Empty string")
                                                       : resultCellText(subject, group.name, m_features);
     QString facts = keysText(group.count);
     if (group.bytes)
@@ -351,7 +373,8 @@ QVariant ResultModel::data(const QModelIndex &index, int role) const
     case Qt::FontRole:
         return column == 0 ? monospaceFont() : valueCellFont();
     case Qt::TextAlignmentRole:
-        return headerData(column, Qt::Horizontal, role);
+        return isNumberCell(m_search.row(result), column) ? QVariant(numberAlignment)
+                                                          : headerData(column, Qt::Horizontal, role);
     default:
         return {};
     }
@@ -373,7 +396,9 @@ QVariant ResultModel::headerData(int section, Qt::Orientation orientation, int r
     case Qt::ToolTipRole:
         return plainToolTip(subjectName(subject));
     case Qt::TextAlignmentRole:
-        return isNumericFact(subject) ? numberAlignment : int(Qt::AlignLeft | Qt::AlignVCenter);
+        return isNumericFact(subject) || m_numberColumns.contains(subject)
+                   ? numberAlignment
+                   : int(Qt::AlignLeft | Qt::AlignVCenter);
     default:
         return {};
     }

@@ -80,6 +80,7 @@ private:
     void chooseFolding();
     void updateColumns();
     void findCommonFolder();
+    void findNumberColumns();
     void collectMarkers(const QueryNode &node);
     [[nodiscard]] bool isGroupFolded(const QueryGroup &group) const;
     [[nodiscard]] qsizetype groupAt(int row) const;
@@ -90,8 +91,9 @@ private:
     QuerySearch &m_search;
     const StoreFeatures m_features;
     const char m_separator;
-    const RevisionClock *const m_clock; // for the tooltips of revisions
-    QList<QuerySubject> m_columns;      // after the key
+    const RevisionClock *const m_clock;  // for the tooltips of revisions
+    QList<QuerySubject> m_columns;       // after the key
+    QList<QuerySubject> m_numberColumns; // fields whose headings stand above numbers
     std::optional<QuerySubject> m_groupedBy;
     std::vector<int> m_heads;   // the row of each group
     QSet<QByteArray> m_toggled; // the groups that are not as m_startsFolded says

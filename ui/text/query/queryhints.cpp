@@ -151,8 +151,8 @@ QList<QueryHint> plainTextHints(const Query &query)
     QString compared = typed;
     if (const qsizetype colon = typed.indexOf(u": "); colon > 0)
         compared.replace(colon, 1, QStringLiteral(" ="));
-    return {
-        hintWithQuery(HintWords::tr("This is no condition, so it was searched as text."), query, compared)};
+    return {hintWithQuery(HintWords::tr("This is not a condition, so it was searched as text."), query,
+                          compared)};
 }
 
 } // namespace

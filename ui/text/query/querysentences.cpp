@@ -83,13 +83,13 @@ QString subjectWords(const QuerySubject &subject)
     case Version:
         return QueryWords::tr("the key's version");
     case Created:
-        return QueryWords::tr("the revision of creation");
+        return QueryWords::tr("the create revision");
     case Modified:
-        return QueryWords::tr("the revision of the last change");
+        return QueryWords::tr("the mod revision");
     case Lease:
         return QueryWords::tr("the lease");
     case TimeToLive:
-        return QueryWords::tr("the time to live");
+        return QueryWords::tr("the TTL");
     case Format:
         return QueryWords::tr("the format");
     case Value:
@@ -164,7 +164,7 @@ QString meaningOfNode(const QueryNode &node)
         if (node.subject.kind == QuerySubject::Kind::Lease)
             return QueryWords::tr("the key has a lease");
         if (node.subject.kind == QuerySubject::Kind::TimeToLive)
-            return QueryWords::tr("the key has a time to live");
+            return QueryWords::tr("the key has a TTL");
         if (node.subject.kind == QuerySubject::Kind::Problem)
             return QueryWords::tr("the value has a problem");
         return QueryWords::tr("%1 is present").arg(subjectWords(node.subject));
@@ -231,7 +231,7 @@ QString unknownFactsSentence(const QueryTally &tally)
         unknown = unknown.isEmpty() ? one : QueryWords::tr("%1 or %2", "two conditions").arg(unknown, one);
     }
     if (unknown.isEmpty())
-        return QueryWords::tr("%Ln key(s) were skipped, because what the query asks is not known here.",
+        return QueryWords::tr("%Ln key(s) were skipped, because the queried metadata is not known here.",
                               nullptr, pluralCount(tally.lackingFacts));
     return QueryWords::tr("%Ln key(s) were skipped, because %1 is not known here.", nullptr,
                           pluralCount(tally.lackingFacts))
@@ -260,12 +260,11 @@ QString remarkSentence(const QueryRemark &remark)
     case QueryRemark::Kind::NotChecked:
         break;
     case QueryRemark::Kind::NumbersNotCompared:
-        return QueryWords::tr("%1 holds numbers, which were not compared with the text %2.")
+        return QueryWords::tr("%1 holds numbers, which were not compared with the string %2.")
             .arg(subject, inQuotes(remark.literal));
     case QueryRemark::Kind::TextsNotCompared:
-        return QueryWords::tr(
-                   "%1 holds texts, which were not compared with the number %2. In quotation marks it "
-                   "is a text.")
+        return QueryWords::tr("%1 holds strings, which were not compared with the number %2. Quote it to "
+                              "compare as a string.")
             .arg(subject, shortened(remark.literal));
     case QueryRemark::Kind::Thousandths:
         return QueryWords::tr("In %1, “m” was read as thousandths, not as minutes.").arg(subject);
@@ -333,15 +332,15 @@ QString queryMistakeSentence(const Query &query)
         return QueryWords::tr("Expected an opening bracket for the one at character %1.").arg(at) + u' ' +
                QueryWords::tr("If it belongs to a value, put the value in quotation marks.");
     case UnknownFact:
-        return QueryWords::tr("%1 is not a fact of a key (at character %2).").arg(marked, at) + u' ' +
-               (mistake->detail.isEmpty() ? QueryWords::tr("The facts are %1.")
+        return QueryWords::tr("%1 is not a metadata field (at character %2).").arg(marked, at) + u' ' +
+               (mistake->detail.isEmpty() ? QueryWords::tr("The metadata fields are %1.")
                                                 .arg(querysyntax::factNames().join(QLatin1String(", ")))
                                           : didYouMeanSentence({mistake->detail}));
     case NotANumber:
         return QueryWords::tr("Expected a number for %1, not %2 (at character %3).")
             .arg(mistake->detail, marked, at);
     case NotALease:
-        return QueryWords::tr("Expected the ID of a lease, not %1 (at character %2).").arg(marked, at);
+        return QueryWords::tr("Expected a lease ID, not %1 (at character %2).").arg(marked, at);
     case BadExpression:
         return QueryWords::tr("Not a regular expression: %1 (at character %2).").arg(mistake->detail, at);
     }

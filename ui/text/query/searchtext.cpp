@@ -105,7 +105,7 @@ QString serverText(const StoreFeatures &features, const PrefixSearch &server)
                          .arg(read, total, prefix)
                    : SearchWords::tr("searching the server for “%1…”").arg(prefix);
     if (!server.position().isValid())
-        return SearchWords::tr("Stopped before the server answered.");
+        return SearchWords::tr("Stopped before the server responded.");
     if (server.entries().size() == server.total())
         return server.total() == 1
                    ? SearchWords::tr("1 key on the server starts with “%1”, at %2").arg(prefix, at)
@@ -166,7 +166,7 @@ QString snapshotTimeText(const Query &query)
 {
     if (!query.uses(QuerySubject::Kind::TimeToLive))
         return {};
-    return SearchWords::tr("In a snapshot, @ttl is the time that was granted, not the time that was left.");
+    return SearchWords::tr("In a snapshot, @ttl is the granted TTL, not the remaining TTL.");
 }
 
 QString noResultTitle(KeySpace &keys, const SearchResults &results)
@@ -188,7 +188,7 @@ QString noResultText(KeySpace &keys, const SearchResults &results)
         if (server.error())
             return errorText(*server.error());
         if (!server.position().isValid())
-            return SearchWords::tr("The server had not answered yet.");
+            return SearchWords::tr("The server had not responded yet.");
         return SearchWords::tr("No key started with “%1” at %2.")
             .arg(shortPrefix(server.prefix()),
                  positionText(keys.store().features(), server.position().value));
