@@ -113,8 +113,8 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, Stag
     });
     connect(&keys.apply().check(), &StageCheck::provedWritten, this, [this](qint64 changes) {
         m_sheets.message().showMessage(
-            Severity::Note, tr("The cluster answers again: %Ln change(s) had been written after all.",
-                               nullptr, int(changes)));
+            Severity::Note,
+            tr("Reconnected: %Ln change(s) had been written after all.", nullptr, int(changes)));
     });
     follow();
 }
@@ -123,12 +123,11 @@ QString ApplyBar::promise() const
 {
     const qint64 changes = m_keys.stage().counts().changes;
     if (changes == 1)
-        return tr("It is written only if the key has not changed.");
+        return tr("Applied only if the key is unchanged.");
     if (!m_keys.store().features().transactions)
         return tr("The v2 API writes keys one by one.");
-    return (m_parts > 1 ? tr("%1 changes do not fit in one transaction.")
-                        : tr("All %1 are written at once or not at all."))
-        .arg(formatNumber(changes));
+    return m_parts > 1 ? tr("%1 changes do not fit in one transaction.").arg(formatNumber(changes))
+                       : tr("Applied in one transaction.");
 }
 
 void ApplyBar::follow()
@@ -141,9 +140,9 @@ void ApplyBar::follow()
         &m_apply,
         {{isBusy, tr("The changes are being applied.")},
          {counts.changes == 0, tr("Nothing is staged.")},
-         {counts.conflicts > 0, tr("Settle %Ln conflict(s) first.", nullptr, int(counts.conflicts))},
+         {counts.conflicts > 0, tr("Resolve %Ln conflict(s) first.", nullptr, int(counts.conflicts))},
          {counts.endedLeases > 0,
-          tr("The lease of %1 has ended. Choose a TTL first.").arg(keysText(counts.endedLeases))}});
+          tr("The lease of %1 has expired. Choose a TTL first.").arg(keysText(counts.endedLeases))}});
     if (isBusy)
         return showProgress();
     m_parts = m_keys.apply().parts();
@@ -151,7 +150,7 @@ void ApplyBar::follow()
     const bool asks =
         m_target.asksToType(std::max<qint64>(counts.deletions, 1)) || (report && report->interrupts());
     m_apply.setText(m_parts == 0  ? tr("&Apply")
-                    : m_parts > 1 ? tr("&Apply in %Ln Part(s)…", nullptr, int(m_parts))
+                    : m_parts > 1 ? tr("&Apply in %Ln Batch(es)…", nullptr, int(m_parts))
                     : asks        ? tr("&Apply %Ln Change(s)…", nullptr, int(counts.changes))
                                   : tr("&Apply %Ln Change(s)", nullptr, int(counts.changes)));
     m_text->setText(!m_target.refusal().isEmpty() ? m_target.refusal()
@@ -199,17 +198,17 @@ void ApplyBar::ask()
     const auto isSplit = [tryOne, parts = m_parts] { return parts > 1 && !(tryOne && tryOne->isChecked()); };
     const bool warnsOfApiServer = stagesKubernetesObject(m_keys.stage().changes());
     sheet->showEffect([this, counts, limits, isSplit, warnsOfApiServer] {
-        EffectSheet::Effect effect{.text = tr("One transaction writes all changes or none.")};
+        EffectSheet::Effect effect{.text = tr("Applied in one transaction.")};
         if (counts.deletions > WriteTarget::mostWithoutTyping)
             effect.danger = tr("This deletes or renames %1.").arg(keysText(counts.deletions));
         if (isSplit()) {
-            effect.warning = tr("They are written in %Ln part(s). Other clients may see a partial result. If "
-                                "a part fails, the parts that were written stay, and the rest stays staged.",
+            effect.warning = tr("Applied in %Ln batch(es), so other clients may see a partial result. If a "
+                                "batch fails, earlier batches stay written and the rest stays staged.",
                                 nullptr, int(m_parts));
             effect.text =
                 limits.transactions
                     ? tr("A transaction holds at most %1 operations and %2. All keys are checked before the "
-                         "first part, and again as they are written.")
+                         "first batch, and again as they are written.")
                           .arg(formatNumber(limits.transactionLimit), formatSize(limits.requestLimit))
                     : promise();
         }

@@ -79,7 +79,7 @@ QString ChangeText::title(const JournalRun &run, const Journal &journal, char se
     if (run.tag.kind == Undo && !isRedo(run, journal))
         return sum.created == keys   ? tr("Undid the deletion of %1").arg(what)
                : sum.deleted == keys ? tr("Undid the creation of %1").arg(what)
-               : sum.renamed == keys ? tr("Undid the renaming of %1").arg(keysIn(sum.newPrefix))
+               : sum.renamed == keys ? tr("Undid the rename of %1").arg(keysIn(sum.newPrefix))
                                      : tr("Undid the change to %1").arg(what);
     if (run.tag.kind == Revocation)
         return tr("Revoked the lease of %1").arg(what);
@@ -104,11 +104,11 @@ QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features,
     const JournalRun::Summary &sum = run.summary();
     QStringList parts;
     if (sum.hasUnfinished)
-        parts += tr("interrupted; reading what was written");
+        parts += tr("interrupted; checking what was written");
     else if (sum.hasUnknown || (run.size() == 0 && run.missing == 0))
-        parts += tr("no answer came");
+        parts += tr("no response");
     if (run.isIncomplete)
-        parts += tr("the number of keys is not certain");
+        parts += tr("key count uncertain");
     QString onlyEffect;
     if (run.size() == 1) {
         const ReviewItem only = item(run, 0);
@@ -116,8 +116,8 @@ QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features,
             only,
             quickChangeLine(only.before, only.after, rules.ruleOf(only.key).encoding).value_or(ChangeLine()));
     }
-    if (sum.hasUnknownLease && !onlyEffect.contains(tr("lease not known")))
-        parts += tr("lease not known");
+    if (sum.hasUnknownLease && !onlyEffect.contains(tr("lease unknown")))
+        parts += tr("lease unknown");
     if (run.displaced > 0)
         parts += displaced(run);
     if (run.isTakenBack() && run.takenBackAt.isValid())
@@ -143,7 +143,7 @@ QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features,
 
 QString ChangeText::displaced(const JournalRun &run)
 {
-    return tr("%Ln older change(s) forgotten to make room", nullptr, int(run.displaced));
+    return tr("%Ln older change(s) dropped to free space", nullptr, int(run.displaced));
 }
 
 QString ChangeText::effect(const ReviewItem &item, const ChangeLine &line)
@@ -171,7 +171,7 @@ QString ChangeText::expiry(qint64 leaseBefore, qint64 leaseAfter, const TimeToLi
     if (time.kind == TimeToLive::Kind::Seconds)
         return tr("TTL %1").arg(timeLeftText(time.seconds * 1'000));
     if (!KeyLease(leaseAfter).isKnown())
-        return tr("lease not known");
+        return tr("lease unknown");
     if (leaseAfter != leaseBefore && leaseAfter != 0)
         return tr("lease %1").arg(leaseText(leaseAfter));
     return leaseAfter != leaseBefore || (time.kind == TimeToLive::Kind::None && !isNew) ? tr("TTL removed")
@@ -191,7 +191,7 @@ ReviewItem ChangeText::item(const StagedChange &change, const StagedChanges &all
         .note = expiry(before ? before->lease.stored() : 0, write.leaseAfter(), write.timeToLive, !before),
         .readableKey = readableKeyOf(change.write.key)};
     if (newName && item.note.isEmpty() && item.before == item.after)
-        item.note = write.leaseAfter() != 0 ? tr("value and lease stay") : tr("the value stays");
+        item.note = write.leaseAfter() != 0 ? tr("value and lease unchanged") : tr("value unchanged");
     return item;
 }
 
@@ -216,9 +216,9 @@ QString ChangeText::conflict(const StagedChange &change, const StoreFeatures &fe
     const std::optional<Entry> &expected = change.write.expected;
     const QString text =
         change.isNewName() ? tr("A key with the new name was written at %1. Renaming never overwrites a key.")
-        : !expected        ? tr("This key exists now. It was written at %1.")
-        : expected->value == change.theirs->value ? tr("This key got another lease at %1.")
-                                                  : tr("This key has changed meanwhile, at %1.");
+        : !expected        ? tr("This key already exists, written at %1.")
+        : expected->value == change.theirs->value ? tr("The lease of this key changed at %1.")
+                                                  : tr("This key was modified at %1.");
     return text.arg(positionText(features, change.theirs->modRevision));
 }
 
@@ -226,11 +226,11 @@ QString ChangeText::obstacle(const Stage &stage)
 {
     const auto first = std::ranges::find_if(stage.changes(), &StagedChange::isOvertaken);
     if (first == stage.changes().end())
-        return stage.counts().endedLeases > 0 ? tr("A lease has ended.")
-                                              : tr("Others keep writing these keys. Try again.");
+        return stage.counts().endedLeases > 0 ? tr("A lease has expired.")
+                                              : tr("Other clients keep writing these keys. Try again.");
     const QString key = shortName((*first)->write.key);
-    return stage.counts().conflicts == 1 ? tr("%1 has changed meanwhile.").arg(key)
-                                         : tr("%1 and %Ln other key(s) have changed meanwhile.", nullptr,
+    return stage.counts().conflicts == 1 ? tr("%1 was modified concurrently.").arg(key)
+                                         : tr("%1 and %Ln other key(s) were modified concurrently.", nullptr,
                                               int(stage.counts().conflicts - 1))
                                                .arg(key);
 }
@@ -246,8 +246,8 @@ QString ChangeText::report(const StageApply::Report &report, const Stage &stage,
     switch (report.kind) {
     case Applied:
         return report.settledByReading
-                   ? tr("Applied %Ln change(s). An answer was lost, so the keys were read to find that out.",
-                        nullptr, int(report.written))
+                   ? tr("Applied %Ln change(s), verified by reading the keys after a lost response.", nullptr,
+                        int(report.written))
                    : tr("Applied %Ln change(s) at %1.", nullptr, int(report.written))
                          .arg(positionText(features, report.position.value));
     case Blocked:
@@ -256,11 +256,11 @@ QString ChangeText::report(const StageApply::Report &report, const Stage &stage,
         return tr("The transaction is too large for this server. %1").arg(written);
     case Failed:
         if (report.written == 0 && report.error && isDeclined(*report.error))
-            return tr("Not written, as you chose. Everything stays staged.");
+            return tr("Canceled. Everything stays staged.");
         return written + u' ' + errorText(report.error.value_or(Error()));
     case Unknown:
-        return tr("No answer came, so the outcome of %Ln change(s) is not known. It is checked as soon as "
-                  "the cluster answers. Applying again is safe.",
+        return tr("No response: the outcome of %Ln change(s) is not known until the cluster responds. "
+                  "Applying again is safe.",
                   nullptr, int(stage.counts().unsure)) +
                (report.written > 0 ? u' ' + written : QString());
     case Stopped:

@@ -53,7 +53,7 @@ JournalPanel::JournalPanel(KeySpace &keys, Undoer &undoer, QWidget *parent)
           GroupedList::Lines::Two, std::bind_front(&JournalPanel::cell, this), this))
     , m_note(makeSentences(QStringLiteral("journalNote"), this))
 {
-    QLabel *const title = plainLabel(tr("What I changed"), this);
+    QLabel *const title = plainLabel(tr("Change History"), this);
     makeBold(title);
     m_filter->setObjectName(QStringLiteral("journalFilter"));
     m_filter->setPlaceholderText(tr("Find a key"));
@@ -157,10 +157,10 @@ void JournalPanel::showMatches(const Matches &matches)
     m_list->setGroups(std::move(days));
     QStringList notes;
     if (matches.isEmpty())
-        notes += m_keys.journal().runs().empty() ? tr("What you write appears here, and can be undone.")
-                                                 : tr("None of the keys that you changed matches.");
+        notes += m_keys.journal().runs().empty() ? tr("Your writes appear here and can be undone.")
+                                                 : tr("No changed key matches.");
     if (!m_keys.drafts().isKept())
-        notes += tr("This list and the stage are kept until you close this tab.");
+        notes += tr("History and staged changes are kept until you close this tab.");
     else if (m_keys.workKeeper() && m_keys.workKeeper()->withholdsSecrets())
         notes += tr("Changes with secrets are kept until you close this tab.");
     m_note->setText(notes.join(u' '));
@@ -212,10 +212,10 @@ void JournalPanel::fill(ReviewPage &review)
     const Match match = m_matches.value(current());
     review.setTitle(ChangeText::title(match.run, m_keys.journal(), m_keys.index().separator()));
     review.nothing().setContent(
-        tr("The former values are not known"),
+        tr("Previous values unknown"),
         !match.run.withheld.isEmpty() ? tr("Values with secrets were not kept on disk.")
-        : match.run.missing > 0       ? tr("They were too large to keep, were not read, or have a secret.")
-                                      : tr("No answer came. The transaction may have run."));
+        : match.run.missing > 0       ? tr("They were too large, were not read, or contain a secret.")
+                                      : tr("No response. The transaction may have run."));
     review.setItems(match.entries.size(), [this, match](qsizetype row) {
         ReviewItem item = ChangeText::item(match.run, match.entries[row]);
         item.encoding = m_keys.preferences().rules().ruleOf(item.key).encoding;

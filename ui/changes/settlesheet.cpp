@@ -30,7 +30,7 @@ SettleSheet::SettleSheet(WriteTarget &target, KeySpace &keys, SharedChange chang
     , m_refusal(new MessageBar(this))
     , m_sides(new ThreeSides(QStringLiteral("settleSides"), keys.store().features(), this))
     , m_resolve(addSideButton(tr("Resolve Conflicts"), QStringLiteral("settleResolve")))
-    , m_both(addSideButton(tr("Take Both"), QStringLiteral("settleBoth")))
+    , m_both(addSideButton(tr("Merge Both"), QStringLiteral("settleBoth")))
 {
     setWritesNothing();
     add(m_cause);
@@ -38,7 +38,7 @@ SettleSheet::SettleSheet(WriteTarget &target, KeySpace &keys, SharedChange chang
     m_refusal->setObjectName(QStringLiteral("settleRefusal"));
     addWide(m_sides);
     setFirstFocus(*this, &backButton());
-    connect(addSideButton(tr("Take Theirs"), QStringLiteral("settleTheirs")), &QPushButton::clicked, this,
+    connect(addSideButton(tr("Accept Theirs"), QStringLiteral("settleTheirs")), &QPushButton::clicked, this,
             [this] {
                 // As a discarded edit, the text can be brought back later.
                 const QByteArray key = m_change->write.key;
@@ -69,12 +69,12 @@ void SettleSheet::present()
     const Write &write = m_change->write;
     const ReviewItem item = ChangeText::item(*m_change, m_keys.stage().changes());
     m_mine = item.after.value_or(QByteArray());
-    title().setText(tr("Settle the conflict in %1").arg(shortName(write.key)));
+    title().setText(tr("Resolve the conflict in %1").arg(shortName(write.key)));
     m_cause->setText(tr("%1 Your choice is staged, not written.")
                          .arg(ChangeText::conflict(*m_change, m_keys.store().features())));
     confirmButton().setText(!item.after        ? tr("Delete Theirs")
                             : m_change->theirs ? tr("Keep Mine")
-                                               : tr("Create Again"));
+                                               : tr("Recreate"));
     m_refusal->dismiss();
     m_both->hide();
     m_resolve->setVisible(write.wanted == Write::Wanted::Value && m_change->theirs);

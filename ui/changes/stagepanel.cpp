@@ -58,7 +58,7 @@ StagePanel::StagePanel(Link &link, WriteTarget &target, SheetStack &sheets, QWid
     m_list->setUniformRowHeights(true);
     m_hint->setContentsMargins(12, 8, 12, 8);
     m_hint->setForegroundRole(QPalette::PlaceholderText);
-    m_hint->setText(tr("Use Stage instead of Save… to collect changes here."));
+    m_hint->setText(tr("Choose Stage instead of Save to collect changes here."));
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -88,16 +88,16 @@ void StagePanel::refresh()
     m_list->setMinimumHeight(std::min(rows, 3 * listRowHeight(fontMetrics())));
     setMaximumHeight(m_head->minimumHeight() + 3 +
                      (m_rows.isEmpty() ? 2 * fontMetrics().height() + 16 : rows));
-    m_title->setText(m_rows.isEmpty() ? tr("Stage", "noun: the changes that wait")
+    m_title->setText(m_rows.isEmpty() ? tr("Staged changes")
                                       : tr("%Ln staged change(s)", nullptr, int(m_rows.size())));
 }
 
 void StagePanel::fill(ReviewPage &review)
 {
-    review.setTitle(tr("What will change in %1").arg(m_target.text()));
+    review.setTitle(tr("Changes to %1").arg(m_target.text()));
     review.nothing().setContent(
         tr("Nothing is staged"),
-        tr("Here you review staged edits, new keys, deletions and renamings, and apply them together."));
+        tr("Review staged edits, new keys, deletions and renames here, then apply them together."));
     review.setItems(m_rows.size(), [this, rows = m_rows](qsizetype row) { return item(rows[row]); });
 }
 
@@ -160,9 +160,9 @@ ListCell StagePanel::cell(const QByteArray &key, int column) const
         return item.title();
     const Stage &stage = m_keys.stage();
     const QString trouble = stage.isInConflict(*change)    ? tr("conflict")
-                            : stage.hasEndedLease(*change) ? tr("lease ended")
+                            : stage.hasEndedLease(*change) ? tr("lease expired")
                             : change->isUnsure             ? tr("outcome unknown")
-                            : isForbidden(change->write)   ? tr("no permission")
+                            : isForbidden(change->write)   ? tr("permission denied")
                                                            : QString();
     if (trouble.isEmpty()) {
         const ChangeLine line =
@@ -186,7 +186,7 @@ ReviewItem StagePanel::item(const SharedChange &change)
     } else if (change->isOvertaken) {
         addConflict(item, change);
     } else if (m_keys.stage().hasEndedLease(newName ? *newName : *change)) {
-        item.alert = tr("The lease of this key has ended, or is of another cluster.");
+        item.alert = tr("The lease of this key has expired or belongs to another cluster.");
         item.remedies = {{tr("Choose TTL…"), "reviewChooseTime", [this] { askForTimeToLive(); }}};
     } else if (isForbidden(change->write)) {
         item.alert = tr("This user may not write this key.");
@@ -217,11 +217,10 @@ void StagePanel::askForTimeToLive()
 {
     auto *const sheet = new EffectSheet(m_target, QStringLiteral("endedLease"), Sheet::Kind::Form);
     sheet->setWritesNothing();
-    sheet->setWords(tr("The lease of %1 has ended. What shall take its place?")
-                        .arg(keysText(m_keys.stage().counts().endedLeases)),
+    sheet->setWords(tr("Replace the expired lease of %1").arg(keysText(m_keys.stage().counts().endedLeases)),
                     tr("Stage"));
     const QComboBox *const choice = sheet->addChoice(
-        tr("&Lease"), "endedLeaseChoice", {tr("A new lease"), tr("No lease"), tr("Unstage these keys")});
+        tr("&Lease"), "endedLeaseChoice", {tr("New lease"), tr("No lease"), tr("Unstage these keys")});
     QLineEdit *const time = sheet->addLine(tr("&TTL"), "endedLeaseTime", QStringLiteral("10 min"));
     sheet->showEffect([sheet, choice, time]() -> EffectSheet::Effect {
         sheet->setShown(time, choice->currentIndex() == 0);
@@ -230,7 +229,7 @@ void StagePanel::askForTimeToLive()
         const std::optional<qint64> seconds = readDuration(time->text());
         if (!seconds)
             return {{}, tr("Enter a time such as “90 s” or “2 h”.")};
-        return {tr("The keys share one new lease, which ends %1 after you apply. Nobody renews it.")
+        return {tr("The keys share one new lease, which expires %1 after you apply and is not kept alive.")
                     .arg(timeLeftText(*seconds * 1'000))};
     });
     connect(sheet, &EffectSheet::confirmed, this, [this, choice, time] {

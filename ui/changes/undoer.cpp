@@ -37,10 +37,10 @@ QString Undoer::objection(quint64 id) const
     if (!run)
         return tr("There is no write to undo.");
     if (run->tag.kind == RunTag::Kind::BrokenLock)
-        return tr("Keys of locks are not created again, because nobody would release them.");
+        return tr("Lock keys are not recreated, because no client would release them.");
     if (run->summary().hasUnfinished)
-        return tr("The keys are being read, to find out what was written.");
-    return run->size() == 0 ? tr("This cannot be undone: the former values are not known.") : QString();
+        return tr("Checking what was written…");
+    return run->size() == 0 ? tr("This cannot be undone: the previous values are unknown.") : QString();
 }
 
 bool Undoer::isQuick(quint64 id) const
@@ -71,15 +71,14 @@ void Undoer::undo(quint64 id)
             return emit declined(errorSentence(*outcome->error));
         const bool isUnknown = outcome->kind == WriteOutcome::Kind::Unknown;
         m_keys.stage().add({sharedChange({write, id, isUnknown})});
-        emit reviewRequested(isUnknown
-                                 ? tr("No answer came, so it is not known whether it was undone. The "
-                                      "undo is staged. Applying it is safe.")
-                                 : tr("Nothing was written, and the undo is staged. %1")
-                                       .arg(outcome->error && outcome->error->kind == ErrorKind::NotFound &&
-                                                    write.lease.id != 0
-                                                ? tr("The lease of the key has ended.")
-                                            : outcome->error ? errorSentence(*outcome->error)
-                                                             : tr("The key has changed meanwhile.")));
+        emit reviewRequested(
+            isUnknown ? tr("No response, so the outcome is unknown. The undo is staged and safe to apply.")
+                      : tr("Nothing was written, and the undo is staged. %1")
+                            .arg(outcome->error && outcome->error->kind == ErrorKind::NotFound &&
+                                         write.lease.id != 0
+                                     ? tr("The key's lease has expired.")
+                                 : outcome->error ? errorSentence(*outcome->error)
+                                                  : tr("The key was modified concurrently.")));
     });
 }
 
@@ -102,16 +101,16 @@ void Undoer::stage(quint64 id, const QByteArray &key)
                 sentences += tr("Apply also writes what was staged before.");
             if (leftOut > 0)
                 sentences +=
-                    tr("Left out %Ln key(s) with a staged change. Apply or discard what is staged first.",
+                    tr("Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.",
                        nullptr, int(leftOut));
             if (run.summary().hasUnknownLease)
-                sentences += tr("The lease that this change gave its keys is not known. Keys that exist keep "
-                                "the lease they have.");
+                sentences += tr(
+                    "The lease set by this change is not known, so existing keys keep their current lease.");
             if (run.missing > 0 && key.isEmpty())
                 sentences +=
-                    tr("Left out %Ln key(s) whose former value is not known.", nullptr, int(run.missing));
+                    tr("Skipped %Ln key(s) whose previous value is unknown.", nullptr, int(run.missing));
             else if (changes.size() < (key.isEmpty() ? run.size() : 1))
-                sentences += tr("Keys of locks are not created again, because nobody would release them.");
+                sentences += tr("Lock keys are not recreated, because no client would release them.");
             emit reviewRequested(sentences.join(u' '));
         });
 }

@@ -111,7 +111,7 @@ QString RowSheet::objection() const
 
 QString RowSheet::typed() const
 {
-    return m_isEdited ? tr("You have begun a new row.") : QString();
+    return m_isEdited ? tr("The new row is not staged yet.") : QString();
 }
 
 void RowSheet::confirm()

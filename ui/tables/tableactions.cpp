@@ -65,7 +65,7 @@ TableActions::TableActions(const Parts &parts, ActionRegistry &registry)
                    [this] { stage({RowStager::Edit::Kind::Remove}); });
     m_undo = add("undo", tr("&Undo Staging"), Qt::CTRL | Qt::Key_Z, [this] {
         undoStaging(m_parts.keys.stage(), m_parts.keys.drafts());
-        emit noted(tr("The last staging was undone"));
+        emit noted(tr("Undid the last staging step"));
     });
     m_redo = add("redo", tr("&Redo Staging"), Qt::CTRL | Qt::SHIFT | Qt::Key_Z,
                  [this] { redoStaging(m_parts.keys.stage(), m_parts.keys.drafts()); });
@@ -95,6 +95,7 @@ TableActions::TableActions(const Parts &parts, ActionRegistry &registry)
                                 action, &QAction::trigger)
                     ->setEnabled(action->isEnabled());
         }
+        menu->addAction(subfolders);
         menu->popup(m_parts.view.viewport()->mapToGlobal(place));
     });
     connectEdits();
@@ -193,7 +194,7 @@ QString TableActions::whyMatchesAreUnknown() const
     if (!whyRowsAreUnknown().isEmpty() || !shown.mistake())
         return whyRowsAreUnknown();
     const Query typed(m_parts.table.query().filter); // its places are those in the field
-    return tr("The filter has a mistake. %1").arg(queryMistakeSentence(typed.mistake() ? typed : shown));
+    return tr("The filter is invalid. %1").arg(queryMistakeSentence(typed.mistake() ? typed : shown));
 }
 
 void TableActions::stage(RowStager::Edit edit)
@@ -238,7 +239,7 @@ void TableActions::sortBy(int column)
         sorted.kind != TableColumn::Kind::Expiry)
         m_parts.table.setQuery({query.filter, sorted, sorted == query.sorted && !query.isDescending});
     else
-        emit noted(tr("The time left is only known for the rows on screen, so it cannot be sorted"));
+        emit noted(tr("TTLs are only loaded for visible rows, so they cannot be sorted"));
 }
 
 /// Without a selection, all rows are copied.
@@ -260,7 +261,7 @@ void TableActions::copy(TableFormat format)
         [this](const auto &copied) {
             const auto &[written, text] = copied;
             if (!written)
-                return warn(tr("Nothing was copied. The rows have more than 64 MiB."));
+                return warn(tr("Nothing was copied. The rows exceed 64 MiB."));
             if (written->rows == 0)
                 return warn(tr("Nothing was copied. Only the rows of keys can be copied."));
             copyValueText(text);
@@ -287,14 +288,14 @@ void TableActions::sayRefusal(const RowStager::Refusal &refusal)
     else if (refusal.breaksObject && refusal.encoding)
         warn(tr("Nothing was staged for row %1. %2").arg(name, ObjectText::refusal(*refusal.encoding)));
     else if (refusal.isRenamed)
-        warn(tr("Nothing was staged. A renaming of %1 is staged. Apply it first.").arg(name));
+        warn(tr("Nothing was staged. Apply the staged rename of %1 first.").arg(name));
     else if (refusal.encoding && refusal.encoding->problem == DecodingProblem::NotANumber)
         warn(tr("Nothing was staged. “%1” is not a number. Write numbers like 1500 or 1.5.")
                  .arg(refusal.encoding->detail));
     else if (refusal.encoding && refusal.encoding->step.isEmpty() &&
              refusal.encoding->problem != DecodingProblem::NotABoolean &&
              refusal.encoding->problem != DecodingProblem::NotAnInteger)
-        warn(tr("Nothing was staged. This field of %1 is not a text (%2). To make it one, use quotation "
+        warn(tr("Nothing was staged. This field of %1 is not a string (%2). To make it one, use quotation "
                 "marks.")
                  .arg(name, DecodingText::problem(*refusal.encoding)));
     else if (refusal.encoding)

@@ -116,7 +116,7 @@ QString TableModel::remark(const TableRow &row) const
                                                            : QString();
     }
     if (row.problem == DecodingProblem::NoSchema)
-        return tr("schema not usable");
+        return tr("invalid schema");
     if (row.problem == DecodingProblem::TooLarge || row.problem == DecodingProblem::TooDeep)
         return tr("too large for a table");
     if (const auto object =
@@ -252,7 +252,7 @@ QVariant TableModel::headerData(int section, Qt::Orientation orientation, int ro
     if (role == typeRole && section == 0)
         return formatName(m_contents->layout.keyType.name());
     if (role == typeRole && kubectlHeading(column.path).isEmpty())
-        return QStringList{QString(),   tr("boolean"), tr("number"), tr("number"), tr("text"),
+        return QStringList{QString(),   tr("boolean"), tr("number"), tr("number"), tr("string"),
                            tr("bytes"), tr("list"),    tr("map"),    tr("tagged")}[int(
             kindOf(section).value_or(Datum::Kind::Null))];
     return {};

@@ -295,8 +295,8 @@ void TablePanel::sayProgress()
     const TableContents &contents = *m_table.contents();
     const auto count = qint64(contents.rows.size());
     const QString read = m_table.total() > count && !m_table.scope().isSlot
-                             ? tr("%1 of %2 read.").arg(formatNumber(count), formatNumber(m_table.total()))
-                             : tr("%1 read.").arg(formatNumber(count));
+                             ? tr("%1 of %2 loaded.").arg(formatNumber(count), formatNumber(m_table.total()))
+                             : tr("%1 loaded.").arg(formatNumber(count));
     const auto say = [this](const QString &text, const QString &link = {},
                             const std::function<void()> &act = {}) {
         m_progress->setText(text, link);
@@ -305,12 +305,12 @@ void TablePanel::sayProgress()
     if (m_table.filtering() > FolderTable::Filtering::Begun && !m_table.error()) // m_line says it
         say({});
     else if (m_table.error())
-        say(tr("Some rows may be outdated or missing. %1").arg(errorSentence(*m_table.error())),
-            tr("Try Again"), [this] { m_table.retry(); });
+        say(tr("Some rows may be outdated or missing. %1").arg(errorSentence(*m_table.error())), tr("Retry"),
+            [this] { m_table.retry(); });
     else if (m_table.isReading())
         say(count < 1'000 ? QString() : read, tr("Stop"), [this] { m_table.stopReading(); });
     else if (m_table.canReadMore() && contents.query.filter.isEmpty()) // else m_line says it
-        say(tr("%1 Search and sorting cover only these rows.").arg(read), tr("Read All"),
+        say(tr("%1 Search and sorting cover only these rows.").arg(read), tr("Load All"),
             [this] { m_table.readAll(); });
     else if (!m_table.isComplete() && !m_table.canReadMore())
         say(tr("%1 A table holds at most %2 rows and %3. Search and sorting cover only these rows.")
@@ -347,7 +347,7 @@ void TablePanel::sayIndexes()
         }
     }
     m_indexNote->setText(sentences.mid(0, 4).join(u' '),
-                         isIndex && m_view->currentIndex().isValid() ? tr("Go to the Row") : QString());
+                         isIndex && m_view->currentIndex().isValid() ? tr("Go to Row") : QString());
 }
 
 void TablePanel::followIndex()

@@ -30,7 +30,7 @@ TableQueryLine::TableQueryLine(FolderTable &table, QueryField &field, QWidget *p
     , m_table(table)
     , m_line(new QueryLine(this))
     , m_stop(new QPushButton(this))
-    , m_readAll(new QPushButton(tr("Read All"), this))
+    , m_readAll(new QPushButton(tr("Load All"), this))
     , m_allKeys(new QPushButton(tr("Search All Keys"), this))
 {
     m_line->setObjectName(QStringLiteral("tableQueryLine"));

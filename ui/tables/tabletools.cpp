@@ -68,7 +68,7 @@ void TableTools::refresh()
     const TableLayout &layout = m_table.contents()->layout;
     m_keyType->setWords(tr("Keys: %1").arg(formatName(layout.keyType.name())));
     m_format->setWords(layout.encoding.isAutomatic()
-                           ? tr("Values: as detected")
+                           ? tr("Values: auto-detect")
                            : tr("Values: %1").arg(formatName(encodingName(layout.encoding))));
     if (!m_filter->hasFocus() || m_table.contents()->rows.empty()) // the offers stay while the user types
         m_filter->setCatalog(m_table.contents()->catalog);
@@ -98,7 +98,7 @@ void TableTools::placeChoices()
 
 void TableTools::fillKeyTypes(QMenu &menu)
 {
-    addChoice(menu, tr("Detect"), !m_table.contents()->choices.keyType,
+    addChoice(menu, tr("Auto-Detect"), !m_table.contents()->choices.keyType,
               [this] { m_table.chooseKeyType({}); });
     menu.addSeparator();
     auto *const pairs = new QMenu(tr("Pairs"), &menu);

@@ -33,7 +33,7 @@ RunSheet::RunSheet(WriteTarget &target, KeySpace &keys, const Transaction &trans
     words->document()->setDocumentMargin(0);
     words->setReadOnly(true);
     words->setFrameShape(QFrame::NoFrame);
-    words->setAccessibleName(tr("In words"));
+    words->setAccessibleName(tr("Summary"));
     words->setFixedHeight(int(std::min(lines.size() + 1, maxLines)) * fontMetrics().lineSpacing() + 4);
     add(words);
     expectProblems().offerIgnoring(keys.preferences(), keys.index().separator());
@@ -64,7 +64,7 @@ void RunSheet::countNext()
         const QString range = TxnWords::keys(m_ranges.back());
         m_counted +=
             error ? tr("It may delete %1. They could not be counted. %2").arg(range, errorSentence(*error))
-                  : tr("It may delete %1. At present that is %2.").arg(range, keysText(m_counting->total()));
+                  : tr("It may delete %1 (currently %2).").arg(range, keysText(m_counting->total()));
         m_keys += error ? 0 : m_counting->total();
         m_isUncounted |= error.has_value();
         m_ranges.pop_back();
@@ -75,8 +75,8 @@ void RunSheet::countNext()
 
 EffectSheet::Effect RunSheet::effect() const
 {
-    Effect now{.text = keepsFormer() ? tr("Up to 64 MiB of former values are kept for Undo.")
-                                     : tr("This cannot be undone: the former values are not kept."),
+    Effect now{.text = keepsFormer() ? tr("Up to 64 MiB of previous values are kept for Undo.")
+                                     : tr("This cannot be undone: previous values are not kept."),
                .problem = m_ranges.empty() ? QString() : tr("Counting the keys…")};
     (m_isUncounted || m_keys > WriteTarget::mostWithoutTyping ? now.danger : now.warning) =
         m_counted.join(u'\n');

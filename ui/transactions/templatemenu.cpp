@@ -37,11 +37,11 @@ QList<std::pair<QString, QString>> TemplateMenu::usual() const
                         {step},
                         std::vector<Step>(features.transactions ? 1 : 0, ReadStep{KeyRange::single(key)})});
     };
-    return {{tr("&Update Only If It Is Still…"), text(still, update)},
-            {tr("Update Only at Revisio&n…"), text(Condition::unchangedSince(key, 0), update)},
-            {tr("&Create Only If Missing"),
+    return {{tr("&Update If Value Matches…"), text(still, update)},
+            {tr("Update If Revisio&n Matches…"), text(Condition::unchangedSince(key, 0), update)},
+            {tr("&Create If Missing"),
              text(Condition::absent(key), PutStep{.key = key, .lease = LeaseChoice::detach()})},
-            {tr("De&lete Only If It Is Still…"), text(still, RemoveStep{KeyRange::single(key)})},
+            {tr("De&lete If Value Matches…"), text(still, RemoveStep{KeyRange::single(key)})},
             {tr("&Empty"), txnText({})}};
 }
 
@@ -64,7 +64,7 @@ void TemplateMenu::fill()
         });
     }
     addSeparator();
-    addAction(tr("&Keep as Template…"), this, &TemplateMenu::askForName)
+    addAction(tr("&Save as Template…"), this, &TemplateMenu::askForName)
         ->setObjectName(QStringLiteral("txnKeep"));
     addMenu(m_forget)->setVisible(!kept.isEmpty());
 }
@@ -73,30 +73,30 @@ void TemplateMenu::askForName()
 {
     auto *const question = new QInputDialog(parentWidget());
     question->setAttribute(Qt::WA_DeleteOnClose);
-    question->setWindowTitle(tr("Keep as Template"));
+    question->setWindowTitle(tr("Save as Template"));
     question->setLabelText(tr("&Name:"));
-    question->setOkButtonText(tr("Keep"));
+    question->setOkButtonText(tr("Save"));
     question->setTextValue(tr("Template %1").arg(m_keys.templates().texts().size() + 1));
     const auto nameButton = [this, question] {
         question->setOkButtonText(m_keys.templates().texts().contains(question->textValue().simplified())
                                       ? tr("Replace")
-                                      : tr("Keep"));
+                                      : tr("Save"));
     };
     connect(question, &QInputDialog::textValueChanged, this, nameButton);
     nameButton();
     connect(question, &QInputDialog::textValueSelected, this, [this](const QString &typed) {
         const QString name = typed.simplified();
         if (name.isEmpty())
-            return emit noted(tr("Nothing was kept: a template needs a name."));
+            return emit noted(tr("Not saved: a template needs a name."));
         // A template is written to disk, and a pasted command may have a password.
         const ParsedTxn parsed = parseTxn(m_text());
         if (parsed.problem == ParsedTxn::Problem::ShellCommand ||
             parsed.problem == ParsedTxn::Problem::ShellVariable)
-            return emit noted(tr("Nothing was kept: remove the command around the transaction first."));
+            return emit noted(tr("Not saved: remove the command around the transaction first."));
         TemplateStore::Texts texts = m_keys.templates().texts();
         texts[name] = parsed.input.value_or(m_text());
         m_keys.templates().setTexts(texts);
-        emit noted((m_keys.keepsTemplate(texts[name]) ? tr("“%1” is kept with this connection.")
+        emit noted((m_keys.keepsTemplate(texts[name]) ? tr("“%1” is saved with this connection.")
                                                       : tr("“%1” is kept until you close this tab."))
                        .arg(name));
     });

@@ -53,7 +53,7 @@ TransactionPage::TransactionPage(KeySpace &keys, WriteTarget &target, std::funct
     , m_outcome(new MessageBar(this))
     , m_responses(new RowTextView(this))
     , m_state(makeSentences(QStringLiteral("txnState"), this))
-    , m_keepFormer(new QCheckBox(tr("Keep former values"), this))
+    , m_keepFormer(new QCheckBox(tr("Keep previous values"), this))
     , m_undoNote(new UndoNote(keys.journal(), QStringLiteral("txn"), this))
     , m_run(new QPushButton(this))
 {
@@ -121,17 +121,17 @@ QWidget *TransactionPage::newHead()
 QWidget *TransactionPage::newAnswerPage()
 {
     m_words->setObjectName(QStringLiteral("txnWords"));
-    m_words->setAccessibleName(tr("In words"));
+    m_words->setAccessibleName(tr("Summary"));
     m_words->setReadOnly(true);
     m_words->setFrameShape(QFrame::NoFrame);
     m_words->document()->setDocumentMargin(14);
     m_outcome->setObjectName(QStringLiteral("txnOutcome"));
     m_outcome->setClosable(false);
     m_responses->setObjectName(QStringLiteral("txnResponses"));
-    m_responses->setAccessibleName(tr("Responses of the last run"));
+    m_responses->setAccessibleName(tr("Responses"));
     m_state->setContentsMargins(16, 6, 12, 6);
     m_keepFormer->setObjectName(QStringLiteral("txnKeepFormer"));
-    m_keepFormer->setToolTip(tr("Undo needs them. This user must be allowed to read the keys."));
+    m_keepFormer->setToolTip(tr("Required for Undo. Needs read permission for the keys."));
     m_keepFormer->setChecked(true);
     m_run->setObjectName(QStringLiteral("txnRun"));
     setButtonRole(*m_run, ButtonRole::Main);
@@ -211,7 +211,7 @@ void TransactionPage::replaceText(const QString &text)
     MessageBar &message = m_sheets->message();
     message.dismiss();
     if (hasUnsaved() || !m_outcome->isHidden()) {
-        message.showMessage(Severity::Note, tr("The template has replaced what you typed."));
+        message.showMessage(Severity::Note, tr("The template replaced your input."));
         connect(message.addButton(tr("Undo"), QStringLiteral("txnUndoTemplate")), &QPushButton::clicked, this,
                 [this, typed = m_editor->text()] {
                     m_editor->setText(typed);
@@ -311,7 +311,7 @@ void TransactionPage::showAnswer(const Transaction &transaction, const Result<Tr
         const bool isUnknown = result.error().mayHaveHappened() && transaction.mutates();
         return m_outcome->showMessage(
             Critical,
-            (isUnknown ? tr("It is not known whether it ran. Look at the keys before you run it again. %1")
+            (isUnknown ? tr("It is not known whether it ran. Check the keys before you run it again. %1")
                        : tr("Nothing was written. %1"))
                 .arg(result.error().serverMessage.endsWith(u"key not found")
                          ? tr("A put can only keep the lease or the value of a key that exists. Choose “no "
@@ -321,8 +321,8 @@ void TransactionPage::showAnswer(const Transaction &transaction, const Result<Tr
     }
     const StoreFeatures features = m_keys.store().features();
     const QString text = transaction.conditions.empty() ? tr("It ran at %1.")
-                         : result->succeeded            ? tr("All comparisons held. “Then” ran at %1.")
-                         : features.transactions        ? tr("A comparison failed. “Else” ran at %1.")
+                         : result->succeeded     ? tr("All comparisons succeeded. “Then” ran at %1.")
+                         : features.transactions ? tr("A comparison failed. “Else” ran at %1.")
                                                  : tr("A comparison failed at %1. Nothing was written.");
     m_outcome->showMessage(result->succeeded ? Note : Warning,
                            text.arg(positionText(features, result->position.value)));

@@ -30,9 +30,9 @@ TxnRow::TxnRow(const StoreFeatures &features, const QList<std::pair<QString, Kin
     , m_kind(addBox("txnKind", kinds.first().second == Put ? tr("Operation") : tr("Compare"), {}))
     , m_extent(addBox("txnExtent", tr("Keys"), {tr("key"), tr("prefix"), tr("range"), tr("from")}))
     , m_key(addLine("txnKey", tr("Key"), 3))
-    , m_end(addLine("txnEnd", tr("End of the range"), 2))
+    , m_end(addLine("txnEnd", tr("Range end"), 2))
     , m_relation(
-          addBox("txnRelation", tr("Relation"),
+          addBox("txnRelation", tr("Operator"),
                  {QStringLiteral("="), QStringLiteral("!="), QStringLiteral("<"), QStringLiteral(">")}))
     , m_operand(addLine("txnOperand", tr("Value"), 2))
     , m_lease(addBox("txnLease", tr("Lease"), {tr("no lease"), tr("keep lease")}))
@@ -182,7 +182,7 @@ KeyRange TxnRow::range(QString &problem) const
     const QByteArray end = readTypedKey(m_end->text()).bytes;
     const int extent = m_extent->isHidden() ? Single : m_extent->currentIndex();
     if (extent == Span && end <= key)
-        problem = tr("The end of a range must come after its first key.");
+        problem = tr("The range end must sort after the first key.");
     return std::array{KeyRange::single(key), KeyRange::prefix(key), KeyRange::span(key, end),
                       KeyRange::from(key)}[size_t(extent)];
 }

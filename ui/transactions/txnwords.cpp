@@ -46,7 +46,7 @@ QString TxnWords::keys(const KeyRange &range)
     if (range.extent == KeyRange::Extent::Single)
         return begin;
     if (range == KeyRange::prefix(range.begin))
-        return range.begin.isEmpty() ? tr("every key") : tr("every key that starts with %1").arg(begin);
+        return range.begin.isEmpty() ? tr("all keys") : tr("every key that starts with %1").arg(begin);
     return range.extent == KeyRange::Extent::OpenEnd
                ? tr("every key from %1 on").arg(begin)
                : tr("every key from %1 to before %2").arg(begin, shortLiteral(range.end));
@@ -89,7 +89,7 @@ QString TxnWords::step(const Step &step) const
     if (const auto *const removal = std::get_if<RemoveStep>(&step))
         return tr("delete %1").arg(keys(removal->range));
     const auto &put = std::get<PutStep>(step);
-    const QString text = put.keepValue ? tr("write %1 with its present value").arg(shortLiteral(put.key))
+    const QString text = put.keepValue ? tr("write %1 with its current value").arg(shortLiteral(put.key))
                                        : tr("set %1 to %2")
                                              .arg(shortLiteral(put.key),
                                                   valueLiteral(put.value, m_rules.ruleOf(put.key).encoding));
@@ -116,7 +116,7 @@ QStringList TxnWords::lines(const Transaction &transaction) const
             all += QStringLiteral("      ") + line;
     };
     const bool compares = !transaction.conditions.empty();
-    addBranch(compares ? tr("then") : tr("In any case"), transaction.success);
+    addBranch(compares ? tr("then") : tr("Always"), transaction.success);
     if (compares || !transaction.failure.empty())
         addBranch(compares ? tr("otherwise") : tr("Never, because nothing is compared"), transaction.failure);
     return all;
@@ -134,7 +134,7 @@ QList<TextRow> TxnWords::responses(const Transaction &transaction, bool succeede
     for (size_t i = 0; i < std::min(steps.size(), results.size()); ++i) {
         const StepResult &result = results[i];
         if (const auto *const inner = std::get_if<NestedStep>(&steps[i])) {
-            add(result.succeeded ? tr("nested transaction: its comparisons held")
+            add(result.succeeded ? tr("nested transaction: comparisons succeeded")
                                  : tr("nested transaction: a comparison failed"),
                 RowKind::Heading);
             for (const TextRow &row : responses(*inner->transaction, result.succeeded, result.steps))
@@ -171,7 +171,7 @@ QString TxnWords::problem(const Transaction &transaction) const
     if (facts.hasEmptyKey)
         return tr("Enter a key in every row.");
     if (!facts.writtenTwice.isEmpty())
-        return tr("%1 is written twice in one branch. etcd refuses that.")
+        return tr("%1 is written twice in one branch, which etcd rejects.")
             .arg(shortLiteral(facts.writtenTwice));
     return m_features.transactions ? QString() : problemWithoutTransactions(transaction);
 }
@@ -213,19 +213,19 @@ QString TxnWords::problem(const ParsedTxn &parsed)
         {Compare,
          tr("A comparison looks like value(\"key\") = \"text\". Operations follow after an empty line.")},
         {Operation, tr("An operation is get KEY [END], put KEY VALUE or del KEY [END].")},
-        {Option, tr("An option is unknown or does not fit the others.")},
+        {Option, tr("An option is unknown or conflicts with another.")},
         {Number, tr("A number is expected. Leases are hexadecimal.")},
         {Heading,
-         tr("This heading comes too late. The order is: compares, success requests, failure requests.")},
+         tr("This heading is out of order. The order is: compares, success requests, failure requests.")},
         {NoHeading,
          tr("It is not clear whether this runs on success or on failure. Remove the empty line above "
             "it, or write the heading “failure requests:” there.")},
         {Typography,
          tr("A word begins with a curly quote or a long dash. Type \" or -- instead. If the sign is "
             "part of a key or value, put straight quotes around that.")},
-        {ShellCommand, tr("It is not certain what this command gives to etcdctl, or further commands stand "
-                          "beside it. Keep only the lines that etcdctl txn reads.")},
-        {ShellVariable, tr("A shell would replace $ or ` in this command. Put the values in their place.")},
+        {ShellCommand, tr("The input to etcdctl is ambiguous, or there are other commands. Keep only the "
+                          "lines that etcdctl txn reads.")},
+        {ShellVariable, tr("A shell would expand $ or ` in this command. Replace them with their values.")},
         {Structure,
          tr("A transaction has three lists, with one empty line between them. Each “txn {” needs its “}”.")}};
     return parsed.problem == None ? QString() : tr("Line %1: %2").arg(parsed.line).arg(texts[parsed.problem]);

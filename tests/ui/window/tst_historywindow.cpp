@@ -74,7 +74,7 @@ private slots:
         QVERIFY(w->trigger("keys.history"));
         ETCDSCOPE_SOON(
             w->says("historyFacts",
-                    "3 in the cluster · 1 kept on this computer · 1 gone · compacted before r 4") &&
+                    "3 in the cluster · 1 stored locally · 1 unavailable · compacted before r 4") &&
             textOf("historyRows").contains("- four\n+ five"));
         QVERIFY(w->choose("historyOther", "Compare with version 3"));
         ETCDSCOPE_SOON(textOf("historyRows").contains("- three\n+ four"));

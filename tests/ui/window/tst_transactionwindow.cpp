@@ -49,7 +49,7 @@ private slots:
         add("txnAddThen", u"put"_s, {}, u"success"_s);
         add("txnAddElse", u"put"_s, {}, u"failure"_s);
         QVERIFY(textOf("txnWords").contains("and the version of \"/doot/testing\" is greater than 0"));
-        QVERIFY(run("All comparisons held"));
+        QVERIFY(run("All comparisons succeeded"));
         QCOMPARE(all(), "/doot/testing success");
         QVERIFY(run("A comparison failed"));
         QCOMPARE(all(), "/doot/testing failure");
@@ -77,7 +77,7 @@ private slots:
         QVERIFY(server->etcdctl({"txn"}, text).startsWith("SUCCESS"));
         const QByteArray expected = outcome();
         show(text);
-        QVERIFY(w->click("txnAsForm") && w->part("txnKey") && run("held"));
+        QVERIFY(w->click("txnAsForm") && w->part("txnKey") && run("succeeded"));
         QCOMPARE(outcome(), expected);
         server->etcdctl({"txn"}, copied("txnCopyText"));
         QCOMPARE(outcome(), expected);
@@ -102,7 +102,7 @@ private slots:
         QCOMPARE(copied("txnCopyText"), "");
         QVERIFY(copied("txnCopyGo").contains("\t\tclientv3.OpDelete(\"/d/\", clientv3.WithPrefix()),\n") &&
                 w->click("txnRun"));
-        ETCDSCOPE_SOON(w->says("txnAskDanger", "At present that is 2 key"));
+        ETCDSCOPE_SOON(w->says("txnAskDanger", "currently 2 key"));
         QVERIFY(w->confirm("txnAsk"));
         ETCDSCOPE_SOON(textOf("txnResponses").contains("nested transaction: a comparison failed"));
         QCOMPARE(all(), "/inner 1");
@@ -159,7 +159,7 @@ private slots:
             auto *const menu = w->view->findChild<QMenu *>(u"txnTemplateMenu"_s);
             emit menu->aboutToShow();
             for (QAction *const action : menu->actions()) {
-                if (action->text().startsWith(isFirst ? u"&Keep" : u"Template 1"))
+                if (action->text().startsWith(isFirst ? u"&Save" : u"Template 1"))
                     action->trigger();
             }
             if (isFirst)
@@ -177,7 +177,8 @@ private slots:
         settings.api = Profile::ApiChoice::V2;
         const auto holdsOnce = [&](const QByteArray &text, const QByteArray &value) {
             show(text);
-            QVERIFY(w->click("txnAsForm") && w->part("txnKey") && run("held") && run("Nothing was written"));
+            QVERIFY(w->click("txnAsForm") && w->part("txnKey") && run("succeeded") &&
+                    run("Nothing was written"));
             QCOMPARE(entry("/k").value, value);
         };
         holdsOnce("create(\"/k\") = 0\n\nput /k 1", "1");

@@ -30,10 +30,10 @@ QString leftAlone(const BulkRun &run)
             parts += text.arg(keysText(keys));
     };
     add(Outcome::Changed, BulkText::tr("%1 skipped (changed since the preview)"));
-    add(Outcome::Gone, BulkText::tr("%1 already deleted by somebody else"));
+    add(Outcome::Gone, BulkText::tr("%1 already deleted by another client"));
     add(Outcome::Occupied, BulkText::tr("%1 skipped (new name already exists)"));
     add(Outcome::Refused, BulkText::tr("%1 rejected by the cluster"));
-    add(Outcome::Unknown, BulkText::tr("%1 unknown (no answer)"));
+    add(Outcome::Unknown, BulkText::tr("%1 unknown (no response)"));
     add(Outcome::Pending, BulkText::tr("%1 not done yet"));
     if (run.createdMeanwhile() > 0)
         parts += BulkText::tr("%1 skipped (created since the preview)").arg(keysText(run.createdMeanwhile()));
@@ -63,9 +63,8 @@ QString doneText(const BulkRun &run)
         break;
     }
     if (run.settledByReading() > 0)
-        text += QLatin1Char(' ') +
-                BulkText::tr("The answer for %1 was lost, but a check shows that they are done.")
-                    .arg(keysText(run.settledByReading()));
+        text += QLatin1Char(' ') + BulkText::tr("The response for %1 was lost, but the writes were verified.")
+                                       .arg(keysText(run.settledByReading()));
     return text;
 }
 
@@ -73,8 +72,7 @@ QString otherRunText(const BulkRunner &runner)
 {
     const BulkRun *run = runner.current();
     if (runner.isBusy())
-        return BulkText::tr(
-            "Another bulk operation is running. You can start this one when it has finished.");
+        return BulkText::tr("Wait for the running bulk operation to finish.");
     if (run && run->state() != State::Finished)
         return BulkText::tr(
                    "An earlier bulk operation did not finish (%1). Starting this one cancels the rest of it.")
@@ -167,7 +165,7 @@ QString runText(const BulkRun &run)
         if (run.error() && isDeclined(*run.error()))
             return run.count(Outcome::Done) == 0
                        ? why
-                       : BulkText::tr("The rest was not written, as you chose. %1").arg(sum);
+                       : BulkText::tr("The remaining writes were canceled. %1").arg(sum);
         return BulkText::tr("Not finished. %1 %2").arg(why, sum);
     case State::Finished:
         return sum;
@@ -181,7 +179,7 @@ QString reasonText(BulkRun::Outcome outcome)
     case Outcome::Changed:
         return BulkText::tr("Skipped, changed since the preview:");
     case Outcome::Gone:
-        return BulkText::tr("Already deleted by somebody else:");
+        return BulkText::tr("Already deleted by another client:");
     case Outcome::Occupied:
         return BulkText::tr("Skipped, new name already exists:");
     case Outcome::Refused:

@@ -41,7 +41,7 @@ DeleteSheet::DeleteSheet(KeySpace &keys, WriteTarget &target, QWidget *parent)
     , m_sample(new RowTextView(this))
     , m_facts(makeSentences(QStringLiteral("bulkDeleteFacts"), this))
     , m_undoNote(new UndoNote(keys.journal(), QStringLiteral("bulkDelete"), this))
-    , m_whole(new QCheckBox(tr("Delete each &directory in one step, with everything in it"), this))
+    , m_whole(new QCheckBox(tr("Delete each &directory recursively, in one request"), this))
     , m_confirmation(new ConfirmationField(target, QStringLiteral("bulkDelete"), this))
     , m_stage(addStageButton(QStringLiteral("bulkDelete")))
 {
@@ -202,8 +202,8 @@ void DeleteSheet::showPlan()
         m_message->showMessage(
             Severity::Critical,
             tr("The keys could not be loaded. %1").arg(errorText(m_preview->error().value_or(Error()))));
-        connect(m_message->addButton(tr("Try Again"), QStringLiteral("bulkDeleteRetry")),
-                &QPushButton::clicked, this, &DeleteSheet::read);
+        connect(m_message->addButton(tr("Retry"), QStringLiteral("bulkDeleteRetry")), &QPushButton::clicked,
+                this, &DeleteSheet::read);
         nameButton();
         return;
     }
@@ -255,7 +255,7 @@ QString DeleteSheet::factsText() const
     else
         facts += tr("Preview at %1. Keys changed or created since then are skipped.").arg(at);
     if (plan->hasUnknownLeases())
-        facts += tr("How many keys have a lease is not known. The leases are kept.");
+        facts += tr("The number of keys with a lease is not known. The leases are kept.");
     else if (plan->leasedKeys() > 0)
         facts += tr("With a lease: %1. The leases are kept.").arg(keysText(plan->leasedKeys()));
     facts += !m_preview->fitsJournal()
@@ -263,7 +263,7 @@ QString DeleteSheet::factsText() const
              : m_runner.journal().log() ? tr("You can undo this in Changes.")
                                         : tr("You can undo this in Changes until this tab is closed.");
     if (m_whole->isChecked()) {
-        facts += tr("Each directory disappears in one step.");
+        facts += tr("Each directory is deleted atomically.");
     } else if (!features.transactions) {
         facts += tr("Keys are deleted one by one. Other clients may see a partial result.");
         if (plan->directories() > 0)
@@ -274,7 +274,7 @@ QString DeleteSheet::factsText() const
     else if (plan->size() > BulkDelete::mostInRange)
         facts += tr("This takes several steps. Other clients may see a partial result.");
     else
-        facts += tr("All keys are deleted in one step, unless some change in the meantime.");
+        facts += tr("Deleted in one transaction, unless keys change in the meantime.");
     return facts.join(QLatin1Char('\n'));
 }
 

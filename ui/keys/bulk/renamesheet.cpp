@@ -196,8 +196,8 @@ void RenameSheet::previewEnded()
         m_message->showMessage(
             Severity::Critical,
             tr("The keys could not be loaded. %1").arg(errorText(m_preview->error().value_or(Error()))));
-        connect(m_message->addButton(tr("Try Again"), QStringLiteral("renameRetry")), &QPushButton::clicked,
-                this, &RenameSheet::read);
+        connect(m_message->addButton(tr("Retry"), QStringLiteral("renameRetry")), &QPushButton::clicked, this,
+                &RenameSheet::read);
     } else if (const QString other = otherRunText(m_runner); !other.isEmpty()) {
         m_message->showMessage(Severity::Warning, other);
     } else {
@@ -225,7 +225,7 @@ QByteArray RenameSheet::typedName(QString *problem) const
                                             });
     if (same)
         *problem =
-            m_selection.isOne() ? tr("This is already its name.") : tr("They are already in this folder.");
+            m_selection.isOne() ? tr("The name is unchanged.") : tr("They are already in this folder.");
     return name;
 }
 
@@ -272,8 +272,8 @@ void RenameSheet::lookedUp()
         m_message->showMessage(
             Severity::Critical,
             tr("The new names could not be checked. %1").arg(errorText(*m_targets->error())));
-        connect(m_message->addButton(tr("Try Again"), QStringLiteral("renameRetry")), &QPushButton::clicked,
-                this, [this] {
+        connect(m_message->addButton(tr("Retry"), QStringLiteral("renameRetry")), &QPushButton::clicked, this,
+                [this] {
                     m_message->dismiss();
                     nameChanged();
                 });
@@ -362,7 +362,7 @@ void RenameSheet::showFacts()
         else if (plan->leasedKeys() > 0)
             facts += tr("%Ln key(s) with a lease will keep it.", nullptr, int(plan->leasedKeys()));
         if (m_lookedUp && m_targets->steps() == 1)
-            facts += tr("All keys are written in one step.");
+            facts += tr("Applied in one transaction.");
         else if (!m_lookedUp && m_mapping && !m_targets)
             facts += tr("Checking the new names…");
     }

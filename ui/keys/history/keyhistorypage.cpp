@@ -131,7 +131,7 @@ void KeyHistoryPage::buildLayout()
     m_other->setObjectName(QStringLiteral("historyOther"));
     m_other->setAccessibleName(tr("Compared with"));
     m_other->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_other->setMinimumContentsLength(std::max(14, int(tr("Compare with now").size())));
+    m_other->setMinimumContentsLength(std::max(14, int(tr("Compare with current").size())));
     m_view->addTool(m_other);
     m_travel->setVisible(m_key.features().history);
     setButtonRole(*m_travel, ButtonRole::Link);
@@ -191,7 +191,7 @@ void KeyHistoryPage::present()
         if (!error)
             return showVersions(m_history->versions(), m_history->span().oldest);
         m_facts->setSentence({});
-        m_note->setText(tr("The history could not be read. %1").arg(errorText(*error)), tr("Try Again"));
+        m_note->setText(tr("The history could not be read. %1").arg(errorText(*error)), tr("Retry"));
     });
     if (OutcomeMatching *const matching = OutcomeMatching::of(m_snapshot)) {
         m_log = std::make_unique<LogHistory>(memberFilesOf(m_snapshot), *matching, m_key.key());
@@ -297,7 +297,7 @@ void KeyHistoryPage::showVersions(const std::vector<Entry> &stored, qint64 oldes
     m_slider->setOldest(m_key.features().history && !m_history->isCut() ? oldest : 1);
     if (!m_other->view()->isVisible()) {
         m_other->clear();
-        m_other->addItem(tr("Compare with now"), withNow);
+        m_other->addItem(tr("Compare with current"), withNow);
         m_other->addItem(tr("Compare with previous"), withPrevious);
         for (auto one = m_versions.rbegin(); one != m_versions.rend(); ++one) {
             if (one->source == KeyVersion::Source::Log)
@@ -328,18 +328,18 @@ void KeyHistoryPage::showSummary()
                                                 : tr("versions: %1 in the snapshot"),
                        formatNumber(counts[0])}};
     if (counts[1] > 0)
-        facts += Fact{tr("%1 kept on this computer"), formatNumber(counts[1])};
+        facts += Fact{tr("%1 stored locally"), formatNumber(counts[1])};
     if (counts[3] > 0)
-        facts += Fact{tr("%1 in the log"), formatNumber(counts[3])};
+        facts += Fact{tr("%1 in the WAL"), formatNumber(counts[3])};
     if (counts[2] > 0)
-        facts += Fact{tr("%1 gone"), formatNumber(counts[2])};
+        facts += Fact{tr("%1 unavailable"), formatNumber(counts[2])};
     if (m_history->span().oldest > 1)
         facts += Fact{tr("compacted before r %1"), formatNumber(m_history->span().oldest)};
     m_facts->setFacts(facts);
 
     QStringList notes;
     if (!m_key.features().history)
-        notes += tr("The v2 API keeps no old values. These are the ones that this program has kept.");
+        notes += tr("The v2 API has no history. These versions come from local data.");
     else if (m_history->isCut())
         notes += tr("Only the newest versions were read. For older ones, use “Keys at This Revision”.");
     else if (m_versions.size() == 1 && m_versions.front().version == 1)
@@ -387,7 +387,7 @@ bool KeyHistoryPage::hasLoggedValue(size_t place)
     m_readingLog.then(this, [this, place](const Result<std::optional<QByteArray>> &value) {
         if (!value || !*value)
             return m_view->showNothing(tr("This version could not be read"),
-                                       tr("The log has changed since it was opened."));
+                                       tr("The WAL has changed since it was opened."));
         m_versions[place].value = *value;
         showChosen();
     });
@@ -487,7 +487,7 @@ void KeyHistoryPage::updateButtons()
                                           : tr("Restoring creates the key again."));
     m_leaseText =
         (!m_stage->isEnabled()   ? QString()
-         : !one->lease.isKnown() ? tr("Only the value is restored: the lease of that time is not known.")
+         : !one->lease.isKnown() ? tr("Only the value is restored: its lease at that time is not known.")
          : !hasOtherLease()      ? QString()
          : one->lease == 0       ? tr("Restoring removes the lease: the key had none then.")
                                  : tr("Restoring attaches the key to the lease it had then, %1.")
@@ -508,7 +508,7 @@ void KeyHistoryPage::showRequest()
 {
     const KeyVersion *const one = chosen();
     m_request->setText(one ? m_log->sentencesOf(*one) : QString(),
-                       one && m_log->stepOf(*one) ? tr("Show in the Log") : QString());
+                       one && m_log->stepOf(*one) ? tr("Show in WAL") : QString());
     QList<RecoveredKey> keys;
     if (const KeyVersion *const version = offered(); version && version->value)
         keys += RecoveredKey{m_key.key(), *version->value, !m_log->isCertain(*version),

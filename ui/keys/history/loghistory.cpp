@@ -46,15 +46,15 @@ QString fateSentence(const KeyTouch &touch)
         return touch.isDelete ? LogHistory::tr("It may have been refused, or have found no key.")
                               : LogHistory::tr("It may have been refused.");
     case KeyTouch::Fate::BranchUnknown:
-        return LogHistory::tr("It stands in a transaction whose branch is not known.");
+        return LogHistory::tr("It is part of a transaction whose branch is not known.");
     case KeyTouch::Fate::OtherBranch:
-        return LogHistory::tr("It did not happen: the transaction took its other branch.");
+        return LogHistory::tr("Not applied: the transaction took its other branch.");
     case KeyTouch::Fate::Refused:
         return LogHistory::tr("It was refused.");
     case KeyTouch::Fate::NoChange:
         return LogHistory::tr("It changed nothing.");
     case KeyTouch::Fate::Overwritten:
-        return LogHistory::tr("It did not happen: a later leader overwrote the entry.");
+        return LogHistory::tr("Not applied: a later leader overwrote the entry.");
     }
     return {};
 }
@@ -175,16 +175,16 @@ QString LogHistory::sentencesOf(const KeyVersion &version) const
     const TrailStep *const step = stepOf(version);
     if (!step)
         return m_isFinished && version.source == KeyVersion::Source::Store && !m_trail.steps.empty()
-                   ? tr("No request in the log is known to have made this version.")
+                   ? tr("No WAL entry is known to have written this version.")
                    : QString();
     QStringList sentences{requestSentence(*step), fateSentence(step->touch)};
     if (step->status == RequestStatus::NotKnown)
-        sentences += tr("The entry is not known to be agreed.");
+        sentences += tr("The entry is not known to be committed.");
     else if (step->status == RequestStatus::Agreed)
-        sentences += tr("The entry was agreed, but the database on disk lacks it.");
+        sentences += tr("The entry was committed, but is missing from the database on disk.");
     else if (version.source == KeyVersion::Source::Log && version.revision > 0 &&
              version.revision <= m_files->facts().compacted.value && !m_files->facts().loss)
-        sentences += tr("It is only in the log: the database was compacted since.");
+        sentences += tr("It is only in the WAL: the database was compacted since.");
     sentences.removeAll(QString());
     return sentences.join(u' ');
 }
@@ -192,16 +192,16 @@ QString LogHistory::sentencesOf(const KeyVersion &version) const
 QStringList LogHistory::notes() const
 {
     if (!m_isFinished)
-        return {tr("Reading the write-ahead log…")};
+        return {tr("Reading the WAL…")};
     QStringList notes;
     if (m_files->log->size() == 0)
-        return {tr("There is no write-ahead log that could be read.")};
+        return {tr("There is no readable WAL.")};
     if (m_trail.steps.empty())
-        notes += tr("No request for this key was found in the log.");
+        notes += tr("No request for this key was found in the WAL.");
     else if (std::ranges::any_of(m_trail.steps, &QByteArray::isEmpty, &TrailStep::user))
-        notes += tr("The log has no times, and names only while authentication is on.");
+        notes += tr("The WAL has no timestamps, and user names only while authentication is enabled.");
     else
-        notes += tr("The log has no times.");
+        notes += tr("The WAL has no timestamps.");
     if (m_trail.isCut)
         notes += tr("Only its newest requests for this key are shown.");
     else if (m_files->log->facts().firstIndex > 1)

@@ -48,7 +48,7 @@ PastTree::PastTree(KeySpace &present, Position at, const RestoreModel &marks, Pl
     tree.keys().readDetails(m_keys.store(), nullptr, &m_keys.preferences());
     tree.keys().setMarks(
         [&marks](const QByteArray &key, bool isFolder) { return marks.markOf(key, isFolder); });
-    auto *const values = new QAction(tr("Values in the &List"), this);
+    auto *const values = new QAction(tr("Show Values in &List"), this);
     values->setCheckable(true);
     values->setChecked(true);
     new KeyColumns(tree, m_keys.store().features(), *values);
@@ -64,7 +64,7 @@ PastTree::PastTree(KeySpace &present, Position at, const RestoreModel &marks, Pl
     connect(&marks, &QAbstractItemModel::modelReset, tree.viewport(), qOverload<>(&QWidget::update));
     connect(m_browser, &KeyBrowser::refreshRequested, &m_keys.feed(), &LiveFeed::refresh);
     connect(&m_keys.feed(), &LiveFeed::stateChanged, this, &PastTree::follow);
-    m_nothing->setContent(tr("Loading the keys…"), {});
+    m_nothing->setContent(tr("Loading keys…"), {});
     m_browser->hide();
 }
 

@@ -69,7 +69,7 @@ QString RestoreModel::markOf(const Write &write)
         return tr("+ would be restored");
     return write.leaseAfter() == write.expected->lease ? tr("~ would change")
            : write.leaseAfter() == 0                   ? tr("~ would lose its lease")
-                                                       : tr("~ would get its former lease");
+                                                       : tr("~ would get its previous lease");
 }
 
 QString RestoreModel::markOf(const QByteArray &key, bool isFolder) const

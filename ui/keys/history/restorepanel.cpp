@@ -40,7 +40,7 @@ RestorePanel::RestorePanel(KeySpace &present, QWidget *parent)
     , m_model(new RestoreModel(present.preferences(), this))
     , m_all(new QCheckBox(tr("All"), this))
     , m_title(new CutLabel(this))
-    , m_selected(new QPushButton(tr("Tick Only the Selection"), this))
+    , m_selected(new QPushButton(tr("Check Only Selected"), this))
     , m_table(new RowTable(*m_model, {0, 26, 26}, this))
     , m_view(new ValueChangeView(QStringLiteral("past"), this))
     , m_stage(new QPushButton(this))
@@ -50,7 +50,7 @@ RestorePanel::RestorePanel(KeySpace &present, QWidget *parent)
     m_selected->setObjectName(QStringLiteral("restoreSelected"));
     m_selected->setToolTip(tr("The keys and folders that are selected in the tree"));
     m_table->setObjectName(QStringLiteral("restoreTable"));
-    m_table->setAccessibleName(tr("What restoring changes"));
+    m_table->setAccessibleName(tr("Restore preview"));
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_stage->setObjectName(QStringLiteral("restoreStage"));
     makeBold(m_title);
@@ -101,7 +101,7 @@ void RestorePanel::setTree(PastTree *tree)
     m_reading.cancel();
     m_tree = tree;
     m_model->setChanges({});
-    m_title->setText(tr("Comparing with now…"));
+    m_title->setText(tr("Comparing with the current revision…"));
     m_view->showNothing({});
     if (!tree)
         return;
@@ -127,7 +127,8 @@ void RestorePanel::showChanges(const Result<StagedChanges> &changes)
             changes.error().kind == ErrorKind::TooLarge
                 ? tr("Too many keys have changed to compare them at once. Choose a later revision, or open "
                      "the history of a smaller folder.")
-                : tr("The keys could not be compared with now. %1").arg(errorText(changes.error())));
+                : tr("The keys could not be compared with the current revision. %1")
+                      .arg(errorText(changes.error())));
     }
     m_model->setChanges(*changes);
     if (changes->isEmpty())
@@ -145,7 +146,7 @@ void RestorePanel::showKey(const QByteArray &key)
             m_table->setCurrentIndex(m_model->index(row, 0));
         const qint64 leaseNow = write.expected ? write.expected->lease.stored() : 0;
         const QString title = !write.valueAfter() || write.leaseAfter() == leaseNow
-                                  ? tr("%1 · what restoring changes").arg(shortName(key))
+                                  ? tr("%1 · restore preview").arg(shortName(key))
                               : write.leaseAfter() == 0
                                   ? tr("%1 · restoring removes its lease").arg(shortName(key))
                                   : tr("%1 · restoring attaches it to lease %2")

@@ -32,15 +32,15 @@ void VersionSlider::setOldest(qint64 oldest)
 QString VersionSlider::nameOf(const KeyVersion &version)
 {
     if (version.source == KeyVersion::Source::Gone)
-        return tr("%1 gone").arg(formatNumber(version.version));
+        return tr("%1 unavailable").arg(formatNumber(version.version));
     if (version.isVoid)
         return tr("no effect");
     if (version.isInDoubt)
         return version.isDeletion ? tr("deleted?") : tr("written?");
     if (version.source == KeyVersion::Source::Log && !version.isDeletion)
-        return tr("in the log");
+        return tr("in the WAL");
     return version.isDeletion                              ? tr("deleted")
-           : version.source == KeyVersion::Source::Journal ? tr("kept here")
+           : version.source == KeyVersion::Source::Journal ? tr("local copy")
            : version.version == 0                          ? tr("value")
                                   : tr("version %1").arg(formatNumber(version.version));
 }

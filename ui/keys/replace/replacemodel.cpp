@@ -194,7 +194,7 @@ QString ReplaceModel::skipReason(const KeyMatches &key)
     case ReplaceSkip::BinaryFormat:
         return tr("binary format (%1)").arg(encodingName(key.encoding));
     case ReplaceSkip::Escaped:
-        return tr("the match is written with escapes");
+        return tr("match contains escape sequences");
     case ReplaceSkip::TooLarge:
         return tr("too many matches, or result too large");
     case ReplaceSkip::Unstorable:

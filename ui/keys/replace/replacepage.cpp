@@ -233,16 +233,16 @@ void ReplacePage::showCurrent()
 QString ReplacePage::problem() const
 {
     if (!m_scan && m_problem.isEmpty() && m_isSlow)
-        return tr("Searching takes long on this connection. Press Enter in a field to search.");
+        return tr("This connection is slow. Press Enter to search.");
     if (!m_scan || !m_problem.isEmpty())
         return m_problem;
     if (const std::optional<Error> &error = m_scan->error())
         return errorText(*error);
     switch (m_scan->state()) {
     case ReplaceScan::State::Stopped:
-        return tr("The search was stopped. Press Enter in a field to search again.");
+        return tr("The search was stopped. Press Enter to search again.");
     case ReplaceScan::State::TooSlow:
-        return tr("The regular expression is too slow, and was stopped.");
+        return tr("The regular expression timed out.");
     case ReplaceScan::State::TooLarge:
         return tr("There are too many matches for one preview. Choose a smaller folder.");
     default:
