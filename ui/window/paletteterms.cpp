@@ -8,10 +8,67 @@
 
 namespace etcdscope {
 
+namespace {
+
+/// The names that commands had in earlier releases.
+QList<std::pair<QByteArray, QString>> formerCommandNames()
+{
+    return {
+        {"access.assign", CommandPalette::tr("Give or Revoke a Role")},
+        {"access.disable", CommandPalette::tr("Turn Authentication Off")},
+        {"access.enable", CommandPalette::tr("Turn Authentication On")},
+        {"access.permit", CommandPalette::tr("New Permission")},
+        {"changes.filter", CommandPalette::tr("Find a Key")},
+        {"changes.forget", CommandPalette::tr("Forget What I Changed")},
+        {"cluster.metrics", CommandPalette::tr("Set the Address of Metrics")},
+        {"cluster.readLocally", CommandPalette::tr("Read Keys from the Connected Member Alone")},
+        {"cluster.update", CommandPalette::tr("Change Peer Addresses")},
+        {"connections.clone", CommandPalette::tr("Clone")},
+        {"connections.find", CommandPalette::tr("Find a Connection")},
+        {"datadir.details", CommandPalette::tr("Facts and Members")},
+        {"file.openFile", CommandPalette::tr("Open a File")},
+        {"file.openFolder", CommandPalette::tr("Open a Data Directory")},
+        {"file.pasteLog", CommandPalette::tr("Paste a Log of etcd")},
+        {"file.restoreSessions", CommandPalette::tr("Restore Sessions at Start")},
+        {"keys.collapseBelow", CommandPalette::tr("Collapse All Below")},
+        {"keys.expandBelow", CommandPalette::tr("Expand All Below")},
+        {"keys.favourite", CommandPalette::tr("Favourite")},
+        {"keys.fitNames", CommandPalette::tr("Fit the Key Column")},
+        {"keys.places", CommandPalette::tr("Favourites and Recent Keys")},
+        {"keys.readOnDemand", CommandPalette::tr("Load Folders When Opened")},
+        {"keys.restoreNamespace", CommandPalette::tr("Restore a Namespace")},
+        {"keys.values", CommandPalette::tr("Values in the List")},
+        {"keys.watch", CommandPalette::tr("Watch This")},
+        {"leases.putBack", CommandPalette::tr("Create Again")},
+        {"locks.acquire", CommandPalette::tr("Take a Lock")},
+        {"locks.clear", CommandPalette::tr("Clear Free Locks")},
+        {"locks.copyCompare", CommandPalette::tr("Copy as Compare")},
+        {"locks.prefixes", CommandPalette::tr("Look Under Another Prefix")},
+        {"maintenance.raiseAlarm", CommandPalette::tr("Raise an Alarm")},
+        {"maintenance.recover", CommandPalette::tr("End NOSPACE")},
+        {"maintenance.snapshot", CommandPalette::tr("Snapshot")},
+        {"playground.fillQuota", CommandPalette::tr("Fill the Quota")},
+        {"playground.openFiles", CommandPalette::tr("Open the Stopped Member's Data Directory")},
+        {"playground.rejoin", CommandPalette::tr("Undo the Split")},
+        {"playground.split", CommandPalette::tr("Split the Cluster")},
+        {"playground.startRunaway", CommandPalette::tr("Start a Runaway Writer")},
+        {"playground.stopLeader", CommandPalette::tr("Stop the Leader")},
+        {"playground.stopRunaway", CommandPalette::tr("Stop the Runaway Writer")},
+        {"requests.keyHistory", CommandPalette::tr("History of the Key")},
+        {"requests.tickAll", CommandPalette::tr("Tick All Keys")},
+        {"requests.tickNone", CommandPalette::tr("Tick No Key")},
+        {"session.pinLog", CommandPalette::tr("Log Below")},
+        {"timeline.back", CommandPalette::tr("Back to the Span Before")},
+        {"usage.culprit", CommandPalette::tr("Select the Largest")},
+    };
+}
+
+} // namespace
+
 QHash<QByteArray, QStringList> paletteTerms()
 {
     const auto list = [](const QString &terms) { return terms.split(QLatin1String(", ")); };
-    return {
+    QHash<QByteArray, QStringList> terms{
         {"cluster.showMember", list(CommandPalette::tr("statistics, member details, raft status"))},
         {"cluster.readLocally",
          list(CommandPalette::tr("quorum reads, linearizable reads, serializable reads, consistency"))},
@@ -47,6 +104,9 @@ QHash<QByteArray, QStringList> paletteTerms()
         {"session.decrypt", list(CommandPalette::tr("EncryptionConfiguration, encrypted Secrets"))},
         {"file.settings", list(CommandPalette::tr("preferences, language, text size"))},
     };
+    for (const auto &[id, name] : formerCommandNames())
+        terms[id] += name;
+    return terms;
 }
 
 } // namespace etcdscope
