@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/rowtextview.h"
 
-#include "core/values/secret.h"
 #include "core/values/textconversion.h"
 #include "ui/widgets/gutter.h"
 #include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
 #include "ui/widgets/valueclipboard.h"
 
 #include <QKeyEvent>
@@ -24,7 +24,7 @@ namespace {
 
 bool hasMask(const QTextCursor &selection)
 {
-    return selection.selectedText().contains(QString::fromUtf8(secretMask));
+    return selection.selectedText().contains(u"••••••••"); // secretMask, whose header knows Kubernetes
 }
 
 std::optional<Tone> toneOf(RowKind kind)
@@ -156,7 +156,7 @@ void RowTextView::keyPressEvent(QKeyEvent *event)
         emit changeRequested(event->key() == Qt::Key_Down);
     else if (event->matches(QKeySequence::Copy) && hasMask(textCursor()))
         QToolTip::showText(viewport()->mapToGlobal(cursorRect().bottomLeft()),
-                           tr("Masked text is not copied. Choose Show Values first."), this);
+                           plainToolTip(tr("Masked text is not copied. Choose Show Values first.")), this);
     else
         QPlainTextEdit::keyPressEvent(event);
 }
