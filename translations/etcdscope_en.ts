@@ -21,20 +21,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 and %Ln other key(s) have changed meanwhile.</source>
-        <translation>
-            <numerusform>%1 and %Ln other key have changed meanwhile.</numerusform>
-            <numerusform>%1 and %Ln other keys have changed meanwhile.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Applied %Ln change(s). An answer was lost, so the keys were read to find that out.</source>
-        <translation>
-            <numerusform>Applied %Ln change. An answer was lost, so the keys were read to find that out.</numerusform>
-            <numerusform>Applied %Ln changes. An answer was lost, so the keys were read to find that out.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Applied %Ln change(s) at %1.</source>
         <translation>
             <numerusform>Applied %Ln change at %1.</numerusform>
@@ -42,24 +28,38 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln older change(s) forgotten to make room</source>
-        <translation>
-            <numerusform>%Ln older change forgotten to make room</numerusform>
-            <numerusform>%Ln older changes forgotten to make room</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>No answer came, so the outcome of %Ln change(s) is not known. It is checked as soon as the cluster answers. Applying again is safe.</source>
-        <translation>
-            <numerusform>No answer came, so the outcome of %Ln change is not known. It is checked as soon as the cluster answers. Applying again is safe.</numerusform>
-            <numerusform>No answer came, so the outcome of %Ln changes is not known. It is checked as soon as the cluster answers. Applying again is safe.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln secret(s) not on disk</source>
         <translation>
             <numerusform>%Ln secret not on disk</numerusform>
             <numerusform>%Ln secrets not on disk</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln older change(s) dropped to free space</source>
+        <translation>
+            <numerusform>%Ln older change dropped to free space</numerusform>
+            <numerusform>%Ln older changes dropped to free space</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %Ln other key(s) were modified concurrently.</source>
+        <translation>
+            <numerusform>%1 and %Ln other key were modified concurrently.</numerusform>
+            <numerusform>%1 and %Ln other keys were modified concurrently.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Applied %Ln change(s), verified by reading the keys after a lost response.</source>
+        <translation>
+            <numerusform>Applied %Ln change, verified by reading the key after a lost response.</numerusform>
+            <numerusform>Applied %Ln changes, verified by reading the keys after a lost response.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No response: the outcome of %Ln change(s) is not known until the cluster responds. Applying again is safe.</source>
+        <translation>
+            <numerusform>No response: the outcome of %Ln change is not known until the cluster responds. Applying again is safe.</numerusform>
+            <numerusform>No response: the outcome of %Ln changes is not known until the cluster responds. Applying again is safe.</numerusform>
         </translation>
     </message>
 </context>
@@ -101,13 +101,6 @@
 <context>
     <name>EventWords</name>
     <message numerus="yes">
-        <source>%1 slow sync(s) to disk on %2</source>
-        <translation>
-            <numerusform>%1 slow sync to disk on %2</numerusform>
-            <numerusform>%1 slow syncs to disk on %2</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 slow request(s) on %2</source>
         <translation>
             <numerusform>%1 slow request on %2</numerusform>
@@ -126,6 +119,13 @@
         <translation>
             <numerusform>%1 revision</numerusform>
             <numerusform>%1 revisions</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 slow fsync(s) on %2</source>
+        <translation>
+            <numerusform>%1 slow fsync on %2</numerusform>
+            <numerusform>%1 slow fsyncs on %2</numerusform>
         </translation>
     </message>
 </context>
@@ -179,24 +179,24 @@
 <context>
     <name>ImportText</name>
     <message numerus="yes">
-        <source>Left out %Ln title row(s) above the header.</source>
-        <translation>
-            <numerusform>Left out %Ln title row above the header.</numerusform>
-            <numerusform>Left out %Ln title rows above the header.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Left out %Ln exact repetition(s) of a key.</source>
-        <translation>
-            <numerusform>Left out %Ln exact repetition of a key.</numerusform>
-            <numerusform>Left out %Ln exact repetitions of keys.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln cell(s) will keep an apostrophe that guards against formulas.</source>
         <translation>
             <numerusform>%Ln cell will keep an apostrophe that guards against formulas.</numerusform>
             <numerusform>%Ln cells will keep an apostrophe that guards against formulas.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln title row(s) above the header.</source>
+        <translation>
+            <numerusform>Skipped %Ln title row above the header.</numerusform>
+            <numerusform>Skipped %Ln title rows above the header.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln exact duplicate(s).</source>
+        <translation>
+            <numerusform>Skipped %Ln exact duplicate.</numerusform>
+            <numerusform>Skipped %Ln exact duplicates.</numerusform>
         </translation>
     </message>
 </context>
@@ -378,17 +378,17 @@
 <context>
     <name>MemberText</name>
     <message numerus="yes">
-        <source>%n voter(s), %1 known to run, %2 needed.</source>
-        <translation>
-            <numerusform>%n voter, %1 known to run, %2 needed.</numerusform>
-            <numerusform>%n voters, %1 known to run, %2 needed.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 %n member(s) may fail.</source>
         <translation>
             <numerusform>%1 %n member may fail.</numerusform>
             <numerusform>%1 %n members may fail.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n voting member(s), %1 up, quorum is %2.</source>
+        <translation>
+            <numerusform>%n voting member, %1 up, quorum is %2.</numerusform>
+            <numerusform>%n voting members, %1 up, quorum is %2.</numerusform>
         </translation>
     </message>
 </context>
@@ -474,13 +474,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln key(s) were skipped, because what the query asks is not known here.</source>
-        <translation>
-            <numerusform>%Ln key was skipped, because what the query asks is not known here.</numerusform>
-            <numerusform>%Ln keys were skipped, because what the query asks is not known here.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln key(s) were skipped, because %1 is not known here.</source>
         <translation>
             <numerusform>%Ln key was skipped, because %1 is not known here.</numerusform>
@@ -499,6 +492,13 @@
         <translation>
             <numerusform>%Ln template was not checked.</numerusform>
             <numerusform>%Ln templates were not checked.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were skipped, because the queried metadata is not known here.</source>
+        <translation>
+            <numerusform>%Ln key was skipped, because the queried metadata is not known here.</numerusform>
+            <numerusform>%Ln keys were skipped, because the queried metadata is not known here.</numerusform>
         </translation>
     </message>
 </context>
@@ -546,13 +546,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>For %Ln request(s), the log does not have what the query asks for.</source>
-        <translation>
-            <numerusform>For %Ln request, the log does not have what the query asks for.</numerusform>
-            <numerusform>For %Ln requests, the log does not have what the query asks for.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln request(s) could not be read.</source>
         <translation>
             <numerusform>%Ln request could not be read.</numerusform>
@@ -564,6 +557,13 @@
         <translation>
             <numerusform>The values of %Ln request could not be decoded, or were too large to search.</numerusform>
             <numerusform>The values of %Ln requests could not be decoded, or were too large to search.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>For %Ln request(s), the WAL does not have what the query asks for.</source>
+        <translation>
+            <numerusform>For %Ln request, the WAL does not have what the query asks for.</numerusform>
+            <numerusform>For %Ln requests, the WAL does not have what the query asks for.</numerusform>
         </translation>
     </message>
 </context>
@@ -580,13 +580,6 @@
 </context>
 <context>
     <name>RowStatus</name>
-    <message numerus="yes">
-        <source>Status from %1 of %n member(s)</source>
-        <translation>
-            <numerusform>Status from %1 of %n member</numerusform>
-            <numerusform>Status from %1 of %n members</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%n member(s)</source>
         <translation>
@@ -617,11 +610,18 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n did not answer</source>
+        <source>%1 of %n member(s) checked</source>
+        <translation>
+            <numerusform>%1 of %n member checked</numerusform>
+            <numerusform>%1 of %n members checked</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unreachable</source>
         <comment>connections</comment>
         <translation>
-            <numerusform>%n did not answer</numerusform>
-            <numerusform>%n did not answer</numerusform>
+            <numerusform>%n unreachable</numerusform>
+            <numerusform>%n unreachable</numerusform>
         </translation>
     </message>
 </context>
@@ -680,35 +680,35 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1: %Ln change(s) could not be judged. A value was encrypted, damaged or not known.</source>
+        <source>%1: %Ln change(s) could not be matched, because a value was encrypted, damaged or unknown.</source>
         <translation>
-            <numerusform>%1: %Ln change could not be judged. A value was encrypted, damaged or not known.</numerusform>
-            <numerusform>%1: %Ln changes could not be judged. A value was encrypted, damaged or not known.</numerusform>
+            <numerusform>%1: %Ln change could not be matched, because a value was encrypted, damaged or unknown.</numerusform>
+            <numerusform>%1: %Ln changes could not be matched, because a value was encrypted, damaged or unknown.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>TlsText</name>
     <message numerus="yes">
-        <source>RSA key of %n bits</source>
-        <translation>
-            <numerusform>RSA key of %n bit</numerusform>
-            <numerusform>RSA key of %n bits</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Elliptic curve key of %n bits</source>
-        <translation>
-            <numerusform>Elliptic curve key of %n bit</numerusform>
-            <numerusform>Elliptic curve key of %n bits</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1, and %n more</source>
         <comment>certificates</comment>
         <translation>
             <numerusform>%1, and %n more</numerusform>
             <numerusform>%1, and %n more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n-bit RSA key</source>
+        <translation>
+            <numerusform>%n-bit RSA key</numerusform>
+            <numerusform>%n-bit RSA key</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n-bit EC key</source>
+        <translation>
+            <numerusform>%n-bit EC key</numerusform>
+            <numerusform>%n-bit EC key</numerusform>
         </translation>
     </message>
 </context>
@@ -740,13 +740,6 @@
         <translation>
             <numerusform>%Ln key will get the same TTL.</numerusform>
             <numerusform>%Ln keys will get the same TTL.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) whose lease has ended will be skipped.</source>
-        <translation>
-            <numerusform>%Ln key whose lease has ended will be skipped.</numerusform>
-            <numerusform>%Ln keys whose lease has ended will be skipped.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -841,20 +834,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>No answer came for %Ln key(s).</source>
-        <translation>
-            <numerusform>No answer came for %Ln key.</numerusform>
-            <numerusform>No answer came for %Ln keys.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Skipped %Ln key(s) that somebody else changed after the preview.</source>
-        <translation>
-            <numerusform>Skipped %Ln key that somebody else changed after the preview.</numerusform>
-            <numerusform>Skipped %Ln keys that somebody else changed after the preview.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The cluster refused %Ln key(s).</source>
         <translation>
             <numerusform>The cluster refused %Ln key.</numerusform>
@@ -887,6 +866,27 @@
         <translation>
             <numerusform>Skipped %Ln key that the query could not check: %1.</numerusform>
             <numerusform>Skipped %Ln keys that the query could not check: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) with an expired lease will be skipped.</source>
+        <translation>
+            <numerusform>%Ln key with an expired lease will be skipped.</numerusform>
+            <numerusform>%Ln keys with expired leases will be skipped.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No response for %Ln key(s).</source>
+        <translation>
+            <numerusform>No response for %Ln key.</numerusform>
+            <numerusform>No response for %Ln keys.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s) modified after the preview.</source>
+        <translation>
+            <numerusform>Skipped %Ln key modified after the preview.</numerusform>
+            <numerusform>Skipped %Ln keys modified after the preview.</numerusform>
         </translation>
     </message>
 </context>
@@ -968,20 +968,6 @@
 <context>
     <name>etcdscope::ApplyBar</name>
     <message numerus="yes">
-        <source>Settle %Ln conflict(s) first.</source>
-        <translation>
-            <numerusform>Settle %Ln conflict first.</numerusform>
-            <numerusform>Settle %Ln conflicts first.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Apply in %Ln Part(s)…</source>
-        <translation>
-            <numerusform>&amp;Apply in %Ln Part…</numerusform>
-            <numerusform>&amp;Apply in %Ln Parts…</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>&amp;Apply %Ln Change(s)…</source>
         <translation>
             <numerusform>&amp;Apply %Ln Change…</numerusform>
@@ -1003,17 +989,31 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>They are written in %Ln part(s). Other clients may see a partial result. If a part fails, the parts that were written stay, and the rest stays staged.</source>
+        <source>Reconnected: %Ln change(s) had been written after all.</source>
         <translation>
-            <numerusform>They are written in %Ln part. Other clients may see a partial result. If a part fails, the parts that were written stay, and the rest stays staged.</numerusform>
-            <numerusform>They are written in %Ln parts. Other clients may see a partial result. If a part fails, the parts that were written stay, and the rest stays staged.</numerusform>
+            <numerusform>Reconnected: %Ln change had been written after all.</numerusform>
+            <numerusform>Reconnected: %Ln changes had been written after all.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>The cluster answers again: %Ln change(s) had been written after all.</source>
+        <source>Resolve %Ln conflict(s) first.</source>
         <translation>
-            <numerusform>The cluster answers again: %Ln change had been written after all.</numerusform>
-            <numerusform>The cluster answers again: %Ln changes had been written after all.</numerusform>
+            <numerusform>Resolve %Ln conflict first.</numerusform>
+            <numerusform>Resolve %Ln conflicts first.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Apply in %Ln Batch(es)…</source>
+        <translation>
+            <numerusform>&amp;Apply in %Ln Batch…</numerusform>
+            <numerusform>&amp;Apply in %Ln Batches…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Applied in %Ln batch(es), so other clients may see a partial result. If a batch fails, earlier batches stay written and the rest stays staged.</source>
+        <translation>
+            <numerusform>Applied in %Ln batch, so other clients may see a partial result. If a batch fails, earlier batches stay written and the rest stays staged.</numerusform>
+            <numerusform>Applied in %Ln batches, so other clients may see a partial result. If a batch fails, earlier batches stay written and the rest stays staged.</numerusform>
         </translation>
     </message>
 </context>
@@ -1060,13 +1060,6 @@
 <context>
     <name>etcdscope::ClusterTimeline</name>
     <message numerus="yes">
-        <source>%n outage(s) of a member</source>
-        <translation>
-            <numerusform>%n outage of a member</numerusform>
-            <numerusform>%n outages of a member</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n restart(s)</source>
         <translation>
             <numerusform>%n restart</numerusform>
@@ -1109,17 +1102,24 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n change(s) of the cluster ID</source>
-        <translation>
-            <numerusform>%n change of the cluster ID</numerusform>
-            <numerusform>%n changes of the cluster ID</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n failed check(s)</source>
         <translation>
             <numerusform>%n failed check</numerusform>
             <numerusform>%n failed checks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n member outage(s)</source>
+        <translation>
+            <numerusform>%n member outage</numerusform>
+            <numerusform>%n member outages</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n cluster ID change(s)</source>
+        <translation>
+            <numerusform>%n cluster ID change</numerusform>
+            <numerusform>%n cluster ID changes</numerusform>
         </translation>
     </message>
 </context>
@@ -1239,10 +1239,10 @@
 <context>
     <name>etcdscope::DecryptionAction</name>
     <message numerus="yes">
-        <source>Encrypted objects are tried with the %Ln key(s) in %1. Keys stay in memory until this tab is closed.</source>
+        <source>Decrypting with the %Ln key(s) in %1. Keys stay in memory until this tab is closed.</source>
         <translation>
-            <numerusform>Encrypted objects are tried with the %Ln key in %1. Keys stay in memory until this tab is closed.</numerusform>
-            <numerusform>Encrypted objects are tried with the %Ln keys in %1. Keys stay in memory until this tab is closed.</numerusform>
+            <numerusform>Decrypting with the %Ln key in %1. Keys stay in memory until this tab is closed.</numerusform>
+            <numerusform>Decrypting with the %Ln keys in %1. Keys stay in memory until this tab is closed.</numerusform>
         </translation>
     </message>
 </context>
@@ -1336,31 +1336,31 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Left out %Ln key(s) that disappeared during the export.</source>
+        <source>Skipped %Ln key(s) that disappeared during the export.</source>
         <translation>
-            <numerusform>Left out %Ln key that disappeared during the export.</numerusform>
-            <numerusform>Left out %Ln keys that disappeared during the export.</numerusform>
+            <numerusform>Skipped %Ln key that disappeared during the export.</numerusform>
+            <numerusform>Skipped %Ln keys that disappeared during the export.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Left %Ln link(s) or special file(s) alone.</source>
+        <source>Skipped %Ln link(s) or special file(s).</source>
         <translation>
-            <numerusform>Left %Ln link or special file alone.</numerusform>
-            <numerusform>Left %Ln links or special files alone.</numerusform>
+            <numerusform>Skipped %Ln link or special file.</numerusform>
+            <numerusform>Skipped %Ln links or special files.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>The files do not have the TTL of %Ln key(s).</source>
+        <source>The TTL of %Ln key(s) was not exported.</source>
         <translation>
-            <numerusform>The files do not have the TTL of %Ln key.</numerusform>
-            <numerusform>The files do not have the TTL of %Ln keys.</numerusform>
+            <numerusform>The TTL of %Ln key was not exported.</numerusform>
+            <numerusform>The TTLs of %Ln keys were not exported.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Left out %Ln empty directories.</source>
+        <source>Skipped %Ln empty directories.</source>
         <translation>
-            <numerusform>Left out %Ln empty directory.</numerusform>
-            <numerusform>Left out %Ln empty directories.</numerusform>
+            <numerusform>Skipped %Ln empty directory.</numerusform>
+            <numerusform>Skipped %Ln empty directories.</numerusform>
         </translation>
     </message>
 </context>
@@ -1382,11 +1382,11 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Not used: %1 and %n more (point here to see all)</source>
+        <source>Not used: %1 and %n more (hover to see all)</source>
         <comment>words</comment>
         <translation>
-            <numerusform>Not used: %1 and %n more (point here to see all)</numerusform>
-            <numerusform>Not used: %1 and %n more (point here to see all)</numerusform>
+            <numerusform>Not used: %1 and %n more (hover to see all)</numerusform>
+            <numerusform>Not used: %1 and %n more (hover to see all)</numerusform>
         </translation>
     </message>
 </context>
@@ -1475,10 +1475,10 @@
 <context>
     <name>etcdscope::LeasePanel</name>
     <message numerus="yes">
-        <source>Its lease holds %Ln other key(s).</source>
+        <source>Its lease has %Ln other key(s).</source>
         <translation>
-            <numerusform>Its lease holds %Ln other key.</numerusform>
-            <numerusform>Its lease holds %Ln other keys.</numerusform>
+            <numerusform>Its lease has %Ln other key.</numerusform>
+            <numerusform>Its lease has %Ln other keys.</numerusform>
         </translation>
     </message>
 </context>
@@ -1492,10 +1492,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n time(s). Try “Load Folders When Opened” in the Key menu.</source>
+        <source>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n time(s). Try “Load Folders on Demand”.</source>
         <translation>
-            <numerusform>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n time. Try “Load Folders When Opened” in the Key menu.</numerusform>
-            <numerusform>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n times. Try “Load Folders When Opened” in the Key menu.</numerusform>
+            <numerusform>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n time. Try “Load Folders on Demand”.</numerusform>
+            <numerusform>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n times. Try “Load Folders on Demand”.</numerusform>
         </translation>
     </message>
 </context>
@@ -1568,17 +1568,27 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>With %Ln agreed request(s)</source>
+        <source>With %Ln committed request(s)</source>
         <translation>
-            <numerusform>With %Ln agreed request</numerusform>
-            <numerusform>With %Ln agreed requests</numerusform>
+            <numerusform>With %Ln committed request</numerusform>
+            <numerusform>With %Ln committed requests</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Also with %Ln request(s) not known to be agreed</source>
+        <source>Also with %Ln possibly uncommitted request(s)</source>
         <translation>
-            <numerusform>Also with %Ln request not known to be agreed</numerusform>
-            <numerusform>Also with %Ln requests not known to be agreed</numerusform>
+            <numerusform>Also with %Ln possibly uncommitted request</numerusform>
+            <numerusform>Also with %Ln possibly uncommitted requests</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::MessageBar</name>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <translation>
+            <numerusform>%Ln more</numerusform>
+            <numerusform>%Ln more</numerusform>
         </translation>
     </message>
 </context>
@@ -1622,10 +1632,10 @@
 <context>
     <name>etcdscope::Notifier</name>
     <message numerus="yes">
-        <source>%1, and %Ln earlier event(s)</source>
+        <source>%1 and %Ln earlier event(s)</source>
         <translation>
-            <numerusform>%1, and %Ln earlier event</numerusform>
-            <numerusform>%1, and %Ln earlier events</numerusform>
+            <numerusform>%1 and %Ln earlier event</numerusform>
+            <numerusform>%1 and %Ln earlier events</numerusform>
         </translation>
     </message>
 </context>
@@ -1649,10 +1659,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln of them gone</source>
+        <source>%Ln missing owner(s)</source>
         <translation>
-            <numerusform>%Ln of them is gone</numerusform>
-            <numerusform>%Ln of them are gone</numerusform>
+            <numerusform>%Ln owner is missing</numerusform>
+            <numerusform>%Ln owners are missing</numerusform>
         </translation>
     </message>
 </context>
@@ -1727,13 +1737,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln key(s) had a lease, which does not come back.</source>
-        <translation>
-            <numerusform>%Ln key had a lease, which does not come back.</numerusform>
-            <numerusform>%Ln keys had a lease, which does not come back.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Staged %Ln key(s).</source>
         <translation>
             <numerusform>Staged %Ln key.</numerusform>
@@ -1741,20 +1744,27 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Left out %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <source>%Ln key(s) had a lease, which is not restored.</source>
         <translation>
-            <numerusform>Left out %Ln key with a staged change. Apply or discard what is staged first.</numerusform>
-            <numerusform>Left out %Ln keys with a staged change. Apply or discard what is staged first.</numerusform>
+            <numerusform>%Ln key had a lease, which is not restored.</numerusform>
+            <numerusform>%Ln keys had a lease, which is not restored.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <translation>
+            <numerusform>Skipped %Ln key with a staged change. Apply or discard what is staged first.</numerusform>
+            <numerusform>Skipped %Ln keys with staged changes. Apply or discard what is staged first.</numerusform>
         </translation>
     </message>
 </context>
 <context>
     <name>etcdscope::RecoveryBars</name>
     <message numerus="yes">
-        <source>The write-ahead log has %Ln agreed request(s) that the database lacks.</source>
+        <source>The WAL has %Ln committed request(s) that the database lacks.</source>
         <translation>
-            <numerusform>The write-ahead log has %Ln agreed request that the database lacks.</numerusform>
-            <numerusform>The write-ahead log has %Ln agreed requests that the database lacks.</numerusform>
+            <numerusform>The WAL has %Ln committed request that the database lacks.</numerusform>
+            <numerusform>The WAL has %Ln committed requests that the database lacks.</numerusform>
         </translation>
     </message>
 </context>
@@ -1854,10 +1864,10 @@
 <context>
     <name>etcdscope::RequestPane</name>
     <message numerus="yes">
-        <source>%Ln value(s) not read and not ticked, to save memory. Select a key to read its value.</source>
+        <source>%Ln value(s) not loaded and left unchecked, to save memory. Select a key to load its value.</source>
         <translation>
-            <numerusform>%Ln value not read and not ticked, to save memory. Select a key to read its value.</numerusform>
-            <numerusform>%Ln values not read and not ticked, to save memory. Select a key to read its value.</numerusform>
+            <numerusform>%Ln value not loaded and left unchecked, to save memory. Select a key to load its value.</numerusform>
+            <numerusform>%Ln values not loaded and left unchecked, to save memory. Select a key to load its value.</numerusform>
         </translation>
     </message>
 </context>
@@ -1959,10 +1969,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Left out %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <source>%Ln file(s) skipped</source>
         <translation>
-            <numerusform>Left out %Ln key with a staged change. Apply or discard what is staged first.</numerusform>
-            <numerusform>Left out %Ln keys with staged changes. Apply or discard what is staged first.</numerusform>
+            <numerusform>%Ln file skipped</numerusform>
+            <numerusform>%Ln files skipped</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <translation>
+            <numerusform>Skipped %Ln key with a staged change. Apply or discard what is staged first.</numerusform>
+            <numerusform>Skipped %Ln keys with staged changes. Apply or discard what is staged first.</numerusform>
         </translation>
     </message>
 </context>
@@ -2020,17 +2037,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>All is well: %n endpoint(s) working.</source>
-        <translation>
-            <numerusform>All is well: %n endpoint working.</numerusform>
-            <numerusform>All is well: %n endpoints working.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%1 of %n endpoint(s) working.</source>
         <translation>
             <numerusform>%1 of %n endpoint working.</numerusform>
             <numerusform>%1 of %n endpoints working.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Test passed: %n endpoint(s) working.</source>
+        <translation>
+            <numerusform>Test passed: %n endpoint working.</numerusform>
+            <numerusform>Test passed: %n endpoints working.</numerusform>
         </translation>
     </message>
 </context>
@@ -2047,10 +2064,10 @@
 <context>
     <name>etcdscope::UndoNote</name>
     <message numerus="yes">
-        <source>To make room for this change, “What I changed” forgets its oldest %Ln change(s).</source>
+        <source>To make room for this change, Change History drops its oldest %Ln change(s).</source>
         <translation>
-            <numerusform>To make room for this change, “What I changed” forgets its oldest %Ln change.</numerusform>
-            <numerusform>To make room for this change, “What I changed” forgets its oldest %Ln changes.</numerusform>
+            <numerusform>To make room for this change, Change History drops its oldest %Ln change.</numerusform>
+            <numerusform>To make room for this change, Change History drops its oldest %Ln changes.</numerusform>
         </translation>
     </message>
 </context>
@@ -2064,17 +2081,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Left out %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <source>Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
         <translation>
-            <numerusform>Left out %Ln key with a staged change. Apply or discard what is staged first.</numerusform>
-            <numerusform>Left out %Ln keys with staged changes. Apply or discard what is staged first.</numerusform>
+            <numerusform>Skipped %Ln key with a staged change. Apply or discard what is staged first.</numerusform>
+            <numerusform>Skipped %Ln keys with staged changes. Apply or discard what is staged first.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Left out %Ln key(s) whose former value is not known.</source>
+        <source>Skipped %Ln key(s) whose previous value is unknown.</source>
         <translation>
-            <numerusform>Left out %Ln key whose former value is not known.</numerusform>
-            <numerusform>Left out %Ln keys whose former values are not known.</numerusform>
+            <numerusform>Skipped %Ln key whose previous value is unknown.</numerusform>
+            <numerusform>Skipped %Ln keys whose previous values are unknown.</numerusform>
         </translation>
     </message>
 </context>
@@ -2105,17 +2122,17 @@
 <context>
     <name>etcdscope::VerbSource</name>
     <message numerus="yes">
-        <source>The write-ahead log has %Ln agreed request(s) that the database lacks.</source>
+        <source>The WAL has %Ln committed request(s) that the database lacks.</source>
         <translation>
-            <numerusform>The write-ahead log has %Ln agreed request that the database lacks.</numerusform>
-            <numerusform>The write-ahead log has %Ln agreed requests that the database lacks.</numerusform>
+            <numerusform>The WAL has %Ln committed request that the database lacks.</numerusform>
+            <numerusform>The WAL has %Ln committed requests that the database lacks.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln more request(s) may have been agreed. To apply them too, use --apply all.</source>
+        <source>%Ln more request(s) may have been committed. To apply them too, use --apply all.</source>
         <translation>
-            <numerusform>%Ln more request may have been agreed. To apply it too, use --apply all.</numerusform>
-            <numerusform>%Ln more requests may have been agreed. To apply them too, use --apply all.</numerusform>
+            <numerusform>%Ln more request may have been committed. To apply it too, use --apply all.</numerusform>
+            <numerusform>%Ln more requests may have been committed. To apply them too, use --apply all.</numerusform>
         </translation>
     </message>
 </context>

@@ -12,10 +12,6 @@
         <translation>、</translation>
     </message>
     <message>
-        <source>every key</source>
-        <translation>所有键</translation>
-    </message>
-    <message>
         <source>an empty key</source>
         <translation>空键</translation>
     </message>
@@ -24,32 +20,8 @@
         <translation>%1 之前的所有键</translation>
     </message>
     <message>
-        <source>%1 alone</source>
-        <translation>仅 %1</translation>
-    </message>
-    <message>
-        <source>%1 and below</source>
-        <translation>%1 及其下级</translation>
-    </message>
-    <message>
-        <source>%1 and all after it</source>
-        <translation>%1 及其后所有键</translation>
-    </message>
-    <message>
         <source>; </source>
         <translation>；</translation>
-    </message>
-    <message>
-        <source>No key is in this range, so it has no effect.</source>
-        <translation>此范围内没有键，因此不起作用。</translation>
-    </message>
-    <message>
-        <source>This is the one key named %1. It covers nothing below it.</source>
-        <translation>这只是名为 %1 的单个键，不覆盖其下级。</translation>
-    </message>
-    <message>
-        <source>%1 does not end in “%2”, so it also covers %1-old and every other key that begins so.</source>
-        <translation>%1 不以“%2”结尾，因此也会覆盖 %1-old 等所有以此开头的键。</translation>
     </message>
     <message>
         <source>read, write</source>
@@ -64,36 +36,64 @@
         <translation>写</translation>
     </message>
     <message>
-        <source>%1 will read and write every key, and administer the cluster with its users.</source>
+        <source>all keys</source>
+        <translation>所有键</translation>
+    </message>
+    <message>
+        <source>%1 (single key)</source>
+        <translation>%1（单个键）</translation>
+    </message>
+    <message>
+        <source>%1 (prefix)</source>
+        <translation>%1（前缀）</translation>
+    </message>
+    <message>
+        <source>%1 and all later keys</source>
+        <translation>%1 及其后所有键</translation>
+    </message>
+    <message>
+        <source>%1 to %2 (exclusive)</source>
+        <translation>%1 至 %2（不含）</translation>
+    </message>
+    <message>
+        <source>This range is empty, so it has no effect.</source>
+        <translation>此范围为空，因此不起作用。</translation>
+    </message>
+    <message>
+        <source>This covers only the key %1, not the keys below it.</source>
+        <translation>这只覆盖键 %1，不覆盖其下级。</translation>
+    </message>
+    <message>
+        <source>%1 does not end in “%2”, so it also covers keys such as %1-old.</source>
+        <translation>%1 不以“%2”结尾，因此也会覆盖 %1-old 之类的键。</translation>
+    </message>
+    <message>
+        <source>%1 will be able to read and write all keys, and administer the cluster and its users.</source>
         <translation>%1 将可以读写所有键，并管理集群及其用户。</translation>
     </message>
     <message>
-        <source>%1 will no longer administer the cluster.</source>
+        <source>%1 will no longer be able to administer the cluster.</source>
         <translation>%1 将不能再管理集群。</translation>
     </message>
     <message>
-        <source>%1 gains reading: %2</source>
+        <source>%1 gains read access: %2</source>
         <translation>%1 获得读权限：%2</translation>
     </message>
     <message>
-        <source>%1 gains writing: %2</source>
+        <source>%1 gains write access: %2</source>
         <translation>%1 获得写权限：%2</translation>
     </message>
     <message>
-        <source>%1 loses reading: %2</source>
+        <source>%1 loses read access: %2</source>
         <translation>%1 失去读权限：%2</translation>
     </message>
     <message>
-        <source>%1 loses writing: %2</source>
+        <source>%1 loses write access: %2</source>
         <translation>%1 失去写权限：%2</translation>
     </message>
     <message>
-        <source>%1 gains and loses no key.</source>
+        <source>The access of %1 does not change.</source>
         <translation>%1 可访问的键不变。</translation>
-    </message>
-    <message>
-        <source>%1 up to %2 (excluded)</source>
-        <translation>%1 至 %2（不含）</translation>
     </message>
 </context>
 <context>
@@ -106,10 +106,6 @@
     <message>
         <source>Endpoint lost</source>
         <translation>端点失联</translation>
-    </message>
-    <message>
-        <source>another member answers</source>
-        <translation>另一个成员有应答</translation>
     </message>
     <message>
         <source>No leader</source>
@@ -153,10 +149,6 @@
         <translation>法定人数有风险</translation>
     </message>
     <message>
-        <source>Two voters</source>
-        <translation>两个投票成员</translation>
-    </message>
-    <message>
         <source>Almost full</source>
         <translation>将满</translation>
     </message>
@@ -181,10 +173,6 @@
         <translation>成员间通信缓慢</translation>
     </message>
     <message>
-        <source>Calls fail</source>
-        <translation>调用失败</translation>
-    </message>
-    <message>
         <source>Unstable</source>
         <translation>不稳定</translation>
     </message>
@@ -195,10 +183,6 @@
     <message>
         <source>Lagging</source>
         <translation>落后</translation>
-    </message>
-    <message>
-        <source>Same address</source>
-        <translation>地址重复</translation>
     </message>
     <message>
         <source>Older version</source>
@@ -221,14 +205,6 @@
         <translation>成员错误</translation>
     </message>
     <message>
-        <source>No answer</source>
-        <translation>无响应</translation>
-    </message>
-    <message>
-        <source>no member can be reached</source>
-        <translation>无法连接任何成员</translation>
-    </message>
-    <message>
         <source>Full in %1</source>
         <translation>%1 后写满</translation>
     </message>
@@ -237,24 +213,12 @@
         <translation>约 %1 后写满</translation>
     </message>
     <message>
-        <source>Faulty release</source>
-        <translation>版本有缺陷</translation>
-    </message>
-    <message>
         <source>it can lose data</source>
         <translation>可能丢失数据</translation>
     </message>
     <message>
-        <source>Split</source>
-        <translation>脑裂</translation>
-    </message>
-    <message>
         <source>Invalid certificate</source>
         <translation>证书无效</translation>
-    </message>
-    <message>
-        <source>Cut off</source>
-        <translation>已隔离</translation>
     </message>
     <message>
         <source>Reads fail</source>
@@ -276,6 +240,42 @@
         <source>a different cluster answers</source>
         <translation>响应的是另一个集群</translation>
     </message>
+    <message>
+        <source>Split brain</source>
+        <translation>脑裂</translation>
+    </message>
+    <message>
+        <source>Partitioned</source>
+        <translation>已隔离</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>无法访问</translation>
+    </message>
+    <message>
+        <source>no member is reachable</source>
+        <translation>无法连接任何成员</translation>
+    </message>
+    <message>
+        <source>another member is reachable</source>
+        <translation>另一个成员可达</translation>
+    </message>
+    <message>
+        <source>Two voting members</source>
+        <translation>两个投票成员</translation>
+    </message>
+    <message>
+        <source>Known issue</source>
+        <translation>已知问题</translation>
+    </message>
+    <message>
+        <source>RPC errors</source>
+        <translation>RPC 错误</translation>
+    </message>
+    <message>
+        <source>Duplicate URL</source>
+        <translation>URL 重复</translation>
+    </message>
 </context>
 <context>
     <name>BulkText</name>
@@ -284,20 +284,12 @@
         <translation>跳过 %1（预览后被修改）</translation>
     </message>
     <message>
-        <source>%1 already deleted by somebody else</source>
-        <translation>%1已被他人删除</translation>
-    </message>
-    <message>
         <source>%1 skipped (new name already exists)</source>
         <translation>跳过 %1（新名称已存在）</translation>
     </message>
     <message>
         <source>%1 rejected by the cluster</source>
         <translation>%1被集群拒绝</translation>
-    </message>
-    <message>
-        <source>%1 unknown (no answer)</source>
-        <translation>%1结果未知（无响应）</translation>
     </message>
     <message>
         <source>%1 not done yet</source>
@@ -331,14 +323,6 @@
     <message>
         <source>%1 renamed.</source>
         <translation>已重命名 %1。</translation>
-    </message>
-    <message>
-        <source>The answer for %1 was lost, but a check shows that they are done.</source>
-        <translation>%1的响应丢失，但经检查已处理完成。</translation>
-    </message>
-    <message>
-        <source>Another bulk operation is running. You can start this one when it has finished.</source>
-        <translation>另一个批量操作正在进行，等它结束后才能开始此操作。</translation>
     </message>
     <message>
         <source>An earlier bulk operation did not finish (%1). Starting this one cancels the rest of it.</source>
@@ -432,10 +416,6 @@
         <translation>已跳过，预览后被修改：</translation>
     </message>
     <message>
-        <source>Already deleted by somebody else:</source>
-        <translation>已被他人删除：</translation>
-    </message>
-    <message>
         <source>Skipped, new name already exists:</source>
         <translation>已跳过，新名称已存在：</translation>
     </message>
@@ -444,8 +424,28 @@
         <translation>被集群拒绝：</translation>
     </message>
     <message>
-        <source>The rest was not written, as you chose. %1</source>
-        <translation>已按你的选择，未写入其余部分。%1</translation>
+        <source>%1 already deleted by another client</source>
+        <translation>%1已被其他客户端删除</translation>
+    </message>
+    <message>
+        <source>%1 unknown (no response)</source>
+        <translation>%1结果未知（无响应）</translation>
+    </message>
+    <message>
+        <source>The response for %1 was lost, but the writes were verified.</source>
+        <translation>%1的响应丢失，但经检查已处理完成。</translation>
+    </message>
+    <message>
+        <source>Wait for the running bulk operation to finish.</source>
+        <translation>请等待正在进行的批量操作结束。</translation>
+    </message>
+    <message>
+        <source>The remaining writes were canceled. %1</source>
+        <translation>其余写入已取消。%1</translation>
+    </message>
+    <message>
+        <source>Already deleted by another client:</source>
+        <translation>已被其他客户端删除：</translation>
     </message>
 </context>
 <context>
@@ -497,10 +497,6 @@
     <message>
         <source>Saved %1</source>
         <translation>保存了 %1</translation>
-    </message>
-    <message>
-        <source>no answer came</source>
-        <translation>未收到响应</translation>
     </message>
     <message>
         <source>%1 cannot be undone</source>
@@ -561,42 +557,8 @@
         <translation>移除 TTL</translation>
     </message>
     <message>
-        <source>value and lease stay</source>
-        <translation>值和租约不变</translation>
-    </message>
-    <message>
-        <source>the value stays</source>
-        <translation>值不变</translation>
-    </message>
-    <message>
         <source>This key no longer exists.</source>
         <translation>此键已不存在。</translation>
-    </message>
-    <message>
-        <source>This key exists now. It was written at %1.</source>
-        <translation>此键现已存在，写入于%1。</translation>
-    </message>
-    <message>
-        <source>This key got another lease at %1.</source>
-        <translation>此键在%1 换了租约。</translation>
-    </message>
-    <message>
-        <source>This key has changed meanwhile, at %1.</source>
-        <translation>此键已在%1 被修改。</translation>
-    </message>
-    <message>
-        <source>A lease has ended.</source>
-        <translation>有租约已结束。</translation>
-    </message>
-    <message>
-        <source>%1 has changed meanwhile.</source>
-        <translation>%1 在此期间已被修改。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 and %Ln other key(s) have changed meanwhile.</source>
-        <translation>
-            <numerusform>%1 及另外 %Ln 个键在此期间已被修改。</numerusform>
-        </translation>
     </message>
     <message>
         <source>Nothing was written, and everything stays staged.</source>
@@ -605,12 +567,6 @@
     <message>
         <source>%1 of %2 changes were written. The rest stays staged.</source>
         <translation>已写入 %1 项变更，共 %2 项。其余仍在暂存中。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Applied %Ln change(s). An answer was lost, so the keys were read to find that out.</source>
-        <translation>
-            <numerusform>已应用 %Ln 项变更。有响应丢失，此结果是读取键后确认的。</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>Applied %Ln change(s) at %1.</source>
@@ -627,24 +583,6 @@
         <translation>已停止。%1</translation>
     </message>
     <message>
-        <source>interrupted; reading what was written</source>
-        <translation>已中断；正在读取已写入的内容</translation>
-    </message>
-    <message>
-        <source>the number of keys is not certain</source>
-        <translation>键的数量不确定</translation>
-    </message>
-    <message>
-        <source>lease not known</source>
-        <translation>租约未知</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln older change(s) forgotten to make room</source>
-        <translation>
-            <numerusform>为腾出空间已丢弃 %Ln 条较早的修改</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>edited, %1</source>
         <translation>已编辑，%1</translation>
     </message>
@@ -655,10 +593,6 @@
     <message>
         <source>Undid the creation of %1</source>
         <translation>已撤销创建：%1</translation>
-    </message>
-    <message>
-        <source>Undid the renaming of %1</source>
-        <translation>已撤销重命名：%1</translation>
     </message>
     <message>
         <source>Undid the change to %1</source>
@@ -684,24 +618,90 @@
         <source>A key with the new name was written at %1. Renaming never overwrites a key.</source>
         <translation>使用新名称的键已在%1 写入。重命名从不覆盖键。</translation>
     </message>
-    <message>
-        <source>Others keep writing these keys. Try again.</source>
-        <translation>其他人正在不断写入这些键。请重试。</translation>
-    </message>
-    <message>
-        <source>Not written, as you chose. Everything stays staged.</source>
-        <translation>已按你的选择，未写入。所有变更仍保持暂存。</translation>
-    </message>
-    <message numerus="yes">
-        <source>No answer came, so the outcome of %Ln change(s) is not known. It is checked as soon as the cluster answers. Applying again is safe.</source>
-        <translation>
-            <numerusform>未收到应答，因此 %Ln 项变更的结果未知。集群恢复应答后将立即核实。再次应用是安全的。</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%Ln secret(s) not on disk</source>
         <translation>
             <numerusform>%Ln 个机密不在磁盘上</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undid the rename of %1</source>
+        <translation>已撤销重命名：%1</translation>
+    </message>
+    <message>
+        <source>interrupted; checking what was written</source>
+        <translation>已中断；正在检查已写入的内容</translation>
+    </message>
+    <message>
+        <source>no response</source>
+        <translation>未收到响应</translation>
+    </message>
+    <message>
+        <source>key count uncertain</source>
+        <translation>键的数量不确定</translation>
+    </message>
+    <message>
+        <source>lease unknown</source>
+        <translation>租约未知</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln older change(s) dropped to free space</source>
+        <translation>
+            <numerusform>为腾出空间已丢弃 %Ln 条较早的修改</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>value and lease unchanged</source>
+        <translation>值和租约不变</translation>
+    </message>
+    <message>
+        <source>value unchanged</source>
+        <translation>值不变</translation>
+    </message>
+    <message>
+        <source>This key already exists, written at %1.</source>
+        <translation>此键已存在，写入于%1。</translation>
+    </message>
+    <message>
+        <source>The lease of this key changed at %1.</source>
+        <translation>此键在%1 换了租约。</translation>
+    </message>
+    <message>
+        <source>This key was modified at %1.</source>
+        <translation>此键已在%1 被修改。</translation>
+    </message>
+    <message>
+        <source>A lease has expired.</source>
+        <translation>有租约已过期。</translation>
+    </message>
+    <message>
+        <source>Other clients keep writing these keys. Try again.</source>
+        <translation>其他客户端正在不断写入这些键。请重试。</translation>
+    </message>
+    <message>
+        <source>%1 was modified concurrently.</source>
+        <translation>%1 在此期间已被修改。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %Ln other key(s) were modified concurrently.</source>
+        <translation>
+            <numerusform>%1 及另外 %Ln 个键在此期间已被修改。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Applied %Ln change(s), verified by reading the keys after a lost response.</source>
+        <translation>
+            <numerusform>已应用 %Ln 项变更。有响应丢失，此结果是读取键后确认的。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Canceled. Everything stays staged.</source>
+        <translation>已取消。所有变更仍保持暂存。</translation>
+    </message>
+    <message numerus="yes">
+        <source>No response: the outcome of %Ln change(s) is not known until the cluster responds. Applying again is safe.</source>
+        <translation>
+            <numerusform>未收到响应：在集群恢复响应之前，%Ln 项变更的结果未知。再次应用是安全的。</numerusform>
         </translation>
     </message>
 </context>
@@ -831,10 +831,6 @@
     <message>
         <source>Window size, for example 1280x800.</source>
         <translation>窗口大小，如 1280x800。</translation>
-    </message>
-    <message>
-        <source>Saves timings and event loop gaps to this file (one JSON object per line), then quits.</source>
-        <translation>将耗时和事件循环停顿保存到此文件（每行一个 JSON 对象），然后退出。</translation>
     </message>
     <message>
         <source>How long to keep measuring once the keys are live.</source>
@@ -996,20 +992,24 @@ Try &apos;%1 --help&apos;.
         <translation>要按地址打开集群，请在地址前加上 --endpoint。</translation>
     </message>
     <message>
-        <source>Workspace to show: keys, watch, leases, locks, changes, cluster, usage, access, transfer or log.</source>
-        <translation>要显示的工作区：keys、watch、leases、locks、changes、cluster、usage、access、transfer 或 log。</translation>
-    </message>
-    <message>
         <source>Only one file can be opened, or several logs that exist.</source>
         <translation>只能打开一个文件，或多份已存在的日志。</translation>
     </message>
     <message>
-        <source>A snapshot, a data directory, a file or folder of keys, a recording, a file of connections, or logs of etcd.</source>
-        <translation>快照、数据目录、包含键的文件或文件夹、录制文件、连接文件或 etcd 日志。</translation>
-    </message>
-    <message>
         <source>Opens this snapshot or data directory without a server.</source>
         <translation>无需服务器即可打开此快照或数据目录。</translation>
+    </message>
+    <message>
+        <source>Saves timings and UI stalls to this file (one JSON object per line), then quits.</source>
+        <translation>将耗时和界面卡顿保存到此文件（每行一个 JSON 对象），然后退出。</translation>
+    </message>
+    <message>
+        <source>Page to show: keys, watch, leases, locks, changes, cluster, usage, access, transfer or log.</source>
+        <translation>要显示的页面：keys、watch、leases、locks、changes、cluster、usage、access、transfer 或 log。</translation>
+    </message>
+    <message>
+        <source>A snapshot, a data directory, a file or folder of keys, a recording, a connections file, or etcd logs.</source>
+        <translation>快照、数据目录、包含键的文件或文件夹、录制文件、连接文件或 etcd 日志。</translation>
     </message>
 </context>
 <context>
@@ -1034,14 +1034,6 @@ Try &apos;%1 --help&apos;.
         <translation>无法访问此地址。</translation>
     </message>
     <message>
-        <source>The server did not answer in time.</source>
-        <translation>服务器未及时响应。</translation>
-    </message>
-    <message>
-        <source>The server closed the connection without an answer.</source>
-        <translation>服务器未响应就关闭了连接。</translation>
-    </message>
-    <message>
         <source>The proxy could not be used.</source>
         <translation>无法使用代理。</translation>
     </message>
@@ -1062,16 +1054,8 @@ Try &apos;%1 --help&apos;.
         <translation>此服务器不使用 HTTP。</translation>
     </message>
     <message>
-        <source>Only HTTP/1.1 gets through, and gRPC needs HTTP/2.</source>
-        <translation>只有 HTTP/1.1 能通过，而 gRPC 需要 HTTP/2。</translation>
-    </message>
-    <message>
         <source>There is no JSON gateway.</source>
         <translation>没有 JSON 网关。</translation>
-    </message>
-    <message>
-        <source>This etcd does not offer the v2 API.</source>
-        <translation>此 etcd 不提供 v2 API。</translation>
     </message>
     <message>
         <source>The cluster rejects this user. Either the password is wrong, or the user may not read these keys.</source>
@@ -1086,16 +1070,8 @@ Try &apos;%1 --help&apos;.
         <translation>此端口只接受 gRPC。</translation>
     </message>
     <message>
-        <source>Keys can be read, but live changes do not arrive.</source>
-        <translation>可以读取键，但收不到实时变更。</translation>
-    </message>
-    <message>
         <source>The user name or password is wrong.</source>
         <translation>用户名或密码错误。</translation>
-    </message>
-    <message>
-        <source>This cluster does not use authentication. The user is ignored.</source>
-        <translation>此集群未启用认证，用户已被忽略。</translation>
     </message>
     <message>
         <source>The cluster requires a user.</source>
@@ -1148,10 +1124,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Check the network or VPN.</source>
         <translation>请检查网络或 VPN。</translation>
-    </message>
-    <message>
-        <source>Check the address, the network and any firewall, or allow more time.</source>
-        <translation>请检查地址、网络和防火墙，或延长超时时间。</translation>
     </message>
     <message>
         <source>Try https://, or check the server&apos;s log.</source>
@@ -1220,10 +1192,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Add another member&apos;s address, or promote this member.</source>
         <translation>请添加其他成员的地址，或提升此成员。</translation>
-    </message>
-    <message>
-        <source>Try again in a moment.</source>
-        <translation>请稍后重试。</translation>
     </message>
     <message>
         <source>Use http:// instead of https://, or ask why the cluster is not encrypted.</source>
@@ -1330,6 +1298,38 @@ Try &apos;%1 --help&apos;.
         <source>Get a new token, and enter it in the connection.</source>
         <translation>请获取新令牌，并在连接中填写。</translation>
     </message>
+    <message>
+        <source>The server did not respond in time.</source>
+        <translation>服务器未及时响应。</translation>
+    </message>
+    <message>
+        <source>The server closed the connection without a response.</source>
+        <translation>服务器未响应就关闭了连接。</translation>
+    </message>
+    <message>
+        <source>gRPC needs HTTP/2, but only HTTP/1.1 is available.</source>
+        <translation>gRPC 需要 HTTP/2，但只有 HTTP/1.1 可用。</translation>
+    </message>
+    <message>
+        <source>The v2 API is not enabled on this server.</source>
+        <translation>此服务器未启用 v2 API。</translation>
+    </message>
+    <message>
+        <source>Reads work, but watch events do not arrive.</source>
+        <translation>可以读取，但收不到监听事件。</translation>
+    </message>
+    <message>
+        <source>Authentication is not enabled on this cluster. The user is ignored.</source>
+        <translation>此集群未启用认证，用户已被忽略。</translation>
+    </message>
+    <message>
+        <source>Check the address, the network and any firewall, or raise the timeout.</source>
+        <translation>请检查地址、网络和防火墙，或延长超时时间。</translation>
+    </message>
+    <message>
+        <source>Retry in a moment.</source>
+        <translation>请稍后重试。</translation>
+    </message>
 </context>
 <context>
     <name>CopiedManifests</name>
@@ -1340,14 +1340,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>%1 cannot be decoded: %2.</source>
         <translation>无法解码 %1：%2。</translation>
-    </message>
-    <message>
-        <source>The kind of %1 is not known, so its fields have no names.</source>
-        <translation>%1 的类型未知，因此其字段没有名称。</translation>
-    </message>
-    <message>
-        <source>Nothing was copied: the text has more than 32 MiB</source>
-        <translation>未复制：文本超过 32 MiB</translation>
     </message>
     <message>
         <source>Nothing was copied. %1</source>
@@ -1372,15 +1364,23 @@ Try &apos;%1 --help&apos;.
         </translation>
     </message>
     <message>
-        <source>Not kept as stored: %1.</source>
-        <translation>未能按原样保留：%1。</translation>
-    </message>
-    <message>
         <source>Use kubectl apply --server-side.</source>
         <translation>请使用 kubectl apply --server-side。</translation>
     </message>
     <message>
-        <source>Left out: %1.</source>
+        <source>%1 has an unknown kind, so its fields have no names.</source>
+        <translation>%1 的 Kind 未知，因此其字段没有名称。</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: the text exceeds 32 MiB</source>
+        <translation>未复制：文本超过 32 MiB</translation>
+    </message>
+    <message>
+        <source>Not preserved exactly: %1.</source>
+        <translation>未能按原样保留：%1。</translation>
+    </message>
+    <message>
+        <source>Omitted: %1.</source>
         <translation>已省略：%1。</translation>
     </message>
 </context>
@@ -1396,10 +1396,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>expired %1 ago</source>
         <translation>%1 前过期</translation>
-    </message>
-    <message>
-        <source>begins in %1</source>
-        <translation>%1 后生效</translation>
     </message>
     <message>
         <source>expires in %1</source>
@@ -1418,10 +1414,6 @@ Try &apos;%1 --help&apos;.
         <translation>到期时间</translation>
     </message>
     <message>
-        <source>of an unknown type</source>
-        <translation>未知类型</translation>
-    </message>
-    <message>
         <source>%1, %2 bits</source>
         <translation>%1，%2 位</translation>
     </message>
@@ -1432,14 +1424,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Issuer</source>
         <translation>颁发者</translation>
-    </message>
-    <message>
-        <source>Alt. names</source>
-        <translation>备用名称</translation>
-    </message>
-    <message>
-        <source>Used for</source>
-        <translation>用途</translation>
     </message>
     <message>
         <source>signing certificates (CA)</source>
@@ -1494,10 +1478,6 @@ Try &apos;%1 --help&apos;.
         <translation>证书</translation>
     </message>
     <message>
-        <source>damaged or incomplete</source>
-        <translation>已损坏或不完整</translation>
-    </message>
-    <message>
         <source>Certificate %1 cannot be read.</source>
         <translation>无法读取第 %1 个证书。</translation>
     </message>
@@ -1534,20 +1514,40 @@ Try &apos;%1 --help&apos;.
         <translation>声明</translation>
     </message>
     <message>
-        <source>The signature is not checked. Anybody could have written these claims.</source>
-        <translation>签名未经验证。这些声明可能由任何人写入。</translation>
-    </message>
-    <message>
-        <source>This token has no signature. Anybody could have written these claims.</source>
-        <translation>此令牌没有签名。这些声明可能由任何人写入。</translation>
-    </message>
-    <message>
         <source>The token has expired.</source>
         <translation>令牌已过期。</translation>
     </message>
     <message>
         <source>The token is not valid yet.</source>
         <translation>令牌尚未生效。</translation>
+    </message>
+    <message>
+        <source>valid in %1</source>
+        <translation>%1 后生效</translation>
+    </message>
+    <message>
+        <source>unknown type</source>
+        <translation>未知类型</translation>
+    </message>
+    <message>
+        <source>SANs</source>
+        <translation>SAN</translation>
+    </message>
+    <message>
+        <source>Key usage</source>
+        <translation>密钥用途</translation>
+    </message>
+    <message>
+        <source>corrupt or incomplete</source>
+        <translation>已损坏或不完整</translation>
+    </message>
+    <message>
+        <source>The signature is not verified, so the claims could be forged.</source>
+        <translation>签名未经验证，声明可能被伪造。</translation>
+    </message>
+    <message>
+        <source>This token has no signature, so the claims could be forged.</source>
+        <translation>此令牌没有签名，声明可能被伪造。</translation>
     </message>
 </context>
 <context>
@@ -1641,12 +1641,12 @@ Try &apos;%1 --help&apos;.
         <translation>此处未统计的部分占%1。</translation>
     </message>
     <message>
-        <source>The estimate cannot explain %1. That may be deleted keys, or room that a compaction has just freed.</source>
-        <translation>估算无法解释%1。这可能是已删除的键，或压缩刚刚释放的空间。</translation>
-    </message>
-    <message>
         <source>%1 (with overhead)</source>
         <translation>%1（含开销）</translation>
+    </message>
+    <message>
+        <source>The estimate cannot explain %1. That may be deleted keys, or space that a compaction has just freed.</source>
+        <translation>估算无法解释%1。这可能是已删除的键，或压缩刚刚释放的空间。</translation>
     </message>
 </context>
 <context>
@@ -1658,10 +1658,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>value expected</source>
         <translation>此处应为值</translation>
-    </message>
-    <message>
-        <source>name in quotation marks expected</source>
-        <translation>此处应为带引号的名称</translation>
     </message>
     <message>
         <source>colon expected</source>
@@ -1696,12 +1692,8 @@ Try &apos;%1 --help&apos;.
         <translation>嵌套过深，无法格式化</translation>
     </message>
     <message>
-        <source>repeats its own parts too often</source>
-        <translation>自身内容重复引用过多</translation>
-    </message>
-    <message>
         <source>unknown type</source>
-        <translation>类型未知</translation>
+        <translation>未知类型</translation>
     </message>
     <message>
         <source>invalid length or offset</source>
@@ -1714,14 +1706,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>%1 cannot store %2 here</source>
         <translation>%1 无法在此处存储 %2</translation>
-    </message>
-    <message>
-        <source>only single numbers and texts can be changed safely in this %1 value</source>
-        <translation>在此 %1 值中，只能安全地修改单个数字和文本</translation>
-    </message>
-    <message>
-        <source>this list, object or text stands in two or more places of the %1 value</source>
-        <translation>此列表、对象或文本在该 %1 值中出现于多处</translation>
     </message>
     <message>
         <source>“%1” is not a number</source>
@@ -1744,10 +1728,6 @@ Try &apos;%1 --help&apos;.
         <translation>无法使用该 Schema：%1</translation>
     </message>
     <message>
-        <source>This %1 value is not decoded, because it repeats its own parts too often.</source>
-        <translation>此 %1 值自身内容重复引用过多，未解码。</translation>
-    </message>
-    <message>
         <source>This %1 value is %2. Decoding stopped at %3.</source>
         <translation>此 %1 值%2。解码停止于%3。</translation>
     </message>
@@ -1768,16 +1748,8 @@ Try &apos;%1 --help&apos;.
         <translation>无法保存：%1</translation>
     </message>
     <message>
-        <source>“%1” is not a whole number</source>
-        <translation>“%1”不是整数</translation>
-    </message>
-    <message>
         <source>“%1” is neither true nor false</source>
         <translation>“%1”既不是 true 也不是 false</translation>
-    </message>
-    <message>
-        <source>%1 does not fit the narrow float that is stored here; type fewer digits, or float64(%1) to change its type</source>
-        <translation>%1 超出了此处所存浮点类型的精度或范围；请减少位数，或输入 float64(%1) 以更改类型</translation>
     </message>
     <message>
         <source>Not inserted at %1: %2 does not have the character %3.</source>
@@ -1812,10 +1784,6 @@ Try &apos;%1 --help&apos;.
         <translation>“%1”不是时间；请写成 2026-01-31T12:00:00Z 的形式</translation>
     </message>
     <message>
-        <source>the field is stored with another type than it has</source>
-        <translation>该字段的存储类型与其应有的类型不符</translation>
-    </message>
-    <message>
         <source>the field %1 is known only by its number; change it in the format “Kubernetes Fields”</source>
         <translation>字段 %1 只有编号是已知的；请在“Kubernetes 字段”格式中更改它</translation>
     </message>
@@ -1824,16 +1792,8 @@ Try &apos;%1 --help&apos;.
         <translation>此字段存放字节，须以 Base64 书写</translation>
     </message>
     <message>
-        <source>text expected</source>
-        <translation>应为文本</translation>
-    </message>
-    <message>
         <source>list expected</source>
         <translation>应为列表</translation>
-    </message>
-    <message>
-        <source>names with values expected</source>
-        <translation>应为名称和值</translation>
     </message>
     <message>
         <source>there is no field “%1” here</source>
@@ -1846,10 +1806,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>the %1 of a stored object cannot be changed</source>
         <translation>不能更改已存储对象的 %1</translation>
-    </message>
-    <message>
-        <source>%1 may be read as another type than you mean; write &quot;%1&quot; if it is a text</source>
-        <translation>%1 可能被读成并非你本意的类型；如果它是文本，请写成 &quot;%1&quot;</translation>
     </message>
     <message>
         <source>%1, byte %2</source>
@@ -1878,6 +1834,50 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>alias without an anchor</source>
         <translation>别名没有对应的锚点</translation>
+    </message>
+    <message>
+        <source>quoted name expected</source>
+        <translation>此处应为带引号的名称</translation>
+    </message>
+    <message>
+        <source>too many repeated references</source>
+        <translation>重复引用过多</translation>
+    </message>
+    <message>
+        <source>only single numbers and strings can be changed safely in this %1 value</source>
+        <translation>在此 %1 值中，只能安全地修改单个数字和字符串</translation>
+    </message>
+    <message>
+        <source>this list, object or string is referenced more than once in the %1 value</source>
+        <translation>此列表、对象或字符串在该 %1 值中被多次引用</translation>
+    </message>
+    <message>
+        <source>“%1” is not an integer</source>
+        <translation>“%1”不是整数</translation>
+    </message>
+    <message>
+        <source>%1 does not fit this float&apos;s precision; use fewer digits, or float64(%1) to change its type</source>
+        <translation>%1 超出了此处所存浮点类型的精度或范围；请减少位数，或输入 float64(%1) 以更改类型</translation>
+    </message>
+    <message>
+        <source>the field&apos;s stored type does not match its schema</source>
+        <translation>该字段的存储类型与其应有的类型不符</translation>
+    </message>
+    <message>
+        <source>string expected</source>
+        <translation>应为字符串</translation>
+    </message>
+    <message>
+        <source>mapping expected</source>
+        <translation>应为映射</translation>
+    </message>
+    <message>
+        <source>the type of %1 is ambiguous; write &quot;%1&quot; if it is a string</source>
+        <translation>%1 的类型有歧义；如果它是字符串，请写成 &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>This %1 value is not decoded: it has too many repeated references.</source>
+        <translation>此 %1 值重复引用过多，未解码。</translation>
     </message>
 </context>
 <context>
@@ -1908,10 +1908,6 @@ Try &apos;%1 --help&apos;.
         <translation>行 %1 → %2</translation>
     </message>
     <message>
-        <source>no line break at the end</source>
-        <translation>末尾没有换行符</translation>
-    </message>
-    <message>
         <source>%1 more not shown</source>
         <translation>另有 %1 未显示</translation>
     </message>
@@ -1924,7 +1920,11 @@ Try &apos;%1 --help&apos;.
         <translation>%1（由 %2 格式化）</translation>
     </message>
     <message>
-        <source>Only the first %1 lines of the difference are shown.</source>
+        <source>no newline at end</source>
+        <translation>末尾没有换行符</translation>
+    </message>
+    <message>
+        <source>Only the first %1 lines of the diff are shown.</source>
         <translation>只显示差异的前 %1 行。</translation>
     </message>
 </context>
@@ -1976,10 +1976,6 @@ Try &apos;%1 --help&apos;.
         <translation>某个成员已压缩了用于比较的修订版本。</translation>
     </message>
     <message>
-        <source>It refuses reads while the alarm CORRUPT is raised. Save its file member/snap/db, which opens here as a snapshot.</source>
-        <translation>CORRUPT 告警期间，它拒绝读取。请保存它的文件 member/snap/db，该文件可在此作为快照打开。</translation>
-    </message>
-    <message>
         <source>%1 was not read to the end. %2</source>
         <translation>%1 未读取完。%2</translation>
     </message>
@@ -2003,10 +1999,6 @@ Try &apos;%1 --help&apos;.
         <source>The list has only the first %1.</source>
         <comment>10,000 keys</comment>
         <translation>列表只包含前 %1。</translation>
-    </message>
-    <message>
-        <source>Keys that were being written can differ without a fault.</source>
-        <translation>正在写入的键即使没有故障也可能不同。</translation>
     </message>
     <message>
         <source>%1 differs from the majority in %2.</source>
@@ -2074,6 +2066,14 @@ Try &apos;%1 --help&apos;.
         <source>version %1, created at %2, lease %3</source>
         <translation>版本 %1，创建于 %2，租约 %3</translation>
     </message>
+    <message>
+        <source>It rejects reads while a CORRUPT alarm is active. Copy its member/snap/db file, and open that here as a snapshot.</source>
+        <translation>CORRUPT 告警期间，它拒绝读取。请保存它的文件 member/snap/db，该文件可在此作为快照打开。</translation>
+    </message>
+    <message>
+        <source>Keys that were being written can differ in a healthy cluster.</source>
+        <translation>正在写入的键即使没有故障也可能不同。</translation>
+    </message>
 </context>
 <context>
     <name>DriveRights</name>
@@ -2098,10 +2098,6 @@ Try &apos;%1 --help&apos;.
         <translation>%1 及另外 %2 个</translation>
     </message>
     <message>
-        <source>The new value is not an object as the API server stores it. If the API server cannot read it, listing this kind of object fails until the key is mended or deleted.</source>
-        <translation>新值不是 API 服务器所存储的对象格式。如果 API 服务器无法读取它，在修复或删除该键之前，列出此类对象都会失败。</translation>
-    </message>
-    <message>
         <source>This value can be decrypted only under the name that it was stored with, and only with the same encryption key. Otherwise listing this kind of object fails until the key is deleted.</source>
         <translation>此值只能在存储时的键名下、用相同的加密密钥解密。否则，在删除该键之前，列出此类对象都会失败。</translation>
     </message>
@@ -2116,10 +2112,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>The name inside the object differs from the key. The API server announces the original as deleted, and controllers remove what belongs to it.</source>
         <translation>对象内的名称与键不一致。API 服务器会将原对象通告为已删除，控制器会移除属于它的内容。</translation>
-    </message>
-    <message>
-        <source>etcd deletes the object when its time is up, without waiting for finalizers, unless the API server writes it again before.</source>
-        <translation>到期后 etcd 会删除该对象，且不等待 finalizer，除非 API 服务器在此之前重新写入它。</translation>
     </message>
     <message>
         <source>The API server serves the change without validating it, and controllers act on it. If it cannot read a field, listing this kind of object fails.</source>
@@ -2142,20 +2134,12 @@ Try &apos;%1 --help&apos;.
         <translation>如果 API 服务器能解密该值，它会不等待 finalizer 就宣告其中的对象已删除，控制器随后会移除属于它的内容。如果不能解密，删除该键正是恢复列出功能的办法。</translation>
     </message>
     <message>
-        <source>This is not where an API server usually keeps its objects. The following holds only if one uses this prefix.</source>
-        <translation>API 服务器通常不在此处存放对象。仅当有 API 服务器使用此前缀时，以下内容才成立。</translation>
-    </message>
-    <message>
         <source>If deleting a copy takes the original off the lists, write the same bytes to the original&apos;s key again. Then it is listed again.</source>
         <translation>如果删除副本使原对象从列表中消失，请将相同的字节再次写入原对象的键，它便会重新列出。</translation>
     </message>
     <message>
         <source>The API server reuses the lease of Events for a while. Until it takes another, new Events may fail.</source>
         <translation>API 服务器会在一段时间内重复使用 Event 的租约。在它改用其他租约之前，新的 Event 可能会创建失败。</translation>
-    </message>
-    <message>
-        <source>Not all keys were examined, so there may be more. Your answer holds for them too, but a copy or an import asks again if it finds worse.</source>
-        <translation>并未检查所有键，因此可能还有更多。你的回答对它们同样有效，但复制或导入若发现更严重的情况会再次询问。</translation>
     </message>
     <message>
         <source>The API server announces the object as deleted, without waiting for finalizers. Controllers remove what belongs to it, and Undo does not create that again.</source>
@@ -2166,8 +2150,24 @@ Try &apos;%1 --help&apos;.
         <translation>已存储的对象是加密的，而新对象不是。能读取 etcd 或快照的人都能读到它。如果 API 服务器只接受此类对象的加密形式，列出它们就会失败。</translation>
     </message>
     <message>
-        <source>The chosen EncryptionConfiguration does not decrypt this value. If the API server uses that file, listing this kind of object fails, and deleting the key mends that. If it has another key that fits, it announces the object as deleted, and controllers remove what belongs to it.</source>
+        <source>The new value is not an object as the API server stores it. If the API server cannot read it, listing this kind of object fails until the key is fixed or deleted.</source>
+        <translation>新值不是 API 服务器所存储的对象格式。如果 API 服务器无法读取它，在修复或删除该键之前，列出此类对象都会失败。</translation>
+    </message>
+    <message>
+        <source>The selected EncryptionConfiguration does not decrypt this value. If the API server uses that file, listing this kind of object fails, and deleting the key fixes that. If it has another key that matches, it announces the object as deleted, and controllers remove what belongs to it.</source>
         <translation>所选的 EncryptionConfiguration 无法解密此值。如果 API 服务器使用该文件，列出此类对象会失败，删除此键即可修复。如果它另有匹配的密钥，则会宣告该对象已删除，控制器会移除属于它的内容。</translation>
+    </message>
+    <message>
+        <source>etcd deletes the object when its TTL expires, without waiting for finalizers, unless the API server rewrites it first.</source>
+        <translation>TTL 到期后 etcd 会删除该对象，且不等待 finalizer，除非 API 服务器在此之前重新写入它。</translation>
+    </message>
+    <message>
+        <source>This is not the usual prefix of an API server. The following applies only if one uses it.</source>
+        <translation>这不是 API 服务器的常用前缀。仅当有 API 服务器使用它时，以下内容才成立。</translation>
+    </message>
+    <message>
+        <source>Not all keys were checked, so there may be more. Your answer applies to them too, but a copy or import asks again if it finds a greater risk.</source>
+        <translation>并未检查所有键，因此可能还有更多。你的回答对它们同样有效，但复制或导入若发现更大的风险会再次询问。</translation>
     </message>
 </context>
 <context>
@@ -2195,10 +2195,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>The key %1 does not decrypt this object. Another key had the same name, or the value is damaged.</source>
         <translation>密钥 %1 无法解密此对象。可能曾有另一个同名密钥，或者值已损坏。</translation>
-    </message>
-    <message>
-        <source>It has far more entries than an EncryptionConfiguration has.</source>
-        <translation>其条目远多于 EncryptionConfiguration 应有的数量。</translation>
     </message>
     <message>
         <source>It is not valid YAML or JSON (line %1: %2).</source>
@@ -2239,6 +2235,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Choose EncryptionConfiguration…</source>
         <translation>选择 EncryptionConfiguration…</translation>
+    </message>
+    <message>
+        <source>It has too many entries for an EncryptionConfiguration.</source>
+        <translation>其条目远多于 EncryptionConfiguration 应有的数量。</translation>
     </message>
 </context>
 <context>
@@ -2307,16 +2307,8 @@ Try &apos;%1 --help&apos;.
         <translation>TLS 连接失败。</translation>
     </message>
     <message>
-        <source>The cluster did not answer in time.</source>
-        <translation>集群未及时响应。</translation>
-    </message>
-    <message>
         <source>The cluster requires a user name and password.</source>
         <translation>集群要求提供用户名和密码。</translation>
-    </message>
-    <message>
-        <source>This user is not allowed to do that.</source>
-        <translation>此用户无权执行该操作。</translation>
     </message>
     <message>
         <source>It does not exist.</source>
@@ -2347,10 +2339,6 @@ Try &apos;%1 --help&apos;.
         <translation>请求超出了集群允许的大小。</translation>
     </message>
     <message>
-        <source>The server sent an invalid answer.</source>
-        <translation>服务器返回了无效的响应。</translation>
-    </message>
-    <message>
         <source>This session is read-only. Nothing was sent.</source>
         <translation>本会话为只读，未发送任何内容。</translation>
     </message>
@@ -2367,26 +2355,8 @@ Try &apos;%1 --help&apos;.
         <translation>请求失败。</translation>
     </message>
     <message>
-        <source>A proxy in front of the cluster does not let a request of this size through.</source>
-        <translation>集群前面的代理不允许这么大的请求通过。</translation>
-    </message>
-    <message>
-        <source>A proxy in front of the cluster answers %1.</source>
-        <comment>an HTTP status</comment>
-        <translation>集群前面的代理返回了 %1。</translation>
-    </message>
-    <message>
-        <source>A proxy or another web server answers %1 instead of etcd.</source>
-        <comment>an HTTP status</comment>
-        <translation>返回 %1 的是代理或其他 Web 服务器，而不是 etcd。</translation>
-    </message>
-    <message>
         <source>Use a smaller value, or raise the proxy&apos;s limit. For nginx, that is “client_max_body_size”.</source>
         <translation>请减小值，或调高代理的上限。nginx 中是“client_max_body_size”。</translation>
-    </message>
-    <message>
-        <source>The proxy limits how many requests it accepts. Wait a moment, or raise its limit.</source>
-        <translation>代理限制了请求数量。请稍候，或调高其上限。</translation>
     </message>
     <message>
         <source>Check that the members are running and that the proxy can reach them.</source>
@@ -2407,10 +2377,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>The server&apos;s certificate is for a different name.</source>
         <translation>服务器的证书是为其他名称签发的。</translation>
-    </message>
-    <message>
-        <source>The server&apos;s certificate comes from an unknown authority.</source>
-        <translation>服务器的证书来自未知的 CA。</translation>
     </message>
     <message>
         <source>The server&apos;s certificate is self-signed.</source>
@@ -2445,14 +2411,6 @@ Try &apos;%1 --help&apos;.
         <translation>请用证书中的名称连接，或在 TLS 中设置服务器名称。</translation>
     </message>
     <message>
-        <source>Choose the file of the certificate authority that issued it.</source>
-        <translation>请选择签发它的 CA 的证书文件。</translation>
-    </message>
-    <message>
-        <source>Choose this certificate as the authority, or check its fingerprint and accept it in the test of a saved connection.</source>
-        <translation>请将此证书选作 CA 证书，或在测试已保存的连接时核对指纹并接受它。</translation>
-    </message>
-    <message>
         <source>Ask the cluster&apos;s administrator for a new one.</source>
         <translation>请向集群管理员索取新证书。</translation>
     </message>
@@ -2469,20 +2427,8 @@ Try &apos;%1 --help&apos;.
         <translation>请检查端口。</translation>
     </message>
     <message>
-        <source>Check the address and that a member is running there. Etcdscope reconnects by itself.</source>
-        <translation>请检查地址，并确认那里有成员在运行。Etcdscope 会自动重连。</translation>
-    </message>
-    <message>
         <source>Check the connection&apos;s certificates.</source>
         <translation>请检查连接的证书。</translation>
-    </message>
-    <message>
-        <source>Try again. If it keeps happening, check the network and the cluster&apos;s load.</source>
-        <translation>请重试。如果反复出现，请检查网络和集群负载。</translation>
-    </message>
-    <message>
-        <source>Sign in and try again.</source>
-        <translation>请登录后重试。</translation>
     </message>
     <message>
         <source>Ask the cluster&apos;s administrator for a role that includes this key.</source>
@@ -2526,48 +2472,12 @@ Try &apos;%1 --help&apos;.
         <translation>%1（%2）</translation>
     </message>
     <message>
-        <source>Add another member&apos;s address, or promote this member. Etcdscope reconnects by itself.</source>
-        <translation>请添加其他成员的地址，或提升此成员。Etcdscope 会自动重连。</translation>
-    </message>
-    <message>
         <source>If the address belongs to the cluster, add it as an endpoint. For the v2 API you can also allow redirects.</source>
         <translation>如果该地址属于此集群，请将其添加为端点。使用 v2 API 时也可以允许重定向。</translation>
     </message>
     <message>
-        <source>Live changes are held back, usually by a proxy. For nginx, set “proxy_buffering off;”.</source>
-        <translation>实时变更被滞留，通常是代理所致。nginx 请设置“proxy_buffering off;”。</translation>
-    </message>
-    <message>
-        <source>This needs the role root. (%1)</source>
-        <translation>需要 root 角色。（%1）</translation>
-    </message>
-    <message>
-        <source>The cluster refuses: %1</source>
-        <translation>集群拒绝了请求：%1</translation>
-    </message>
-    <message>
-        <source>The alarm NOSPACE is raised: the cluster is full, and only reads and deletes.</source>
-        <translation>已触发 NOSPACE 告警：集群已满，只能读取和删除。</translation>
-    </message>
-    <message>
-        <source>“End NOSPACE…” in the Cluster workspace makes room and disarms the alarm.</source>
-        <translation>“集群”工作区中的“处理 NOSPACE…”可腾出空间并解除告警。</translation>
-    </message>
-    <message>
-        <source>The alarm CORRUPT is raised: the cluster refuses all writes.</source>
-        <translation>已触发 CORRUPT 告警：集群拒绝所有写入。</translation>
-    </message>
-    <message>
-        <source>Replace the member that the Cluster workspace names, then disarm the alarm.</source>
-        <translation>请替换“集群”工作区指出的成员，然后解除告警。</translation>
-    </message>
-    <message>
         <source>The member was reached, but could not finish. Check that a majority of the members is running and not overloaded.</source>
         <translation>已连接到该成员，但它未能完成请求。请检查多数成员是否在运行且没有过载。</translation>
-    </message>
-    <message>
-        <source>Not written, as you chose.</source>
-        <translation>已按你的选择，未写入。</translation>
     </message>
     <message>
         <source>Nothing was written. %1</source>
@@ -2580,10 +2490,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>A certificate or a key cannot be used.</source>
         <translation>证书或私钥无法使用。</translation>
-    </message>
-    <message>
-        <source>Check that the cluster trusts its authority, and that its file includes any intermediate certificates.</source>
-        <translation>请确认集群信任签发它的 CA，且其文件包含所有中间证书。</translation>
     </message>
     <message>
         <source>A different cluster answers at this address.</source>
@@ -2605,6 +2511,100 @@ Try &apos;%1 --help&apos;.
         <source>A member that was restarted without a quorum accepts connections, but does not answer.</source>
         <translation>在没有法定人数时重启的成员会接受连接，但不响应。</translation>
     </message>
+    <message>
+        <source>The cluster did not respond in time.</source>
+        <translation>集群未及时响应。</translation>
+    </message>
+    <message>
+        <source>Permission denied for this user.</source>
+        <translation>此用户无权执行该操作。</translation>
+    </message>
+    <message>
+        <source>NOSPACE alarm: the cluster is full and accepts only reads and deletes.</source>
+        <translation>已触发 NOSPACE 告警：集群已满，只能读取和删除。</translation>
+    </message>
+    <message>
+        <source>The server sent an invalid response.</source>
+        <translation>服务器返回了无效的响应。</translation>
+    </message>
+    <message>
+        <source>A proxy in front of the cluster rejected the request as too large.</source>
+        <translation>集群前面的代理因请求过大而拒绝了它。</translation>
+    </message>
+    <message>
+        <source>A proxy in front of the cluster returned %1.</source>
+        <comment>an HTTP status</comment>
+        <translation>集群前面的代理返回了 %1。</translation>
+    </message>
+    <message>
+        <source>A proxy or another web server, not etcd, returned %1.</source>
+        <comment>an HTTP status</comment>
+        <translation>返回 %1 的是代理或其他 Web 服务器，而不是 etcd。</translation>
+    </message>
+    <message>
+        <source>The proxy is rate-limiting requests. Wait a moment, or raise its limit.</source>
+        <translation>代理限制了请求数量。请稍候，或调高其上限。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s certificate is signed by an unknown CA.</source>
+        <translation>服务器的证书来自未知的 CA。</translation>
+    </message>
+    <message>
+        <source>Choose the certificate of the CA that issued it.</source>
+        <translation>请选择签发它的 CA 的证书文件。</translation>
+    </message>
+    <message>
+        <source>Choose it as the CA certificate, or test the saved connection to check its fingerprint and accept it.</source>
+        <translation>请将此证书选作 CA 证书，或在测试已保存的连接时核对指纹并接受它。</translation>
+    </message>
+    <message>
+        <source>Check that the cluster trusts its CA, and that its file includes any intermediate certificates.</source>
+        <translation>请确认集群信任签发它的 CA，且其文件包含所有中间证书。</translation>
+    </message>
+    <message>
+        <source>Check the address and that a member is running there. Etcdscope reconnects automatically.</source>
+        <translation>请检查地址，并确认那里有成员在运行。Etcdscope 会自动重连。</translation>
+    </message>
+    <message>
+        <source>Retry. If it keeps happening, check the network and the cluster&apos;s load.</source>
+        <translation>请重试。如果反复出现，请检查网络和集群负载。</translation>
+    </message>
+    <message>
+        <source>Sign in and retry.</source>
+        <translation>请登录后重试。</translation>
+    </message>
+    <message>
+        <source>Use “Clear NOSPACE Alarm…” on the Cluster page to free space and disarm the alarm.</source>
+        <translation>使用“集群”页面中的“清除 NOSPACE 告警…”释放空间并解除告警。</translation>
+    </message>
+    <message>
+        <source>The write was canceled.</source>
+        <translation>写入已取消。</translation>
+    </message>
+    <message>
+        <source>CORRUPT alarm: the cluster rejects all writes.</source>
+        <translation>已触发 CORRUPT 告警：集群拒绝所有写入。</translation>
+    </message>
+    <message>
+        <source>Add another member&apos;s address, or promote this member. Etcdscope reconnects automatically.</source>
+        <translation>请添加其他成员的地址，或提升此成员。Etcdscope 会自动重连。</translation>
+    </message>
+    <message>
+        <source>Replace the member named on the Cluster page, then disarm the alarm.</source>
+        <translation>请替换“集群”页面指出的成员，然后解除告警。</translation>
+    </message>
+    <message>
+        <source>Watch events are being buffered, usually by a proxy. For nginx, set “proxy_buffering off;”.</source>
+        <translation>监听事件被缓冲，通常是代理所致。nginx 请设置“proxy_buffering off;”。</translation>
+    </message>
+    <message>
+        <source>This needs the root role. (%1)</source>
+        <translation>需要 root 角色。（%1）</translation>
+    </message>
+    <message>
+        <source>The cluster rejected the request: %1</source>
+        <translation>集群拒绝了请求：%1</translation>
+    </message>
 </context>
 <context>
     <name>EventWords</name>
@@ -2615,18 +2615,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>%1 s</source>
         <translation>%1 秒</translation>
-    </message>
-    <message>
-        <source>%1 stopped answering</source>
-        <translation>%1 停止响应</translation>
-    </message>
-    <message>
-        <source>It may have ended, be frozen, or be cut off from this computer.</source>
-        <translation>它可能已退出、已卡住，或与本机的连接已中断。</translation>
-    </message>
-    <message>
-        <source>%1 answers again</source>
-        <translation>%1 恢复响应</translation>
     </message>
     <message>
         <source>No restart was seen.</source>
@@ -2649,40 +2637,16 @@ Try &apos;%1 --help&apos;.
         <translation>%1 已提升</translation>
     </message>
     <message>
-        <source>it votes now</source>
-        <translation>现在参与投票</translation>
-    </message>
-    <message>
         <source>%1 was removed from the cluster</source>
         <translation>%1 已从集群中移除</translation>
-    </message>
-    <message>
-        <source>%1 runs another version</source>
-        <translation>%1 的版本已变更</translation>
     </message>
     <message>
         <source>from %1 to %2</source>
         <translation>从 %1 到 %2</translation>
     </message>
     <message>
-        <source>No member answered</source>
-        <translation>没有成员响应</translation>
-    </message>
-    <message>
-        <source>This computer reached no member. The cluster may have gone on working.</source>
-        <translation>本机无法连接任何成员。集群可能仍在正常工作。</translation>
-    </message>
-    <message>
-        <source>You disarmed the alarm %1</source>
-        <translation>你解除了告警 %1</translation>
-    </message>
-    <message>
         <source>Alarm %1 disarmed</source>
         <translation>告警 %1 已解除</translation>
-    </message>
-    <message>
-        <source>The database passed %1 % of its quota</source>
-        <translation>数据库已超过配额的 %1%</translation>
     </message>
     <message>
         <source>%1 on %2</source>
@@ -2695,10 +2659,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>%1 was defragmented</source>
         <translation>%1 已完成碎片整理</translation>
-    </message>
-    <message>
-        <source>its file shrank by %1</source>
-        <translation>其文件缩小了 %1</translation>
     </message>
     <message>
         <source>it was at r %1</source>
@@ -2737,18 +2697,8 @@ Try &apos;%1 --help&apos;.
         <translation>版本 %1</translation>
     </message>
     <message>
-        <source>%1 was told to stop</source>
-        <translation>%1 收到停止指令</translation>
-    </message>
-    <message>
         <source>signal %1</source>
         <translation>信号 %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1 slow sync(s) to disk on %2</source>
-        <translation>
-            <numerusform>%2 上有 %1 次缓慢的磁盘同步</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>%1 slow request(s) on %2</source>
@@ -2771,10 +2721,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>below %1</source>
         <translation>位于 %1 下</translation>
-    </message>
-    <message>
-        <source>%1 It went on for over an hour, and counts as usual since then.</source>
-        <translation>%1这种情况持续了一个多小时，此后视为常态。</translation>
     </message>
     <message>
         <source>%1 became the leader</source>
@@ -2809,28 +2755,12 @@ Try &apos;%1 --help&apos;.
         <translation>没有 Leader</translation>
     </message>
     <message>
-        <source>No member that answered knew a leader. Without one, etcd takes no writes.</source>
-        <translation>所有响应的成员都不知道 Leader。没有 Leader 时，etcd 不接受写入。</translation>
-    </message>
-    <message>
         <source>on %1</source>
         <translation>在 %1 上</translation>
     </message>
     <message>
-        <source>You raised the alarm %1</source>
-        <translation>你触发了告警 %1</translation>
-    </message>
-    <message>
         <source>Alarm %1</source>
         <translation>告警 %1</translation>
-    </message>
-    <message>
-        <source>still on</source>
-        <translation>仍未解除</translation>
-    </message>
-    <message>
-        <source>While this alarm is on, etcd refuses every write except deletes.</source>
-        <translation>此告警存在期间，etcd 拒绝除删除以外的所有写入。</translation>
     </message>
     <message>
         <source>Compacted several times</source>
@@ -2877,10 +2807,6 @@ Try &apos;%1 --help&apos;.
         <translation>你可能更改了 %1</translation>
     </message>
     <message>
-        <source>An answer of the cluster was lost, so not every outcome is known.</source>
-        <translation>集群的一个响应丢失了，因此部分结果未知。</translation>
-    </message>
-    <message>
         <source>You undid changes of %1</source>
         <translation>你撤销了对 %1的更改</translation>
     </message>
@@ -2895,10 +2821,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>You changed %1</source>
         <translation>你更改了 %1</translation>
-    </message>
-    <message>
-        <source>%1 stood for election</source>
-        <translation>%1 发起了竞选</translation>
     </message>
     <message>
         <source>terms %1 to %2</source>
@@ -2919,16 +2841,8 @@ Try &apos;%1 --help&apos;.
         </translation>
     </message>
     <message>
-        <source>it was away for about %1</source>
-        <translation>离线了约 %1</translation>
-    </message>
-    <message>
         <source>next seen at r %1</source>
         <translation>随后见到时为 r %1</translation>
-    </message>
-    <message>
-        <source>Their values have %1 in all.</source>
-        <translation>值的总大小为 %1。</translation>
     </message>
     <message>
         <source>%1 learned that %2 is the leader</source>
@@ -2972,16 +2886,98 @@ Try &apos;%1 --help&apos;.
         <source>More was written than the connection could carry. Bursts and deletions of this time are missing from the timeline.</source>
         <translation>写入量超出了连接的传输能力。时间线中缺少这段时间的突发写入和删除。</translation>
     </message>
+    <message>
+        <source>%1 became unreachable</source>
+        <translation>%1 无法访问</translation>
+    </message>
+    <message>
+        <source>It may be down, hung, or cut off from this computer.</source>
+        <translation>它可能已退出、已卡住，或与本机的连接已中断。</translation>
+    </message>
+    <message>
+        <source>%1 is reachable again</source>
+        <translation>%1 恢复可达</translation>
+    </message>
+    <message>
+        <source>now a voting member</source>
+        <translation>现在参与投票</translation>
+    </message>
+    <message>
+        <source>%1 changed version</source>
+        <translation>%1 的版本已变更</translation>
+    </message>
+    <message>
+        <source>Cluster unreachable</source>
+        <translation>集群无法访问</translation>
+    </message>
+    <message>
+        <source>This computer could not reach any member. The cluster may have kept working.</source>
+        <translation>本机无法连接任何成员。集群可能仍在正常工作。</translation>
+    </message>
+    <message>
+        <source>You disarmed the %1 alarm</source>
+        <translation>你解除了告警 %1</translation>
+    </message>
+    <message>
+        <source>DB size passed %1 % of the quota</source>
+        <translation>数据库已超过配额的 %1%</translation>
+    </message>
+    <message>
+        <source>DB size shrank by %1</source>
+        <translation>数据库缩小了 %1</translation>
+    </message>
+    <message>
+        <source>Their values total %1.</source>
+        <translation>值的总大小为 %1。</translation>
+    </message>
+    <message>
+        <source>%1 received a stop signal</source>
+        <translation>%1 收到停止信号</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 slow fsync(s) on %2</source>
+        <translation>
+            <numerusform>%2 上有 %1 次慢 fsync</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>unreachable for about %1</source>
+        <translation>离线了约 %1</translation>
+    </message>
+    <message>
+        <source>%1 It lasted over an hour, and is now treated as normal.</source>
+        <translation>%1这种情况持续了一个多小时，此后视为常态。</translation>
+    </message>
+    <message>
+        <source>No reachable member had a leader. Without one, etcd accepts no writes.</source>
+        <translation>所有响应的成员都不知道 Leader。没有 Leader 时，etcd 不接受写入。</translation>
+    </message>
+    <message>
+        <source>You raised the %1 alarm</source>
+        <translation>你触发了告警 %1</translation>
+    </message>
+    <message>
+        <source>still active</source>
+        <translation>仍未解除</translation>
+    </message>
+    <message>
+        <source>While this alarm is active, etcd rejects all writes except deletes.</source>
+        <translation>此告警存在期间，etcd 拒绝除删除以外的所有写入。</translation>
+    </message>
+    <message>
+        <source>A response was lost, so some outcomes are unknown.</source>
+        <translation>集群的一个响应丢失了，因此部分结果未知。</translation>
+    </message>
+    <message>
+        <source>%1 started an election</source>
+        <translation>%1 发起了竞选</translation>
+    </message>
 </context>
 <context>
     <name>FaultTopic</name>
     <message>
         <source>crash under load</source>
         <translation>高负载下崩溃</translation>
-    </message>
-    <message>
-        <source>crash of the only voter</source>
-        <translation>唯一投票成员崩溃</translation>
     </message>
     <message>
         <source>permissions after a snapshot</source>
@@ -3019,6 +3015,10 @@ Try &apos;%1 --help&apos;.
         <source>promoted learners</source>
         <translation>已提升的 Learner</translation>
     </message>
+    <message>
+        <source>crash of the only voting member</source>
+        <translation>唯一投票成员崩溃</translation>
+    </message>
 </context>
 <context>
     <name>FaultWording</name>
@@ -3027,36 +3027,12 @@ Try &apos;%1 --help&apos;.
         <translation>etcd 因“%1”而停止。</translation>
     </message>
     <message>
-        <source>The write-ahead log of %1 cannot be read.</source>
-        <translation>无法读取 %1 的预写日志。</translation>
-    </message>
-    <message>
         <source>The database of %1 cannot be read.</source>
         <translation>无法读取 %1 的数据库。</translation>
     </message>
     <message>
-        <source>Old database</source>
-        <translation>数据库过旧</translation>
-    </message>
-    <message>
-        <source>%1 does not start because its database is behind its log.</source>
-        <translation>%1 无法启动，因为其数据库落后于日志。</translation>
-    </message>
-    <message>
         <source>The database ends at entry %1, but etcd needs one that has reached its last snapshot. That happens when a file is put back from a backup, or a disk loses writes.</source>
         <translation>数据库止于条目 %1，但 etcd 需要已达到其最后一个快照的数据库。从备份放回某个文件或磁盘丢失写入时会出现这种情况。</translation>
-    </message>
-    <message>
-        <source>Short log</source>
-        <translation>日志过短</translation>
-    </message>
-    <message>
-        <source>%1 may not start because its log ends before its database.</source>
-        <translation>%1 可能无法启动，因为其日志比数据库结束得早。</translation>
-    </message>
-    <message>
-        <source>The database has applied entry %1, but the log ends at %2. With a leader, etcd may stop with “tocommit is out of range”. Alone, it skips new requests.</source>
-        <translation>数据库已应用条目 %1，但日志止于 %2。有 Leader 时，etcd 可能因“tocommit is out of range”而停止；单独运行时，它会跳过新的请求。</translation>
     </message>
     <message>
         <source>Removed</source>
@@ -3087,10 +3063,6 @@ Try &apos;%1 --help&apos;.
         <translation>请重新复制归档，或新建一个。</translation>
     </message>
     <message>
-        <source>This is the only voter. Restore it from a backup, or from a snapshot that you save from these files.</source>
-        <translation>这是唯一的投票成员。请从备份恢复，或从由这些文件保存的快照恢复。</translation>
-    </message>
-    <message>
         <source>While the other members have a quorum, remove this member, move its data directory away, and add the member again. It gets all data from the leader.</source>
         <translation>只要其他成员仍达到法定人数，就移除此成员，移走其数据目录，再重新添加。它会从 Leader 获得全部数据。</translation>
     </message>
@@ -3103,60 +3075,16 @@ Try &apos;%1 --help&apos;.
         <translation>再次在该数据目录上启动 etcd 之前，请先保留一份副本。etcd 即使启动失败也会改动文件。</translation>
     </message>
     <message>
-        <source>The fault is in %1 at byte %2, after entry %3.</source>
-        <translation>故障位于 %1 的第 %2 字节，在条目 %3 之后。</translation>
-    </message>
-    <message>
         <source>Torn record</source>
         <translation>记录不完整</translation>
-    </message>
-    <message>
-        <source>The last record in the log of %1 is incomplete.</source>
-        <translation>%1 的日志中最后一条记录不完整。</translation>
-    </message>
-    <message>
-        <source>That is usual after a power cut. Start the member: etcd drops the record by itself.</source>
-        <translation>这在断电后很常见。启动该成员即可：etcd 会自行丢弃这条记录。</translation>
     </message>
     <message>
         <source>If it stops with “max entry size limit exceeded”, use the newest patch release of etcd, or replace the member.</source>
         <translation>如果它因“max entry size limit exceeded”而停止，请使用 etcd 最新的补丁版本，或替换该成员。</translation>
     </message>
     <message>
-        <source>Incomplete log</source>
-        <translation>日志不完整</translation>
-    </message>
-    <message>
-        <source>%1 does not start because a segment of its write-ahead log is missing.</source>
-        <translation>%1 无法启动，因为其预写日志缺少一个段。</translation>
-    </message>
-    <message>
-        <source>%1 may not start because a segment of its write-ahead log is missing.</source>
-        <translation>%1 可能无法启动，因为其预写日志缺少一个段。</translation>
-    </message>
-    <message>
         <source>The gap is before %1.</source>
         <translation>缺口在 %1 之前。</translation>
-    </message>
-    <message>
-        <source>Damaged log</source>
-        <translation>日志已损坏</translation>
-    </message>
-    <message>
-        <source>%1 does not start because its write-ahead log is damaged.</source>
-        <translation>%1 无法启动，因为其预写日志已损坏。</translation>
-    </message>
-    <message>
-        <source>%1 may not start because its write-ahead log is damaged.</source>
-        <translation>%1 可能无法启动，因为其预写日志已损坏。</translation>
-    </message>
-    <message>
-        <source>A checksum is wrong.</source>
-        <translation>有一个校验和错误。</translation>
-    </message>
-    <message>
-        <source>A segment ends early.</source>
-        <translation>有一个段提前结束。</translation>
     </message>
     <message>
         <source>Entries are missing.</source>
@@ -3171,30 +3099,6 @@ Try &apos;%1 --help&apos;.
         <translation>有一条记录格式错误。</translation>
     </message>
     <message>
-        <source>etcd takes this for the end of the log, and drops all that follows.</source>
-        <translation>etcd 会把这里当作日志的末尾，并丢弃其后的全部内容。</translation>
-    </message>
-    <message>
-        <source>No log</source>
-        <translation>没有日志</translation>
-    </message>
-    <message>
-        <source>%1 does not start because its write-ahead log is empty.</source>
-        <translation>%1 无法启动，因为其预写日志为空。</translation>
-    </message>
-    <message>
-        <source>The write-ahead log of %1 is not among these files.</source>
-        <translation>这些文件中没有 %1 的预写日志。</translation>
-    </message>
-    <message>
-        <source>The newest writes may be only in the log.</source>
-        <translation>最新的写入可能只在日志中。</translation>
-    </message>
-    <message>
-        <source>If the member runs with --wal-dir, its log is there, and nothing is wrong. To see both, open one archive with both folders. Otherwise the log is lost.</source>
-        <translation>如果该成员使用 --wal-dir 运行，日志就在那里，并无问题。要同时查看两者，请打开包含这两个文件夹的归档。否则日志已丢失。</translation>
-    </message>
-    <message>
         <source>Not readable</source>
         <translation>无法读取</translation>
     </message>
@@ -3205,10 +3109,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Stop the member, or save a snapshot of it and open that.</source>
         <translation>请停止该成员，或保存它的快照并打开快照。</translation>
-    </message>
-    <message>
-        <source>The cause: %1.</source>
-        <translation>原因：%1。</translation>
     </message>
     <message>
         <source>Check the permissions and the disk, or open a copy that you may read.</source>
@@ -3225,10 +3125,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>The database of %1 is not among these files, or is empty.</source>
         <translation>这些文件中没有 %1 的数据库，或数据库为空。</translation>
-    </message>
-    <message>
-        <source>The log begins with the first entry, so etcd makes the database again when it starts.</source>
-        <translation>日志从第一个条目开始，因此 etcd 启动时会重建数据库。</translation>
     </message>
     <message>
         <source>The keys are from snap/%1. etcd deletes that file when it fails to start.</source>
@@ -3255,10 +3151,6 @@ Try &apos;%1 --help&apos;.
         <translation>%1 可能无法启动，因为其数据库已损坏。</translation>
     </message>
     <message>
-        <source>The file snap/db is no database of etcd.</source>
-        <translation>文件 snap/db 不是 etcd 的数据库。</translation>
-    </message>
-    <message>
         <source>No snapshot file</source>
         <translation>缺少快照文件</translation>
     </message>
@@ -3267,60 +3159,164 @@ Try &apos;%1 --help&apos;.
         <translation>%1 无法启动，因为缺少一个快照文件。</translation>
     </message>
     <message>
-        <source>A snapshot file of %1 is missing, but etcd does without it.</source>
-        <translation>%1 缺少一个快照文件，但 etcd 没有它也能启动。</translation>
-    </message>
-    <message>
         <source>%1 may not start because a snapshot file is missing.</source>
         <translation>%1 可能无法启动，因为缺少一个快照文件。</translation>
-    </message>
-    <message>
-        <source>The log names snap/%1, which is missing or damaged. That file has no keys of v3.</source>
-        <translation>日志提到的 snap/%1 缺失或已损坏。该文件不含 v3 的键。</translation>
-    </message>
-    <message>
-        <source>Start the member. It reads its log from an earlier point.</source>
-        <translation>启动该成员即可。它会从更早的位置读取日志。</translation>
-    </message>
-    <message>
-        <source>The alarm does not stop the start. But /health fails, so a liveness probe may restart the member again and again.</source>
-        <translation>告警不会阻止启动。但 /health 会失败，因此存活探针可能反复重启该成员。</translation>
     </message>
     <message>
         <source>Full</source>
         <translation>已满</translation>
     </message>
     <message>
-        <source>%1 refuses writes because the alarm NOSPACE is raised.</source>
-        <translation>%1 拒绝写入，因为已触发 NOSPACE 告警。</translation>
-    </message>
-    <message>
-        <source>Start the member. Then compact the history, defragment each member, and disarm the alarm. If the keys need more room, raise --quota-backend-bytes.</source>
-        <translation>请启动该成员，然后压缩历史，对每个成员进行碎片整理，并解除告警。如果键需要更多空间，请调高 --quota-backend-bytes。</translation>
-    </message>
-    <message>
         <source>Corrupt</source>
         <translation>数据损坏</translation>
-    </message>
-    <message>
-        <source>%1 refuses writes because the alarm CORRUPT is raised.</source>
-        <translation>%1 拒绝写入，因为已触发 CORRUPT 告警。</translation>
     </message>
     <message>
         <source>The members&apos; data differed. Find the member that is wrong, remove it and add it again, and only then disarm the alarm.</source>
         <translation>各成员的数据不一致。请找出有误的成员，将其移除后重新添加，之后再解除告警。</translation>
     </message>
     <message>
-        <source>This tab leaves it out, and shows the keys that the log gives.</source>
-        <translation>此标签页略过该数据库，显示由日志得出的键。</translation>
+        <source>The WAL of %1 cannot be read.</source>
+        <translation>无法读取 %1 的 WAL。</translation>
+    </message>
+    <message>
+        <source>Outdated database</source>
+        <translation>数据库过旧</translation>
+    </message>
+    <message>
+        <source>%1 does not start because its database is behind its WAL.</source>
+        <translation>%1 无法启动，因为其数据库落后于 WAL。</translation>
+    </message>
+    <message>
+        <source>Truncated WAL</source>
+        <translation>WAL 被截断</translation>
+    </message>
+    <message>
+        <source>%1 may not start because its WAL ends before its database.</source>
+        <translation>%1 可能无法启动，因为其 WAL 比数据库结束得早。</translation>
+    </message>
+    <message>
+        <source>The database has applied entry %1, but the WAL ends at %2. With a leader, etcd may stop with “tocommit is out of range”. Alone, it skips new requests.</source>
+        <translation>数据库已应用条目 %1，但 WAL 止于 %2。有 Leader 时，etcd 可能因“tocommit is out of range”而停止；单独运行时，它会跳过新的请求。</translation>
+    </message>
+    <message>
+        <source>This is the only voting member. Restore it from a backup, or from a snapshot that you save from these files.</source>
+        <translation>这是唯一的投票成员。请从备份恢复，或从由这些文件保存的快照恢复。</translation>
+    </message>
+    <message>
+        <source>The damage is in %1 at byte %2, after entry %3.</source>
+        <translation>损坏位于 %1 的第 %2 字节，在条目 %3 之后。</translation>
+    </message>
+    <message>
+        <source>The last record in the WAL of %1 is incomplete.</source>
+        <translation>%1 的 WAL 中最后一条记录不完整。</translation>
+    </message>
+    <message>
+        <source>This is normal after a power failure. Start the member: etcd drops the record by itself.</source>
+        <translation>这在断电后很常见。启动该成员即可：etcd 会自行丢弃这条记录。</translation>
+    </message>
+    <message>
+        <source>Incomplete WAL</source>
+        <translation>WAL 不完整</translation>
+    </message>
+    <message>
+        <source>%1 does not start because a segment of its WAL is missing.</source>
+        <translation>%1 无法启动，因为其 WAL 缺少一个段。</translation>
+    </message>
+    <message>
+        <source>%1 may not start because a segment of its WAL is missing.</source>
+        <translation>%1 可能无法启动，因为其 WAL 缺少一个段。</translation>
+    </message>
+    <message>
+        <source>Damaged WAL</source>
+        <translation>WAL 已损坏</translation>
+    </message>
+    <message>
+        <source>%1 does not start because its WAL is damaged.</source>
+        <translation>%1 无法启动，因为其 WAL 已损坏。</translation>
+    </message>
+    <message>
+        <source>%1 may not start because its WAL is damaged.</source>
+        <translation>%1 可能无法启动，因为其 WAL 已损坏。</translation>
+    </message>
+    <message>
+        <source>Checksum mismatch.</source>
+        <translation>校验和不匹配。</translation>
+    </message>
+    <message>
+        <source>A segment is truncated.</source>
+        <translation>有一个段被截断。</translation>
+    </message>
+    <message>
+        <source>etcd treats this as the end of the WAL, and drops all that follows.</source>
+        <translation>etcd 会把这里当作 WAL 的末尾，并丢弃其后的全部内容。</translation>
+    </message>
+    <message>
+        <source>No WAL</source>
+        <translation>没有 WAL</translation>
+    </message>
+    <message>
+        <source>%1 does not start because its WAL is empty.</source>
+        <translation>%1 无法启动，因为其 WAL 为空。</translation>
+    </message>
+    <message>
+        <source>The WAL of %1 is not among these files.</source>
+        <translation>这些文件中没有 %1 的 WAL。</translation>
+    </message>
+    <message>
+        <source>The newest writes may be only in the WAL.</source>
+        <translation>最新的写入可能只在 WAL 中。</translation>
+    </message>
+    <message>
+        <source>If the member runs with --wal-dir, its WAL is there, and nothing is wrong. To see both, open one archive with both folders. Otherwise the WAL is lost.</source>
+        <translation>如果该成员使用 --wal-dir 运行，WAL 就在那里，并无问题。要同时查看两者，请打开包含这两个文件夹的归档。否则 WAL 已丢失。</translation>
+    </message>
+    <message>
+        <source>Cause: %1.</source>
+        <translation>原因：%1。</translation>
+    </message>
+    <message>
+        <source>The WAL begins with the first entry, so etcd rebuilds the database when it starts.</source>
+        <translation>WAL 从第一个条目开始，因此 etcd 启动时会重建数据库。</translation>
+    </message>
+    <message>
+        <source>This tab ignores it, and shows the keys rebuilt from the WAL.</source>
+        <translation>此标签页忽略该数据库，显示由 WAL 重建的键。</translation>
+    </message>
+    <message>
+        <source>The file snap/db is not an etcd database.</source>
+        <translation>文件 snap/db 不是 etcd 数据库。</translation>
+    </message>
+    <message>
+        <source>A snapshot file of %1 is missing, but etcd does not need it.</source>
+        <translation>%1 缺少一个快照文件，但 etcd 没有它也能启动。</translation>
+    </message>
+    <message>
+        <source>The WAL refers to snap/%1, which is missing or damaged. That file has no v3 keys.</source>
+        <translation>WAL 引用的 snap/%1 缺失或已损坏。该文件不含 v3 键。</translation>
+    </message>
+    <message>
+        <source>Start the member. It reads its WAL from an earlier point.</source>
+        <translation>启动该成员即可。它会从更早的位置读取 WAL。</translation>
+    </message>
+    <message>
+        <source>The alarm does not prevent startup, but /health fails, so a liveness probe may keep restarting the member.</source>
+        <translation>告警不会阻止启动。但 /health 会失败，因此存活探针可能反复重启该成员。</translation>
+    </message>
+    <message>
+        <source>%1 refuses writes because the NOSPACE alarm is active.</source>
+        <translation>%1 拒绝写入，因为已触发 NOSPACE 告警。</translation>
+    </message>
+    <message>
+        <source>Start the member. Then compact the history, defragment each member, and disarm the alarm. If the keys need more space, raise --quota-backend-bytes.</source>
+        <translation>请启动该成员，然后压缩历史，对每个成员进行碎片整理，并解除告警。如果键需要更多空间，请调高 --quota-backend-bytes。</translation>
+    </message>
+    <message>
+        <source>%1 refuses writes because the CORRUPT alarm is active.</source>
+        <translation>%1 拒绝写入，因为已触发 CORRUPT 告警。</translation>
     </message>
 </context>
 <context>
     <name>FilterFacts</name>
-    <message>
-        <source>This is no whole condition, so it was searched as text.</source>
-        <translation>这不是完整的条件，因此按文本搜索。</translation>
-    </message>
     <message>
         <source>No value has such a field, so it was searched as text.</source>
         <translation>没有值含有这样的字段，因此按文本搜索。</translation>
@@ -3331,17 +3327,13 @@ Try &apos;%1 --help&apos;.
             <numerusform>按文本有 %Ln 个匹配</numerusform>
         </translation>
     </message>
+    <message>
+        <source>This is not a complete condition, so it was searched as text.</source>
+        <translation>这不是完整的条件，因此按文本搜索。</translation>
+    </message>
 </context>
 <context>
     <name>Find</name>
-    <message>
-        <source>No queries are kept for this connection.</source>
-        <translation>此连接没有已保存的查询。</translation>
-    </message>
-    <message>
-        <source>No query is kept as “%1”. These are kept: %2</source>
-        <translation>没有名为“%1”的已保存查询。已保存的有：%2</translation>
-    </message>
     <message>
         <source>Searched %1, found %2…</source>
         <comment>numbers of keys</comment>
@@ -3364,10 +3356,6 @@ Try &apos;%1 --help&apos;.
         </translation>
     </message>
     <message>
-        <source>--kept needs a name, which stands for the query and its options.</source>
-        <translation>--kept 需要一个名称，该名称代替查询及其选项。</translation>
-    </message>
-    <message>
         <source>A query is needed. The empty query &apos;&apos; finds all keys.</source>
         <translation>需要一个查询。空查询 &apos;&apos; 会找到所有键。</translation>
     </message>
@@ -3383,26 +3371,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Searches plain text in the values too, not only in the names.</source>
         <translation>不仅在名称中，也在值中搜索纯文本。</translation>
-    </message>
-    <message>
-        <source>Takes the query as plain text, even if it reads as a condition.</source>
-        <translation>将查询视为纯文本，即使它可以读作条件。</translation>
-    </message>
-    <message>
-        <source>Takes the query as a regular expression.</source>
-        <translation>将查询视为正则表达式。</translation>
-    </message>
-    <message>
-        <source>Lets anything stand between the characters of the query.</source>
-        <translation>允许查询的字符之间出现任意内容。</translation>
-    </message>
-    <message>
-        <source>Tells upper and lower case apart.</source>
-        <translation>区分大小写。</translation>
-    </message>
-    <message>
-        <source>Takes the query that is kept by this name for the connection.</source>
-        <translation>使用该连接中以此名称保存的查询。</translation>
     </message>
     <message>
         <source>Prints the keys with their values, as the lines of an export.</source>
@@ -3421,16 +3389,6 @@ Try &apos;%1 --help&apos;.
         <translation>输出与查询匹配的键。</translation>
     </message>
     <message>
-        <source>A query is plain text, or conditions on fields and facts:</source>
-        <translation>查询可以是纯文本，也可以是针对字段和属性的条件：</translation>
-    </message>
-    <message>
-        <source>Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379.
-Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
-        <translation>未指定来源时，先使用 ETCDCTL_ 环境变量，其次是 127.0.0.1:2379。
-退出状态：找到键为 0，未找到为 1，出错为 2。</translation>
-    </message>
-    <message>
         <source>The EncryptionConfiguration has no key that decrypts those values.</source>
         <translation>EncryptionConfiguration 中没有能解密这些值的密钥。</translation>
     </message>
@@ -3441,6 +3399,48 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>Nothing found among the keys that could be read.</source>
         <translation>在能够读取的键中未找到任何内容。</translation>
+    </message>
+    <message>
+        <source>This connection has no saved queries.</source>
+        <translation>此连接没有已保存的查询。</translation>
+    </message>
+    <message>
+        <source>There is no saved query “%1”. Saved queries: %2</source>
+        <translation>没有名为“%1”的已保存查询。已保存的查询：%2</translation>
+    </message>
+    <message>
+        <source>--kept needs the name of a saved query, and replaces the query and its options.</source>
+        <translation>--kept 需要已保存查询的名称，并取代查询及其选项。</translation>
+    </message>
+    <message>
+        <source>Treats the query as plain text, even if it looks like a condition.</source>
+        <translation>将查询视为纯文本，即使它可以读作条件。</translation>
+    </message>
+    <message>
+        <source>Treats the query as a regular expression.</source>
+        <translation>将查询视为正则表达式。</translation>
+    </message>
+    <message>
+        <source>Uses fuzzy matching.</source>
+        <translation>使用模糊匹配。</translation>
+    </message>
+    <message>
+        <source>Makes the search case-sensitive.</source>
+        <translation>区分大小写。</translation>
+    </message>
+    <message>
+        <source>Runs the connection&apos;s saved query with this name.</source>
+        <translation>运行该连接中此名称的已保存查询。</translation>
+    </message>
+    <message>
+        <source>A query is plain text, or conditions on fields and key metadata:</source>
+        <translation>查询可以是纯文本，也可以是针对字段和键元数据的条件：</translation>
+    </message>
+    <message>
+        <source>The default source is the ETCDCTL_ variables, then 127.0.0.1:2379.
+Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
+        <translation>未指定来源时，先使用 ETCDCTL_ 环境变量，其次是 127.0.0.1:2379。
+退出状态：找到键为 0，未找到为 1，出错为 2。</translation>
     </message>
 </context>
 <context>
@@ -3471,20 +3471,12 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
 <context>
     <name>FindingText</name>
     <message>
-        <source>End NOSPACE…</source>
-        <translation>处理 NOSPACE…</translation>
-    </message>
-    <message>
         <source>Defragment Member…</source>
         <translation>整理成员碎片…</translation>
     </message>
     <message>
         <source>Show Member</source>
         <translation>查看成员</translation>
-    </message>
-    <message>
-        <source>Add a Member…</source>
-        <translation>添加成员…</translation>
     </message>
     <message>
         <source>Sign In There</source>
@@ -3499,32 +3491,12 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>以其他用户登录…</translation>
     </message>
     <message>
-        <source>Known to run: %1 of %2 voters. Needed: %3.</source>
-        <translation>%2 个投票成员中已知 %1 个在运行，需要 %3 个。</translation>
-    </message>
-    <message>
-        <source>No member answers.</source>
-        <translation>所有成员均无响应。</translation>
-    </message>
-    <message>
-        <source>The cluster may be down, or the network between here and there. Any figures below are old.</source>
-        <translation>可能是集群宕机，也可能是网络不通。下方的数据都是旧的。</translation>
-    </message>
-    <message>
         <source>The cluster has no quorum.</source>
         <translation>集群未达到法定人数。</translation>
     </message>
     <message>
         <source>The cluster has no leader.</source>
         <translation>集群没有 Leader。</translation>
-    </message>
-    <message>
-        <source>Nothing can be written. An election takes a few seconds. If it takes longer, check the network between the members.</source>
-        <translation>无法写入。选举需要几秒钟；如果更久，请检查成员之间的网络。</translation>
-    </message>
-    <message>
-        <source>The quorum is in doubt.</source>
-        <translation>无法确定是否达到法定人数。</translation>
     </message>
     <message>
         <source>One more failure loses the quorum.</source>
@@ -3539,10 +3511,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>它们在修订版本 %1 的哈希不同。各成员的页面上有其哈希。请替换与其他成员不一致的那个。</translation>
     </message>
     <message>
-        <source>The leader changes again and again.</source>
-        <translation>Leader 频繁切换。</translation>
-    </message>
-    <message>
         <source>It changed %1 times in 15 minutes, and writes stall each time. Check the disks and the network between the members.</source>
         <translation>15 分钟内切换了 %1 次，每次写入都会停顿。请检查磁盘和成员之间的网络。</translation>
     </message>
@@ -3551,48 +3519,12 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>各成员运行的版本不同。</translation>
     </message>
     <message>
-        <source>Only one member votes.</source>
-        <translation>只有一个投票成员。</translation>
-    </message>
-    <message>
-        <source>If it fails, the cluster stops. Three voters survive one failure.</source>
-        <translation>它一旦发生故障，集群就会停止服务。三个投票成员可容忍其中一个故障。</translation>
-    </message>
-    <message>
-        <source>An even number of members vote.</source>
-        <translation>投票成员数为偶数。</translation>
-    </message>
-    <message>
-        <source>%1 voters survive no more failures than %2. Add one or remove one.</source>
-        <translation>%1 个投票成员的容错能力并不比 %2 个强。请添加或移除一个。</translation>
-    </message>
-    <message>
-        <source>No endpoint of this tab answers.</source>
-        <translation>本标签页的端点均无响应。</translation>
-    </message>
-    <message>
-        <source>%1 answers at %2. This tab can go on there, with its login if it has one.</source>
-        <translation>%1 在 %2 有响应。本标签页可改连该地址，并沿用登录信息（如有）。</translation>
-    </message>
-    <message>
         <source>This endpoint is a gRPC proxy.</source>
         <translation>此端点是 gRPC 代理。</translation>
     </message>
     <message>
         <source>It does not list the members behind it. Connect to a member to see the cluster.</source>
         <translation>它不会列出背后的成员。要查看集群，请直接连接成员。</translation>
-    </message>
-    <message>
-        <source>The v2 API lists learners like voters.</source>
-        <translation>v2 API 会把 Learner 列为投票成员。</translation>
-    </message>
-    <message>
-        <source>A member without metrics counts as a voter here, so the quorum may be wrong. Connect with the v3 API to be sure.</source>
-        <translation>没有指标的成员在此按投票成员计算，因此法定人数可能有误。请用 v3 API 连接以确认。</translation>
-    </message>
-    <message>
-        <source>The list of members may be old.</source>
-        <translation>成员列表可能已过时。</translation>
     </message>
     <message>
         <source>The members cannot be listed.</source>
@@ -3627,28 +3559,12 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>过期后新连接会失败。请更新证书。</translation>
     </message>
     <message>
-        <source>%1 holds %2 that it does not use.</source>
-        <translation>%1 占用了 %2 未使用的空间。</translation>
-    </message>
-    <message>
         <source>The database of %1 fills %2 of its quota.</source>
         <translation>%1 的数据库已用掉配额的 %2。</translation>
     </message>
     <message>
         <source>At the quota, etcd refuses new data. Compact, which discards all older revisions, then defragment.</source>
         <translation>达到配额后 etcd 会拒绝新数据。请先压缩（会丢弃所有更早的修订版本），再做碎片整理。</translation>
-    </message>
-    <message>
-        <source>%1 has raised the alarm NOSPACE.</source>
-        <translation>%1 触发了 NOSPACE 告警。</translation>
-    </message>
-    <message>
-        <source>The cluster only reads and deletes. Compact, which discards all older revisions, then defragment and disarm the alarm.</source>
-        <translation>集群只能读取和删除。请先压缩（会丢弃所有更早的修订版本），再做碎片整理并解除告警。</translation>
-    </message>
-    <message>
-        <source>%1 has raised the alarm CORRUPT.</source>
-        <translation>%1 触发了 CORRUPT 告警。</translation>
     </message>
     <message>
         <source>The cluster refuses writes. Remove this member, add it again with an empty data directory, and disarm the alarm.</source>
@@ -3663,52 +3579,12 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>Learner %1 已追上进度。</translation>
     </message>
     <message>
-        <source>It can be promoted to a voter.</source>
-        <translation>可以将其提升为投票成员。</translation>
-    </message>
-    <message>
-        <source>%1 does not answer.</source>
-        <translation>%1 无响应。</translation>
-    </message>
-    <message>
-        <source>Look at its process and its log, and start it again.</source>
-        <translation>请检查其进程和日志，然后重新启动。</translation>
-    </message>
-    <message>
-        <source>Look at its process and its log. If it is gone for good, remove it before you add another.</source>
-        <translation>请检查其进程和日志。如果已无法恢复，请先移除它，再添加新成员。</translation>
-    </message>
-    <message>
         <source>%1 has a slow disk.</source>
         <translation>%1 的磁盘很慢。</translation>
     </message>
     <message>
-        <source>Writing its log takes %1 (p99), and the limit is %2. Give etcd a faster disk, or one of its own.</source>
-        <translation>写日志耗时 %1（p99），上限为 %2。请为 etcd 配备更快的磁盘或独占磁盘。</translation>
-    </message>
-    <message>
-        <source>A commit to its database takes %1 (p99), and the limit is %2. Look for other load on that disk.</source>
-        <translation>数据库提交耗时 %1（p99），上限为 %2。请检查该磁盘上是否有其他负载。</translation>
-    </message>
-    <message>
-        <source>A peer answers %1 slowly.</source>
-        <translation>有对等成员响应 %1 很慢。</translation>
-    </message>
-    <message>
-        <source>A round trip takes %1 (p99), and the limit is %2. Check the network and the load of the members.</source>
-        <translation>往返耗时 %1（p99），上限为 %2。请检查网络和各成员的负载。</translation>
-    </message>
-    <message>
-        <source>Calls to %1 fail.</source>
-        <translation>对 %1 的调用出现失败。</translation>
-    </message>
-    <message>
         <source>%1 is behind the leader.</source>
         <translation>%1 落后于 Leader。</translation>
-    </message>
-    <message>
-        <source>It lacks %1 entries. If that number does not fall, check its disk and its network.</source>
-        <translation>它落后 %1 个条目。如果该数字不下降，请检查其磁盘和网络。</translation>
     </message>
     <message>
         <source>%1 has the address of another member.</source>
@@ -3727,36 +3603,12 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>请用其页面上的命令启动它，或将其移除。</translation>
     </message>
     <message>
-        <source>%1 wants a login.</source>
-        <translation>%1 要求登录。</translation>
-    </message>
-    <message>
-        <source>%1 does not tell this user its status.</source>
-        <translation>%1 不向此用户提供状态。</translation>
-    </message>
-    <message>
         <source>It refuses Maintenance.Status. %1</source>
         <translation>它拒绝了 Maintenance.Status。%1</translation>
     </message>
     <message>
-        <source>%1 cannot be reached from here.</source>
-        <translation>本机无法访问 %1。</translation>
-    </message>
-    <message>
-        <source>Other members are connected to it. For its figures, add an address that works to this connection.</source>
-        <translation>其他成员与它连接正常。要查看其数据，请为此连接添加一个可用的地址。</translation>
-    </message>
-    <message>
-        <source>Whether it runs is not known. Add an address that works to this connection.</source>
-        <translation>不知道它是否在运行。请为此连接添加一个可用的地址。</translation>
-    </message>
-    <message>
         <source>%1 reports an error.</source>
         <translation>%1 报告了错误。</translation>
-    </message>
-    <message>
-        <source>It says “%1”. Look at its log.</source>
-        <translation>内容为“%1”。请查看其日志。</translation>
     </message>
     <message>
         <source>Show Downgrade</source>
@@ -3767,32 +3619,12 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>集群没有 Leader，因此任何人都无法登录。</translation>
     </message>
     <message>
-        <source>Only two members vote, and both are needed. Three voters survive one failure.</source>
-        <translation>只有两个成员参与投票，且缺一不可。三个投票成员可以承受一个故障。</translation>
-    </message>
-    <message>
-        <source>The cluster works at an older version than its members run.</source>
-        <translation>集群的工作版本低于其成员运行的版本。</translation>
-    </message>
-    <message>
         <source>A downgrade to %1 is enabled.</source>
         <translation>已启用到 %1 的降级。</translation>
     </message>
     <message>
         <source>They are %1. Finish the upgrade or the downgrade, one member at a time.</source>
         <translation>这些版本是 %1。请逐个成员完成升级或降级。</translation>
-    </message>
-    <message>
-        <source>The alarm NOSPACE is raised.</source>
-        <translation>已触发 NOSPACE 告警。</translation>
-    </message>
-    <message>
-        <source>The alarm CORRUPT is raised.</source>
-        <translation>已触发 CORRUPT 告警。</translation>
-    </message>
-    <message>
-        <source>The cluster refuses writes. A user with the role root can see which member has to be replaced.</source>
-        <translation>集群拒绝写入。具有 root 角色的用户可以看到需要替换哪个成员。</translation>
     </message>
     <message>
         <source>Only %1 of the quota of %2 is in use, so nothing has to be compacted or deleted.</source>
@@ -3807,36 +3639,12 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>达到配额后 etcd 会拒绝新数据。请对此成员做碎片整理。</translation>
     </message>
     <message>
-        <source>The cluster only reads and deletes. Defragment the members and disarm the alarm.</source>
-        <translation>集群只能读取和删除。请对各成员做碎片整理并解除告警。</translation>
-    </message>
-    <message>
-        <source>“End NOSPACE…” does both, but also discards all older revisions.</source>
-        <translation>“处理 NOSPACE…”会完成这两步，但也会丢弃所有更早的修订版本。</translation>
-    </message>
-    <message>
         <source>%1 Start the missing members before any other work.</source>
         <translation>%1 请先启动缺失的成员，再做其他操作。</translation>
     </message>
     <message>
-        <source>That is so while a downgrade is enabled, and for some seconds after it was disabled or after an upgrade.</source>
-        <translation>降级启用期间，以及停用降级或升级后的几秒内，都会如此。</translation>
-    </message>
-    <message>
         <source>Once their storage has that version, replace the members with etcd %1, one at a time. Or disable the downgrade.</source>
         <translation>待成员的存储达到该版本后，逐个替换为 etcd %1。或者停用降级。</translation>
-    </message>
-    <message>
-        <source>Defragmenting frees the space. The member does not answer meanwhile.</source>
-        <translation>碎片整理可释放这些空间。期间该成员不会响应。</translation>
-    </message>
-    <message>
-        <source>Yours was not sent to %1, because that address is not part of this connection.</source>
-        <translation>你的登录信息未发送到 %1，因为该地址不属于此连接。</translation>
-    </message>
-    <message>
-        <source>Calls to %1 no longer fail.</source>
-        <translation>对 %1 的调用已不再失败。</translation>
     </message>
     <message>
         <source>%1 of them failed earlier in the last minute.</source>
@@ -3849,10 +3657,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>This tab is signed out.</source>
         <translation>此标签页已退出登录。</translation>
-    </message>
-    <message>
-        <source>Until you sign in, what is shown here may be old.</source>
-        <translation>登录之前，此处显示的内容可能已过时。</translation>
     </message>
     <message>
         <source>The status of %1 is unknown.</source>
@@ -3891,14 +3695,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>数据库保留了 %1 个修订版本。请压缩，并使用 --auto-compaction-retention 启动 etcd。</translation>
     </message>
     <message>
-        <source>One folder gets most of what is written.</source>
-        <translation>大部分写入集中在一个文件夹。</translation>
-    </message>
-    <message>
-        <source>One key gets most of what is written.</source>
-        <translation>大部分写入集中在一个键。</translation>
-    </message>
-    <message>
         <source>%1 gets %2 of it, in %3 writes a second. Each stays until a compaction.</source>
         <translation>%1 占其中的 %2，每秒写入 %3 次。每次写入都会保留到压缩为止。</translation>
     </message>
@@ -3911,32 +3707,12 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>%1 的大小为 %2。etcd 默认拒绝超过 1.5 MiB 的请求。请拆分该值，或调高 --max-request-bytes。</translation>
     </message>
     <message>
-        <source>Much history has not been compacted.</source>
-        <translation>大量历史尚未压缩。</translation>
-    </message>
-    <message>
-        <source>The cluster may be down, or the network between here and there.</source>
-        <translation>可能是集群或通往集群的网络发生了故障。</translation>
-    </message>
-    <message>
         <source>Their hashes differ at revision %1. Replace the member that differs from the others.</source>
         <translation>它们在修订版本 %1 的哈希不同。请替换与其他成员不一致的成员。</translation>
     </message>
     <message>
-        <source>No endpoint of this connection answers.</source>
-        <translation>此连接的端点均无应答。</translation>
-    </message>
-    <message>
-        <source>%1 answers at %2.</source>
-        <translation>%1 在 %2 有应答。</translation>
-    </message>
-    <message>
         <source>The cluster does not accept the login.</source>
         <translation>集群不接受此登录。</translation>
-    </message>
-    <message>
-        <source>What is known of the members may be old.</source>
-        <translation>已知的成员信息可能已过时。</translation>
     </message>
     <message>
         <source>The server refuses Cluster.MemberList, so only the endpoints of this connection are known. %1</source>
@@ -3975,10 +3751,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>%1 不是本地地址，而 etcd 在该地址上不加密键、值和密码。</translation>
     </message>
     <message>
-        <source>A peer address has no TLS.</source>
-        <translation>有对等地址未使用 TLS。</translation>
-    </message>
-    <message>
         <source>etcd does not encrypt what members send to %1, and checks no certificate there.</source>
         <translation>etcd 不加密成员发往 %1 的数据，也不在该地址检查证书。</translation>
     </message>
@@ -3987,28 +3759,12 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>（版本数据截至 %1。）</translation>
     </message>
     <message>
-        <source>The certificate of a root authority</source>
-        <translation>某个根证书颁发机构的证书</translation>
-    </message>
-    <message>
-        <source>The certificate of an intermediate authority</source>
-        <translation>某个中间证书颁发机构的证书</translation>
-    </message>
-    <message>
         <source>Subject: “%1”. Valid until %2.</source>
         <translation>主体：“%1”。有效期至 %2。</translation>
     </message>
     <message>
         <source>From then on, the certificates that it has signed are refused. Renew it wherever it is installed.</source>
         <translation>此后，由它签发的证书都会被拒绝。请在所有安装了它的地方更新。</translation>
-    </message>
-    <message>
-        <source>etcd %1 is not known to this program.</source>
-        <translation>本程序不了解 etcd %1。</translation>
-    </message>
-    <message>
-        <source>Its support and its faults were not checked.</source>
-        <translation>未检查其支持状态和缺陷。</translation>
     </message>
     <message>
         <source>etcd %1 is out of support.</source>
@@ -4037,10 +3793,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>A member that crashes or is killed under high load can lose committed writes.</source>
         <translation>成员在高负载下崩溃或被强制终止时，可能丢失已提交的写入。</translation>
-    </message>
-    <message>
-        <source>If only one member votes, a crash can lose a write that was already confirmed.</source>
-        <translation>只有一个投票成员时，崩溃可能丢失已确认的写入。</translation>
     </message>
     <message>
         <source>With authentication on, a member that joins or catches up by a snapshot can miss later writes.</source>
@@ -4091,18 +3843,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>启用认证时，不支持滚动升级到 %1。</translation>
     </message>
     <message>
-        <source>etcd %1 has a fault that can lose data (%2).</source>
-        <translation>etcd %1 存在可能丢失数据的缺陷（%2）。</translation>
-    </message>
-    <message>
-        <source>etcd %1 has a rare fault (%2).</source>
-        <translation>etcd %1 存在罕见缺陷（%2）。</translation>
-    </message>
-    <message>
-        <source>etcd %1 has a fault that hits some clusters (%2).</source>
-        <translation>etcd %1 存在影响部分集群的缺陷（%2）。</translation>
-    </message>
-    <message>
         <source>The folder</source>
         <comment>begins a sentence</comment>
         <translation>该文件夹</translation>
@@ -4117,10 +3857,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>从法定人数丢失中恢复…</translation>
     </message>
     <message>
-        <source>%1 Nothing can be written, and keys that are read may be stale. Start the missing members. If they are lost, compare the survivors, and go on from the one that keeps the most. Restore a snapshot only if none can go on.</source>
-        <translation>%1无法写入，读到的键可能已过时。请启动缺失的成员。如果它们已丢失，请比较幸存成员，并从保留数据最多的成员继续。只有在没有成员能继续时，才从快照恢复。</translation>
-    </message>
-    <message>
         <source>Show Alarms</source>
         <translation>显示告警</translation>
     </message>
@@ -4131,10 +3867,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>The NOSPACE alarm of the removed member %1 is still raised.</source>
         <translation>已移除成员 %1 的 NOSPACE 告警仍未解除。</translation>
-    </message>
-    <message>
-        <source>The cluster only reads and deletes. The current members have room, so disarm the alarm.</source>
-        <translation>集群只能读取和删除。当前成员仍有空间，请解除告警。</translation>
     </message>
     <message>
         <source>The CORRUPT alarm of the removed member %1 is still raised.</source>
@@ -4221,10 +3953,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>更改任何成员之前，请比较各端点上“etcdctl member list”的结果。</translation>
     </message>
     <message>
-        <source>WAL fsync p99 is %1, and has stayed above 100 ms. Give etcd a faster disk, or one of its own.</source>
-        <translation>WAL fsync p99 为 %1，且持续高于 100 ms。请为 etcd 提供更快的或专用的磁盘。</translation>
-    </message>
-    <message>
         <source>Save a snapshot of both sides, because each may have writes that the other lacks. Then stop the member that has split off. While the others have a quorum, remove it there, and add it again with an empty data directory.</source>
         <translation>请为双方各保存一份快照，因为每一方都可能有对方缺少的写入。然后停止分裂出去的成员。在其余成员仍有法定人数时，从中移除该成员，再用空的数据目录重新添加。</translation>
     </message>
@@ -4251,6 +3979,278 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>A member answers, but etcd needs a quorum to check a password. Start the missing members. Until then, a tab that is still signed in can read keys and save a snapshot. If the members are lost, compare the survivors first. The file member/snap/db alone can lack the latest writes.</source>
         <translation>有成员应答，但 etcd 需要法定人数才能验证密码。请启动缺失的成员。在此之前，仍处于登录状态的标签页可以读取键并保存快照。如果这些成员已丢失，请先比较幸存成员。仅凭 member/snap/db 文件可能缺少最新的写入。</translation>
+    </message>
+    <message>
+        <source>The cluster or the network may be down.</source>
+        <translation>可能是集群或通往集群的网络发生了故障。</translation>
+    </message>
+    <message>
+        <source>All endpoints of this connection are unreachable.</source>
+        <translation>此连接的端点均无法访问。</translation>
+    </message>
+    <message>
+        <source>%1 is reachable at %2.</source>
+        <translation>可通过 %2 访问 %1。</translation>
+    </message>
+    <message>
+        <source>Member information may be stale.</source>
+        <translation>已知的成员信息可能已过时。</translation>
+    </message>
+    <message>
+        <source>“Clear NOSPACE Alarm…” does both, but also discards all older revisions.</source>
+        <translation>“清除 NOSPACE 告警…”会完成这两步，但也会丢弃所有更早的修订版本。</translation>
+    </message>
+    <message>
+        <source>Clear NOSPACE Alarm…</source>
+        <translation>清除 NOSPACE 告警…</translation>
+    </message>
+    <message>
+        <source>Add Member…</source>
+        <translation>添加成员…</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voting members are up, and quorum needs %3.</source>
+        <translation>%2 个投票成员中已知 %1 个在运行，需要 %3 个。</translation>
+    </message>
+    <message>
+        <source>No member is reachable.</source>
+        <translation>所有成员均无法访问。</translation>
+    </message>
+    <message>
+        <source>The cluster or the network may be down. Metrics below are stale.</source>
+        <translation>可能是集群宕机，也可能是网络不通。下方的数据都是旧的。</translation>
+    </message>
+    <message>
+        <source>%1 Writes fail, and reads may be stale. Start the missing members. If they are lost, compare the survivors, and recover from the most up-to-date one. Restore a snapshot only if none is usable.</source>
+        <translation>%1无法写入，读到的键可能已过时。请启动缺失的成员。如果它们已丢失，请比较幸存成员，并从保留数据最多的成员继续。只有在没有成员能继续时，才从快照恢复。</translation>
+    </message>
+    <message>
+        <source>Writes fail until a leader is elected. If that takes more than a few seconds, check the network between the members.</source>
+        <translation>无法写入。选举需要几秒钟；如果更久，请检查成员之间的网络。</translation>
+    </message>
+    <message>
+        <source>Quorum cannot be confirmed.</source>
+        <translation>无法确定是否达到法定人数。</translation>
+    </message>
+    <message>
+        <source>Both voting members are needed for quorum. Three tolerate one failure.</source>
+        <translation>只有两个成员参与投票，且缺一不可。三个投票成员可以承受一个故障。</translation>
+    </message>
+    <message>
+        <source>The cluster version is older than the members&apos; version.</source>
+        <translation>集群的工作版本低于其成员运行的版本。</translation>
+    </message>
+    <message>
+        <source>This is expected while a downgrade is enabled, and briefly after disabling it or upgrading.</source>
+        <translation>降级启用期间，以及停用降级或升级后的几秒内，都会如此。</translation>
+    </message>
+    <message>
+        <source>Frequent leader changes.</source>
+        <translation>Leader 频繁切换。</translation>
+    </message>
+    <message>
+        <source>There is only one voting member.</source>
+        <translation>只有一个投票成员。</translation>
+    </message>
+    <message>
+        <source>If it fails, the cluster stops. Three voting members tolerate one failure.</source>
+        <translation>它一旦发生故障，集群就会停止服务。三个投票成员可容忍其中一个故障。</translation>
+    </message>
+    <message>
+        <source>The number of voting members is even.</source>
+        <translation>投票成员数为偶数。</translation>
+    </message>
+    <message>
+        <source>%1 voting members tolerate no more failures than %2. Add or remove one.</source>
+        <translation>%1 个投票成员的容错能力并不比 %2 个强。请添加或移除一个。</translation>
+    </message>
+    <message>
+        <source>All endpoints of this tab are unreachable.</source>
+        <translation>本标签页的端点均无法访问。</translation>
+    </message>
+    <message>
+        <source>%1 is reachable at %2. This tab can connect there with its credentials, if any.</source>
+        <translation>%1 在 %2 有响应。本标签页可改连该地址，并沿用登录信息（如有）。</translation>
+    </message>
+    <message>
+        <source>The v2 API lists learners as voting members.</source>
+        <translation>v2 API 会把 Learner 列为投票成员。</translation>
+    </message>
+    <message>
+        <source>A member without metrics counts as a voting member here, so the quorum may be wrong. Connect with the v3 API to be sure.</source>
+        <translation>没有指标的成员在此按投票成员计算，因此法定人数可能有误。请用 v3 API 连接以确认。</translation>
+    </message>
+    <message>
+        <source>This page may be stale until you sign in.</source>
+        <translation>登录之前，此处显示的内容可能已过时。</translation>
+    </message>
+    <message>
+        <source>The member list may be stale.</source>
+        <translation>成员列表可能已过时。</translation>
+    </message>
+    <message>
+        <source>%1 is fragmented, with %2 unused.</source>
+        <translation>%1 占用了 %2 未使用的空间。</translation>
+    </message>
+    <message>
+        <source>Defragmenting frees the space, and blocks the member while it runs.</source>
+        <translation>碎片整理可释放这些空间。期间该成员不会响应。</translation>
+    </message>
+    <message>
+        <source>A NOSPACE alarm is active.</source>
+        <translation>已触发 NOSPACE 告警。</translation>
+    </message>
+    <message>
+        <source>%1 has raised a NOSPACE alarm.</source>
+        <translation>%1 触发了 NOSPACE 告警。</translation>
+    </message>
+    <message>
+        <source>The cluster accepts only reads and deletes. Defragment the members and disarm the alarm.</source>
+        <translation>集群只能读取和删除。请对各成员做碎片整理并解除告警。</translation>
+    </message>
+    <message>
+        <source>The cluster accepts only reads and deletes. Compact, which discards all older revisions, then defragment and disarm the alarm.</source>
+        <translation>集群只能读取和删除。请先压缩（会丢弃所有更早的修订版本），再做碎片整理并解除告警。</translation>
+    </message>
+    <message>
+        <source>The cluster accepts only reads and deletes. The current members have free space, so disarm the alarm.</source>
+        <translation>集群只能读取和删除。当前成员仍有空间，请解除告警。</translation>
+    </message>
+    <message>
+        <source>A CORRUPT alarm is active.</source>
+        <translation>已触发 CORRUPT 告警。</translation>
+    </message>
+    <message>
+        <source>The cluster refuses writes. A user with the root role can see which member must be replaced.</source>
+        <translation>集群拒绝写入。具有 root 角色的用户可以看到需要替换哪个成员。</translation>
+    </message>
+    <message>
+        <source>%1 has raised a CORRUPT alarm.</source>
+        <translation>%1 触发了 CORRUPT 告警。</translation>
+    </message>
+    <message>
+        <source>It can be promoted to a voting member.</source>
+        <translation>可以将其提升为投票成员。</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable.</source>
+        <translation>无法访问 %1。</translation>
+    </message>
+    <message>
+        <source>Check its process and its log, and restart it.</source>
+        <translation>请检查其进程和日志，然后重新启动。</translation>
+    </message>
+    <message>
+        <source>Check its process and its log. If it is permanently lost, remove it before you add another.</source>
+        <translation>请检查其进程和日志。如果已无法恢复，请先移除它，再添加新成员。</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 is %1, and the limit is %2. Give etcd a faster or dedicated disk.</source>
+        <translation>WAL fsync p99 为 %1，上限为 %2。请为 etcd 配备更快的或专用的磁盘。</translation>
+    </message>
+    <message>
+        <source>Backend commit p99 is %1, and the limit is %2. Check for other load on that disk.</source>
+        <translation>后端提交 p99 为 %1，上限为 %2。请检查该磁盘上是否有其他负载。</translation>
+    </message>
+    <message>
+        <source>%1 has a high peer RTT.</source>
+        <translation>%1 的 Peer RTT 过高。</translation>
+    </message>
+    <message>
+        <source>Peer RTT p99 is %1, and the limit is %2. Check the network and the load of the members.</source>
+        <translation>Peer RTT p99 为 %1，上限为 %2。请检查网络和各成员的负载。</translation>
+    </message>
+    <message>
+        <source>RPCs to %1 no longer fail.</source>
+        <translation>对 %1 的 RPC 已不再失败。</translation>
+    </message>
+    <message>
+        <source>RPCs to %1 are failing.</source>
+        <translation>对 %1 的 RPC 出现失败。</translation>
+    </message>
+    <message>
+        <source>It is %1 Raft entries behind. If that number does not fall, check its disk and its network.</source>
+        <translation>它落后 %1 个条目。如果该数字不下降，请检查其磁盘和网络。</translation>
+    </message>
+    <message>
+        <source>%1 requires authentication.</source>
+        <translation>%1 要求登录。</translation>
+    </message>
+    <message>
+        <source>Your credentials were not sent to %1, because that address is not part of this connection.</source>
+        <translation>你的登录信息未发送到 %1，因为该地址不属于此连接。</translation>
+    </message>
+    <message>
+        <source>This user may not read the status of %1.</source>
+        <translation>%1 不向此用户提供状态。</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable from here.</source>
+        <translation>本机无法访问 %1。</translation>
+    </message>
+    <message>
+        <source>Other members are connected to it. To see its metrics, add a reachable endpoint to this connection.</source>
+        <translation>其他成员与它连接正常。要查看其数据，请为此连接添加一个可用的地址。</translation>
+    </message>
+    <message>
+        <source>It may be up or down. Add a reachable endpoint to this connection.</source>
+        <translation>不知道它是否在运行。请为此连接添加一个可用的地址。</translation>
+    </message>
+    <message>
+        <source>It reports “%1”. Check its log.</source>
+        <translation>内容为“%1”。请查看其日志。</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 is %1, and has stayed above 100 ms. Give etcd a faster or dedicated disk.</source>
+        <translation>WAL fsync p99 为 %1，且持续高于 100 ms。请为 etcd 提供更快的或专用的磁盘。</translation>
+    </message>
+    <message>
+        <source>A peer URL has no TLS.</source>
+        <translation>有 Peer URL 未使用 TLS。</translation>
+    </message>
+    <message>
+        <source>A root CA certificate</source>
+        <translation>某个根 CA 证书</translation>
+    </message>
+    <message>
+        <source>An intermediate CA certificate</source>
+        <translation>某个中间 CA 证书</translation>
+    </message>
+    <message>
+        <source>etcd %1 is unknown to this version of Etcdscope.</source>
+        <translation>此版本的 Etcdscope 不了解 etcd %1。</translation>
+    </message>
+    <message>
+        <source>Its support status and known issues were not checked.</source>
+        <translation>未检查其支持状态和已知问题。</translation>
+    </message>
+    <message>
+        <source>etcd %1 has a known issue that can lose data (%2).</source>
+        <translation>etcd %1 存在可能丢失数据的已知问题（%2）。</translation>
+    </message>
+    <message>
+        <source>etcd %1 has a rare known issue (%2).</source>
+        <translation>etcd %1 存在罕见的已知问题（%2）。</translation>
+    </message>
+    <message>
+        <source>etcd %1 has a known issue that affects some clusters (%2).</source>
+        <translation>etcd %1 存在影响部分集群的已知问题（%2）。</translation>
+    </message>
+    <message>
+        <source>With only one voting member, a crash can lose an acknowledged write.</source>
+        <translation>只有一个投票成员时，崩溃可能丢失已确认的写入。</translation>
+    </message>
+    <message>
+        <source>A lot of history has not been compacted.</source>
+        <translation>大量历史尚未压缩。</translation>
+    </message>
+    <message>
+        <source>One folder receives most of the written data.</source>
+        <translation>大部分写入集中在一个文件夹。</translation>
+    </message>
+    <message>
+        <source>One key receives most of the written data.</source>
+        <translation>大部分写入集中在一个键。</translation>
     </message>
 </context>
 <context>
@@ -4317,20 +4317,20 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
 <context>
     <name>FormatMenu</name>
     <message>
-        <source>Detect</source>
-        <translation>自动检测</translation>
-    </message>
-    <message>
         <source>More Formats</source>
         <translation>更多格式</translation>
     </message>
     <message>
-        <source>Wrapped In</source>
-        <translation>外层封装</translation>
-    </message>
-    <message>
         <source>Character Set</source>
         <translation>字符集</translation>
+    </message>
+    <message>
+        <source>Auto-Detect</source>
+        <translation>自动检测</translation>
+    </message>
+    <message>
+        <source>Compression and Encoding</source>
+        <translation>压缩与编码</translation>
     </message>
 </context>
 <context>
@@ -4383,63 +4383,63 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
 <context>
     <name>GainText</name>
     <message>
-        <source>Whether this frees enough is not known, because no member tells its quota.</source>
-        <translation>没有成员报告其配额，因此无法得知能否释放足够的空间。</translation>
-    </message>
-    <message>
         <source>This frees enough: about %1 will stay, and the limit is %2.</source>
         <translation>可以释放足够的空间：约剩 %1，须低于 %2。</translation>
-    </message>
-    <message>
-        <source>By an estimate, this frees enough: about %1 will stay, and the limit is %2.</source>
-        <translation>据估算，可以释放足够的空间：约剩 %1，须低于 %2。</translation>
     </message>
     <message>
         <source>This frees enough: at most %1 will stay, and the limit is %2.</source>
         <translation>可以释放足够的空间：最多剩 %1，须低于 %2。</translation>
     </message>
     <message>
-        <source>Whether this frees enough is not known so far.</source>
-        <translation>目前还不知道能否释放足够的空间。</translation>
-    </message>
-    <message>
-        <source>Whether this frees enough is not known: the estimate cannot tell what fills the rest of the file. “Measure Exactly” in Usage can.</source>
-        <translation>无法得知能否释放足够的空间：估算无法判断文件的其余部分被什么占用。“用量”中的“精确测量”可以判断。</translation>
-    </message>
-    <message>
         <source>This does not free enough: about %1 will stay, and the limit is %2.</source>
         <translation>无法释放足够的空间：约剩 %1，须低于 %2。</translation>
-    </message>
-    <message>
-        <source>By an estimate, this does not free enough: about %1 will stay, and the limit is %2.</source>
-        <translation>据估算，无法释放足够的空间：约剩 %1，须低于 %2。</translation>
     </message>
     <message>
         <source>Delete keys first, keep fewer revisions, or raise --quota-backend-bytes.</source>
         <translation>请先删除键、减少保留的修订版本，或调高 --quota-backend-bytes。</translation>
     </message>
+    <message>
+        <source>Whether this frees enough is unknown, because no member reports its quota.</source>
+        <translation>没有成员报告其配额，因此无法得知能否释放足够的空间。</translation>
+    </message>
+    <message>
+        <source>This should free enough: an estimated %1 will stay, and the limit is %2.</source>
+        <translation>据估算，可以释放足够的空间：约剩 %1，须低于 %2。</translation>
+    </message>
+    <message>
+        <source>Whether this frees enough is not known yet.</source>
+        <translation>目前还不知道能否释放足够的空间。</translation>
+    </message>
+    <message>
+        <source>The estimate cannot tell whether this frees enough. Use “Measure Exactly” on the Usage page.</source>
+        <translation>估算无法判断能否释放足够的空间。请使用“用量”页面的“精确测量”。</translation>
+    </message>
+    <message>
+        <source>This probably does not free enough: an estimated %1 will stay, and the limit is %2.</source>
+        <translation>据估算，无法释放足够的空间：约剩 %1，须低于 %2。</translation>
+    </message>
 </context>
 <context>
     <name>HashText</name>
     <message>
-        <source>Nothing was compared, because only one voter could be asked.</source>
-        <translation>只能询问到一个投票成员，因此未做任何比较。</translation>
-    </message>
-    <message>
         <source>The hashes cannot be compared, because the members have compacted to different revisions. Try again in a moment.</source>
         <translation>各成员压缩到的修订版本不同，无法比较哈希。请稍后重试。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 voters were asked, and have the same data at revision %3.</source>
-        <translation>已查询 %2 个投票成员中的 %1 个，它们在修订版本 %3 的数据一致。</translation>
     </message>
     <message>
         <source>%1: keys (HashKV) %2, whole database now (Hash) %3</source>
         <translation>%1：键（HashKV）%2，当前整个数据库（Hash）%3</translation>
     </message>
     <message>
-        <source>%1: not reached, so its data is not known</source>
-        <translation>%1：无法访问，因此其数据未知</translation>
+        <source>Nothing was compared, because only one voting member could be queried.</source>
+        <translation>只能询问到一个投票成员，因此未做任何比较。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 voting members were checked, and have the same data at revision %3.</source>
+        <translation>已查询 %2 个投票成员中的 %1 个，它们在修订版本 %3 的数据一致。</translation>
+    </message>
+    <message>
+        <source>%1: unreachable, not checked</source>
+        <translation>%1：无法访问，未检查</translation>
     </message>
 </context>
 <context>
@@ -4511,10 +4511,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>哈希</translation>
     </message>
     <message>
-        <source>Every member and every endpoint of this connection must answer.</source>
-        <translation>每个成员以及此连接的每个端点都必须响应。</translation>
-    </message>
-    <message>
         <source>All endpoints must report the same cluster ID and the same members.</source>
         <translation>所有端点必须报告相同的集群 ID 和成员。</translation>
     </message>
@@ -4537,10 +4533,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>No alarm may be raised.</source>
         <translation>不得存在告警。</translation>
-    </message>
-    <message>
-        <source>Every database must have room below its quota.</source>
-        <translation>每个数据库在配额内都必须有剩余空间。</translation>
     </message>
     <message>
         <source>The members&apos; keys must have the same hash. This is only checked by Compare Hashes.</source>
@@ -4644,11 +4636,19 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     </message>
     <message>
         <source>Unreachable</source>
-        <translation>不可达</translation>
+        <translation>无法访问</translation>
     </message>
     <message>
         <source>WAL fsync p99 must not stay above 100 ms for a minute. Above 500 ms, or with backend commit p99 above 250 ms, it fails at once.</source>
         <translation>WAL fsync p99 不得持续一分钟高于 100 ms。高于 500 ms，或后端提交 p99 高于 250 ms 时，检查立即失败。</translation>
+    </message>
+    <message>
+        <source>Every member and every endpoint of this connection must be reachable.</source>
+        <translation>每个成员以及此连接的每个端点都必须响应。</translation>
+    </message>
+    <message>
+        <source>Every member&apos;s DB size must stay below its quota.</source>
+        <translation>每个成员的数据库大小必须低于其配额。</translation>
     </message>
 </context>
 <context>
@@ -4686,10 +4686,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>@key 是包含前缀的完整键名。</translation>
     </message>
     <message>
-        <source>This is no condition, so it was searched as text.</source>
-        <translation>这不是条件，因此已按文本搜索。</translation>
-    </message>
-    <message>
         <source>The values are plain text or bytes, which have no fields. @value is the whole value.</source>
         <translation>这些值是纯文本或字节，没有字段。@value 表示整个值。</translation>
     </message>
@@ -4705,6 +4701,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <source>No built-in kind is called “%1”.</source>
         <translation>没有名为“%1”的内置类型。</translation>
     </message>
+    <message>
+        <source>This is not a condition, so it was searched as text.</source>
+        <translation>这不是条件，因此已按文本搜索。</translation>
+    </message>
 </context>
 <context>
     <name>ImportFaultText</name>
@@ -4717,44 +4717,12 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>文件为空。</translation>
     </message>
     <message>
-        <source>The format of this file is not recognised. Choose it under Format. For a snapshot, use File &gt; Open a File.</source>
-        <translation>无法识别此文件的格式。请在“格式”中选择。快照请用“文件 &gt; 打开文件”。</translation>
-    </message>
-    <message>
-        <source>This looks like the plain output of etcdctl, which is ambiguous: a line can be a key or part of a value. Run etcdctl get again with -w json, and import that.</source>
-        <translation>这像是 etcdctl 的普通输出，其含义不明确：一行既可能是键，也可能是值的一部分。请加上 -w json 重新运行 etcdctl get，再导入其输出。</translation>
-    </message>
-    <message>
-        <source>Line %1 is not valid JSON: “%2” cannot stand there. Look for a missing comma, quote or bracket.</source>
-        <translation>第 %1 行不是有效的 JSON：此处不能出现“%2”。请检查是否缺少逗号、引号或括号。</translation>
-    </message>
-    <message>
-        <source>Line %1 is incomplete: the file ends inside of a text, an object or an array. It may be cut short.</source>
-        <translation>第 %1 行不完整：文件在文本、对象或数组的中间结束，可能被截断了。</translation>
-    </message>
-    <message>
-        <source>Line %1 has a comma too many. Remove it.</source>
-        <translation>第 %1 行多了一个逗号。请删除。</translation>
-    </message>
-    <message>
         <source>Line %1 has a comment, which JSON does not allow. Remove it.</source>
         <translation>第 %1 行有注释，而 JSON 不允许注释。请删除。</translation>
     </message>
     <message>
-        <source>Line %1 has a name or text without straight double quotes (&quot;). JSON needs these.</source>
-        <translation>第 %1 行的名称或文本没有使用半角双引号（&quot;）。JSON 要求使用这种引号。</translation>
-    </message>
-    <message>
         <source>Line %1 has a line break or tab inside of quotes. Close the quotes, or write \n or \t.</source>
         <translation>第 %1 行的引号内有换行或制表符。请闭合引号，或写成 \n 或 \t。</translation>
-    </message>
-    <message>
-        <source>Line %1 has a backslash that JSON does not understand. Write \\ for a backslash.</source>
-        <translation>第 %1 行有 JSON 无法识别的反斜杠。反斜杠请写成 \\。</translation>
-    </message>
-    <message>
-        <source>Line %1 has %2, which is only half a character. Add the other half, or remove it.</source>
-        <translation>第 %1 行的 %2 只是半个字符。请补上另一半，或将其删除。</translation>
     </message>
     <message>
         <source>Line %1 has a number that JSON does not allow, such as 007. Put it in quotes.</source>
@@ -4805,10 +4773,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>第 %1 行不是有效的 YAML：%2。请检查缩进和引号。</translation>
     </message>
     <message>
-        <source>Line %1 begins a list or a text, which has no names for keys. Write “name: value”, or choose another format.</source>
-        <translation>第 %1 行开始的是列表或文本，没有可用作键的名称。请写成“名称: 值”，或选择其他格式。</translation>
-    </message>
-    <message>
         <source>Line %1 has a list or a mapping in place of a name. If it is text, put it in quotes.</source>
         <translation>第 %1 行在名称的位置上是列表或映射。如果是文本，请加上引号。</translation>
     </message>
@@ -4825,28 +4789,12 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>第 %1 行引用了其值之外的锚点“%2”，而该值按原文保留。请写出它所代表的内容。</translation>
     </message>
     <message>
-        <source>Line %1 has the tag “%2”, which only its own program understands. Write the value instead.</source>
-        <translation>第 %1 行的标签“%2”只有其所属程序才能理解。请直接写出值。</translation>
-    </message>
-    <message>
         <source>Line %1 has a !!binary value that is not Base64. Correct it.</source>
         <translation>第 %1 行的 !!binary 值不是 Base64。请更正。</translation>
     </message>
     <message>
-        <source>With its aliases and nested names written out, the file is too large in line %1.</source>
-        <translation>展开别名和嵌套名称后，文件在第 %1 行变得过大。</translation>
-    </message>
-    <message>
         <source>Several separators fit this table (%1). Choose one under Separator.</source>
         <translation>有多个分隔符适用于此表格（%1）。请在“分隔符”中选择一个。</translation>
-    </message>
-    <message>
-        <source>The table does not say which columns have the keys and the values. Choose them under Key column and Value column.</source>
-        <translation>表格未表明哪一列是键、哪一列是值。请在“键列”和“值列”中选择。</translation>
-    </message>
-    <message>
-        <source>Line %1 may have the names of the columns, or already a key. Say which it is.</source>
-        <translation>第 %1 行可能是列名，也可能已经是键。请指明是哪一种。</translation>
     </message>
     <message>
         <source>Line %1 opens a quote that is never closed. Close it.</source>
@@ -4885,20 +4833,8 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>第 %1 行不是 NAME=值 的形式。请更正，或选择其他格式。</translation>
     </message>
     <message>
-        <source>Line %1 means one thing in .env and another in .properties. Say which the file is.</source>
-        <translation>第 %1 行在 .env 和 .properties 中含义不同。请指明文件的格式。</translation>
-    </message>
-    <message>
-        <source>Line %1 has a \u that is no whole character. Write \\ for a backslash.</source>
-        <translation>第 %1 行的 \u 不是完整的字符。反斜杠请写成 \\。</translation>
-    </message>
-    <message>
         <source>Line %1 is not pairs of hex digits, as etcd-workbench writes them. Correct it, or choose another format.</source>
         <translation>第 %1 行不是 etcd-workbench 所写的成对十六进制数字。请更正，或选择其他格式。</translation>
-    </message>
-    <message>
-        <source>Line %1 has a key, but no value follows. The file may be cut short.</source>
-        <translation>第 %1 行的键后面没有值。文件可能被截断了。</translation>
     </message>
     <message>
         <source>The folder cannot be read: %1.</source>
@@ -4917,16 +4853,80 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>路径 %1 过长，无法作为键。</translation>
     </message>
     <message>
-        <source>The files %1 and %2 stand for the same key. Remove one of them.</source>
+        <source>The name of %1 looks encoded, but is not one that an export writes. Rename the file.</source>
+        <translation>%1 的名称看似经过编码，但不是导出时写出的名称。请重命名该文件。</translation>
+    </message>
+    <message>
+        <source>The file format is not recognized. Choose it under Format, or open a snapshot from the File menu.</source>
+        <translation>无法识别文件格式。请在“格式”中选择；快照请从“文件”菜单打开。</translation>
+    </message>
+    <message>
+        <source>Plain etcdctl output does not distinguish keys from values. Run etcdctl get with -w json and import that.</source>
+        <translation>etcdctl 的普通输出无法区分键和值。请加上 -w json 运行 etcdctl get，再导入其输出。</translation>
+    </message>
+    <message>
+        <source>Line %1 is not valid JSON: unexpected “%2”. Look for a missing comma, quote or bracket.</source>
+        <translation>第 %1 行不是有效的 JSON：此处不能出现“%2”。请检查是否缺少逗号、引号或括号。</translation>
+    </message>
+    <message>
+        <source>Line %1 is incomplete: the file ends inside a string, object or array. It may be truncated.</source>
+        <translation>第 %1 行不完整：文件在字符串、对象或数组的中间结束，可能被截断了。</translation>
+    </message>
+    <message>
+        <source>Line %1 has an extra comma. Remove it.</source>
+        <translation>第 %1 行多了一个逗号。请删除。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a name or string without straight double quotes (&quot;), which JSON requires.</source>
+        <translation>第 %1 行的名称或字符串没有使用 JSON 要求的半角双引号（&quot;）。</translation>
+    </message>
+    <message>
+        <source>Line %1 has an invalid JSON escape. Write \\ for a backslash.</source>
+        <translation>第 %1 行有无效的 JSON 转义。反斜杠请写成 \\。</translation>
+    </message>
+    <message>
+        <source>Line %1 has the unpaired surrogate %2. Complete the pair, or remove it.</source>
+        <translation>第 %1 行有未配对的代理项 %2。请补全或将其删除。</translation>
+    </message>
+    <message>
+        <source>Line %1 begins a list or string, which has no key names. Write “name: value”, or choose another format.</source>
+        <translation>第 %1 行开始的是列表或字符串，没有键名。请写成“名称: 值”，或选择其他格式。</translation>
+    </message>
+    <message>
+        <source>Line %1 has the custom tag “%2”, which is not supported. Write the value instead.</source>
+        <translation>不支持第 %1 行的自定义标签“%2”。请直接写出值。</translation>
+    </message>
+    <message>
+        <source>The file is too large at line %1 once aliases and nested names are expanded.</source>
+        <translation>展开别名和嵌套名称后，文件在第 %1 行变得过大。</translation>
+    </message>
+    <message>
+        <source>It is unclear which columns hold keys and values. Choose them under Key column and Value column.</source>
+        <translation>表格未表明哪一列是键、哪一列是值。请在“键列”和“值列”中选择。</translation>
+    </message>
+    <message>
+        <source>Line %1 could be a header or data.</source>
+        <translation>第 %1 行可能是标题行，也可能是数据。</translation>
+    </message>
+    <message>
+        <source>Line %1 means different things in .env and .properties. Choose the format.</source>
+        <translation>第 %1 行在 .env 和 .properties 中含义不同。请指明文件的格式。</translation>
+    </message>
+    <message>
+        <source>Line %1 has an invalid \u escape. Write \\ for a backslash.</source>
+        <translation>第 %1 行有无效的 \u 转义。反斜杠请写成 \\。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a key without a value. The file may be truncated.</source>
+        <translation>第 %1 行的键后面没有值。文件可能被截断了。</translation>
+    </message>
+    <message>
+        <source>The files %1 and %2 map to the same key. Remove one of them.</source>
         <translation>文件 %1 和 %2 对应同一个键。请删除其中一个。</translation>
     </message>
     <message>
-        <source>The folder has more than the limit of %1 files and folders. Choose a folder inside it.</source>
+        <source>The folder exceeds the limit of %1 files and folders. Choose a subfolder.</source>
         <translation>该文件夹中的文件和文件夹超过了 %1 个的上限。请选择其中的子文件夹。</translation>
-    </message>
-    <message>
-        <source>The name of %1 looks encoded, but is not one that an export writes. Rename the file.</source>
-        <translation>%1 的名称看似经过编码，但不是导出时写出的名称。请重命名该文件。</translation>
     </message>
 </context>
 <context>
@@ -4996,18 +4996,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <source>, </source>
         <translation>、</translation>
     </message>
-    <message numerus="yes">
-        <source>Left out %Ln title row(s) above the header.</source>
-        <translation>
-            <numerusform>已略过标题行上方的 %Ln 行。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Left out %Ln exact repetition(s) of a key.</source>
-        <translation>
-            <numerusform>已略过 %Ln 个完全重复的键。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The file has keys without values, as from --keys-only. Missing keys are created empty, and existing keys keep their values.</source>
         <translation>文件中的键没有值，像是 --keys-only 的输出。缺少的键将以空值创建，已存在的键保留原值。</translation>
@@ -5034,12 +5022,24 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <source>In line %1, # begins a comment or a backslash an escape, as for Docker Compose. docker run keeps both in the value.</source>
         <translation>第 %1 行中，# 被当作注释的开头或反斜杠被当作转义符，与 Docker Compose 相同。docker run 会把两者保留在值中。</translation>
     </message>
+    <message numerus="yes">
+        <source>Skipped %Ln title row(s) above the header.</source>
+        <translation>
+            <numerusform>已跳过标题行上方的 %Ln 行。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln exact duplicate(s).</source>
+        <translation>
+            <numerusform>已跳过 %Ln 个完全重复的键。</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>Every value looks like Base64, and is imported as it stands. If jq has decoded only the keys, import etcdctl’s own output instead.</source>
+        <source>Every value looks like Base64 and is imported as is. If jq decoded only the keys, import etcdctl’s own output instead.</source>
         <translation>每个值看起来都是 Base64，将按原样导入。如果 jq 只解码了键，请改为导入 etcdctl 的原始输出。</translation>
     </message>
     <message>
-        <source>The values were decoded from Base64, and some give no text. If jq has decoded them already, import etcdctl’s own output instead.</source>
+        <source>The values were decoded from Base64, and some are binary. If jq already decoded them, import etcdctl’s own output instead.</source>
         <translation>这些值已从 Base64 解码，其中一些不是文本。如果 jq 已经解码过它们，请改为导入 etcdctl 的原始输出。</translation>
     </message>
 </context>
@@ -5170,10 +5170,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation> · </translation>
     </message>
     <message>
-        <source>keys that this user may not read</source>
-        <translation>此用户无权读取的键</translation>
-    </message>
-    <message>
         <source>no keys</source>
         <translation>没有键</translation>
     </message>
@@ -5204,32 +5200,12 @@ Lease %2, in decimal %3</source>
         <translation>%1 前结束</translation>
     </message>
     <message>
-        <source>not known</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>asking…</source>
-        <translation>正在查询…</translation>
-    </message>
-    <message>
-        <source>extended by a change of leader</source>
-        <translation>因 Leader 切换而延长</translation>
-    </message>
-    <message>
         <source>overdue, waiting for the leader</source>
         <translation>已到期，等待 Leader 处理</translation>
     </message>
     <message>
-        <source>granted for %1</source>
-        <translation>时长 %1</translation>
-    </message>
-    <message>
         <source>extended</source>
         <translation>已延长</translation>
-    </message>
-    <message>
-        <source>by a change of leader</source>
-        <translation>因 Leader 切换</translation>
     </message>
     <message>
         <source>overdue</source>
@@ -5258,10 +5234,6 @@ Lease %2, in decimal %3</source>
     <message>
         <source>every %1</source>
         <translation>每 %1 一次</translation>
-    </message>
-    <message>
-        <source>not renewed for %1</source>
-        <translation>已有 %1 未续约</translation>
     </message>
     <message>
         <source>nobody for %1</source>
@@ -5316,10 +5288,6 @@ Lease %2, in decimal %3</source>
         <translation>%2 个键中只写入了 %1 个。</translation>
     </message>
     <message>
-        <source>A key that somebody else has written or deleted in the meantime is left alone.</source>
-        <translation>在此期间被他人写入或删除的键不会改动。</translation>
-    </message>
-    <message>
         <source>%1 %2</source>
         <comment>two sentences</comment>
         <translation>%1%2</translation>
@@ -5329,8 +5297,36 @@ Lease %2, in decimal %3</source>
         <translation>已结束，时间未知</translation>
     </message>
     <message>
-        <source>nobody so far</source>
-        <translation>目前没有</translation>
+        <source>no permission to read the keys</source>
+        <translation>无权读取这些键</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>loading…</source>
+        <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>extended by a leader change</source>
+        <translation>因 Leader 切换而延长</translation>
+    </message>
+    <message>
+        <source>granted TTL %1</source>
+        <translation>授予的 TTL %1</translation>
+    </message>
+    <message>
+        <source>by a leader change</source>
+        <translation>因 Leader 切换</translation>
+    </message>
+    <message>
+        <source>no renewal seen yet</source>
+        <translation>尚未观察到续约</translation>
+    </message>
+    <message>
+        <source>Keys that another client has changed in the meantime were skipped.</source>
+        <translation>已跳过在此期间被其他客户端更改的键。</translation>
     </message>
 </context>
 <context>
@@ -5374,32 +5370,12 @@ Lease %2, in decimal %3</source>
 <context>
     <name>LockText</name>
     <message>
-        <source>v3 · election of etcd&apos;s own clients</source>
-        <translation>v3 · etcd 官方客户端的选举</translation>
-    </message>
-    <message>
-        <source>v3 · lock of etcd&apos;s own clients</source>
-        <translation>v3 · etcd 官方客户端的锁</translation>
-    </message>
-    <message>
-        <source>v3 · lock of python-etcd3</source>
-        <translation>v3 · python-etcd3 的锁</translation>
-    </message>
-    <message>
         <source>v3 · Kubernetes lease</source>
         <translation>v3 · Kubernetes 租约</translation>
     </message>
     <message>
-        <source>v2 · lock of python-etcd</source>
-        <translation>v2 · python-etcd 的锁</translation>
-    </message>
-    <message>
         <source>v2 · election by in-order keys</source>
         <translation>v2 · 基于有序键的选举</translation>
-    </message>
-    <message>
-        <source>another key below its name</source>
-        <translation>其名称下的其他键</translation>
     </message>
     <message>
         <source>%1 (this window)</source>
@@ -5412,18 +5388,6 @@ Lease %2, in decimal %3</source>
     <message>
         <source>this window, earlier</source>
         <translation>本窗口（之前）</translation>
-    </message>
-    <message>
-        <source>named by its other keys</source>
-        <translation>名称取自它的其他键</translation>
-    </message>
-    <message>
-        <source>no name known</source>
-        <translation>名称未知</translation>
-    </message>
-    <message>
-        <source>asking…</source>
-        <translation>正在查询…</translation>
     </message>
     <message>
         <source>free since %1</source>
@@ -5472,14 +5436,6 @@ Lease %2, in decimal %3</source>
         <translation>过期于 %1</translation>
     </message>
     <message>
-        <source>led until %1</source>
-        <translation>担任 Leader 至 %1</translation>
-    </message>
-    <message>
-        <source>held it until %1</source>
-        <translation>持有至 %1</translation>
-    </message>
-    <message>
         <source>before %1</source>
         <comment>since before 14:21</comment>
         <translation>%1 之前</translation>
@@ -5487,10 +5443,6 @@ Lease %2, in decimal %3</source>
     <message>
         <source>has stopped renewing</source>
         <translation>已停止续约</translation>
-    </message>
-    <message>
-        <source>not known</source>
-        <translation>未知</translation>
     </message>
     <message>
         <source>expired</source>
@@ -5507,10 +5459,6 @@ Lease %2, in decimal %3</source>
     <message>
         <source>Value: %1</source>
         <translation>值：%1</translation>
-    </message>
-    <message>
-        <source>Created at revision %1, with the lease %2</source>
-        <translation>创建于修订版本 %1，租约为 %2</translation>
     </message>
     <message>
         <source>Created at index %1</source>
@@ -5553,14 +5501,6 @@ Lease %2, in decimal %3</source>
         <translation>由 %1 持有。</translation>
     </message>
     <message>
-        <source>The first key does not expire. It stays until somebody deletes it.</source>
-        <translation>排在首位的键不会过期，会一直保留到有人删除它。</translation>
-    </message>
-    <message>
-        <source>If renewals stop, %1 is next when the time is up.</source>
-        <translation>如果停止续约，到期后将轮到 %1。</translation>
-    </message>
-    <message>
         <source>This window holds the lock.</source>
         <translation>本窗口持有此锁。</translation>
     </message>
@@ -5591,10 +5531,6 @@ Lease %2, in decimal %3</source>
         </translation>
     </message>
     <message>
-        <source>It ends when its TTL runs out, unless renewing works again.</source>
-        <translation>除非续约恢复正常，否则它将在 TTL 到期时结束。</translation>
-    </message>
-    <message>
         <source>Retrying…</source>
         <translation>正在重试…</translation>
     </message>
@@ -5605,14 +5541,6 @@ Lease %2, in decimal %3</source>
     <message>
         <source>The candidate in “%1” was lost because it could not be renewed in time. %2</source>
         <translation>未能及时续约，已失去“%1”的候选资格。%2</translation>
-    </message>
-    <message>
-        <source>The lock “%1” was lost. It expired, or somebody broke it.</source>
-        <translation>已失去锁“%1”。它已过期，或被他人强制释放。</translation>
-    </message>
-    <message>
-        <source>The candidate in “%1” was lost. It expired, or somebody removed it.</source>
-        <translation>已失去“%1”的候选资格。它已过期，或被他人移除。</translation>
     </message>
     <message>
         <source>The lock “%1” could not be acquired. %2</source>
@@ -5643,16 +5571,8 @@ Lease %2, in decimal %3</source>
         <translation>已从“%1”卸任。</translation>
     </message>
     <message>
-        <source>v3 · leader key on a lease</source>
-        <translation>v3 · 绑定租约的 Leader 键</translation>
-    </message>
-    <message>
         <source>v2 · leader key with a TTL</source>
         <translation>v2 · 带 TTL 的 Leader 键</translation>
-    </message>
-    <message>
-        <source>Clients that wait for it leave no key, so they cannot be listed.</source>
-        <translation>等待中的客户端不会留下键，因此无法列出。</translation>
     </message>
     <message>
         <source>blocks the lock, but is not its client</source>
@@ -5676,16 +5596,88 @@ Lease %2, in decimal %3</source>
             <numerusform>此窗口正在等待，前面还有 %n 个。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>v3 · etcd election</source>
+        <translation>v3 · etcd 选举</translation>
+    </message>
+    <message>
+        <source>v3 · etcd lock</source>
+        <translation>v3 · etcd 锁</translation>
+    </message>
+    <message>
+        <source>v3 · python-etcd3 lock</source>
+        <translation>v3 · python-etcd3 锁</translation>
+    </message>
+    <message>
+        <source>v3 · leader key with a lease</source>
+        <translation>v3 · 绑定租约的 Leader 键</translation>
+    </message>
+    <message>
+        <source>v2 · python-etcd lock</source>
+        <translation>v2 · python-etcd 锁</translation>
+    </message>
+    <message>
+        <source>unrelated key under the prefix</source>
+        <translation>前缀下的无关键</translation>
+    </message>
+    <message>
+        <source>name taken from its other keys</source>
+        <translation>名称取自它的其他键</translation>
+    </message>
+    <message>
+        <source>name unknown</source>
+        <translation>名称未知</translation>
+    </message>
+    <message>
+        <source>loading…</source>
+        <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>Waiting clients create no key, so they cannot be listed.</source>
+        <translation>等待中的客户端不会留下键，因此无法列出。</translation>
+    </message>
+    <message>
+        <source>leader until %1</source>
+        <translation>担任 Leader 至 %1</translation>
+    </message>
+    <message>
+        <source>held until %1</source>
+        <translation>持有至 %1</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>Created at revision %1 with lease %2</source>
+        <translation>创建于修订版本 %1，租约为 %2</translation>
+    </message>
+    <message>
+        <source>The first key has no TTL and stays until it is deleted.</source>
+        <translation>排在首位的键没有 TTL，会一直保留到被删除。</translation>
+    </message>
+    <message>
+        <source>If renewals stop, %1 takes over when the TTL expires.</source>
+        <translation>如果停止续约，TTL 到期后将由 %1 接替。</translation>
+    </message>
+    <message>
+        <source>It expires with its TTL unless a renewal succeeds.</source>
+        <translation>除非续约恢复正常，否则它将在 TTL 到期时结束。</translation>
+    </message>
+    <message>
+        <source>The lock “%1” was lost: it expired or was broken.</source>
+        <translation>已失去锁“%1”：它已过期或被强制释放。</translation>
+    </message>
+    <message>
+        <source>The candidate in “%1” was lost: it expired or was removed.</source>
+        <translation>已失去“%1”的候选资格：它已过期或被移除。</translation>
+    </message>
 </context>
 <context>
     <name>LossText</name>
     <message>
         <source>The database is missing, or none of its keys can be read.</source>
         <translation>数据库缺失，或其中的键均无法读取。</translation>
-    </message>
-    <message>
-        <source>The database was cut short.</source>
-        <translation>数据库被截断。</translation>
     </message>
     <message>
         <source>The database may be damaged.</source>
@@ -5704,16 +5696,8 @@ Lease %2, in decimal %3</source>
         <translation>没有确定的键。显示的是不确定的键：%1。</translation>
     </message>
     <message>
-        <source>Only uncertain keys are shown: %1. Certain ones left out: %2.</source>
-        <translation>仅显示不确定的键：%1。未显示的确定的键：%2。</translation>
-    </message>
-    <message>
         <source>All keys that could be read are certain: %1.</source>
         <translation>所有能读取的键都是确定的：%1。</translation>
-    </message>
-    <message>
-        <source>Only certain keys are shown: %1. Uncertain ones left out: %2.</source>
-        <translation>仅显示确定的键：%1。未显示的不确定的键：%2。</translation>
     </message>
     <message>
         <source>Certain keys (%1) and uncertain ones (%2) are shown together.</source>
@@ -5752,10 +5736,6 @@ Lease %2, in decimal %3</source>
         <translation>文件末尾缺少：%1。</translation>
     </message>
     <message>
-        <source>Pages that cannot be read: %1.</source>
-        <translation>无法读取的页：%1。</translation>
-    </message>
-    <message>
         <source>Bytes were changed, not only lost, so no stored key is certain.</source>
         <translation>字节不只是丢失，还被改动过，因此存储的键都不确定。</translation>
     </message>
@@ -5772,28 +5752,12 @@ Lease %2, in decimal %3</source>
         <translation>最新的变更已丢失，因此最后的修订版本未知。</translation>
     </message>
     <message>
-        <source>Changes found on pages that nothing points to: %1.</source>
-        <translation>在无引用的页中找到的变更：%1。</translation>
-    </message>
-    <message>
         <source>Leases may be missing.</source>
         <translation>租约可能缺失。</translation>
     </message>
     <message>
-        <source>Users and roles may be missing, or whether authentication is on.</source>
-        <translation>用户、角色或认证是否开启的信息可能缺失。</translation>
-    </message>
-    <message>
         <source>Members and alarms may be missing.</source>
         <translation>成员和告警可能缺失。</translation>
-    </message>
-    <message>
-        <source>Requests of the log that are applied in memory, agreed or not: %1. The files are unchanged.</source>
-        <translation>已在内存中应用的日志请求（无论是否已达成共识）：%1。文件未被改动。</translation>
-    </message>
-    <message>
-        <source>Agreed requests of the log that are applied in memory: %1. The files are unchanged.</source>
-        <translation>已在内存中应用的已达成共识的日志请求：%1。文件未被改动。</translation>
     </message>
     <message>
         <source>The last commit is damaged or may be lost, so this may be the state before it.</source>
@@ -5804,28 +5768,60 @@ Lease %2, in decimal %3</source>
         <translation>数据库缺失或为空。</translation>
     </message>
     <message>
-        <source>This is only the database of a member. The write-ahead log beside it may have newer changes.</source>
-        <translation>这只是成员的数据库。它旁边的预写日志可能有更新的更改。</translation>
-    </message>
-    <message>
-        <source>The damaged database is left out.</source>
-        <translation>已略过损坏的数据库。</translation>
-    </message>
-    <message>
-        <source>The file is cut short. If it had a checksum, that is lost.</source>
-        <translation>文件被截断。如果它原有校验和，该校验和已丢失。</translation>
-    </message>
-    <message>
         <source>The database is damaged. Its lost revisions were recovered from the WAL.</source>
         <translation>数据库已损坏。丢失的修订版本已从 WAL 恢复。</translation>
     </message>
     <message>
-        <source>The checksum at the end of this snapshot is cut short, so the file could not be verified, and etcdutl snapshot restore would refuse it without --skip-hash-check.</source>
+        <source>Extra bytes after the checksum: %1. Remove them, or etcdutl snapshot restore refuses the file without --skip-hash-check.</source>
+        <translation>校验和之后的多余字节数：%1。请将其删除，否则不加 --skip-hash-check 时，etcdutl snapshot restore 会拒绝该文件。</translation>
+    </message>
+    <message>
+        <source>The database is truncated.</source>
+        <translation>数据库被截断。</translation>
+    </message>
+    <message>
+        <source>The checksum at the end of this snapshot is truncated, so the file could not be verified, and etcdutl snapshot restore would refuse it without --skip-hash-check.</source>
         <translation>此快照末尾的校验和被截断，因此无法验证该文件；不加 --skip-hash-check 时，etcdutl snapshot restore 会拒绝它。</translation>
     </message>
     <message>
-        <source>Extra bytes after the checksum: %1. Remove them, or etcdutl snapshot restore refuses the file without --skip-hash-check.</source>
-        <translation>校验和之后的多余字节数：%1。请将其删除，否则不加 --skip-hash-check 时，etcdutl snapshot restore 会拒绝该文件。</translation>
+        <source>This is only the database of a member. The WAL beside it may have newer changes.</source>
+        <translation>这只是成员的数据库。它旁边的 WAL 可能有更新的更改。</translation>
+    </message>
+    <message>
+        <source>Only uncertain keys are shown: %1. Certain ones hidden: %2.</source>
+        <translation>仅显示不确定的键：%1。未显示的确定的键：%2。</translation>
+    </message>
+    <message>
+        <source>Only certain keys are shown: %1. Uncertain ones hidden: %2.</source>
+        <translation>仅显示确定的键：%1。未显示的不确定的键：%2。</translation>
+    </message>
+    <message>
+        <source>Unreadable pages: %1.</source>
+        <translation>无法读取的页：%1。</translation>
+    </message>
+    <message>
+        <source>Changes found on unreferenced pages: %1.</source>
+        <translation>在无引用的页中找到的变更：%1。</translation>
+    </message>
+    <message>
+        <source>Users, roles or the authentication status may be missing.</source>
+        <translation>用户、角色或认证状态可能缺失。</translation>
+    </message>
+    <message>
+        <source>The file is truncated. If it had a checksum, that is lost.</source>
+        <translation>文件被截断。如果它原有校验和，该校验和已丢失。</translation>
+    </message>
+    <message>
+        <source>The damaged database is ignored.</source>
+        <translation>已忽略损坏的数据库。</translation>
+    </message>
+    <message>
+        <source>WAL requests applied in memory, committed or not: %1. The files are unchanged.</source>
+        <translation>已在内存中应用的 WAL 请求（无论是否已提交）：%1。文件未被改动。</translation>
+    </message>
+    <message>
+        <source>Committed WAL requests applied in memory: %1. The files are unchanged.</source>
+        <translation>已在内存中应用的已提交 WAL 请求：%1。文件未被改动。</translation>
     </message>
 </context>
 <context>
@@ -5869,22 +5865,6 @@ Lease %2, in decimal %3</source>
         </translation>
     </message>
     <message>
-        <source>These edits are not kept on this computer and will be lost.</source>
-        <translation>这些编辑未保留在本机，将会丢失。</translation>
-    </message>
-    <message>
-        <source>An operation that is stopped now stays half done. Only a copy may be continued later.</source>
-        <translation>现在停止的操作会只完成一部分。只有复制操作以后可能可以继续。</translation>
-    </message>
-    <message>
-        <source>Locks and candidates are released when you close. If that fails, they end with their TTL. Without a TTL, somebody has to remove them.</source>
-        <translation>关闭时会释放锁和候选者。如果释放失败，它们将随 TTL 到期而结束；没有 TTL 的只能由人移除。</translation>
-    </message>
-    <message>
-        <source>A lease that nobody keeps alive expires, and its keys are deleted.</source>
-        <translation>无人保活的租约会过期，其键将被删除。</translation>
-    </message>
-    <message>
         <source>&amp;Discard and Close</source>
         <translation>丢弃并关闭(&amp;D)</translation>
     </message>
@@ -5926,8 +5906,24 @@ Lease %2, in decimal %3</source>
         <translation>正在将键从 %1 复制到 %2</translation>
     </message>
     <message>
-        <source>Closing stops this work, which changes nothing in the cluster. An unfinished export or snapshot leaves no file.</source>
-        <translation>关闭会停止这项工作，它不会更改集群。未完成的导出或快照不会留下文件。</translation>
+        <source>These edits are not saved on this computer and will be lost.</source>
+        <translation>这些编辑未保存在本机，将会丢失。</translation>
+    </message>
+    <message>
+        <source>Stopping an operation now leaves it half done. Only a copy may be resumed later.</source>
+        <translation>现在停止的操作会只完成一部分。只有复制操作以后可能可以继续。</translation>
+    </message>
+    <message>
+        <source>Closing stops these operations, which change nothing in the cluster. An unfinished export or snapshot leaves no file.</source>
+        <translation>关闭会停止这些操作，它们不会更改集群。未完成的导出或快照不会留下文件。</translation>
+    </message>
+    <message>
+        <source>Locks and candidates are released when you close. If that fails, they expire with their TTL. Without a TTL, they must be removed manually.</source>
+        <translation>关闭时会释放锁和候选者。如果释放失败，它们将随 TTL 过期；没有 TTL 的须手动移除。</translation>
+    </message>
+    <message>
+        <source>Without keep-alives, a lease expires and its keys are deleted.</source>
+        <translation>停止保活后，租约会过期，其键将被删除。</translation>
     </message>
 </context>
 <context>
@@ -6002,16 +5998,16 @@ Lease %2, in decimal %3</source>
         </translation>
     </message>
     <message>
-        <source>Apply the file twice: objects may stand before their namespace or their definition.</source>
-        <translation>请应用此文件两次：对象可能排在其命名空间或定义之前。</translation>
+        <source>Helm manages some of the objects. Use kubectl apply --server-side --field-manager=helm, so that Helm 4 can upgrade them.</source>
+        <translation>部分对象由 Helm 管理。请使用 kubectl apply --server-side --field-manager=helm，以便 Helm 4 能够升级它们。</translation>
     </message>
     <message>
-        <source>Made by Kubernetes</source>
+        <source>Created by Kubernetes</source>
         <translation>由 Kubernetes 创建</translation>
     </message>
     <message>
-        <source>Helm manages some of the objects. Use kubectl apply --server-side --field-manager=helm, so that Helm 4 can upgrade them.</source>
-        <translation>部分对象由 Helm 管理。请使用 kubectl apply --server-side --field-manager=helm，以便 Helm 4 能够升级它们。</translation>
+        <source>Apply the file twice: objects may come before their namespace or CRD.</source>
+        <translation>请应用此文件两次：对象可能排在其命名空间或 CRD 之前。</translation>
     </message>
 </context>
 <context>
@@ -6071,22 +6067,8 @@ Lease %2, in decimal %3</source>
         <translation>要输出其对象的命名空间。</translation>
     </message>
     <message>
-        <source>Also prints Events, and the objects that Kubernetes makes again.</source>
-        <translation>同时输出 Event 以及 Kubernetes 会重新创建的对象。</translation>
-    </message>
-    <message>
-        <source>Prints a namespace of Kubernetes for kubectl apply.</source>
-        <translation>输出 Kubernetes 的一个命名空间，供 kubectl apply 使用。</translation>
-    </message>
-    <message>
         <source>The output has the real values of Secrets. Standard error says what was left out.</source>
         <translation>输出包含 Secret 的真实值。标准错误会说明略过了什么。</translation>
-    </message>
-    <message>
-        <source>Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379.
-Exit status: 0, or 2 after an error or if an object has no manifest.</source>
-        <translation>未指定来源时使用 ETCDCTL_ 变量，其次是 127.0.0.1:2379。
-退出状态：0；出错或有对象没有清单时为 2。</translation>
     </message>
     <message>
         <source>No Kubernetes namespace was found at revision %1.</source>
@@ -6107,6 +6089,20 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Omits CustomResourceDefinitions. Use it for a running cluster.</source>
         <translation>省略 CustomResourceDefinition。用于正在运行的集群。</translation>
+    </message>
+    <message>
+        <source>Also prints Events, and the objects that Kubernetes recreates.</source>
+        <translation>同时输出 Event 以及 Kubernetes 会重新创建的对象。</translation>
+    </message>
+    <message>
+        <source>Prints a Kubernetes namespace for kubectl apply.</source>
+        <translation>输出 Kubernetes 的一个命名空间，供 kubectl apply 使用。</translation>
+    </message>
+    <message>
+        <source>The default source is the ETCDCTL_ variables, then 127.0.0.1:2379.
+Exit status: 0, or 2 after an error or if an object has no manifest.</source>
+        <translation>未指定来源时使用 ETCDCTL_ 变量，其次是 127.0.0.1:2379。
+退出状态：0；出错或有对象没有清单时为 2。</translation>
     </message>
 </context>
 <context>
@@ -6143,18 +6139,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>%1: %2</source>
         <comment>a label, its value</comment>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Nothing is wrong with these files.</source>
-        <translation>这些文件没有问题。</translation>
-    </message>
-    <message>
-        <source>If the member does not start, look elsewhere: at its flags, certificates, disk or peers. etcd&apos;s own log tells more.</source>
-        <translation>如果该成员无法启动，请检查其他方面：参数、证书、磁盘或对等成员。etcd 自己的日志会提供更多信息。</translation>
-    </message>
-    <message>
-        <source>A member is running on these files. This is how they were when they were opened.</source>
-        <translation>有成员正在这些文件上运行。显示的是打开时的状态。</translation>
     </message>
     <message>
         <source>The database cannot be read</source>
@@ -6195,36 +6179,12 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>已检查每一页</translation>
     </message>
     <message>
-        <source>The log cannot be read</source>
-        <translation>无法读取日志</translation>
-    </message>
-    <message>
-        <source>There is no log</source>
-        <translation>没有日志</translation>
-    </message>
-    <message>
-        <source>The log is incomplete</source>
-        <translation>日志不完整</translation>
-    </message>
-    <message>
-        <source>The log is intact</source>
-        <translation>日志完好</translation>
-    </message>
-    <message>
         <source>Entries %1 to %2</source>
         <translation>条目 %1 至 %2</translation>
     </message>
     <message>
-        <source>every checksum fits</source>
-        <translation>所有校验和均正确</translation>
-    </message>
-    <message>
         <source>The last record is torn</source>
         <translation>最后一条记录不完整</translation>
-    </message>
-    <message>
-        <source>The log breaks at entry %1</source>
-        <translation>日志在条目 %1 处中断</translation>
     </message>
     <message>
         <source>All entries before it can be read</source>
@@ -6235,10 +6195,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <comment>a size</comment>
         <translation>%1 已损坏</translation>
     </message>
-    <message>
-        <source>The log may be incomplete</source>
-        <translation>日志可能不完整</translation>
-    </message>
     <message numerus="yes">
         <source>%n file(s)</source>
         <translation>
@@ -6246,20 +6202,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         </translation>
     </message>
     <message>
-        <source>What can be saved</source>
-        <translation>可以保存的内容</translation>
-    </message>
-    <message>
         <source>No keys</source>
         <translation>没有键</translation>
-    </message>
-    <message>
-        <source>Single values may be in the log</source>
-        <translation>日志中可能有个别值</translation>
-    </message>
-    <message>
-        <source>From the log alone</source>
-        <translation>仅来自日志</translation>
     </message>
     <message>
         <source>The database</source>
@@ -6298,16 +6242,68 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         </translation>
     </message>
     <message>
-        <source>It is left out</source>
-        <translation>已略过</translation>
-    </message>
-    <message>
         <source>without the newer entries</source>
         <translation>不含较新的条目</translation>
     </message>
     <message>
-        <source>the log may give more</source>
-        <translation>日志可能提供更多</translation>
+        <source>No problems found in these files.</source>
+        <translation>未在这些文件中发现问题。</translation>
+    </message>
+    <message>
+        <source>If the member does not start, check its flags, certificates, disk, peers and etcd log.</source>
+        <translation>如果该成员无法启动，请检查其参数、证书、磁盘、对等成员和 etcd 日志。</translation>
+    </message>
+    <message>
+        <source>A member is running on these files. They are shown as they were when opened.</source>
+        <translation>有成员正在这些文件上运行。显示的是打开时的状态。</translation>
+    </message>
+    <message>
+        <source>It is ignored</source>
+        <translation>已忽略</translation>
+    </message>
+    <message>
+        <source>The WAL cannot be read</source>
+        <translation>无法读取 WAL</translation>
+    </message>
+    <message>
+        <source>There is no WAL</source>
+        <translation>没有 WAL</translation>
+    </message>
+    <message>
+        <source>The WAL is incomplete</source>
+        <translation>WAL 不完整</translation>
+    </message>
+    <message>
+        <source>The WAL is intact</source>
+        <translation>WAL 完好</translation>
+    </message>
+    <message>
+        <source>all checksums match</source>
+        <translation>所有校验和均正确</translation>
+    </message>
+    <message>
+        <source>The WAL breaks at entry %1</source>
+        <translation>WAL 在条目 %1 处中断</translation>
+    </message>
+    <message>
+        <source>The WAL may be incomplete</source>
+        <translation>WAL 可能不完整</translation>
+    </message>
+    <message>
+        <source>Recoverable data</source>
+        <translation>可恢复的数据</translation>
+    </message>
+    <message>
+        <source>Individual values may be in the WAL</source>
+        <translation>WAL 中可能有个别值</translation>
+    </message>
+    <message>
+        <source>From the WAL only</source>
+        <translation>仅来自 WAL</translation>
+    </message>
+    <message>
+        <source>the WAL may have more</source>
+        <translation>WAL 中可能还有更多</translation>
     </message>
 </context>
 <context>
@@ -6330,14 +6326,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>%1%</translation>
     </message>
     <message>
-        <source>Entries behind the leader</source>
-        <translation>落后 Leader 的条目数</translation>
-    </message>
-    <message>
-        <source>Database file</source>
-        <translation>数据库文件</translation>
-    </message>
-    <message>
         <source>In use</source>
         <translation>已用</translation>
     </message>
@@ -6346,62 +6334,16 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>配额</translation>
     </message>
     <message>
-        <source>Calls per second</source>
-        <translation>每秒调用数</translation>
-    </message>
-    <message>
-        <source>Failed calls</source>
-        <translation>失败的调用</translation>
-    </message>
-    <message>
-        <source>Open watches and keep-alives</source>
-        <translation>活动的监听和保活</translation>
-    </message>
-    <message>
-        <source>Commit to database, p99</source>
-        <translation>数据库提交，p99</translation>
-    </message>
-    <message>
-        <source>Between members, p99</source>
-        <translation>成员间延迟，p99</translation>
-    </message>
-    <message>
         <source>Leader changes since start</source>
         <translation>启动以来 Leader 切换次数</translation>
-    </message>
-    <message>
-        <source>Proposals committed per second</source>
-        <translation>每秒提交的提案数</translation>
-    </message>
-    <message>
-        <source>Applied per second</source>
-        <translation>每秒应用数</translation>
     </message>
     <message>
         <source>Proposals pending</source>
         <translation>待处理提案</translation>
     </message>
     <message>
-        <source>Failed per second</source>
-        <translation>每秒失败数</translation>
-    </message>
-    <message>
         <source>Memory</source>
         <translation>内存</translation>
-    </message>
-    <message>
-        <source>Traffic to clients</source>
-        <translation>发往客户端的流量</translation>
-    </message>
-    <message>
-        <source>From clients</source>
-        <translation>来自客户端</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n voter(s), %1 known to run, %2 needed.</source>
-        <translation>
-            <numerusform>%n 个投票成员，已知 %1 个在运行，需要 %2 个。</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1 No member may fail.</source>
@@ -6426,10 +6368,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>版本</translation>
     </message>
     <message>
-        <source>Database</source>
-        <translation>数据库</translation>
-    </message>
-    <message>
         <source>Learner</source>
         <translation>Learner</translation>
     </message>
@@ -6446,18 +6384,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>投票成员</translation>
     </message>
     <message>
-        <source>asking…</source>
-        <translation>正在查询…</translation>
-    </message>
-    <message>
-        <source>status not allowed</source>
-        <translation>无权查看状态</translation>
-    </message>
-    <message>
-        <source>not reachable here</source>
-        <translation>本机无法访问</translation>
-    </message>
-    <message>
         <source>for %1</source>
         <translation>已持续 %1</translation>
     </message>
@@ -6468,10 +6394,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>%1 in use</source>
         <translation>已用 %1</translation>
-    </message>
-    <message>
-        <source>file %1</source>
-        <translation>文件 %1</translation>
     </message>
     <message>
         <source>quota %1</source>
@@ -6490,10 +6412,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>无法通过 %1 访问</translation>
     </message>
     <message>
-        <source>has %1 % of the log</source>
-        <translation>已同步日志的 %1%</translation>
-    </message>
-    <message>
         <source>ID</source>
         <translation>ID</translation>
     </message>
@@ -6506,32 +6424,12 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>上次尝试</translation>
     </message>
     <message>
-        <source>Asked at</source>
-        <translation>查询地址</translation>
-    </message>
-    <message>
-        <source>Advertised client address</source>
-        <translation>通告的客户端地址</translation>
-    </message>
-    <message>
         <source>%1 (not reachable from here)</source>
         <translation>%1（本机无法访问）</translation>
     </message>
     <message>
-        <source>Peer address</source>
-        <translation>对等地址</translation>
-    </message>
-    <message>
-        <source>Last answer</source>
-        <translation>上次响应</translation>
-    </message>
-    <message>
         <source>Cluster ID</source>
         <translation>集群 ID</translation>
-    </message>
-    <message>
-        <source>Its leader</source>
-        <translation>它认定的 Leader</translation>
     </message>
     <message>
         <source>none</source>
@@ -6574,16 +6472,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>Learner %1 太满，而 Learner 无法进行碎片整理。请先将其提升或移除。</translation>
     </message>
     <message>
-        <source>Not running: %1. To protect its quorum, the cluster may refuse this change. Start what is missing first, or remove it if it is gone for good.</source>
-        <translation>未运行：%1。为保护法定人数，集群可能拒绝此变更。请先启动缺失的成员；如果它已永久丢失，请先将其移除。</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>，</translation>
-    </message>
-    <message>
-        <source>%1 That is no quorum, so nothing can be written unless more run.</source>
-        <translation>%1 未达到法定人数，除非有更多成员运行，否则无法写入。</translation>
     </message>
     <message>
         <source>Role unknown</source>
@@ -6598,24 +6488,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>%1，主体“%2”</translation>
     </message>
     <message>
-        <source>Intermediate authority expires</source>
-        <translation>中间 CA 到期</translation>
-    </message>
-    <message>
-        <source>Root authority expires</source>
-        <translation>根 CA 到期</translation>
-    </message>
-    <message>
-        <source>Unused authority expires</source>
-        <translation>未使用的 CA 到期</translation>
-    </message>
-    <message>
         <source>Your certificate expires</source>
         <translation>你的证书到期</translation>
-    </message>
-    <message>
-        <source>Its authority expires</source>
-        <translation>其 CA 到期</translation>
     </message>
     <message>
         <source>Status</source>
@@ -6627,7 +6501,7 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     </message>
     <message>
         <source>Different cluster</source>
-        <translation>另一个集群</translation>
+        <translation>属于另一个集群</translation>
     </message>
     <message>
         <source>Cluster ID mismatch</source>
@@ -6635,7 +6509,7 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     </message>
     <message>
         <source>Unreachable</source>
-        <translation>不可达</translation>
+        <translation>无法访问</translation>
     </message>
     <message>
         <source>No leader</source>
@@ -6654,16 +6528,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>未检查</translation>
     </message>
     <message>
-        <source>answers in %1</source>
-        <translation>响应用时 %1</translation>
-    </message>
-    <message>
         <source>%1 behind</source>
         <translation>落后 %1</translation>
-    </message>
-    <message>
-        <source>Round trip from here</source>
-        <translation>本机往返时间</translation>
     </message>
     <message>
         <source>%1 from here</source>
@@ -6672,6 +6538,132 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>This time includes your connection to the cluster, which takes at least %1.</source>
         <translation>此时间包含您到集群的连接耗时，至少为 %1。</translation>
+    </message>
+    <message>
+        <source>Client RTT</source>
+        <translation>客户端 RTT</translation>
+    </message>
+    <message>
+        <source>Raft entries behind leader</source>
+        <translation>落后 Leader 的 Raft 条目数</translation>
+    </message>
+    <message>
+        <source>DB size</source>
+        <translation>数据库大小</translation>
+    </message>
+    <message>
+        <source>RPC rate</source>
+        <translation>RPC 速率</translation>
+    </message>
+    <message>
+        <source>RPC errors</source>
+        <translation>RPC 错误</translation>
+    </message>
+    <message>
+        <source>Active streams</source>
+        <translation>活动流</translation>
+    </message>
+    <message>
+        <source>Backend commit p99</source>
+        <translation>后端提交 p99</translation>
+    </message>
+    <message>
+        <source>Peer RTT p99</source>
+        <translation>Peer RTT p99</translation>
+    </message>
+    <message>
+        <source>Proposal commit rate</source>
+        <translation>提案提交速率</translation>
+    </message>
+    <message>
+        <source>Apply rate</source>
+        <translation>应用速率</translation>
+    </message>
+    <message>
+        <source>Failure rate</source>
+        <translation>失败速率</translation>
+    </message>
+    <message>
+        <source>Client traffic out</source>
+        <translation>客户端出站流量</translation>
+    </message>
+    <message>
+        <source>Traffic in</source>
+        <translation>入站流量</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n voting member(s), %1 up, quorum is %2.</source>
+        <translation>
+            <numerusform>%n 个投票成员，已知 %1 个在运行，需要 %2 个。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 Without quorum, writes fail until more members are up.</source>
+        <translation>%1 未达到法定人数，除非有更多成员运行，否则无法写入。</translation>
+    </message>
+    <message>
+        <source>Down: %1. To protect quorum, the cluster may reject this change. Start the missing members first, or remove them if they are permanently lost.</source>
+        <translation>未运行：%1。为保护法定人数，集群可能拒绝此变更。请先启动缺失的成员；如果它已永久丢失，请先将其移除。</translation>
+    </message>
+    <message>
+        <source>checking…</source>
+        <translation>正在检查…</translation>
+    </message>
+    <message>
+        <source>permission denied</source>
+        <translation>权限不足</translation>
+    </message>
+    <message>
+        <source>unreachable from here</source>
+        <translation>本机无法访问</translation>
+    </message>
+    <message>
+        <source>responds in %1</source>
+        <translation>响应用时 %1</translation>
+    </message>
+    <message>
+        <source>total %1</source>
+        <translation>共 %1</translation>
+    </message>
+    <message>
+        <source>%1 % replicated</source>
+        <translation>已复制 %1%</translation>
+    </message>
+    <message>
+        <source>Intermediate CA expires</source>
+        <translation>中间 CA 到期</translation>
+    </message>
+    <message>
+        <source>Root CA expires</source>
+        <translation>根 CA 到期</translation>
+    </message>
+    <message>
+        <source>Unused CA expires</source>
+        <translation>未使用的 CA 到期</translation>
+    </message>
+    <message>
+        <source>Its CA expires</source>
+        <translation>其 CA 到期</translation>
+    </message>
+    <message>
+        <source>Endpoint</source>
+        <translation>端点</translation>
+    </message>
+    <message>
+        <source>Advertised client URL</source>
+        <translation>通告的客户端 URL</translation>
+    </message>
+    <message>
+        <source>Peer URL</source>
+        <translation>Peer URL</translation>
+    </message>
+    <message>
+        <source>Last response</source>
+        <translation>上次响应</translation>
+    </message>
+    <message>
+        <source>Reported leader</source>
+        <translation>报告的 Leader</translation>
     </message>
 </context>
 <context>
@@ -6693,24 +6685,20 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>空闲时转为只读(&amp;I)</translation>
     </message>
     <message>
-        <source>History, &amp;Watch and Compare</source>
-        <translation>历史、监听与比较(&amp;W)</translation>
-    </message>
-    <message>
-        <source>&amp;Files and Transfer</source>
-        <translation>文件与传输(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Folders and &amp;Loading</source>
-        <translation>文件夹与加载(&amp;L)</translation>
-    </message>
-    <message>
         <source>E&amp;ditor</source>
         <translation>编辑器(&amp;D)</translation>
     </message>
     <message>
-        <source>Open Keys</source>
-        <translation>打开的键</translation>
+        <source>&amp;Inspect</source>
+        <translation>查看(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Import and E&amp;xport</source>
+        <translation>导入和导出(&amp;X)</translation>
+    </message>
+    <message>
+        <source>Fo&amp;lders</source>
+        <translation>文件夹(&amp;L)</translation>
     </message>
 </context>
 <context>
@@ -6744,26 +6732,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>使用所选文件的 API 服务器不再加密此资源。这些对象是在那之前写入的。</translation>
     </message>
     <message>
-        <source>the file cannot read them</source>
-        <translation>该文件无法读取它们</translation>
-    </message>
-    <message>
-        <source>An API server with the chosen file cannot read these objects, and its lists of them fail.</source>
-        <translation>使用所选文件的 API 服务器无法读取这些对象，列出它们的请求会失败。</translation>
-    </message>
-    <message>
-        <source>This resource is stored in more than one way, so some objects were not written again after a change of keys.</source>
-        <translation>此资源有不止一种存储方式，说明更换密钥后有些对象没有重新写入。</translation>
-    </message>
-    <message>
-        <source>The chosen file does not tell how these objects are written now.</source>
-        <translation>所选文件没有说明这些对象当前如何写入。</translation>
-    </message>
-    <message>
-        <source>The EncryptionConfiguration tells which key is written now.</source>
-        <translation>EncryptionConfiguration 会说明当前用哪个密钥写入。</translation>
-    </message>
-    <message>
         <source>Anyone who can read etcd or a snapshot can read these objects.</source>
         <translation>任何能读取 etcd 或快照的人都能读取这些对象。</translation>
     </message>
@@ -6772,16 +6740,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>只有密钥管理服务能解密它们，因此未作检查。</translation>
     </message>
     <message>
-        <source>Make sure that all API servers run with the same file. Then write all objects of this resource again, and check again.</source>
-        <translation>请确保所有 API 服务器都使用同一个文件运行。然后重新写入此资源的所有对象，并再次检查。</translation>
-    </message>
-    <message>
         <source>Remove a provider or a key from the file only when no object needs it any more.</source>
         <translation>只有在不再有对象需要时，才能从文件中移除提供程序或密钥。</translation>
-    </message>
-    <message>
-        <source>No object needs this key.</source>
-        <translation>没有对象需要此密钥。</translation>
     </message>
     <message>
         <source>The chosen file has this key, but no object is encrypted with it, and nothing is written with it.</source>
@@ -6804,28 +6764,12 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>无法解码</translation>
     </message>
     <message>
-        <source>Kind and folder disagree</source>
-        <translation>类型与文件夹不符</translation>
-    </message>
-    <message>
         <source>Invalid quantity</source>
         <translation>无效的数量</translation>
     </message>
     <message>
         <source>Cannot be decrypted</source>
         <translation>无法解密</translation>
-    </message>
-    <message>
-        <source>Name and key disagree</source>
-        <translation>名称与键不符</translation>
-    </message>
-    <message>
-        <source>Stuck in deletion</source>
-        <translation>删除卡住</translation>
-    </message>
-    <message>
-        <source>Namespace is gone</source>
-        <translation>命名空间已不存在</translation>
     </message>
     <message numerus="yes">
         <source>%1 object(s)</source>
@@ -6848,10 +6792,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>An API server cannot read this object. Every list of %1 that includes it fails, for kubectl and for controllers.</source>
         <translation>API 服务器无法读取此对象。无论对 kubectl 还是控制器，包含它的 %1 列表请求都会失败。</translation>
-    </message>
-    <message>
-        <source>A snapshot does not tell when it was taken. The deletion may have been under way then, and have ended since.</source>
-        <translation>快照不记录其创建时间。删除当时可能正在进行，之后已经完成。</translation>
     </message>
     <message>
         <source>A snapshot cannot be changed. If the cluster has this problem too, do the following there.</source>
@@ -6909,10 +6849,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>%1 能解密其他对象，却不能解密此对象。该值已损坏，或是从另一个 etcd 键复制而来。</translation>
     </message>
     <message>
-        <source>If the key was renamed, give it its former name back. If it is a copy, delete it. If it is damaged, restore an older version, or delete it and create the object again.</source>
-        <translation>如果该键被重命名过，请改回原名。如果它是副本，请删除。如果已损坏，请恢复较旧的版本，或删除后重新创建对象。</translation>
-    </message>
-    <message>
         <source>%1 decrypts no object of this resource. The file probably has another key of the same name. Otherwise the value is damaged, or it was copied from another etcd key.</source>
         <translation>%1 无法解密此资源的任何对象。文件中很可能是另一个同名密钥。否则就是该值已损坏，或是从另一个 etcd 键复制而来。</translation>
     </message>
@@ -6925,14 +6861,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>该对象没有名称。</translation>
     </message>
     <message>
-        <source>The object calls itself %1.</source>
-        <translation>该对象自身的名称是 %1。</translation>
-    </message>
-    <message>
-        <source>An API server believes the name in the object, not the key. Watchers take this key for the object of that name, and deleting it tells them that the other object is gone.</source>
-        <translation>API 服务器以对象中的名称为准，而不是键。监听方会把此键当作同名的那个对象，删除此键会让它们以为那个对象已被删除。</translation>
-    </message>
-    <message>
         <source>Stop the API servers. If %1 exists, this key is a copy: delete it. Otherwise rename it to that key. Then start the API servers again.</source>
         <translation>停止 API 服务器。如果 %1 存在，此键就是副本，请删除它；否则将它重命名为那个键。然后重新启动 API 服务器。</translation>
     </message>
@@ -6943,14 +6871,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Look at the history first. If an edit has changed the name, restore the version before it instead.</source>
         <translation>请先查看历史。如果名称是被某次编辑改掉的，请改为恢复那之前的版本。</translation>
-    </message>
-    <message>
-        <source>No finalizer holds it.</source>
-        <translation>没有终结器阻止删除。</translation>
-    </message>
-    <message>
-        <source>Finalizers hold it: %1</source>
-        <translation>终结器阻止删除：%1</translation>
     </message>
     <message>
         <source>, </source>
@@ -6969,16 +6889,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>查明每个终结器对应的控制器为何没有完成。如果该控制器已永久消失，请移除终结器。</translation>
     </message>
     <message>
-        <source>Removing finalizers skips their clean-up. Volumes, load balancers and other things outside of the cluster may be left behind.</source>
-        <translation>移除终结器会跳过它们的清理工作。卷、负载均衡器等集群外的资源可能会遗留下来。</translation>
-    </message>
-    <message>
         <source>The node has not confirmed that the Pod has stopped. Bring its kubelet back. If the node is gone for good, force the deletion.</source>
         <translation>节点尚未确认 Pod 已停止。请恢复其 kubelet。如果节点已永久消失，请强制删除。</translation>
-    </message>
-    <message>
-        <source>If the node still runs, the Pod may go on running beside its replacement.</source>
-        <translation>如果节点仍在运行，该 Pod 可能会与替代它的 Pod 同时运行。</translation>
     </message>
     <message>
         <source>Delete it again.</source>
@@ -6989,20 +6901,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>无法在该命名空间中创建任何内容，其名称也无法再次使用。</translation>
     </message>
     <message>
-        <source>No object is left in it. “kubectl describe namespace” tells what Kubernetes waits for, usually an API service that does not answer. If that cannot be mended, remove the finalizers.</source>
-        <translation>其中已没有对象。“kubectl describe namespace”会说明 Kubernetes 在等待什么，通常是某个不响应的 API 服务。如果无法修复，请移除终结器。</translation>
-    </message>
-    <message>
-        <source>Deal with the objects that are left in it first. Those that are stuck have rows of their own. Then the namespace goes by itself. This command tells what Kubernetes waits for.</source>
-        <translation>请先处理其中剩余的对象。卡住的对象各有单独的一行。之后命名空间会自行消失。此命令会说明 Kubernetes 在等待什么。</translation>
-    </message>
-    <message>
         <source>Do not remove the finalizers of the namespace now. Its objects would stay behind.</source>
         <translation>现在不要移除命名空间的终结器，否则其中的对象会遗留下来。</translation>
-    </message>
-    <message>
-        <source>Left in it: %1</source>
-        <translation>其中剩余：%1</translation>
     </message>
     <message>
         <source>Its objects still appear in lists of all namespaces, and controllers may act on them. They cannot be changed.</source>
@@ -7019,14 +6919,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>current key</source>
         <translation>当前密钥</translation>
-    </message>
-    <message>
-        <source>the file does not encrypt them</source>
-        <translation>该文件不加密它们</translation>
-    </message>
-    <message>
-        <source>outdated: to be written again</source>
-        <translation>已过时：请重新写入</translation>
     </message>
     <message>
         <source>Check again later. A deletion counts as stuck when it is %1 minutes overdue.</source>
@@ -7065,10 +6957,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>请更正该文件，不要移除任何密钥。重启 API 服务器之前，请在此重新选择它。</translation>
     </message>
     <message>
-        <source>Stored in a removed version</source>
-        <translation>以已移除的版本存储</translation>
-    </message>
-    <message>
         <source>The file has several keys named %1. The one that decrypts this object is listed for another resource.</source>
         <translation>文件中有多个名为 %1 的密钥。能解密此对象的那个列在另一个资源下。</translation>
     </message>
@@ -7096,6 +6984,106 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Rewrite all objects with this command on an older release that stores a newer version. If that is not possible, copy the object as a manifest, delete it, and create it in a current version.</source>
         <translation>请在以较新 API 版本存储的旧版 Kubernetes 上用此命令重写所有对象。如果无法做到，请将对象复制为清单，删除它，再以当前版本创建。</translation>
     </message>
+    <message>
+        <source>not encrypted by this configuration</source>
+        <translation>此配置不加密</translation>
+    </message>
+    <message>
+        <source>outdated: needs a rewrite</source>
+        <translation>已过时：请重新写入</translation>
+    </message>
+    <message>
+        <source>unreadable with this configuration</source>
+        <translation>此配置无法读取</translation>
+    </message>
+    <message>
+        <source>An API server with the chosen file cannot read these objects, so listing them fails.</source>
+        <translation>使用所选文件的 API 服务器无法读取这些对象，列出它们的请求会失败。</translation>
+    </message>
+    <message>
+        <source>This resource is stored in more than one way, so some objects were not rewritten after a key rotation.</source>
+        <translation>此资源有不止一种存储方式，说明密钥轮换后有些对象没有重写。</translation>
+    </message>
+    <message>
+        <source>The chosen file does not specify how these objects are written now.</source>
+        <translation>所选文件没有说明这些对象当前如何写入。</translation>
+    </message>
+    <message>
+        <source>The EncryptionConfiguration specifies the current write key.</source>
+        <translation>EncryptionConfiguration 指定当前用于写入的密钥。</translation>
+    </message>
+    <message>
+        <source>Make sure that all API servers use the same file. Then rewrite all objects of this resource and check again.</source>
+        <translation>请确保所有 API 服务器都使用同一个文件运行。然后重新写入此资源的所有对象，并再次检查。</translation>
+    </message>
+    <message>
+        <source>No object uses this key.</source>
+        <translation>没有对象使用此密钥。</translation>
+    </message>
+    <message>
+        <source>Kind does not match folder</source>
+        <translation>类型与文件夹不符</translation>
+    </message>
+    <message>
+        <source>Stored in a removed API version</source>
+        <translation>以已移除的 API 版本存储</translation>
+    </message>
+    <message>
+        <source>Name does not match key</source>
+        <translation>名称与键不符</translation>
+    </message>
+    <message>
+        <source>Stuck terminating</source>
+        <translation>卡在 Terminating</translation>
+    </message>
+    <message>
+        <source>Missing namespace</source>
+        <translation>命名空间缺失</translation>
+    </message>
+    <message>
+        <source>A snapshot does not record when it was taken, so the deletion may have finished since.</source>
+        <translation>快照不记录其创建时间，因此删除可能已经完成。</translation>
+    </message>
+    <message>
+        <source>If the key was renamed, rename it back. If it is a copy, delete it. If it is damaged, restore an older version, or delete it and recreate the object.</source>
+        <translation>如果该键被重命名过，请改回原名。如果它是副本，请删除。如果已损坏，请恢复较旧的版本，或删除后重新创建对象。</translation>
+    </message>
+    <message>
+        <source>The object is named %1.</source>
+        <translation>该对象自身的名称是 %1。</translation>
+    </message>
+    <message>
+        <source>An API server uses the name in the object, not the key. Watchers treat this key as the object of that name, so deleting it tells them that the other object is gone.</source>
+        <translation>API 服务器以对象中的名称为准，而不是键。监听方会把此键当作同名的那个对象，删除此键会让它们以为那个对象已被删除。</translation>
+    </message>
+    <message>
+        <source>It has no finalizers.</source>
+        <translation>它没有 Finalizer。</translation>
+    </message>
+    <message>
+        <source>Blocked by finalizers: %1</source>
+        <translation>被 Finalizer 阻塞：%1</translation>
+    </message>
+    <message>
+        <source>Removing finalizers skips their cleanup. Volumes, load balancers and other external resources may be left behind.</source>
+        <translation>移除终结器会跳过它们的清理工作。卷、负载均衡器等集群外的资源可能会遗留下来。</translation>
+    </message>
+    <message>
+        <source>If the node is still running, the Pod may keep running alongside its replacement.</source>
+        <translation>如果节点仍在运行，该 Pod 可能会与替代它的 Pod 同时运行。</translation>
+    </message>
+    <message>
+        <source>It has no objects left. “kubectl describe namespace” shows what Kubernetes is waiting for, usually an unavailable APIService. If that cannot be fixed, remove the finalizers.</source>
+        <translation>其中已没有对象。“kubectl describe namespace”会说明 Kubernetes 在等待什么，通常是某个不响应的 API 服务。如果无法修复，请移除终结器。</translation>
+    </message>
+    <message>
+        <source>Resolve its remaining objects first; stuck ones are listed separately. The namespace is then deleted automatically. This command shows what Kubernetes is waiting for.</source>
+        <translation>请先处理其中剩余的对象。卡住的对象各有单独的一行。之后命名空间会自行消失。此命令会说明 Kubernetes 在等待什么。</translation>
+    </message>
+    <message>
+        <source>Remaining: %1</source>
+        <translation>剩余：%1</translation>
+    </message>
 </context>
 <context>
     <name>ObjectText</name>
@@ -7107,10 +7095,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Decrypted with %1.</source>
         <translation>已用 %1 解密。</translation>
-    </message>
-    <message>
-        <source>Kubernetes %1 does not have this kind, so only its metadata has names. The other fields are shown by number.</source>
-        <translation>Kubernetes %1 没有此类型，因此只有元数据有名称。其他字段按编号显示。</translation>
     </message>
     <message numerus="yes">
         <source>%Ln field(s) newer than Kubernetes %1, shown by number: %2</source>
@@ -7124,19 +7108,23 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>The API server cannot read this object (%1). Listing its kind fails until it is mended or deleted.</source>
+        <source>This kind is unknown to Kubernetes %1, so fields outside metadata are shown by number.</source>
+        <translation>Kubernetes %1 没有此 Kind，metadata 之外的字段按编号显示。</translation>
+    </message>
+    <message>
+        <source>The API server cannot read this object (%1). Listing its kind fails until it is fixed or deleted.</source>
         <translation>API 服务器无法读取此对象（%1）。在修复或删除它之前，无法列出此类型的对象。</translation>
     </message>
     <message>
-        <source>This edit is refused: the API server could no longer read the object, and listing its kind would fail (%1).</source>
+        <source>Edit refused: the API server could no longer read the object, and listing its kind would fail (%1).</source>
         <translation>此编辑被拒绝：API 服务器将无法再读取该对象，也无法列出此类型的对象（%1）。</translation>
     </message>
     <message>
-        <source>This write bypasses the Kubernetes API server. Nothing validates it, and controllers act on it. kubectl is the safe way.</source>
-        <translation>此写入会绕过 Kubernetes API 服务器。它不经任何校验，控制器却会据此行动。使用 kubectl 才安全。</translation>
+        <source>This write bypasses the Kubernetes API server: nothing validates it, and controllers act on it. Prefer kubectl.</source>
+        <translation>此写入会绕过 Kubernetes API 服务器：它不经校验，控制器却会据此行动。建议使用 kubectl。</translation>
     </message>
     <message>
-        <source>This write mends an object that the Kubernetes API server cannot read. It bypasses that server, so nothing validates it, and controllers act on it.</source>
+        <source>This write repairs an object that the Kubernetes API server cannot read. It bypasses that server, so nothing validates it, and controllers act on it.</source>
         <translation>此次写入会修复一个 Kubernetes API 服务器无法读取的对象。它绕过该服务器，因此不会经过校验，控制器会据此采取行动。</translation>
     </message>
 </context>
@@ -7157,10 +7145,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>not signed in</source>
         <translation>未登录</translation>
-    </message>
-    <message>
-        <source>no permission</source>
-        <translation>无权限</translation>
     </message>
     <message>
         <source>not found</source>
@@ -7195,10 +7179,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>过大</translation>
     </message>
     <message>
-        <source>invalid answer</source>
-        <translation>响应无效</translation>
-    </message>
-    <message>
         <source>blocked: read-only</source>
         <translation>已拦截：只读</translation>
     </message>
@@ -7213,10 +7193,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>not sent</source>
         <translation>未发送</translation>
-    </message>
-    <message>
-        <source>may have been sent, no answer</source>
-        <translation>可能已发送，无响应</translation>
     </message>
     <message>
         <source>answered by the server</source>
@@ -7245,10 +7221,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>running</source>
         <translation>进行中</translation>
-    </message>
-    <message>
-        <source>cancelled</source>
-        <translation>已取消</translation>
     </message>
     <message>
         <source>compare failed</source>
@@ -7319,6 +7291,22 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>This repeats the write without its comparisons.</source>
         <translation>此命令会重复该写入，但不带比较条件。</translation>
     </message>
+    <message>
+        <source>permission denied</source>
+        <translation>权限不足</translation>
+    </message>
+    <message>
+        <source>invalid response</source>
+        <translation>响应无效</translation>
+    </message>
+    <message>
+        <source>may have been sent, no response</source>
+        <translation>可能已发送，无响应</translation>
+    </message>
+    <message>
+        <source>canceled</source>
+        <translation>已取消</translation>
+    </message>
 </context>
 <context>
     <name>PlanText</name>
@@ -7339,32 +7327,12 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>步骤</translation>
     </message>
     <message>
-        <source>Discard the history before revision %1</source>
-        <translation>丢弃修订版本 %1 之前的历史</translation>
-    </message>
-    <message>
-        <source>Wait until the members have removed it</source>
-        <translation>等待各成员删除完毕</translation>
-    </message>
-    <message>
-        <source>Defragment %1, the leader</source>
-        <translation>对 %1（Leader）做碎片整理</translation>
-    </message>
-    <message>
         <source>Defragment %1</source>
         <translation>对 %1 做碎片整理</translation>
     </message>
     <message>
         <source>Check that all are below 90 % of their quota</source>
         <translation>确认所有成员都低于配额的 90%</translation>
-    </message>
-    <message>
-        <source>Disarm the alarm NOSPACE</source>
-        <translation>解除 NOSPACE 告警</translation>
-    </message>
-    <message>
-        <source>Try a write: grant a lease and revoke it</source>
-        <translation>尝试写入：创建一个租约再吊销</translation>
     </message>
     <message>
         <source>Checking health, %1</source>
@@ -7383,10 +7351,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>完成</translation>
     </message>
     <message>
-        <source>Quota not known</source>
-        <translation>配额未知</translation>
-    </message>
-    <message>
         <source>Outcome unknown</source>
         <translation>结果未知</translation>
     </message>
@@ -7397,10 +7361,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>%1 is the fullest, at %2 %</source>
         <translation>%1 占用最高，达 %2%</translation>
-    </message>
-    <message>
-        <source>file %1, in use %2</source>
-        <translation>文件 %1，已用 %2</translation>
     </message>
     <message>
         <source>Waiting</source>
@@ -7417,6 +7377,34 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>%1 is skipped because it is unreachable. It is not defragmented, so it can raise the alarm again when it returns. Repeat these steps then, or replace the member.</source>
         <translation>%1 无法访问，因此被跳过。它未经碎片整理，恢复后可能再次触发告警。届时请重复这些步骤，或替换该成员。</translation>
+    </message>
+    <message>
+        <source>Compact to revision %1</source>
+        <translation>压缩到修订版本 %1</translation>
+    </message>
+    <message>
+        <source>Wait for physical compaction</source>
+        <translation>等待物理压缩完成</translation>
+    </message>
+    <message>
+        <source>Defragment %1 (leader)</source>
+        <translation>对 %1（Leader）做碎片整理</translation>
+    </message>
+    <message>
+        <source>Disarm the NOSPACE alarm</source>
+        <translation>解除 NOSPACE 告警</translation>
+    </message>
+    <message>
+        <source>Test a write: grant and revoke a lease</source>
+        <translation>尝试写入：创建一个租约再吊销</translation>
+    </message>
+    <message>
+        <source>Quota unknown</source>
+        <translation>配额未知</translation>
+    </message>
+    <message>
+        <source>DB size %1, in use %2</source>
+        <translation>数据库大小 %1，已用 %2</translation>
     </message>
 </context>
 <context>
@@ -7665,20 +7653,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>键的版本</translation>
     </message>
     <message>
-        <source>the revision of creation</source>
-        <translation>创建时的修订版本</translation>
-    </message>
-    <message>
-        <source>the revision of the last change</source>
-        <translation>最后修改的修订版本</translation>
-    </message>
-    <message>
         <source>the lease</source>
         <translation>租约</translation>
-    </message>
-    <message>
-        <source>the time to live</source>
-        <translation>TTL</translation>
     </message>
     <message>
         <source>the format</source>
@@ -7811,20 +7787,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>第 %1 个字符处的括号缺少左括号。</translation>
     </message>
     <message>
-        <source>%1 is not a fact of a key (at character %2).</source>
-        <translation>%1 不是键的属性（第 %2 个字符）。</translation>
-    </message>
-    <message>
-        <source>The facts are %1.</source>
-        <translation>可用的属性有 %1。</translation>
-    </message>
-    <message>
         <source>Expected a number for %1, not %2 (at character %3).</source>
         <translation>%1 需要数字，而不是 %2（第 %3 个字符）。</translation>
-    </message>
-    <message>
-        <source>Expected the ID of a lease, not %1 (at character %2).</source>
-        <translation>此处应为租约 ID，而不是 %1（第 %2 个字符）。</translation>
     </message>
     <message>
         <source>Not a regular expression: %1 (at character %2).</source>
@@ -7852,12 +7816,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
             <numerusform>表达式耗时过长，已跳过 %Ln 个键。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln key(s) were skipped, because what the query asks is not known here.</source>
-        <translation>
-            <numerusform>此处没有查询所需的信息，已跳过 %Ln 个键。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Did you mean %1?</source>
         <translation>是否要找 %1？</translation>
@@ -7875,10 +7833,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>键有租约</translation>
     </message>
     <message>
-        <source>the key has a time to live</source>
-        <translation>键有 TTL</translation>
-    </message>
-    <message>
         <source>%1 is below %2</source>
         <comment>a number</comment>
         <translation>%1 小于 %2</translation>
@@ -7893,14 +7847,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>
             <numerusform>此处无法得知%1，已跳过 %Ln 个键。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>%1 holds numbers, which were not compared with the text %2.</source>
-        <translation>%1 含有数字，这些数字未与文本 %2 比较。</translation>
-    </message>
-    <message>
-        <source>%1 holds texts, which were not compared with the number %2. In quotation marks it is a text.</source>
-        <translation>%1 含有文本，这些文本未与数字 %2 比较。加上引号即为文本。</translation>
     </message>
     <message>
         <source>In %1, “m” was read as thousandths, not as minutes.</source>
@@ -7974,6 +7920,48 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
             <numerusform>%Ln 个模板未检查。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>the create revision</source>
+        <translation>创建修订版本</translation>
+    </message>
+    <message>
+        <source>the mod revision</source>
+        <translation>修改修订版本</translation>
+    </message>
+    <message>
+        <source>the TTL</source>
+        <translation>TTL</translation>
+    </message>
+    <message>
+        <source>the key has a TTL</source>
+        <translation>键有 TTL</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were skipped, because the queried metadata is not known here.</source>
+        <translation>
+            <numerusform>此处没有查询所需的信息，已跳过 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 holds numbers, which were not compared with the string %2.</source>
+        <translation>%1 含有数字，这些数字未与字符串 %2 比较。</translation>
+    </message>
+    <message>
+        <source>%1 holds strings, which were not compared with the number %2. Quote it to compare as a string.</source>
+        <translation>%1 含有字符串，未与数字 %2 比较。加上引号即按字符串比较。</translation>
+    </message>
+    <message>
+        <source>%1 is not a metadata field (at character %2).</source>
+        <translation>%1 不是元数据字段（第 %2 个字符）。</translation>
+    </message>
+    <message>
+        <source>The metadata fields are %1.</source>
+        <translation>可用的元数据字段有 %1。</translation>
+    </message>
+    <message>
+        <source>Expected a lease ID, not %1 (at character %2).</source>
+        <translation>此处应为租约 ID，而不是 %1（第 %2 个字符）。</translation>
+    </message>
 </context>
 <context>
     <name>RecentFile</name>
@@ -7986,10 +7974,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>数据目录</translation>
     </message>
     <message>
-        <source>Recording of a watch</source>
-        <translation>监听的录制文件</translation>
-    </message>
-    <message>
         <source>File of keys</source>
         <translation>包含键的文件</translation>
     </message>
@@ -7998,7 +7982,11 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>包含键的文件夹</translation>
     </message>
     <message>
-        <source>Log of etcd</source>
+        <source>Watch recording</source>
+        <translation>监听录制</translation>
+    </message>
+    <message>
+        <source>etcd log</source>
         <translation>etcd 日志</translation>
     </message>
 </context>
@@ -8013,40 +8001,16 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>未曾加密</translation>
     </message>
     <message>
-        <source>Its holder makes it again</source>
-        <translation>持有者会重新创建它</translation>
-    </message>
-    <message>
-        <source>Only a record of the past</source>
-        <translation>仅是过去的记录</translation>
-    </message>
-    <message>
         <source>A past run of its CronJob</source>
         <translation>其 CronJob 过去的一次运行</translation>
-    </message>
-    <message>
-        <source>Its %1 makes it again, perhaps with other values</source>
-        <translation>其 %1 会重新创建它，值可能不同</translation>
-    </message>
-    <message>
-        <source>Its %1 makes it again</source>
-        <translation>其 %1 会重新创建它</translation>
     </message>
     <message>
         <source>Its %1 is not restored</source>
         <translation>其 %1 不会被恢复</translation>
     </message>
     <message>
-        <source>Made again from its Service</source>
-        <translation>会根据其 Service 重新生成</translation>
-    </message>
-    <message>
         <source>Gets a new cluster IP</source>
         <translation>将获得新的集群 IP</translation>
-    </message>
-    <message>
-        <source>Brings back the claim, not its data</source>
-        <translation>只恢复申领，不恢复数据</translation>
     </message>
     <message>
         <source>Waits for its retained volume %1</source>
@@ -8065,20 +8029,12 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>集群中需要有它的 CRD</translation>
     </message>
     <message>
-        <source>Had finished, and runs again</source>
-        <translation>已经结束，将再次运行</translation>
-    </message>
-    <message>
         <source>Gets a new token</source>
         <translation>将获得新令牌</translation>
     </message>
     <message>
         <source>Was being deleted: objects may be missing</source>
         <translation>当时正在删除：对象可能不全</translation>
-    </message>
-    <message>
-        <source>Was not stored: comes back without labels</source>
-        <translation>未被存储：恢复后没有标签</translation>
     </message>
     <message>
         <source>Loses %1</source>
@@ -8091,14 +8047,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Cannot be decoded</source>
         <translation>无法解码</translation>
-    </message>
-    <message>
-        <source>The fields of its kind are not known</source>
-        <translation>其类别的字段未知</translation>
-    </message>
-    <message>
-        <source>Calls itself %1</source>
-        <translation>自称为 %1</translation>
     </message>
     <message>
         <source>Encrypted with %1</source>
@@ -8117,36 +8065,16 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>文件中的 %1 无法解密它</translation>
     </message>
     <message>
-        <source>Their holders make them again</source>
-        <translation>持有者会重新创建它们</translation>
-    </message>
-    <message>
-        <source>Kubernetes makes them itself</source>
-        <translation>Kubernetes 会自行创建它们</translation>
-    </message>
-    <message>
         <source>Past runs of CronJobs</source>
         <translation>CronJob 过去的运行</translation>
-    </message>
-    <message>
-        <source>Their controllers make them again</source>
-        <translation>其控制器会重新创建它们</translation>
     </message>
     <message>
         <source>Their controllers are not restored</source>
         <translation>其控制器不会被恢复</translation>
     </message>
     <message>
-        <source>Made again from the Services</source>
-        <translation>会根据 Service 重新生成</translation>
-    </message>
-    <message>
         <source>They get new cluster IPs</source>
         <translation>它们将获得新的集群 IP</translation>
-    </message>
-    <message>
-        <source>Brings back the claims, not their data</source>
-        <translation>只恢复这些申领，不恢复数据</translation>
     </message>
     <message>
         <source>They wait for their retained volumes</source>
@@ -8165,10 +8093,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>集群中需要有它们的 CRD</translation>
     </message>
     <message>
-        <source>They had finished, and run again</source>
-        <translation>它们已经结束，将再次运行</translation>
-    </message>
-    <message>
         <source>They get new tokens</source>
         <translation>它们将获得新令牌</translation>
     </message>
@@ -8181,14 +8105,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>它们含有无效的数量</translation>
     </message>
     <message>
-        <source>The fields of their kind are not known</source>
-        <translation>它们所属类别的字段未知</translation>
-    </message>
-    <message>
-        <source>Their names do not fit their keys</source>
-        <translation>它们的名称与键不符</translation>
-    </message>
-    <message>
         <source>They are encrypted</source>
         <translation>它们已加密</translation>
     </message>
@@ -8197,20 +8113,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>它们无法解码</translation>
     </message>
     <message>
-        <source>The claim comes back without its data. Restore them from a backup of the volume.</source>
-        <translation>申领恢复后没有数据。请从卷的备份恢复数据。</translation>
-    </message>
-    <message>
-        <source>The claim comes back without its data, and waits until the volume %1 exists and is free.</source>
-        <translation>申领恢复后没有数据，并会等待卷 %1 存在且空闲。</translation>
-    </message>
-    <message>
         <source>The volume %1 is retained, so it may still have the data. The claim waits for it. If the volume is Released, remove uid and resourceVersion from its spec.claimRef.</source>
         <translation>卷 %1 会被保留，因此可能仍有数据。申领会等待该卷。如果卷处于 Released 状态，请从其 spec.claimRef 中移除 uid 和 resourceVersion。</translation>
-    </message>
-    <message>
-        <source>It had finished, and runs again when it is applied.</source>
-        <translation>它已经结束，应用后将再次运行。</translation>
     </message>
     <message>
         <source>It gets a new token, because the old one is not valid for the new account.</source>
@@ -8221,24 +8125,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>它当时正在被删除，部分对象可能已不存在。更早的修订版本或快照中可能有更多对象。</translation>
     </message>
     <message>
-        <source>Only its objects are stored. It comes back without its labels and annotations.</source>
-        <translation>只存储了它的对象。恢复后它没有原来的标签和注解。</translation>
-    </message>
-    <message>
-        <source>%1 is no valid quantity. Correct it in the file, or the object is refused.</source>
-        <translation>%1 不是有效的数量。请在文件中更正，否则该对象会被拒绝。</translation>
-    </message>
-    <message>
-        <source>It cannot be decoded. An older revision or snapshot may have it whole.</source>
-        <translation>它无法解码。更早的修订版本或快照中可能有完好的版本。</translation>
-    </message>
-    <message>
         <source>It is stored as protobuf, and the names of its fields are not known.</source>
         <translation>它以 protobuf 存储，字段名称未知。</translation>
-    </message>
-    <message>
-        <source>It calls itself %1, unlike its key, and would overwrite that object.</source>
-        <translation>它自称为 %1，与其键不符，会覆盖那个对象。</translation>
     </message>
     <message>
         <source>These fields are newer than Kubernetes %1 or are not UTF-8, and are not kept as stored: %2.</source>
@@ -8247,10 +8135,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>%1 of this EncryptionConfiguration does not decrypt it. Another key had that name, or the value is damaged or was copied.</source>
         <translation>此 EncryptionConfiguration 中的 %1 无法解密它。可能另一个密钥曾用此名称，或者值已损坏或是复制来的。</translation>
-    </message>
-    <message>
-        <source>Kubernetes makes “%1” itself</source>
-        <translation>Kubernetes 会自行创建“%1”</translation>
     </message>
     <message>
         <source>The chosen file does not decrypt them</source>
@@ -8281,10 +8165,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>发布未完成：所有 Pod 都将使用新模板</translation>
     </message>
     <message>
-        <source>Their controllers make them again, perhaps with other values</source>
-        <translation>其控制器会重新创建它们，值可能不同</translation>
-    </message>
-    <message>
         <source>They get new node ports</source>
         <translation>它们将获得新的节点端口</translation>
     </message>
@@ -8297,8 +8177,108 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>它已暂停，运行 kubectl rollout resume 之前不会启动 Pod。请先检查其模板：它可能比 Pod 原先使用的更新。</translation>
     </message>
     <message>
-        <source>Its rollout was unfinished. All Pods come back with the new template, including those that ran an older one. Check the template before you apply it.</source>
+        <source>Recreated by its holder</source>
+        <translation>持有者会重新创建它</translation>
+    </message>
+    <message>
+        <source>Kubernetes creates “%1” itself</source>
+        <translation>Kubernetes 会自行创建“%1”</translation>
+    </message>
+    <message>
+        <source>Historical record only</source>
+        <translation>仅是历史记录</translation>
+    </message>
+    <message>
+        <source>Recreated by its %1, possibly with other values</source>
+        <translation>其 %1 会重新创建它，值可能不同</translation>
+    </message>
+    <message>
+        <source>Recreated by its %1</source>
+        <translation>其 %1 会重新创建它</translation>
+    </message>
+    <message>
+        <source>Recreated from its Service</source>
+        <translation>会根据其 Service 重新生成</translation>
+    </message>
+    <message>
+        <source>Restores the claim, not its data</source>
+        <translation>只恢复 PVC，不恢复数据</translation>
+    </message>
+    <message>
+        <source>Already completed; will run again</source>
+        <translation>已经完成，将再次运行</translation>
+    </message>
+    <message>
+        <source>Was not stored: restored without labels</source>
+        <translation>未被存储：恢复后没有标签</translation>
+    </message>
+    <message>
+        <source>Unknown schema</source>
+        <translation>Schema 未知</translation>
+    </message>
+    <message>
+        <source>Named %1</source>
+        <translation>名称为 %1</translation>
+    </message>
+    <message>
+        <source>Recreated by their holders</source>
+        <translation>持有者会重新创建它们</translation>
+    </message>
+    <message>
+        <source>Kubernetes creates them itself</source>
+        <translation>Kubernetes 会自行创建它们</translation>
+    </message>
+    <message>
+        <source>Recreated by their controllers, possibly with other values</source>
+        <translation>其控制器会重新创建它们，值可能不同</translation>
+    </message>
+    <message>
+        <source>Recreated by their controllers</source>
+        <translation>其控制器会重新创建它们</translation>
+    </message>
+    <message>
+        <source>Recreated from their Services</source>
+        <translation>会根据 Service 重新生成</translation>
+    </message>
+    <message>
+        <source>Restores the claims, not their data</source>
+        <translation>只恢复 PVC，不恢复数据</translation>
+    </message>
+    <message>
+        <source>Their names do not match their keys</source>
+        <translation>它们的名称与键不符</translation>
+    </message>
+    <message>
+        <source>The claim is restored without its data. Restore the data from a volume backup.</source>
+        <translation>PVC 恢复后没有数据。请从卷的备份恢复数据。</translation>
+    </message>
+    <message>
+        <source>The claim is restored without its data, and waits until the volume %1 exists and is available.</source>
+        <translation>PVC 恢复后没有数据，并会等待卷 %1 存在且可用。</translation>
+    </message>
+    <message>
+        <source>It had already completed, and will run again when applied.</source>
+        <translation>它已经结束，应用后将再次运行。</translation>
+    </message>
+    <message>
+        <source>Its rollout was unfinished. All Pods are recreated with the new template, including those that ran an older one. Check the template before you apply it.</source>
         <translation>其发布尚未完成。所有 Pod 都将以新模板恢复，包括原先使用旧模板的 Pod。应用前请检查模板。</translation>
+    </message>
+    <message>
+        <source>Only its objects are stored. It is restored without its labels and annotations.</source>
+        <translation>只存储了它的对象。恢复后它没有原来的标签和注解。</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid quantity. Correct it in the file, or the object is rejected.</source>
+        <translation>%1 不是有效的数量。请在文件中更正，否则该对象会被拒绝。</translation>
+    </message>
+    <message>
+        <source>It cannot be decoded. An older revision or snapshot may have an intact copy.</source>
+        <translation>它无法解码。更早的修订版本或快照中可能有完好的版本。</translation>
+    </message>
+    <message>
+        <source>It is named %1, unlike its key, and would overwrite that object.</source>
+        <translation>它的名称是 %1，与其键不符，会覆盖那个对象。</translation>
     </message>
 </context>
 <context>
@@ -8460,10 +8440,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>无法识别</translation>
     </message>
     <message>
-        <source>Times in %1 name no time zone. UTC was assumed.</source>
-        <translation>%1 中的时间未注明时区，已假定为 UTC。</translation>
-    </message>
-    <message>
         <source>Slow requests</source>
         <translation>慢请求</translation>
     </message>
@@ -8528,20 +8504,12 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>%1 未读取到末尾。</translation>
     </message>
     <message>
-        <source>Times in %1 name no time zone. %2 was assumed.</source>
-        <translation>%1 中的时间未注明时区，已假定为 %2。</translation>
-    </message>
-    <message>
         <source>Logs are searched only for starts, stop signals, elections, changes of leader, alarms, compactions, defragmentations, slow syncs to disk, slow requests, panics and fatal errors. Anything else, such as timeouts and network errors, is not reported.</source>
         <translation>仅在日志中查找启动、停止信号、选举、Leader 变更、告警、压缩、碎片整理、慢速磁盘同步、慢请求、panic 和致命错误。超时和网络错误等其他内容不会报告。</translation>
     </message>
     <message>
         <source>The logs have too many slow requests to keep them all. Those of at most %1 are not counted here.</source>
         <translation>日志中的慢请求太多，无法全部保留。耗时不超过 %1 的请求未计入。</translation>
-    </message>
-    <message>
-        <source>The lines that were understood tell of no slow request in this time.</source>
-        <translation>已识别的行中没有这段时间的慢请求。</translation>
     </message>
     <message>
         <source>Logs that were still being read are left out.</source>
@@ -8552,20 +8520,32 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>不足 1 毫秒</translation>
     </message>
     <message>
-        <source>%1 and %2 overlap in time and seem to be of one member. What both tell of may count twice.</source>
-        <translation>%1 和 %2 在时间上重叠，且似乎来自同一成员。两者都记录的内容可能被计算两次。</translation>
-    </message>
-    <message>
         <source>etcd 3.6 and later log an alarm only in some cases, and never its end. A log does not tell whether an alarm is on now.</source>
         <translation>etcd 3.6 及更高版本只在部分情况下记录告警，且从不记录其结束。日志无法说明告警现在是否仍然存在。</translation>
     </message>
     <message>
-        <source>%1 names no member id that this cluster has. It may be of another cluster, or from before a restore or of a removed member.</source>
+        <source>%1 contains no member ID of this cluster. It may be from another cluster, a removed member, or before a restore.</source>
         <translation>%1 中的成员 ID 均不属于此集群。它可能来自另一个集群、恢复之前或已移除的成员。</translation>
     </message>
     <message>
-        <source>%1 was left out, because another log has all of its text.</source>
+        <source>%1 and %2 overlap in time and seem to be from the same member, so events may count twice.</source>
+        <translation>%1 和 %2 在时间上重叠，且似乎来自同一成员。两者都记录的内容可能被计算两次。</translation>
+    </message>
+    <message>
+        <source>Times in %1 have no time zone. UTC was assumed.</source>
+        <translation>%1 中的时间未注明时区，已假定为 UTC。</translation>
+    </message>
+    <message>
+        <source>Times in %1 have no time zone. %2 was assumed.</source>
+        <translation>%1 中的时间未注明时区，已假定为 %2。</translation>
+    </message>
+    <message>
+        <source>%1 was skipped, because another log contains all of it.</source>
         <translation>已略过 %1，因为另一份日志包含其全部文本。</translation>
+    </message>
+    <message>
+        <source>The parsed lines contain no slow request in this time range.</source>
+        <translation>已识别的行中没有这段时间的慢请求。</translation>
     </message>
 </context>
 <context>
@@ -8710,28 +8690,24 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>different cluster</source>
         <translation>另一个集群</translation>
     </message>
+    <message>
+        <source>Database file</source>
+        <translation>数据库文件</translation>
+    </message>
+    <message>
+        <source>In use</source>
+        <translation>已用</translation>
+    </message>
+    <message>
+        <source>Quota</source>
+        <translation>配额</translation>
+    </message>
 </context>
 <context>
     <name>ReportText</name>
     <message>
-        <source>Only logs were read. To ask a cluster too, give --endpoint or --profile.</source>
-        <translation>只读取了日志。如需同时询问集群，请指定 --endpoint 或 --profile。</translation>
-    </message>
-    <message>
-        <source>Which members the cluster has is unknown.</source>
-        <translation>集群有哪些成员未知。</translation>
-    </message>
-    <message>
-        <source>Whether an alarm is raised is unknown.</source>
-        <translation>是否有告警未知。</translation>
-    </message>
-    <message>
         <source>The status of %1 is unknown.</source>
         <translation>%1 的状态未知。</translation>
-    </message>
-    <message>
-        <source>How near %1 is to its quota is unknown.</source>
-        <translation>%1 距离配额还有多少未知。</translation>
     </message>
     <message numerus="yes">
         <source>%n thing(s) need attention</source>
@@ -8804,10 +8780,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>报告不含值，也不含键名。</translation>
     </message>
     <message>
-        <source>The report has no values, but whole names of keys.</source>
-        <translation>报告不含值，但包含完整的键名。</translation>
-    </message>
-    <message>
         <source>The report has no values, and names keys down to level %1.</source>
         <translation>报告不含值，键名只显示到第 %1 层。</translation>
     </message>
@@ -8832,10 +8804,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>标题反映的是当前状况。时间线中警告或更严重的事件：%1。</translation>
     </message>
     <message>
-        <source>How near %1 are to their quotas is unknown.</source>
-        <translation>%1 距离各自的配额还有多少未知。</translation>
-    </message>
-    <message>
         <source>A member&apos;s files tell neither the health of its cluster nor when something happened.</source>
         <translation>成员的文件既不能说明其集群的健康状况，也不能说明事情发生的时间。</translation>
     </message>
@@ -8850,6 +8818,30 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>This is a short reading, so rates, network latencies and growth were not checked.</source>
         <translation>这只是短时读数，因此未检查速率、网络延迟和增长。</translation>
+    </message>
+    <message>
+        <source>Only logs were read. To check a cluster too, pass --endpoint or --profile.</source>
+        <translation>只读取了日志。如需同时询问集群，请指定 --endpoint 或 --profile。</translation>
+    </message>
+    <message>
+        <source>The member list is unknown.</source>
+        <translation>集群有哪些成员未知。</translation>
+    </message>
+    <message>
+        <source>The alarm status is unknown.</source>
+        <translation>是否有告警未知。</translation>
+    </message>
+    <message>
+        <source>The quota usage of %1 is unknown.</source>
+        <translation>%1 距离配额还有多少未知。</translation>
+    </message>
+    <message>
+        <source>The quota usage of the members %1 is unknown.</source>
+        <translation>%1 距离各自的配额还有多少未知。</translation>
+    </message>
+    <message>
+        <source>The report has no values, but full key names.</source>
+        <translation>报告不含值，但包含完整的键名。</translation>
     </message>
 </context>
 <context>
@@ -8947,16 +8939,16 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>%1 或更晚</translation>
     </message>
     <message>
-        <source>Only logs tell of this time. They show no bursts of writes, deletions or figures.</source>
-        <translation>这段时间仅有日志。日志不显示突发写入、删除或指标。</translation>
-    </message>
-    <message>
         <source>Recording began at %1.</source>
         <translation>记录开始于 %1。</translation>
     </message>
     <message>
         <source>%1 (may be of another cluster)</source>
         <translation>%1（可能来自另一个集群）</translation>
+    </message>
+    <message>
+        <source>Only logs cover this time. They show no bursts of writes, deletions or metrics.</source>
+        <translation>这段时间仅有日志。日志不显示突发写入、删除或指标。</translation>
     </message>
 </context>
 <context>
@@ -8968,10 +8960,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Estimated at %1, at revision %2. Deleted keys that were not seen count as overhead.</source>
         <translation>估算于 %1，修订版本 %2。未观测到的已删除键计入开销。</translation>
-    </message>
-    <message>
-        <source>The file is that of %1, and has %2.</source>
-        <translation>该文件属于 %1，大小为 %2。</translation>
     </message>
     <message>
         <source>Only the keys that the connection shows and may read are counted. The others count as overhead.</source>
@@ -8996,14 +8984,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Versions</source>
         <translation>版本数</translation>
-    </message>
-    <message>
-        <source>The v2 API does not tell what fills the database.</source>
-        <translation>v2 API 不提供数据库的空间占用情况。</translation>
-    </message>
-    <message>
-        <source>What fills the database could not be found out.</source>
-        <translation>无法查明数据库的空间占用情况。</translation>
     </message>
     <message>
         <source>Usage is left out, because it needs all keys to be read. --usage adds it.</source>
@@ -9097,16 +9077,24 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Largest keys</source>
         <translation>最大的键</translation>
     </message>
+    <message>
+        <source>The DB size of %1 is %2.</source>
+        <translation>%1 的数据库大小为 %2。</translation>
+    </message>
+    <message>
+        <source>The v2 API does not report database usage.</source>
+        <translation>v2 API 不提供数据库的空间占用情况。</translation>
+    </message>
+    <message>
+        <source>Database usage could not be determined.</source>
+        <translation>无法查明数据库的空间占用情况。</translation>
+    </message>
 </context>
 <context>
     <name>ReportVerb</name>
     <message>
         <source>Logs read: %1</source>
         <translation>已读取日志：%1</translation>
-    </message>
-    <message>
-        <source>The file has no line of etcd&apos;s log.</source>
-        <translation>该文件中没有 etcd 的日志行。</translation>
     </message>
     <message>
         <source>Asking the members…</source>
@@ -9125,28 +9113,12 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>--log 需要一个文件名。</translation>
     </message>
     <message>
-        <source>--key-levels needs a number from 0 on.</source>
-        <translation>--key-levels 需要一个不小于 0 的数字。</translation>
-    </message>
-    <message>
-        <source>Adds this log of etcd, packed or not. Can be repeated.</source>
-        <translation>添加此 etcd 日志，可以是压缩文件。可重复指定。</translation>
-    </message>
-    <message>
         <source>Names keys down to this many levels. The default is 2, and 0 names none.</source>
         <translation>键名只显示到这么多层。默认为 2，0 表示不显示。</translation>
     </message>
     <message>
         <source>Prints the health of a cluster, and what its logs say.</source>
         <translation>输出集群的健康状况及其日志的要点。</translation>
-    </message>
-    <message>
-        <source>The report is Markdown, and has no values or secrets.
-Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379. With --log and neither, no cluster is asked.
-Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no report could be made.</source>
-        <translation>报告为 Markdown 格式，不含值或机密。
-未指定来源时，先使用 ETCDCTL_ 变量，再使用 127.0.0.1:2379。若指定了 --log 且没有来源和变量，则不询问集群。
-退出状态：未发现问题为 0，有警告或更严重的问题为 1，无法生成报告为 2。</translation>
     </message>
     <message>
         <source>Keys read: %1</source>
@@ -9173,10 +9145,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>正在比较哈希…</translation>
     </message>
     <message>
-        <source>Not all hashes could be read. That needs the role root, and each member in --endpoints. %1</source>
-        <translation>未能读取所有哈希。这需要 root 角色，并在 --endpoints 中列出每个成员。%1</translation>
-    </message>
-    <message>
         <source>--compare-hashes needs a running cluster.</source>
         <translation>--compare-hashes 需要正在运行的集群。</translation>
     </message>
@@ -9192,32 +9160,36 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <source>Comparing hashes needs etcd 3.3 or later.</source>
         <translation>比较哈希需要 etcd 3.3 或更高版本。</translation>
     </message>
+    <message>
+        <source>The file has no etcd log lines.</source>
+        <translation>该文件中没有 etcd 的日志行。</translation>
+    </message>
+    <message>
+        <source>Not all hashes could be read. That needs the root role, and each member in --endpoints. %1</source>
+        <translation>未能读取所有哈希。这需要 root 角色，并在 --endpoints 中列出每个成员。%1</translation>
+    </message>
+    <message>
+        <source>--key-levels needs a number of 0 or more.</source>
+        <translation>--key-levels 需要一个不小于 0 的数字。</translation>
+    </message>
+    <message>
+        <source>Adds this etcd log, which may be compressed. Can be repeated.</source>
+        <translation>添加此 etcd 日志，可以是压缩文件。可重复指定。</translation>
+    </message>
+    <message>
+        <source>The report is Markdown, and has no values or secrets.
+The default source is the ETCDCTL_ variables, then 127.0.0.1:2379. With --log and neither, no cluster is queried.
+Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no report could be made.</source>
+        <translation>报告为 Markdown 格式，不含值或机密。
+未指定来源时，先使用 ETCDCTL_ 变量，再使用 127.0.0.1:2379。若指定了 --log 且没有来源和变量，则不询问集群。
+退出状态：未发现问题为 0，有警告或更严重的问题为 1，无法生成报告为 2。</translation>
+    </message>
 </context>
 <context>
     <name>RequestPaneText</name>
     <message>
         <source>In the database</source>
         <translation>在数据库中</translation>
-    </message>
-    <message>
-        <source>agreed by the cluster, and applied</source>
-        <translation>集群已达成共识，且已应用</translation>
-    </message>
-    <message>
-        <source>Only in the log</source>
-        <translation>仅在日志中</translation>
-    </message>
-    <message>
-        <source>agreed by the cluster, not yet in the database</source>
-        <translation>集群已达成共识，尚未写入数据库</translation>
-    </message>
-    <message>
-        <source>Not known to be agreed</source>
-        <translation>不确定是否达成共识</translation>
-    </message>
-    <message>
-        <source>these requests may or may not have happened</source>
-        <translation>这些请求可能已执行，也可能没有</translation>
     </message>
     <message>
         <source>Damaged.</source>
@@ -9228,52 +9200,12 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>不完整。</translation>
     </message>
     <message>
-        <source>The last record was not written to its end.</source>
-        <translation>最后一条记录没有写完。</translation>
-    </message>
-    <message>
-        <source>The checksum of a record is wrong here.</source>
-        <translation>此处一条记录的校验和有误。</translation>
-    </message>
-    <message>
-        <source>These bytes are no record that etcd wrote.</source>
-        <translation>这些字节不是 etcd 写入的记录。</translation>
-    </message>
-    <message>
-        <source>A file of the log ends too early here.</source>
-        <translation>日志的一个文件在此处过早结束。</translation>
-    </message>
-    <message>
         <source>Missing.</source>
         <translation>缺失。</translation>
     </message>
     <message>
-        <source>A file of the log is missing here.</source>
-        <translation>此处缺少日志的一个文件。</translation>
-    </message>
-    <message>
         <source>Entries are missing here.</source>
         <translation>此处缺少条目。</translation>
-    </message>
-    <message>
-        <source>A file of another member follows.</source>
-        <translation>接下来是另一个成员的文件。</translation>
-    </message>
-    <message>
-        <source>A file of the log cannot be read.</source>
-        <translation>日志的一个文件无法读取。</translation>
-    </message>
-    <message>
-        <source>The database has applied the requests below this line.</source>
-        <translation>数据库已应用此行以下的请求。</translation>
-    </message>
-    <message>
-        <source>The cluster agreed on the requests below this line, but the member did not get to store them in its database. They can be applied in memory, and saved in a snapshot.</source>
-        <translation>集群已就此行以下的请求达成共识，但该成员没来得及将其存入数据库。可以在内存中应用它们，并保存到快照中。</translation>
-    </message>
-    <message>
-        <source>These files do not say whether the cluster agreed on the requests below this line. Their clients may have been told that they succeeded. You choose whether to apply them in memory.</source>
-        <translation>这些文件无法说明集群是否就此行以下的请求达成共识。客户端可能已被告知请求成功。是否在内存中应用由你决定。</translation>
     </message>
     <message>
         <source>There are %1 of zeros at offset %2.</source>
@@ -9336,20 +9268,8 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>%1 之前</translation>
     </message>
     <message>
-        <source>A later leader overwrote this request, so it never happened.</source>
-        <translation>后来的领导者覆盖了此请求，因此它从未执行。</translation>
-    </message>
-    <message>
-        <source>It is not known whether the cluster agreed on this request.</source>
-        <translation>不确定集群是否就此请求达成共识。</translation>
-    </message>
-    <message>
         <source>etcd refuses this request, so it changes nothing.</source>
         <translation>etcd 拒绝此请求，因此它不会改变任何内容。</translation>
-    </message>
-    <message>
-        <source>The log has only the request, and etcd may have refused it.</source>
-        <translation>日志中只有请求，etcd 可能已拒绝它。</translation>
     </message>
     <message>
         <source>This request changes no key.</source>
@@ -9398,20 +9318,8 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>它没有条件。</translation>
     </message>
     <message>
-        <source>The conditions held, so the branch “then” ran.</source>
-        <translation>条件成立，因此执行了“则”分支。</translation>
-    </message>
-    <message>
-        <source>A condition did not hold, so the branch “else” ran.</source>
-        <translation>有条件不成立，因此执行了“否则”分支。</translation>
-    </message>
-    <message>
         <source>It is not known which branch ran.</source>
         <translation>不确定执行了哪个分支。</translation>
-    </message>
-    <message>
-        <source>It contains transactions with conditions of their own.</source>
-        <translation>它包含带有各自条件的事务。</translation>
     </message>
     <message>
         <source>delete</source>
@@ -9455,23 +9363,7 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     </message>
     <message>
         <source>A later leader overwrote the request.</source>
-        <translation>后来的领导者覆盖了该请求。</translation>
-    </message>
-    <message>
-        <source>did not happen</source>
-        <translation>未执行</translation>
-    </message>
-    <message>
-        <source>select it to read it</source>
-        <translation>选中以读取</translation>
-    </message>
-    <message>
-        <source>no former value</source>
-        <translation>没有原值</translation>
-    </message>
-    <message>
-        <source>older than this log</source>
-        <translation>早于此日志</translation>
+        <translation>后来的 Leader 覆盖了该请求。</translation>
     </message>
     <message>
         <source>value found</source>
@@ -9494,18 +9386,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>数据库已损坏，之后的更改可能已丢失。</translation>
     </message>
     <message>
-        <source>Entries are missing from the log, so a later change may be lost.</source>
-        <translation>日志缺少条目，之后的更改可能已丢失。</translation>
-    </message>
-    <message>
-        <source>It is not known whether the cluster agreed on that request.</source>
-        <translation>不确定集群是否就那个请求达成共识。</translation>
-    </message>
-    <message>
-        <source>It is only in the log: the database does not have it.</source>
-        <translation>它仅在日志中：数据库里没有。</translation>
-    </message>
-    <message>
         <source>This value was written.</source>
         <translation>此值已写入。</translation>
     </message>
@@ -9518,14 +9398,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>此值未写入。</translation>
     </message>
     <message>
-        <source>The request keeps the former value.</source>
-        <translation>该请求保留原值。</translation>
-    </message>
-    <message>
-        <source>Its former value is older than this log.</source>
-        <translation>它的原值早于此日志。</translation>
-    </message>
-    <message>
         <source>The database does not have it either. The key may also not have existed.</source>
         <translation>数据库中也没有。该键也可能原本就不存在。</translation>
     </message>
@@ -9536,14 +9408,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>The key may not have existed before.</source>
         <translation>此前该键可能不存在。</translation>
-    </message>
-    <message>
-        <source>Its former value was found.</source>
-        <translation>已找到它的原值。</translation>
-    </message>
-    <message>
-        <source>Its former value is uncertain.</source>
-        <translation>它的原值不确定。</translation>
     </message>
     <message>
         <source>Deleted in %1.</source>
@@ -9576,6 +9440,134 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Requested by %1 in %2.</source>
         <translation>由 %1 在%2 中请求。</translation>
+    </message>
+    <message>
+        <source>committed and applied</source>
+        <translation>已提交且已应用</translation>
+    </message>
+    <message>
+        <source>Only in the WAL</source>
+        <translation>仅在 WAL 中</translation>
+    </message>
+    <message>
+        <source>committed, not yet in the database</source>
+        <translation>已提交，尚未写入数据库</translation>
+    </message>
+    <message>
+        <source>Possibly uncommitted</source>
+        <translation>可能未提交</translation>
+    </message>
+    <message>
+        <source>these requests may or may not have taken effect</source>
+        <translation>这些请求可能已执行，也可能没有</translation>
+    </message>
+    <message>
+        <source>The last record was only partly written.</source>
+        <translation>最后一条记录没有写完。</translation>
+    </message>
+    <message>
+        <source>Checksum mismatch in a record.</source>
+        <translation>一条记录的校验和不匹配。</translation>
+    </message>
+    <message>
+        <source>These bytes are not a valid WAL record.</source>
+        <translation>这些字节不是有效的 WAL 记录。</translation>
+    </message>
+    <message>
+        <source>A WAL segment is truncated here.</source>
+        <translation>一个 WAL 段在此处被截断。</translation>
+    </message>
+    <message>
+        <source>A WAL segment is missing here.</source>
+        <translation>此处缺少一个 WAL 段。</translation>
+    </message>
+    <message>
+        <source>The next segment belongs to another member.</source>
+        <translation>下一个段属于另一个成员。</translation>
+    </message>
+    <message>
+        <source>A WAL segment cannot be read.</source>
+        <translation>一个 WAL 段无法读取。</translation>
+    </message>
+    <message>
+        <source>The requests below this line are applied to the database.</source>
+        <translation>数据库已应用此行以下的请求。</translation>
+    </message>
+    <message>
+        <source>The requests below this line are committed, but not yet in this member&apos;s database. They can be applied in memory and saved in a snapshot.</source>
+        <translation>此行以下的请求已提交，但尚未写入该成员的数据库。可以在内存中应用它们，并保存到快照中。</translation>
+    </message>
+    <message>
+        <source>These files do not show whether the requests below this line were committed. They may have been acknowledged to clients. You choose whether to apply them in memory.</source>
+        <translation>这些文件无法说明此行以下的请求是否已提交。它们可能已向客户端确认。是否在内存中应用由你决定。</translation>
+    </message>
+    <message>
+        <source>A later leader overwrote this request, so it was never applied.</source>
+        <translation>后来的 Leader 覆盖了此请求，因此它从未被应用。</translation>
+    </message>
+    <message>
+        <source>It is not known whether this request was committed.</source>
+        <translation>不确定此请求是否已提交。</translation>
+    </message>
+    <message>
+        <source>The WAL has only the request, and etcd may have refused it.</source>
+        <translation>WAL 中只有请求，etcd 可能已拒绝它。</translation>
+    </message>
+    <message>
+        <source>The conditions were met, so the “then” branch ran.</source>
+        <translation>条件成立，因此执行了“则”分支。</translation>
+    </message>
+    <message>
+        <source>A condition was not met, so the “else” branch ran.</source>
+        <translation>有条件不成立，因此执行了“否则”分支。</translation>
+    </message>
+    <message>
+        <source>It contains nested transactions with their own conditions.</source>
+        <translation>它包含带有各自条件的嵌套事务。</translation>
+    </message>
+    <message>
+        <source>not applied</source>
+        <translation>未应用</translation>
+    </message>
+    <message>
+        <source>select to load</source>
+        <translation>选中以加载</translation>
+    </message>
+    <message>
+        <source>no previous value</source>
+        <translation>没有旧值</translation>
+    </message>
+    <message>
+        <source>older than this WAL</source>
+        <translation>早于此 WAL</translation>
+    </message>
+    <message>
+        <source>Entries are missing from the WAL, so a later change may be lost.</source>
+        <translation>WAL 缺少条目，之后的更改可能已丢失。</translation>
+    </message>
+    <message>
+        <source>It is not known whether that request was committed.</source>
+        <translation>不确定那个请求是否已提交。</translation>
+    </message>
+    <message>
+        <source>It is only in the WAL: the database does not have it.</source>
+        <translation>它仅在 WAL 中：数据库里没有。</translation>
+    </message>
+    <message>
+        <source>The request keeps the previous value.</source>
+        <translation>该请求保留旧值。</translation>
+    </message>
+    <message>
+        <source>Its previous value is older than this WAL.</source>
+        <translation>它的旧值早于此 WAL。</translation>
+    </message>
+    <message>
+        <source>Its previous value was found.</source>
+        <translation>已找到它的旧值。</translation>
+    </message>
+    <message>
+        <source>Its previous value is uncertain.</source>
+        <translation>它的旧值不确定。</translation>
     </message>
 </context>
 <context>
@@ -9832,12 +9824,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         </translation>
     </message>
     <message numerus="yes">
-        <source>For %Ln request(s), the log does not have what the query asks for.</source>
-        <translation>
-            <numerusform>对于 %Ln 个请求，日志中没有查询所需的信息。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln request(s) could not be read.</source>
         <translation>
             <numerusform>%Ln 个请求无法读取。</numerusform>
@@ -9848,10 +9834,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>
             <numerusform>%Ln 个请求的值无法解码，或因过大而无法搜索。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>A key may also have ended with its lease. That is found only if the log has the put of the key.</source>
-        <translation>键也可能随其租约一起结束。只有日志中有该键的写入时才能找到这种情况。</translation>
     </message>
     <message>
         <source>compare</source>
@@ -9876,6 +9858,16 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>%1 may have run</source>
         <translation>%1可能已执行</translation>
+    </message>
+    <message numerus="yes">
+        <source>For %Ln request(s), the WAL does not have what the query asks for.</source>
+        <translation>
+            <numerusform>对于 %Ln 个请求，WAL 中没有查询所需的信息。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A key may also have been deleted with its lease. That is found only if the WAL has the key&apos;s put.</source>
+        <translation>键也可能随其租约一起被删除。只有 WAL 中有该键的写入时才能找到这种情况。</translation>
     </message>
 </context>
 <context>
@@ -9929,22 +9921,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>在 %1 上停止 etcd</translation>
     </message>
     <message>
-        <source>Unpack the snapshot</source>
-        <translation>解压快照</translation>
-    </message>
-    <message>
-        <source>etcd cannot restore a packed file.</source>
-        <translation>etcd 无法恢复压缩过的文件。</translation>
-    </message>
-    <message>
-        <source>Make a snapshot with a checksum</source>
-        <translation>生成带校验和的快照</translation>
-    </message>
-    <message>
-        <source>k3s and RKE2 refuse this file, because it has none. “Save as Snapshot…” writes a file that they take.</source>
-        <translation>该文件没有校验和，k3s 和 RKE2 会拒绝它。“另存为快照…”可写出它们接受的文件。</translation>
-    </message>
-    <message>
         <source>Restore the snapshot on one server</source>
         <translation>在一台服务器上恢复快照</translation>
     </message>
@@ -9963,14 +9939,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Copy the data of %1</source>
         <translation>复制 %1 的数据</translation>
-    </message>
-    <message>
-        <source>The next step changes it for good.</source>
-        <translation>下一步会永久更改这些数据。</translation>
-    </message>
-    <message>
-        <source>Make %1 a cluster of its own</source>
-        <translation>让 %1 成为独立的集群</translation>
     </message>
     <message>
         <source>Wait until it says that it can be restarted.</source>
@@ -9997,24 +9965,12 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>把 %1 加入集群</translation>
     </message>
     <message>
-        <source>Finish one member before you add the next. If etcd calls the cluster unhealthy, wait a few seconds and repeat.</source>
-        <translation>完成一个成员后再添加下一个。如果 etcd 报告集群不健康，请等待几秒后重试。</translation>
-    </message>
-    <message>
         <source>Start %1 without its old data</source>
         <translation>不带旧数据启动 %1</translation>
     </message>
     <message>
         <source>Take one server at a time. Its configuration needs the token and the “server” address of a running server, or it starts a cluster of its own.</source>
         <translation>一次处理一台服务器。它的配置需要令牌和一台运行中服务器的“server”地址，否则它会启动自己的集群。</translation>
-    </message>
-    <message>
-        <source>Let %1 vote</source>
-        <translation>让 %1 参与投票</translation>
-    </message>
-    <message>
-        <source>etcd refuses this until the member has caught up. Then repeat.</source>
-        <translation>在该成员追上之前，etcd 会拒绝此操作。届时请重试。</translation>
     </message>
     <message>
         <source>Start Kubernetes on every control plane node</source>
@@ -10041,20 +9997,12 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>请在某个运行中成员的主机上执行。</translation>
     </message>
     <message>
-        <source>--initial-cluster must list the members that the step before has printed.</source>
-        <translation>--initial-cluster 必须列出上一步输出的成员。</translation>
-    </message>
-    <message>
         <source>Run them as root. Without systemd, replace the systemctl lines. Treat a separate --wal-dir as the commands treat member/wal. etcdctl takes certificates and the root login from your ETCDCTL_ variables.</source>
         <translation>请以 root 身份运行。若没有 systemd，请替换 systemctl 所在的行。单独的 --wal-dir 请按命令处理 member/wal 的方式处理。etcdctl 从 ETCDCTL_ 变量读取证书和 root 登录信息。</translation>
     </message>
     <message>
         <source>These commands are untested on this kind of installation, and assume its default paths. Run them as root. etcdctl and etcdutl may have to be installed first.</source>
         <translation>这些命令未在此类安装上测试，并假定使用默认路径。请以 root 身份运行。可能需要先安装 etcdctl 和 etcdutl。</translation>
-    </message>
-    <message>
-        <source>The revision is bumped and the history compacted, so that watchers such as Kubernetes reload. That needs the tools of etcd 3.4.27, 3.5.10 or newer. Use the same release on every member.</source>
-        <translation>修订版本会被提升，历史会被压缩，使 Kubernetes 等监听方重新加载。这需要 etcd 3.4.27、3.5.10 或更新版本的工具。请在每个成员上使用相同版本。</translation>
     </message>
     <message>
         <source>The name and role of this member are unknown. It is restored as a voter, and takes its name from its service.</source>
@@ -10105,10 +10053,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>这也会停止 API 服务器。</translation>
     </message>
     <message>
-        <source>Make a snapshot of the database and WAL of %1</source>
-        <translation>用 %1 的数据库和 WAL 生成快照</translation>
-    </message>
-    <message>
         <source>If its data directory is on another host, copy it here after etcd has stopped. Then choose “Save as Snapshot…” below, which leaves the folder unchanged and shows the remaining steps. Do not use --force-new-cluster: it can leave acknowledged writes on this member only.</source>
         <translation>如果其数据目录在另一台主机上，请在 etcd 停止后复制到本机。然后选择下方的“另存为快照…”，它不会改动该文件夹，并会显示其余步骤。请勿使用 --force-new-cluster：已确认的写入可能只留在此成员上。</translation>
     </message>
@@ -10149,7 +10093,55 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>验证集群 ID 唯一且哈希一致</translation>
     </message>
     <message>
-        <source>Repeat it while members are starting. Do not go on until it prints “Verified”.</source>
+        <source>The revision is bumped and the history compacted, so that watchers such as Kubernetes reload. This needs the tools of etcd 3.4.27, 3.5.10 or newer. Use the same release on every member.</source>
+        <translation>修订版本会被提升，历史会被压缩，使 Kubernetes 等监听方重新加载。这需要 etcd 3.4.27、3.5.10 或更新版本的工具。请在每个成员上使用相同版本。</translation>
+    </message>
+    <message>
+        <source>Decompress the snapshot</source>
+        <translation>解压快照</translation>
+    </message>
+    <message>
+        <source>etcd cannot restore a compressed file.</source>
+        <translation>etcd 无法恢复压缩过的文件。</translation>
+    </message>
+    <message>
+        <source>Create a snapshot with a checksum</source>
+        <translation>生成带校验和的快照</translation>
+    </message>
+    <message>
+        <source>k3s and RKE2 reject this file, because it has no checksum. “Save as Snapshot…” writes one that they accept.</source>
+        <translation>该文件没有校验和，k3s 和 RKE2 会拒绝它。“另存为快照…”可写出它们接受的文件。</translation>
+    </message>
+    <message>
+        <source>Create a snapshot from the database and WAL of %1</source>
+        <translation>用 %1 的数据库和 WAL 生成快照</translation>
+    </message>
+    <message>
+        <source>The next step changes it permanently.</source>
+        <translation>下一步会永久更改这些数据。</translation>
+    </message>
+    <message>
+        <source>Make %1 a single-member cluster</source>
+        <translation>让 %1 成为单成员集群</translation>
+    </message>
+    <message>
+        <source>Finish one member before you add the next. If etcd reports an unhealthy cluster, wait a few seconds and retry.</source>
+        <translation>完成一个成员后再添加下一个。如果 etcd 报告集群不健康，请等待几秒后重试。</translation>
+    </message>
+    <message>
+        <source>--initial-cluster must list the members printed by the previous step.</source>
+        <translation>--initial-cluster 必须列出上一步输出的成员。</translation>
+    </message>
+    <message>
+        <source>Promote %1</source>
+        <translation>提升 %1</translation>
+    </message>
+    <message>
+        <source>etcd refuses this until the member has caught up, so retry if needed.</source>
+        <translation>在该成员追上之前，etcd 会拒绝此操作。届时请重试。</translation>
+    </message>
+    <message>
+        <source>Retry while members are starting. Do not continue until it prints “Verified”.</source>
         <translation>成员启动期间可重复执行。输出“Verified”之前请勿继续。</translation>
     </message>
 </context>
@@ -10167,22 +10159,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>%1 尚未到来。</translation>
     </message>
     <message>
-        <source>etcd stores no times, and this tab has not seen any yet. Enter a number.</source>
-        <translation>etcd 不存储时间，此标签页也还没有观察到任何时间。请输入数字。</translation>
-    </message>
-    <message>
-        <source>etcd stores no times, and this tab knows them only since %1, not for %2.</source>
-        <translation>etcd 不存储时间，此标签页只知道 %1 以来的时间，不包括 %2。</translation>
-    </message>
-    <message>
-        <source>So far this tab knows the times only until %1, not for %2.</source>
-        <translation>此标签页目前只知道截至 %1 的时间，不包括 %2。</translation>
-    </message>
-    <message>
-        <source>A snapshot has no times. Enter a number.</source>
-        <translation>快照不包含时间。请输入数字。</translation>
-    </message>
-    <message>
         <source>At %1 the cluster was at %2.</source>
         <translation>%1 时集群位于%2。</translation>
     </message>
@@ -10197,6 +10173,22 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>A number, or a time such as “14:00”, “yesterday 14:00” or “10 min ago”</source>
         <translation>数字，或“14:00”、“昨天 14:00”、“10 分钟前”这样的时间</translation>
+    </message>
+    <message>
+        <source>etcd stores no timestamps, and this tab has not recorded any yet. Enter a number.</source>
+        <translation>etcd 不存储时间戳，此标签页也还没有记录任何时间。请输入数字。</translation>
+    </message>
+    <message>
+        <source>etcd stores no timestamps, and this tab has recorded them only since %1, not for %2.</source>
+        <translation>etcd 不存储时间戳，此标签页只记录了 %1 以来的时间，不包括 %2。</translation>
+    </message>
+    <message>
+        <source>This tab has timestamps only until %1, not for %2.</source>
+        <translation>此标签页只有截至 %1 的时间戳，不包括 %2。</translation>
+    </message>
+    <message>
+        <source>A snapshot has no timestamps. Enter a number.</source>
+        <translation>快照不包含时间戳。请输入数字。</translation>
     </message>
 </context>
 <context>
@@ -10259,21 +10251,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
 </context>
 <context>
     <name>RowStatus</name>
-    <message>
-        <source>last answered %1</source>
-        <comment>a time ago</comment>
-        <translation>上次响应：%1</translation>
-    </message>
-    <message>
-        <source>The members could not be listed</source>
-        <translation>无法列出成员</translation>
-    </message>
-    <message numerus="yes">
-        <source>Status from %1 of %n member(s)</source>
-        <translation>
-            <numerusform>%n 个成员中有 %1 个报告了状态</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>%n member(s)</source>
         <translation>
@@ -10286,16 +10263,8 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>%1 / %2</translation>
     </message>
     <message>
-        <source>No answer</source>
-        <translation>无响应</translation>
-    </message>
-    <message>
         <source>Cannot connect</source>
         <translation>无法连接</translation>
-    </message>
-    <message>
-        <source>Not known yet</source>
-        <translation>尚未知晓</translation>
     </message>
     <message numerus="yes">
         <source>%Ln staged change(s)</source>
@@ -10336,13 +10305,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
             <numerusform>%n 个需要注意</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n did not answer</source>
-        <comment>connections</comment>
-        <translation>
-            <numerusform>%n 个无响应</numerusform>
-        </translation>
-    </message>
     <message>
         <source>, </source>
         <translation>，</translation>
@@ -10358,6 +10320,36 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Partly checked</source>
         <translation>部分已检查</translation>
+    </message>
+    <message>
+        <source>last seen %1</source>
+        <comment>a time ago</comment>
+        <translation>上次响应：%1</translation>
+    </message>
+    <message>
+        <source>Member list unavailable</source>
+        <translation>成员列表不可用</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n member(s) checked</source>
+        <translation>
+            <numerusform>已检查 %n 个成员中的 %1 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>无法访问</translation>
+    </message>
+    <message>
+        <source>Not checked yet</source>
+        <translation>尚未检查</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unreachable</source>
+        <comment>connections</comment>
+        <translation>
+            <numerusform>%n 个无法访问</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10438,10 +10430,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>正在服务器上搜索“%1…”</translation>
     </message>
     <message>
-        <source>Stopped before the server answered.</source>
-        <translation>在服务器响应前已停止。</translation>
-    </message>
-    <message>
         <source>1 key on the server starts with “%1”, at %2</source>
         <translation>服务器上有 1 个键以“%1”开头（%2）</translation>
     </message>
@@ -10494,10 +10482,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>搜索已停止</translation>
     </message>
     <message>
-        <source>The server had not answered yet.</source>
-        <translation>服务器当时尚未响应。</translation>
-    </message>
-    <message>
         <source>No key started with “%1” at %2.</source>
         <translation>在%2，没有以“%1”开头的键。</translation>
     </message>
@@ -10514,8 +10498,16 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>未搜索隐藏键（名称以“_”开头）和空目录。</translation>
     </message>
     <message>
-        <source>In a snapshot, @ttl is the time that was granted, not the time that was left.</source>
-        <translation>在快照中，@ttl 是授予的时间，而不是剩余时间。</translation>
+        <source>Stopped before the server responded.</source>
+        <translation>在服务器响应前已停止。</translation>
+    </message>
+    <message>
+        <source>In a snapshot, @ttl is the granted TTL, not the remaining TTL.</source>
+        <translation>在快照中，@ttl 是授予的 TTL，而不是剩余 TTL。</translation>
+    </message>
+    <message>
+        <source>The server had not responded yet.</source>
+        <translation>服务器当时尚未响应。</translation>
     </message>
 </context>
 <context>
@@ -10569,15 +10561,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>已停止于 r %1</translation>
     </message>
     <message>
-        <source>index %1, last heard %2 ago</source>
-        <translation>索引 %1，上次响应在 %2 前</translation>
-    </message>
-    <message>
-        <source>r %1, last heard %2 ago</source>
-        <comment>a revision</comment>
-        <translation>r %1，上次响应在 %2 前</translation>
-    </message>
-    <message>
         <source>damaged snapshot at r %1</source>
         <translation>已损坏的快照，r %1</translation>
     </message>
@@ -10588,10 +10571,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>This tab shows the file %1. It is not connected to a cluster.</source>
         <translation>本标签页显示的是文件 %1，未连接到集群。</translation>
-    </message>
-    <message>
-        <source>The server has stopped answering.</source>
-        <translation>服务器已停止响应。</translation>
     </message>
     <message>
         <source>Keys can be read, but the server&apos;s status is unknown. %1</source>
@@ -10684,19 +10663,11 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
             <numerusform>%n 处未保存的编辑，仅存于本窗口</numerusform>
         </translation>
     </message>
-    <message>
-        <source>This session does not keep edits on disk. They are lost if Etcdscope or the computer crashes.</source>
-        <translation>本会话不在磁盘上保留编辑。Etcdscope 或计算机崩溃时它们会丢失。</translation>
-    </message>
     <message numerus="yes">
         <source>%n unsaved edit(s)</source>
         <translation>
             <numerusform>%n 处未保存的编辑</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>They are also kept on disk and come back after a restart.</source>
-        <translation>它们也保留在磁盘上，重启后仍在。</translation>
     </message>
     <message>
         <source>v2 API</source>
@@ -10716,11 +10687,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <source>%1 (leader)</source>
         <comment>an endpoint</comment>
         <translation>%1（Leader）</translation>
-    </message>
-    <message>
-        <source>%1 (follower, %2 leads)</source>
-        <comment>an endpoint, a member</comment>
-        <translation>%1（Follower，Leader 是 %2）</translation>
     </message>
     <message>
         <source>%1 ms</source>
@@ -10798,8 +10764,34 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>轮询中，r %1，%2 前的数据</translation>
     </message>
     <message>
-        <source>Edits with secrets are not kept on disk. They are lost if Etcdscope or the computer crashes.</source>
-        <translation>含机密的编辑不会保留在磁盘上。Etcdscope 或计算机崩溃时它们会丢失。</translation>
+        <source>index %1, last response %2 ago</source>
+        <translation>索引 %1，上次响应在 %2 前</translation>
+    </message>
+    <message>
+        <source>r %1, last response %2 ago</source>
+        <comment>a revision</comment>
+        <translation>r %1，上次响应在 %2 前</translation>
+    </message>
+    <message>
+        <source>The server is not responding.</source>
+        <translation>服务器已停止响应。</translation>
+    </message>
+    <message>
+        <source>Edits with secrets are not saved to disk. They are lost if Etcdscope or the computer crashes.</source>
+        <translation>含机密的编辑不会保存到磁盘。Etcdscope 或计算机崩溃时它们会丢失。</translation>
+    </message>
+    <message>
+        <source>This session does not save edits to disk. They are lost if Etcdscope or the computer crashes.</source>
+        <translation>本会话不会将编辑保存到磁盘。Etcdscope 或计算机崩溃时它们会丢失。</translation>
+    </message>
+    <message>
+        <source>They are backed up on disk and restored after a restart.</source>
+        <translation>它们已备份到磁盘，重启后会恢复。</translation>
+    </message>
+    <message>
+        <source>%1 (follower, leader is %2)</source>
+        <comment>an endpoint, a member</comment>
+        <translation>%1（Follower，Leader 是 %2）</translation>
     </message>
 </context>
 <context>
@@ -10815,18 +10807,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Reads this cluster. Repeat it or use commas for several members.</source>
         <translation>读取此集群。多个成员可重复此选项或用逗号分隔。</translation>
-    </message>
-    <message>
-        <source>The authority of the server&apos;s certificate.</source>
-        <translation>服务器证书的颁发机构。</translation>
-    </message>
-    <message>
-        <source>The client&apos;s certificate.</source>
-        <translation>客户端证书。</translation>
-    </message>
-    <message>
-        <source>The key of the client&apos;s certificate.</source>
-        <translation>客户端证书的私钥。</translation>
     </message>
     <message>
         <source>NAME or NAME:PASSWORD. A missing password is asked for.</source>
@@ -10847,10 +10827,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>How long to wait for a connection, such as 5s.</source>
         <translation>等待连接的时长，例如 5s。</translation>
-    </message>
-    <message>
-        <source>How long the cluster may be silent.</source>
-        <translation>允许集群无响应的时长。</translation>
     </message>
     <message>
         <source>The server&apos;s certificate is always verified. Give --cacert, or accept the certificate in a saved connection.</source>
@@ -10935,16 +10911,32 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>读取已损坏数据库的键：certain（默认）或 uncertain。</translation>
     </message>
     <message>
-        <source>With --salvage, also searches the pages that nothing points to.</source>
-        <translation>与 --salvage 一起使用时，也搜索未被引用的页。</translation>
-    </message>
-    <message>
-        <source>Applies requests of the write-ahead log in memory: agreed or all.</source>
-        <translation>在内存中应用预写日志的请求：agreed 或 all。</translation>
-    </message>
-    <message>
         <source>Only the last --snapshot is read. %1 is ignored.</source>
         <translation>只读取最后一个 --snapshot。%1 已被忽略。</translation>
+    </message>
+    <message>
+        <source>CA certificate that verifies the server.</source>
+        <translation>用于验证服务器的 CA 证书。</translation>
+    </message>
+    <message>
+        <source>Client certificate.</source>
+        <translation>客户端证书。</translation>
+    </message>
+    <message>
+        <source>Private key of the client certificate.</source>
+        <translation>客户端证书的私钥。</translation>
+    </message>
+    <message>
+        <source>How long to wait for a response.</source>
+        <translation>等待响应的时长。</translation>
+    </message>
+    <message>
+        <source>With --salvage, also searches unreferenced pages.</source>
+        <translation>配合 --salvage，同时搜索未被引用的页。</translation>
+    </message>
+    <message>
+        <source>Replays the WAL in memory: agreed (committed entries) or all.</source>
+        <translation>在内存中回放 WAL：agreed（已提交的条目）或 all。</translation>
     </message>
 </context>
 <context>
@@ -11022,14 +11014,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>仅一次</translation>
     </message>
     <message>
-        <source>only puts</source>
-        <translation>仅写入</translation>
-    </message>
-    <message>
-        <source>only deletes</source>
-        <translation>仅删除</translation>
-    </message>
-    <message>
         <source>notifies</source>
         <translation>带通知</translation>
     </message>
@@ -11038,18 +11022,8 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>%1：%2</translation>
     </message>
     <message>
-        <source>%1 was not read to its end: %2. Click Resume to try again.</source>
-        <translation>%1 未读取完毕：%2。点击“继续”重试。</translation>
-    </message>
-    <message>
         <source>%1 skipped</source>
         <translation>已跳过 %1 个</translation>
-    </message>
-    <message numerus="yes">
-        <source>%1: %Ln change(s) could not be judged. A value was encrypted, damaged or not known.</source>
-        <translation>
-            <numerusform>%1：有 %Ln 个变更无法判断。值已加密、已损坏或未知。</numerusform>
-        </translation>
     </message>
     <message>
         <source>%1 behind</source>
@@ -11059,6 +11033,24 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>%1: Events arrive %2 late. None are skipped.</source>
         <translation>%1：事件延迟 %2 到达，不会跳过任何事件。</translation>
+    </message>
+    <message>
+        <source>puts only</source>
+        <translation>仅写入</translation>
+    </message>
+    <message>
+        <source>deletes only</source>
+        <translation>仅删除</translation>
+    </message>
+    <message>
+        <source>%1 could not be read completely: %2. Click Resume to retry.</source>
+        <translation>%1 未读取完毕：%2。点击“继续”重试。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %Ln change(s) could not be matched, because a value was encrypted, damaged or unknown.</source>
+        <translation>
+            <numerusform>%1：有 %Ln 个变更无法匹配，因为值已加密、已损坏或未知。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11082,55 +11074,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>A snapshot cannot be changed.</source>
         <translation>快照无法修改。</translation>
-    </message>
-    <message>
-        <source>%1 loaded</source>
-        <comment>keys, of nobody knows how many</comment>
-        <translation>已加载 %1</translation>
-    </message>
-    <message>
-        <source>%1 · reloaded every few seconds</source>
-        <translation>%1 · 每隔几秒重新加载</translation>
-    </message>
-    <message>
-        <source>%1 · stopped at %2</source>
-        <translation>%1 · 已停止于%2</translation>
-    </message>
-    <message>
-        <source>not loaded</source>
-        <translation>未加载</translation>
-    </message>
-    <message>
-        <source>loading…</source>
-        <translation>正在加载…</translation>
-    </message>
-    <message>
-        <source>%1 · as of %2, catching up</source>
-        <translation>%1 · 截至%2，正在同步</translation>
-    </message>
-    <message>
-        <source>%1 · snapshot at %2</source>
-        <translation>%1 · 快照，%2</translation>
-    </message>
-    <message>
-        <source>%1 · no answer since %2</source>
-        <translation>%1 · 自 %2 起无响应</translation>
-    </message>
-    <message>
-        <source>%1 · live at %2</source>
-        <translation>%1 · 实时，%2</translation>
-    </message>
-    <message>
-        <source>%1 · reconnecting</source>
-        <translation>%1 · 正在重连</translation>
-    </message>
-    <message>
-        <source>%1 · reloading</source>
-        <translation>%1 · 正在重新加载</translation>
-    </message>
-    <message>
-        <source>cannot be loaded</source>
-        <translation>无法加载</translation>
     </message>
     <message>
         <source>This API only accepts keys in UTF-8.</source>
@@ -11199,10 +11142,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>正在同步</translation>
     </message>
     <message>
-        <source>More is being written than the connection can carry. Until that calms down, the key names and the open key are reloaded regularly.</source>
-        <translation>写入量超出了连接的传输能力。在写入减少之前，将定期重新加载键名和已打开的键。</translation>
-    </message>
-    <message>
         <source>The server has not reported its revision lately, so changes may arrive late.</source>
         <translation>服务器最近未报告其修订版本，因此更改可能会延迟到达。</translation>
     </message>
@@ -11211,29 +11150,12 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>更改正在延迟到达。集群当前的修订版本为 %1。</translation>
     </message>
     <message>
-        <source>%1 · polling at %2</source>
-        <translation>%1 · 轮询中，%2</translation>
-    </message>
-    <message>
-        <source>%1 · %2, %3</source>
-        <comment>keys, a revision, the lag</comment>
-        <translation>%1 · %2，%3</translation>
+        <source>Writes arrive faster than the connection can deliver them. Key names and the open key are polled until the load drops.</source>
+        <translation>写入量超出了连接的传输能力。在写入减少之前，将定期重新加载键名和已打开的键。</translation>
     </message>
 </context>
 <context>
     <name>SurvivorText</name>
-    <message>
-        <source>Add the data directory of each member that is left.</source>
-        <translation>请添加每个幸存成员的数据目录。</translation>
-    </message>
-    <message>
-        <source>These members went on separately, and have applied different requests. Choose by their keys.</source>
-        <translation>这些成员曾各自继续运行，应用了不同的请求。请根据它们的键来选择。</translation>
-    </message>
-    <message>
-        <source>None of these can go on alone. Open the newest in a tab, and use “Save as Snapshot…”.</source>
-        <translation>它们都无法单独继续运行。请在标签页中打开最新的一个，并使用“另存为快照…”。</translation>
-    </message>
     <message>
         <source>%1 is the only survivor so far.</source>
         <translation>目前只有 %1 一个幸存成员。</translation>
@@ -11243,16 +11165,8 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>在这些幸存成员中，%1 的数据最新。</translation>
     </message>
     <message>
-        <source>%1 keeps the most data of the survivors that can go on alone.</source>
-        <translation>在能单独继续运行的幸存成员中，%1 保留的数据最多。</translation>
-    </message>
-    <message>
         <source>These members are a majority. If they run and reach each other, the cluster recovers by itself and loses nothing.</source>
         <translation>这些成员已构成多数。只要它们运行并能互相访问，集群就会自行恢复，不会丢失任何数据。</translation>
-    </message>
-    <message>
-        <source>%1 has the newest log, but cannot go on alone.</source>
-        <translation>%1 的日志最新，但无法单独继续运行。</translation>
     </message>
     <message>
         <source>Not compared, and possibly newer: %1.</source>
@@ -11265,10 +11179,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>The other members are not known. One of them may be newer.</source>
         <translation>其他成员未知，其中可能有更新的。</translation>
-    </message>
-    <message>
-        <source>A running member tells only what it knows to be agreed, and its term says nothing about its data. Its data directory shows the rest of its log.</source>
-        <translation>运行中的成员只报告它确知已达成共识的内容，其任期不能说明数据的新旧。它的数据目录可显示日志的其余部分。</translation>
     </message>
     <message>
         <source>%1 was running while its files were read, so they may have changed.</source>
@@ -11287,20 +11197,8 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>Learner</translation>
     </message>
     <message>
-        <source>Of another cluster</source>
-        <translation>属于另一个集群</translation>
-    </message>
-    <message>
         <source>Recommended</source>
         <translation>推荐</translation>
-    </message>
-    <message>
-        <source>Lacks no agreed write</source>
-        <translation>不缺已达成共识的写入</translation>
-    </message>
-    <message>
-        <source>Went on separately</source>
-        <translation>曾各自继续运行</translation>
     </message>
     <message>
         <source>Revisions behind: %1</source>
@@ -11315,32 +11213,16 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>%1 已损坏，可能无法启动或数据有误。请在标签页中打开它的数据目录，改用“另存为快照…”。</translation>
     </message>
     <message>
-        <source>%1 is not a voter, so it cannot go on alone. Open its data directory in a tab, and use “Save as Snapshot…” instead.</source>
-        <translation>%1 不是投票成员，无法单独继续运行。请在标签页中打开它的数据目录，改用“另存为快照…”。</translation>
-    </message>
-    <message>
         <source>%1 belongs to the cluster %2, and is not compared with the others.</source>
         <translation>%1 属于集群 %2，不与其他成员比较。</translation>
-    </message>
-    <message>
-        <source>Going on from %1 loses agreed requests that another survivor has.</source>
-        <translation>从 %1 继续会丢失另一个幸存成员拥有的、已达成共识的请求。</translation>
     </message>
     <message>
         <source>at most %1</source>
         <translation>最多 %1</translation>
     </message>
     <message>
-        <source>Agreed writes that %1 has: %2. Revisions: %3.</source>
-        <translation>%1 拥有的已达成共识的写入：%2。修订版本数：%3。</translation>
-    </message>
-    <message>
         <source>unknown</source>
         <translation>未知</translation>
-    </message>
-    <message>
-        <source>Writes at the end of the log of %1, not known to be agreed: %2.</source>
-        <translation>%1 日志末尾不确定是否已达成共识的写入：%2。</translation>
     </message>
     <message>
         <source>The chosen member has other requests in their place.</source>
@@ -11383,36 +11265,88 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>%1 既不是数据目录，也不是数据目录的归档。</translation>
     </message>
     <message>
-        <source>%1 has the files of several members. Add each by itself.</source>
-        <translation>%1 包含多个成员的文件。请逐个添加。</translation>
-    </message>
-    <message>
-        <source>%1 cannot be read. Opening it in a tab tells why.</source>
-        <translation>无法读取 %1。在标签页中打开它可了解原因。</translation>
-    </message>
-    <message>
-        <source>Clients may have been told of success. Its tab shows how many can be saved.</source>
-        <translation>客户端可能已收到成功的答复。它的标签页会显示其中有多少可以挽救。</translation>
-    </message>
-    <message>
-        <source>Agreed writes behind the damage in the log of %1: %2.</source>
-        <translation>%1 日志中损坏处之后已达成共识的写入：%2。</translation>
-    </message>
-    <message>
         <source>%1 has the files of several members. Unpack it, and use “Add Folder…” on the folder that has them all, or on each data directory.</source>
         <translation>%1 包含多个成员的文件。请先解压，再用“添加文件夹…”选择包含全部成员的文件夹，或逐个选择数据目录。</translation>
-    </message>
-    <message>
-        <source>%1 has the newest log, but its end is not known to be committed.</source>
-        <translation>%1 的日志最新，但无法确定其末尾是否已提交。</translation>
     </message>
     <message>
         <source>The revision goes back. Clients that keep a cache must be restarted.</source>
         <translation>修订版本会回退。带缓存的客户端必须重启。</translation>
     </message>
     <message>
-        <source>Clients may have been told of success. They are kept if you go on from that member with “Save as Snapshot…”.</source>
+        <source>Add the data directory of each surviving member.</source>
+        <translation>请添加每个幸存成员的数据目录。</translation>
+    </message>
+    <message>
+        <source>These members have diverged and applied different requests. Choose by their keys.</source>
+        <translation>这些成员已分叉，应用了不同的请求。请根据它们的键来选择。</translation>
+    </message>
+    <message>
+        <source>None of these can run alone. Open the newest in a tab, and use “Save as Snapshot…”.</source>
+        <translation>它们都无法单独继续运行。请在标签页中打开最新的一个，并使用“另存为快照…”。</translation>
+    </message>
+    <message>
+        <source>%1 keeps the most data of the survivors that can run alone.</source>
+        <translation>在能单独继续运行的幸存成员中，%1 保留的数据最多。</translation>
+    </message>
+    <message>
+        <source>%1 has the newest WAL, but its end is not known to be committed.</source>
+        <translation>%1 的 WAL 最新，但无法确定其末尾是否已提交。</translation>
+    </message>
+    <message>
+        <source>%1 has the newest WAL, but cannot run alone.</source>
+        <translation>%1 的 WAL 最新，但无法单独运行。</translation>
+    </message>
+    <message>
+        <source>A running member reports only what it knows to be committed, and its term says nothing about its data. Its data directory shows the rest of its WAL.</source>
+        <translation>运行中的成员只报告它确知已提交的内容，其任期不能说明数据的新旧。它的数据目录可显示 WAL 的其余部分。</translation>
+    </message>
+    <message>
+        <source>Different cluster</source>
+        <translation>属于另一个集群</translation>
+    </message>
+    <message>
+        <source>Has all committed writes</source>
+        <translation>包含所有已提交的写入</translation>
+    </message>
+    <message>
+        <source>Diverged</source>
+        <translation>已分叉</translation>
+    </message>
+    <message>
+        <source>%1 is not a voting member, so it cannot run alone. Open its data directory in a tab, and use “Save as Snapshot…” instead.</source>
+        <translation>%1 不是投票成员，无法单独继续运行。请在标签页中打开它的数据目录，改用“另存为快照…”。</translation>
+    </message>
+    <message>
+        <source>Recovering from %1 loses committed requests that another survivor has.</source>
+        <translation>从 %1 恢复会丢失另一个幸存成员拥有的已提交请求。</translation>
+    </message>
+    <message>
+        <source>Committed writes after the damage in the WAL of %1: %2.</source>
+        <translation>%1 的 WAL 中损坏处之后已提交的写入：%2。</translation>
+    </message>
+    <message>
+        <source>Committed writes that %1 has: %2. Revisions: %3.</source>
+        <translation>%1 拥有的已提交的写入：%2。修订版本数：%3。</translation>
+    </message>
+    <message>
+        <source>Possibly uncommitted writes at the end of the WAL of %1: %2.</source>
+        <translation>%1 的 WAL 末尾可能未提交的写入：%2。</translation>
+    </message>
+    <message>
+        <source>They may have been acknowledged to clients. Its tab shows how many can be recovered.</source>
+        <translation>客户端可能已收到成功的答复。它的标签页会显示其中有多少可以挽救。</translation>
+    </message>
+    <message>
+        <source>They may have been acknowledged to clients. They are kept if you recover from that member with “Save as Snapshot…”.</source>
         <translation>客户端可能已收到成功响应。若通过“另存为快照…”从该成员继续，这些写入会保留。</translation>
+    </message>
+    <message>
+        <source>%1 contains the files of several members, so add each separately.</source>
+        <translation>%1 包含多个成员的文件。请逐个添加。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read. Open it in a tab to see why.</source>
+        <translation>无法读取 %1。在标签页中打开它可了解原因。</translation>
     </message>
 </context>
 <context>
@@ -11485,10 +11419,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>无法读取文件：%1。</translation>
     </message>
     <message>
-        <source>Unpacked, the file is too large. %1</source>
-        <translation>解压后的文件太大。%1</translation>
-    </message>
-    <message>
         <source>The file is too large. %1</source>
         <translation>文件太大。%1</translation>
     </message>
@@ -11497,16 +11427,8 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>第 %1 行太长。%2</translation>
     </message>
     <message>
-        <source>The file is packed with %1, and is damaged or cut off.</source>
-        <translation>文件用 %1 压缩，但已损坏或不完整。</translation>
-    </message>
-    <message>
         <source>This is a zip archive or a workbook, not text. Unpack the archive, or save the workbook as CSV.</source>
         <translation>这是 zip 压缩包或工作簿，不是文本。请解压，或将工作簿另存为 CSV。</translation>
-    </message>
-    <message>
-        <source>The file is packed with %1. Unpack it first.</source>
-        <translation>文件用 %1 打包。请先解包。</translation>
     </message>
     <message>
         <source>Line %1 is not %2. It looks like %3.</source>
@@ -11517,16 +11439,28 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>第 %1 行不是 %2。</translation>
     </message>
     <message>
-        <source>The reading was stopped.</source>
-        <translation>读取已停止。</translation>
-    </message>
-    <message>
-        <source>It has more than the limit of %1.</source>
-        <translation>已超过 %1 的上限。</translation>
-    </message>
-    <message>
         <source>It has %1; the limit is %2.</source>
         <translation>大小为 %1，上限为 %2。</translation>
+    </message>
+    <message>
+        <source>The decompressed file is too large. %1</source>
+        <translation>解压后的文件太大。%1</translation>
+    </message>
+    <message>
+        <source>The file is compressed with %1, and is corrupt or truncated.</source>
+        <translation>文件用 %1 压缩，但已损坏或不完整。</translation>
+    </message>
+    <message>
+        <source>The file is compressed with %1. Extract it first.</source>
+        <translation>文件用 %1 压缩。请先解压。</translation>
+    </message>
+    <message>
+        <source>Reading was canceled.</source>
+        <translation>读取已取消。</translation>
+    </message>
+    <message>
+        <source>It exceeds the limit of %1.</source>
+        <translation>已超过 %1 的上限。</translation>
     </message>
 </context>
 <context>
@@ -11553,23 +11487,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>This file contains no private key.</source>
         <translation>此文件不含私钥。</translation>
-    </message>
-    <message>
-        <source>This kind of key is not supported: %1</source>
-        <comment>technical words</comment>
-        <translation>不支持这种私钥：%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>RSA key of %n bits</source>
-        <translation>
-            <numerusform>%n 位 RSA 私钥</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Elliptic curve key of %n bits</source>
-        <translation>
-            <numerusform>%n 位椭圆曲线私钥</numerusform>
-        </translation>
     </message>
     <message>
         <source>Private key</source>
@@ -11652,20 +11569,8 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>此文件为空。</translation>
     </message>
     <message>
-        <source>This file is damaged or cut off.</source>
-        <translation>此文件已损坏或不完整。</translation>
-    </message>
-    <message>
-        <source>The block in line %1 is damaged or cut off.</source>
-        <translation>第 %1 行的块已损坏或不完整。</translation>
-    </message>
-    <message>
         <source>This is an archive. Unpack it, and choose a file from it.</source>
         <translation>这是归档文件。请解压后选择其中的文件。</translation>
-    </message>
-    <message>
-        <source>This is a signing request. An authority makes a certificate from it.</source>
-        <translation>这是证书签名请求，需由 CA 据此签发证书。</translation>
     </message>
     <message>
         <source>This is a public key, which is neither a certificate nor a private key.</source>
@@ -11684,21 +11589,12 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>这是 kubeconfig。其中的证书用于 API 服务器，而非 etcd。</translation>
     </message>
     <message>
-        <source>This is a list of revoked certificates.</source>
-        <translation>这是证书吊销列表。</translation>
-    </message>
-    <message>
         <source>This PKCS#12 file needs a passphrase.</source>
         <translation>此 PKCS#12 文件需要口令。</translation>
     </message>
     <message>
         <source>This is a certificate, not a key.</source>
         <translation>这是证书，不是私钥。</translation>
-    </message>
-    <message>
-        <source>%1. The damaged block in line %2 is left out.</source>
-        <comment>certificates</comment>
-        <translation>%1。已略过第 %2 行损坏的块。</translation>
     </message>
     <message>
         <source>%1, from the certificate&apos;s file</source>
@@ -11714,11 +11610,49 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>证书文件中没有私钥，请在此选择。</translation>
     </message>
     <message>
-        <source>%1 is not an authority. Choose the certificate of its issuer, %2.</source>
+        <source>This file is corrupt or truncated.</source>
+        <translation>此文件已损坏或不完整。</translation>
+    </message>
+    <message>
+        <source>The block on line %1 is corrupt or truncated.</source>
+        <translation>第 %1 行的块已损坏或不完整。</translation>
+    </message>
+    <message>
+        <source>This is a certificate signing request (CSR), not a certificate.</source>
+        <translation>这是证书签名请求（CSR），不是证书。</translation>
+    </message>
+    <message>
+        <source>This is a certificate revocation list (CRL).</source>
+        <translation>这是证书吊销列表（CRL）。</translation>
+    </message>
+    <message>
+        <source>Unsupported key type: %1</source>
+        <comment>technical words</comment>
+        <translation>不支持这种私钥：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n-bit RSA key</source>
+        <translation>
+            <numerusform>%n 位 RSA 私钥</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n-bit EC key</source>
+        <translation>
+            <numerusform>%n 位 EC 私钥</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1. The corrupt block on line %2 was skipped.</source>
+        <comment>certificates</comment>
+        <translation>%1。已略过第 %2 行损坏的块。</translation>
+    </message>
+    <message>
+        <source>%1 is not a CA. Choose the certificate of its issuer, %2.</source>
         <translation>%1 不是 CA。请选择其签发者 %2 的证书。</translation>
     </message>
     <message>
-        <source>%1 is an authority. It probably belongs in the field above.</source>
+        <source>%1 is a CA. It probably belongs in the field above.</source>
         <translation>%1 是 CA，可能应填在上一栏。</translation>
     </message>
 </context>
@@ -11805,20 +11739,8 @@ in the queue gets it.</source>
         <translation>集群</translation>
     </message>
     <message>
-        <source>Click Cause Trouble at the top right. Stop the leader or
-fill the quota, then practise the recovery.</source>
-        <translation>点击右上角的“制造故障”，停止 Leader 或写满配额，
-然后练习恢复。</translation>
-    </message>
-    <message>
         <source>Access</source>
         <translation>访问控制</translation>
-    </message>
-    <message>
-        <source>Select alice, and see what she may do to /config/shop/.
-The password of every user is “%1”.</source>
-        <translation>选择 alice，看看她对 /config/shop/ 有哪些权限。
-所有用户的密码都是“%1”。</translation>
     </message>
     <message>
         <source>Transfer</source>
@@ -11853,14 +11775,6 @@ little free memory or disk space for three.
 </translation>
     </message>
     <message>
-        <source>Under Differences, compare /config/features/ with
-/staging/features/. Under Import and Copy, a table from
-a spreadsheet waits for you to click Preview.</source>
-        <translation>在“差异”中比较 /config/features/ 和
-/staging/features/。“导入和复制”中已选好
-一个 CSV 表格，点击“预览”即可。</translation>
-    </message>
-    <message>
         <source>Type this into the search field, and press Enter:
 %1</source>
         <translation>在搜索框中输入以下内容，然后按 Enter：
@@ -11871,52 +11785,8 @@ a spreadsheet waits for you to click Preview.</source>
         <translation>用量</translation>
     </message>
     <message>
-        <source>Under Cause Trouble, start a runaway writer. See which
-key it writes, and when the database will be full.</source>
-        <translation>在“制造故障”中启动失控的写入方，看看它写的是
-哪个键，以及数据库何时写满。</translation>
-    </message>
-    <message>
-        <source>Below /registry, follow a Pod of shop to its owners.</source>
-        <translation>在 /registry 下，从 shop 的一个 Pod 追溯到它的所有者。</translation>
-    </message>
-    <message>
         <source>Check Objects finds a broken Pod and a stuck namespace.</source>
         <translation>“检查对象”会找到一个损坏的 Pod 和一个卡住的命名空间。</translation>
-    </message>
-    <message>
-        <source>Under Restore a Namespace, get the deleted staging back.</source>
-        <translation>在“恢复命名空间”中找回已删除的 staging。</translation>
-    </message>
-    <message>
-        <source>More to see in the keys of the tea shop Kettle &amp; Fox:
-  /config     many formats, a certificate and a JWT
-  /binary     an image, and other values that are not text
-  /services   select a folder to see it as a table
-  /metrics    a folder with 5,000 keys
-  /registry   a Kubernetes cluster, with encrypted Secrets
-  /odd        unusual names
-The first rows of the tree are a typed table and its index.
-</source>
-        <translation>茶店 Kettle &amp; Fox 的键里还有更多内容：
-  /config     多种格式、一张证书和一个 JWT
-  /binary     一张图片和其他非文本的值
-  /services   选择文件夹即可按表格查看
-  /metrics    含 5,000 个键的文件夹
-  /registry   一个 Kubernetes 集群，含加密的 Secret
-  /odd        不寻常的名称
-树的最前几行是一张类型化表及其索引。
-</translation>
-    </message>
-    <message>
-        <source>Timeline shows what has happened, and when. Somebody
-empties /price-cache/ just after the start: find it there.</source>
-        <translation>时间线显示何时发生了什么。启动后不久
-有人清空了 /price-cache/，请在那里找到它。</translation>
-    </message>
-    <message>
-        <source>Open a stopped member&apos;s data directory, and read its log.</source>
-        <translation>打开已停止成员的数据目录，查看它的日志。</translation>
     </message>
     <message>
         <source>Welcome to the playground.
@@ -11934,13 +11804,69 @@ older versions.
         <source>Ctrl+P finds a key. Ctrl+Shift+F replaces text in a folder.</source>
         <translation>Ctrl+P 查找键，Ctrl+Shift+F 在文件夹中替换文本。</translation>
     </message>
+    <message>
+        <source>Under /registry, follow a Pod in shop to its owners.</source>
+        <translation>在 /registry 下，从 shop 的一个 Pod 追溯到它的所有者。</translation>
+    </message>
+    <message>
+        <source>Click Scenarios at the top right. Stop the leader or
+fill the quota, then practice the recovery.</source>
+        <translation>点击右上角的“演练场景”，停止 Leader 或写满配额，
+然后练习恢复。</translation>
+    </message>
+    <message>
+        <source>Open a stopped member&apos;s data directory, and read its WAL.</source>
+        <translation>打开已停止成员的数据目录，查看它的 WAL。</translation>
+    </message>
+    <message>
+        <source>A client empties /price-cache/ just after startup.
+Find that event in the timeline.</source>
+        <translation>启动后不久，一个客户端清空了 /price-cache/。
+请在时间线中找到该事件。</translation>
+    </message>
+    <message>
+        <source>Under Scenarios, start a runaway writer. See which key
+it writes, and when the database will be full.</source>
+        <translation>在“演练场景”中启动失控的写入方，看看它写的是
+哪个键，以及数据库何时写满。</translation>
+    </message>
+    <message>
+        <source>Select alice, and check her permissions on /config/shop/.
+Every user&apos;s password is “%1”.</source>
+        <translation>选择 alice，看看她对 /config/shop/ 有哪些权限。
+所有用户的密码都是“%1”。</translation>
+    </message>
+    <message>
+        <source>Compare /config/features/ with /staging/features/.
+A sample CSV file is ready to import: click Preview.</source>
+        <translation>比较 /config/features/ 和 /staging/features/。
+已选好一个待导入的 CSV 文件，点击“预览”即可。</translation>
+    </message>
+    <message>
+        <source>Restore the deleted Kubernetes namespace staging.</source>
+        <translation>恢复已删除的 Kubernetes 命名空间 staging。</translation>
+    </message>
+    <message>
+        <source>More sample data from the tea shop Kettle &amp; Fox:
+  /config     many formats, a certificate and a JWT
+  /binary     an image and other binary values
+  /services   select a folder to see it as a table
+  /metrics    a folder with 5,000 keys
+  /registry   a Kubernetes cluster, with encrypted Secrets
+  /odd        unusual names
+</source>
+        <translation>茶店 Kettle &amp; Fox 的更多示例数据：
+  /config     多种格式、一张证书和一个 JWT
+  /binary     一张图片和其他二进制值
+  /services   选择文件夹即可按表格查看
+  /metrics    含 5,000 个键的文件夹
+  /registry   一个 Kubernetes 集群，含加密的 Secret
+  /odd        不寻常的名称
+</translation>
+    </message>
 </context>
 <context>
     <name>TransferText</name>
-    <message>
-        <source>The source does not have this revision: it was compacted, or has not been reached yet. Start again with the keys as they are now.</source>
-        <translation>来源没有此修订版本：它已被压缩，或尚未达到。请用当前的键重新开始。</translation>
-    </message>
     <message>
         <source>The source could not be read. %1</source>
         <translation>无法读取来源。%1</translation>
@@ -11968,10 +11894,6 @@ older versions.
     <message>
         <source>%1 of %2</source>
         <translation>%1 / %2</translation>
-    </message>
-    <message>
-        <source>%1, %2 a second</source>
-        <translation>%1，每秒 %2 个</translation>
     </message>
     <message>
         <source>%1 new</source>
@@ -12018,18 +11940,6 @@ older versions.
         <translation>第一个是 %1。%2</translation>
     </message>
     <message>
-        <source>The key %1 stands twice in the file, in lines %2 and %3. Remove one of them.</source>
-        <translation>键 %1 在文件中出现了两次，分别在第 %2 行和第 %3 行。请删除其中一行。</translation>
-    </message>
-    <message>
-        <source>The v2 API does not list names that begin with “_”. Such keys are left out, unless you enter them under Hidden paths.</source>
-        <translation>v2 API 不会列出以“_”开头的名称。除非在“隐藏路径”中输入，否则这些键会被略过。</translation>
-    </message>
-    <message>
-        <source>The rest was not written, as you chose.</source>
-        <translation>已按你的选择，未写入其余部分。</translation>
-    </message>
-    <message>
         <source>The destination could not be read or written. %1</source>
         <translation>无法读取或写入目标。%1</translation>
     </message>
@@ -12058,12 +11968,6 @@ older versions.
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln key(s) whose lease has ended will be skipped.</source>
-        <translation>
-            <numerusform>将跳过 %Ln 个租约已结束的键。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln expiring key(s) will be copied without a TTL.</source>
         <translation>
             <numerusform>%Ln 个会过期的键将不带 TTL 复制。</numerusform>
@@ -12074,10 +11978,6 @@ older versions.
         <translation>
             <numerusform>将跳过 %Ln 个会过期的键。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The source has no history, so values that change after the preview are copied as they are then.</source>
-        <translation>来源没有历史，因此预览之后变化的值将按复制时的状态复制。</translation>
     </message>
     <message>
         <source>“Conflicting” means that the destination&apos;s key is newer than the source or than an earlier preview.</source>
@@ -12120,10 +12020,6 @@ older versions.
         </translation>
     </message>
     <message>
-        <source>Only a part of this can be undone, because at most %1 of former values are kept.</source>
-        <translation>只能撤销其中一部分，因为最多保留 %1 的原值。</translation>
-    </message>
-    <message>
         <source>There are no such keys.</source>
         <translation>没有这样的键。</translation>
     </message>
@@ -12140,10 +12036,6 @@ older versions.
     <message>
         <source>The number of keys is not known. %1</source>
         <translation>键的数量未知。%1</translation>
-    </message>
-    <message>
-        <source>This revision was compacted, or has not been reached yet.</source>
-        <translation>该修订版本已被压缩，或尚未到达。</translation>
     </message>
     <message>
         <source>The keys keep their names.</source>
@@ -12194,22 +12086,6 @@ older versions.
         </translation>
     </message>
     <message numerus="yes">
-        <source>No answer came for %Ln key(s).</source>
-        <translation>
-            <numerusform>%Ln 个键未收到应答。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Resume finds out what was written.</source>
-        <translation>继续后即可查明写入了哪些内容。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Skipped %Ln key(s) that somebody else changed after the preview.</source>
-        <translation>
-            <numerusform>已跳过 %Ln 个在预览后被他人修改的键。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>The cluster refused %Ln key(s).</source>
         <translation>
             <numerusform>集群拒绝了 %Ln 个键。</numerusform>
@@ -12220,10 +12096,6 @@ older versions.
         <translation>只能在关闭此标签页之前继续复制。</translation>
     </message>
     <message>
-        <source>The key %1 stands twice in the file, with different values or TTLs. Remove one of them.</source>
-        <translation>键 %1 在文件中出现了两次，且值或 TTL 不同。请删除其中一个。</translation>
-    </message>
-    <message>
         <source>%1 left unchanged</source>
         <translation>%1 个保持不变</translation>
     </message>
@@ -12232,10 +12104,6 @@ older versions.
         <translation>
             <numerusform>文件中没有租约的 TTL，将跳过 %Ln 个键。要导入这些键，请选择“不带 TTL 复制”。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The file was exported with %1, but now has %2. It was filtered, edited or cut short.</source>
-        <translation>该文件导出时有 %1，但现在有 %2 个。它已被筛选、编辑或截断。</translation>
     </message>
     <message numerus="yes">
         <source>The snapshot lacks %Ln key(s) of those that match: %1. A copy never deletes keys.</source>
@@ -12263,6 +12131,68 @@ older versions.
         <source>an unknown revision</source>
         <comment>exported at</comment>
         <translation>未知修订版本</translation>
+    </message>
+    <message>
+        <source>The source revision was compacted or does not exist yet. Start again with the latest revision.</source>
+        <translation>来源的修订版本已被压缩或尚不存在。请用最新修订版本重新开始。</translation>
+    </message>
+    <message>
+        <source>The remaining writes were canceled.</source>
+        <translation>其余写入已取消。</translation>
+    </message>
+    <message>
+        <source>The key %1 appears twice in the file, with different values or TTLs. Remove one of them.</source>
+        <translation>键 %1 在文件中出现了两次，且值或 TTL 不同。请删除其中一个。</translation>
+    </message>
+    <message>
+        <source>The key %1 appears twice in the file, in lines %2 and %3. Remove one of them.</source>
+        <translation>键 %1 在文件中出现了两次，分别在第 %2 行和第 %3 行。请删除其中一行。</translation>
+    </message>
+    <message>
+        <source>%1, %2 per second</source>
+        <translation>%1，每秒 %2 个</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) with an expired lease will be skipped.</source>
+        <translation>
+            <numerusform>将跳过 %Ln 个租约已过期的键。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The source has no history, so changes made after the preview are copied too.</source>
+        <translation>来源没有历史，因此预览之后的变更也会被复制。</translation>
+    </message>
+    <message>
+        <source>The file was exported with %1, but now has %2. It was filtered, edited or truncated.</source>
+        <translation>该文件导出时有 %1，但现在有 %2 个。它已被筛选、编辑或截断。</translation>
+    </message>
+    <message>
+        <source>This can only be partly undone: at most %1 of previous values are kept.</source>
+        <translation>只能部分撤销：最多保留 %1 的旧值。</translation>
+    </message>
+    <message>
+        <source>This revision was compacted or does not exist yet.</source>
+        <translation>该修订版本已被压缩或尚不存在。</translation>
+    </message>
+    <message>
+        <source>v2 keys that begin with “_” are skipped unless you enter them under Hidden paths.</source>
+        <translation>以“_”开头的 v2 键会被跳过，除非在“隐藏路径”中输入。</translation>
+    </message>
+    <message numerus="yes">
+        <source>No response for %Ln key(s).</source>
+        <translation>
+            <numerusform>%Ln 个键未收到响应。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Resume to check what was written.</source>
+        <translation>继续后即可查明写入了哪些内容。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s) modified after the preview.</source>
+        <translation>
+            <numerusform>已跳过 %Ln 个在预览后被修改的键。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -12306,15 +12236,6 @@ older versions.
     <message>
         <source>Check its address, and the network or VPN.</source>
         <translation>请检查其地址以及网络或 VPN。</translation>
-    </message>
-    <message>
-        <source>%1 did not get an answer in time.</source>
-        <comment>a program</comment>
-        <translation>%1 等待响应超时。</translation>
-    </message>
-    <message>
-        <source>Check the network and any firewall, or allow more time.</source>
-        <translation>请检查网络和防火墙，或延长超时时间。</translation>
     </message>
     <message>
         <source>Check the network. kubectl also waits if a service has no running pod.</source>
@@ -12361,14 +12282,6 @@ older versions.
         <translation>Kubernetes 不允许当前用户执行此操作。</translation>
     </message>
     <message>
-        <source>A tunnel needs the rights to get pods and to create pods/portforward.</source>
-        <translation>隧道需要 get pods 和 create pods/portforward 权限。</translation>
-    </message>
-    <message>
-        <source>The SSH server does not know the host of the endpoint.</source>
-        <translation>SSH 服务器无法解析该端点的主机名。</translation>
-    </message>
-    <message>
         <source>Enter the endpoints as the SSH server sees them.</source>
         <translation>端点请按 SSH 服务器看到的地址填写。</translation>
     </message>
@@ -12401,11 +12314,6 @@ older versions.
         <translation>请删除其他端点。</translation>
     </message>
     <message>
-        <source>%1 has ended.</source>
-        <comment>a program</comment>
-        <translation>%1 已退出。</translation>
-    </message>
-    <message>
         <source>%1 via %2</source>
         <comment>an endpoint, a tunnel</comment>
         <translation>%1（经由 %2）</translation>
@@ -12414,10 +12322,6 @@ older versions.
         <source>%1 (%2)</source>
         <comment>what happened, the technical words for it</comment>
         <translation>%1（%2）</translation>
-    </message>
-    <message>
-        <source>Kubernetes could not carry the connection to the pod.</source>
-        <translation>Kubernetes 未能把连接转发到 Pod。</translation>
     </message>
     <message>
         <source>If this happens again, check the pod and its node.</source>
@@ -12430,10 +12334,6 @@ older versions.
     <message>
         <source>Check the user, and the password or key.</source>
         <translation>请检查用户以及密码或密钥。</translation>
-    </message>
-    <message>
-        <source>The SSH login was cancelled.</source>
-        <translation>SSH 登录已取消。</translation>
     </message>
     <message>
         <source>ssh needs an answer from you.</source>
@@ -12491,13 +12391,39 @@ older versions.
         <source>Copy the certificate files to this computer, or log in as another user.</source>
         <translation>请把证书文件复制到本机，或以其他用户登录。</translation>
     </message>
+    <message>
+        <source>%1 timed out.</source>
+        <comment>a program</comment>
+        <translation>%1 超时。</translation>
+    </message>
+    <message>
+        <source>Check the network and any firewall, or raise the timeout.</source>
+        <translation>请检查网络和防火墙，或延长超时时间。</translation>
+    </message>
+    <message>
+        <source>The SSH login was canceled.</source>
+        <translation>SSH 登录已取消。</translation>
+    </message>
+    <message>
+        <source>A tunnel needs permission to get pods and to create pods/portforward.</source>
+        <translation>隧道需要 get pods 和 create pods/portforward 权限。</translation>
+    </message>
+    <message>
+        <source>The SSH server cannot resolve the endpoint&apos;s host.</source>
+        <translation>SSH 服务器无法解析该端点的主机名。</translation>
+    </message>
+    <message>
+        <source>Kubernetes could not forward the connection to the pod.</source>
+        <translation>Kubernetes 未能把连接转发到 Pod。</translation>
+    </message>
+    <message>
+        <source>%1 exited.</source>
+        <comment>a program</comment>
+        <translation>%1 已退出。</translation>
+    </message>
 </context>
 <context>
     <name>TxnWords</name>
-    <message>
-        <source>every key</source>
-        <translation>所有键</translation>
-    </message>
     <message>
         <source>every key that starts with %1</source>
         <translation>以 %1 开头的所有键</translation>
@@ -12587,10 +12513,6 @@ older versions.
         <translation>删除 %1</translation>
     </message>
     <message>
-        <source>write %1 with its present value</source>
-        <translation>以当前值写入 %1</translation>
-    </message>
-    <message>
         <source>set %1 to %2</source>
         <translation>将 %1 设为 %2</translation>
     </message>
@@ -12627,16 +12549,8 @@ older versions.
         <translation>则</translation>
     </message>
     <message>
-        <source>In any case</source>
-        <translation>无条件执行</translation>
-    </message>
-    <message>
         <source>otherwise</source>
         <translation>否则</translation>
-    </message>
-    <message>
-        <source>nested transaction: its comparisons held</source>
-        <translation>嵌套事务：比较全部成立</translation>
     </message>
     <message>
         <source>nested transaction: a comparison failed</source>
@@ -12675,10 +12589,6 @@ older versions.
         <translation>请在每一行输入键。</translation>
     </message>
     <message>
-        <source>%1 is written twice in one branch. etcd refuses that.</source>
-        <translation>%1 在同一分支中被写入两次，etcd 会拒绝。</translation>
-    </message>
-    <message>
         <source>The v2 API can compare and then write or delete one key.</source>
         <translation>v2 API 只能先比较，再写入或删除一个键。</translation>
     </message>
@@ -12703,10 +12613,6 @@ older versions.
         <translation>操作应为 get KEY [END]、put KEY VALUE 或 del KEY [END]。</translation>
     </message>
     <message>
-        <source>An option is unknown or does not fit the others.</source>
-        <translation>有选项未知，或与其他选项冲突。</translation>
-    </message>
-    <message>
         <source>A number is expected. Leases are hexadecimal.</source>
         <translation>此处应为数字。租约用十六进制。</translation>
     </message>
@@ -12717,10 +12623,6 @@ older versions.
     <message>
         <source>Line %1: %2</source>
         <translation>第 %1 行：%2</translation>
-    </message>
-    <message>
-        <source>This heading comes too late. The order is: compares, success requests, failure requests.</source>
-        <translation>这个标题出现得太晚。顺序应为：compares、success requests、failure requests。</translation>
     </message>
     <message>
         <source>It is not clear whether this runs on success or on failure. Remove the empty line above it, or write the heading “failure requests:” there.</source>
@@ -12739,11 +12641,39 @@ older versions.
         <translation>%1 个操作（最多 %2 个），%3（最多 %4）。</translation>
     </message>
     <message>
-        <source>It is not certain what this command gives to etcdctl, or further commands stand beside it. Keep only the lines that etcdctl txn reads.</source>
+        <source>all keys</source>
+        <translation>所有键</translation>
+    </message>
+    <message>
+        <source>write %1 with its current value</source>
+        <translation>以当前值写入 %1</translation>
+    </message>
+    <message>
+        <source>Always</source>
+        <translation>无条件执行</translation>
+    </message>
+    <message>
+        <source>nested transaction: comparisons succeeded</source>
+        <translation>嵌套事务：比较全部成立</translation>
+    </message>
+    <message>
+        <source>%1 is written twice in one branch, which etcd rejects.</source>
+        <translation>%1 在同一分支中被写入两次，etcd 会拒绝。</translation>
+    </message>
+    <message>
+        <source>An option is unknown or conflicts with another.</source>
+        <translation>有选项未知，或与其他选项冲突。</translation>
+    </message>
+    <message>
+        <source>This heading is out of order. The order is: compares, success requests, failure requests.</source>
+        <translation>此标题顺序有误。顺序应为：compares、success requests、failure requests。</translation>
+    </message>
+    <message>
+        <source>The input to etcdctl is ambiguous, or there are other commands. Keep only the lines that etcdctl txn reads.</source>
         <translation>无法确定此命令传给 etcdctl 的内容，或者旁边还有其他命令。请只保留 etcdctl txn 读取的那些行。</translation>
     </message>
     <message>
-        <source>A shell would replace $ or ` in this command. Put the values in their place.</source>
+        <source>A shell would expand $ or ` in this command. Replace them with their values.</source>
         <translation>Shell 会替换此命令中的 $ 或 `。请在相应位置填入实际的值。</translation>
     </message>
 </context>
@@ -12813,10 +12743,6 @@ older versions.
         <translation>旧修订版本</translation>
     </message>
     <message>
-        <source>Number</source>
-        <translation>数量</translation>
-    </message>
-    <message>
         <source>Deleted</source>
         <translation>已删除</translation>
     </message>
@@ -12865,30 +12791,6 @@ older versions.
         <translation>文件夹</translation>
     </message>
     <message>
-        <source>The values that the keys have now</source>
-        <translation>键当前的值</translation>
-    </message>
-    <message>
-        <source>Former values of keys that exist</source>
-        <translation>现有键以前的值</translation>
-    </message>
-    <message>
-        <source>The number of old revisions, also of deleted keys</source>
-        <translation>旧修订版本的数量，包括已删除的键</translation>
-    </message>
-    <message>
-        <source>The values of keys that no longer exist</source>
-        <translation>已不存在的键的值</translation>
-    </message>
-    <message>
-        <source>Names, records and unfilled pages</source>
-        <translation>名称、记录和未填满的页</translation>
-    </message>
-    <message>
-        <source>The number of keys that exist</source>
-        <translation>现有键的数量</translation>
-    </message>
-    <message>
         <source>The average of the last minute. Groups and filtered folders have no rates.</source>
         <translation>最近一分钟的平均值。分组和经过筛选的文件夹没有速率。</translation>
     </message>
@@ -12921,10 +12823,6 @@ older versions.
         <translation>%1，主要是开销</translation>
     </message>
     <message>
-        <source>The size is not known: this is new, or was too small for a row of its own.</source>
-        <translation>大小未知：此项是新的，或此前太小而未单独列出。</translation>
-    </message>
-    <message>
         <source>Current: %1 in %2</source>
         <translation>当前：%1（%2）</translation>
     </message>
@@ -12945,10 +12843,6 @@ older versions.
         <translation>开销：%1</translation>
     </message>
     <message>
-        <source>All but the current values is estimated.</source>
-        <translation>除当前值外均为估算。</translation>
-    </message>
-    <message>
         <source>Now: %1 writes, %2 deletes and %3 per second</source>
         <translation>现在：每秒 %1 次写入、%2 次删除、%3</translation>
     </message>
@@ -12963,12 +12857,48 @@ older versions.
         </translation>
     </message>
     <message>
-        <source>Last written with the lease %1</source>
-        <translation>上次写入使用租约 %1</translation>
-    </message>
-    <message>
         <source>Now: unknown, because the keys are not live</source>
         <translation>当前：未知，因为键不是实时的</translation>
+    </message>
+    <message>
+        <source>Count</source>
+        <translation>数量</translation>
+    </message>
+    <message>
+        <source>Current values of the keys</source>
+        <translation>键当前的值</translation>
+    </message>
+    <message>
+        <source>Previous values of existing keys</source>
+        <translation>现有键的旧值</translation>
+    </message>
+    <message>
+        <source>Number of old revisions, including deleted keys</source>
+        <translation>旧修订版本的数量，包括已删除的键</translation>
+    </message>
+    <message>
+        <source>Values of deleted keys</source>
+        <translation>已删除键的值</translation>
+    </message>
+    <message>
+        <source>Key names, metadata and unfilled pages</source>
+        <translation>键名、元数据和未填满的页</translation>
+    </message>
+    <message>
+        <source>Number of existing keys</source>
+        <translation>现有键的数量</translation>
+    </message>
+    <message>
+        <source>Size unknown: this is new, or was too small for its own row.</source>
+        <translation>大小未知：此项是新的，或此前太小而未单独列出。</translation>
+    </message>
+    <message>
+        <source>Everything except current values is estimated.</source>
+        <translation>除当前值外均为估算。</translation>
+    </message>
+    <message>
+        <source>Last written with lease %1</source>
+        <translation>上次写入使用租约 %1</translation>
     </message>
 </context>
 <context>
@@ -12976,18 +12906,6 @@ older versions.
     <message>
         <source>writes are not counted yet</source>
         <translation>尚未统计写入</translation>
-    </message>
-    <message>
-        <source>rewritten %1 times a second</source>
-        <translation>每秒重写 %1 次</translation>
-    </message>
-    <message>
-        <source>%1 writes a second in all</source>
-        <translation>每秒共写入 %1 次</translation>
-    </message>
-    <message>
-        <source>%1 writes a second in this folder</source>
-        <translation>此文件夹每秒写入 %1 次</translation>
     </message>
     <message>
         <source>since %1 or earlier</source>
@@ -13002,10 +12920,6 @@ older versions.
         <translation>写入方 %1</translation>
     </message>
     <message>
-        <source>written with the lease %1</source>
-        <translation>使用租约 %1 写入</translation>
-    </message>
-    <message>
         <source>last compaction %1 ago</source>
         <translation>上次压缩在 %1前</translation>
     </message>
@@ -13016,10 +12930,6 @@ older versions.
     <message>
         <source>compacted to r %1</source>
         <translation>已压缩至 r %1</translation>
-    </message>
-    <message>
-        <source>calls a second: %1</source>
-        <translation>每秒调用：%1</translation>
     </message>
     <message>
         <source>, </source>
@@ -13036,6 +12946,26 @@ older versions.
     <message>
         <source>%1 of the last minute not counted</source>
         <translation>最近一分钟内有 %1 未计入</translation>
+    </message>
+    <message>
+        <source>rewritten %1 times/s</source>
+        <translation>每秒重写 %1 次</translation>
+    </message>
+    <message>
+        <source>%1 writes/s in total</source>
+        <translation>每秒共写入 %1 次</translation>
+    </message>
+    <message>
+        <source>%1 writes/s in this folder</source>
+        <translation>此文件夹每秒写入 %1 次</translation>
+    </message>
+    <message>
+        <source>written with lease %1</source>
+        <translation>使用租约 %1 写入</translation>
+    </message>
+    <message>
+        <source>RPC/s: %1</source>
+        <translation>RPC/秒：%1</translation>
     </message>
 </context>
 <context>
@@ -13100,22 +13030,6 @@ older versions.
 <context>
     <name>UsageSentences</name>
     <message>
-        <source>The member does not tell the size of its file.</source>
-        <translation>该成员未提供其文件的大小。</translation>
-    </message>
-    <message>
-        <source>Names of keys, the records around values, unfilled pages, leases and users.</source>
-        <translation>键名、值的附加记录、未填满的页、租约和用户。</translation>
-    </message>
-    <message>
-        <source>The keys that are not counted are in here too.</source>
-        <translation>未统计的键也计入其中。</translation>
-    </message>
-    <message>
-        <source>Whatever the estimate misses is in here too.</source>
-        <translation>估算遗漏的部分也计入其中。</translation>
-    </message>
-    <message>
         <source>none</source>
         <comment>the keys without a group</comment>
         <translation>无</translation>
@@ -13157,28 +13071,8 @@ older versions.
         <translation>每个键的最新值。</translation>
     </message>
     <message>
-        <source>Former values of keys that exist. A compaction frees them.</source>
-        <translation>现有键以前的值。压缩历史可将其释放。</translation>
-    </message>
-    <message>
         <source>The estimate counts them, but does not read their sizes.</source>
         <translation>估算只统计其数量，不读取其大小。</translation>
-    </message>
-    <message>
-        <source>Values of keys that no longer exist. A compaction frees them.</source>
-        <translation>已不存在的键的值。压缩历史可将其释放。</translation>
-    </message>
-    <message>
-        <source>The estimate misses most keys that came and went unwatched.</source>
-        <translation>在未监听期间创建又删除的键，估算大多无法发现。</translation>
-    </message>
-    <message>
-        <source>etcd reuses them for new writes. A defragmentation gives them back to the disk.</source>
-        <translation>etcd 会将其用于新的写入。碎片整理可将其归还给磁盘。</translation>
-    </message>
-    <message>
-        <source>The member does not tell how much of its file is free.</source>
-        <translation>该成员未提供其文件中的空闲大小。</translation>
     </message>
     <message>
         <source>All keys</source>
@@ -13231,10 +13125,6 @@ older versions.
         <translation>估算未发现压缩到修订版本 %1 可释放的内容。</translation>
     </message>
     <message>
-        <source>What a defragmentation frees is not known.</source>
-        <translation>碎片整理可释放的空间未知。</translation>
-    </message>
-    <message>
         <source>A defragmentation alone does not shrink the file.</source>
         <translation>仅做碎片整理不会缩小文件。</translation>
     </message>
@@ -13249,10 +13139,6 @@ older versions.
     <message>
         <source>Only keys that %1 may read are counted.</source>
         <translation>仅统计 %1 可读取的键。</translation>
-    </message>
-    <message>
-        <source>Measuring exactly needs the role root. An estimate does not.</source>
-        <translation>精确测量需要 root 角色，估算则不需要。</translation>
     </message>
     <message>
         <source>The snapshot cannot be written to %1. Set TMPDIR to another folder.</source>
@@ -13270,18 +13156,6 @@ older versions.
     <message>
         <source>The snapshot is damaged or incomplete, so it cannot be measured.</source>
         <translation>快照已损坏或不完整，无法测量。</translation>
-    </message>
-    <message>
-        <source>The snapshot of %1 needs more room than the %2 that are free in %3.</source>
-        <translation>%1 的快照所需空间超过了 %3 中可用的 %2。</translation>
-    </message>
-    <message>
-        <source>The snapshot needs more room than the %1 that are free in %2.</source>
-        <translation>快照所需空间超过了 %2 中可用的 %1。</translation>
-    </message>
-    <message>
-        <source>Make room, or set TMPDIR to a folder on a larger disk.</source>
-        <translation>请腾出空间，或将 TMPDIR 设为更大磁盘上的文件夹。</translation>
     </message>
     <message>
         <source>less than 1 %</source>
@@ -13310,6 +13184,62 @@ older versions.
     <message>
         <source>Only keys that the gRPC proxy shows are counted. The file may hold other namespaces too.</source>
         <translation>仅统计 gRPC 代理显示的键。文件中可能还有其他命名空间。</translation>
+    </message>
+    <message>
+        <source>The member does not report its DB size.</source>
+        <translation>该成员未提供其文件的大小。</translation>
+    </message>
+    <message>
+        <source>Key names, metadata, unfilled pages, leases and users.</source>
+        <translation>键名、元数据、未填满的页、租约和用户。</translation>
+    </message>
+    <message>
+        <source>This includes the keys that are not counted.</source>
+        <translation>未统计的键也计入其中。</translation>
+    </message>
+    <message>
+        <source>This includes whatever the estimate misses.</source>
+        <translation>估算遗漏的部分也计入其中。</translation>
+    </message>
+    <message>
+        <source>Previous values of existing keys. Compaction frees them.</source>
+        <translation>现有键的旧值。压缩历史可将其释放。</translation>
+    </message>
+    <message>
+        <source>Values of deleted keys. Compaction frees them.</source>
+        <translation>已不存在的键的值。压缩历史可将其释放。</translation>
+    </message>
+    <message>
+        <source>The estimate misses most keys that were created and deleted while not watched.</source>
+        <translation>在未监听期间创建又删除的键，估算大多无法发现。</translation>
+    </message>
+    <message>
+        <source>etcd reuses them for new writes. Defragmentation returns them to the file system.</source>
+        <translation>etcd 会将其用于新的写入。碎片整理可将其归还给磁盘。</translation>
+    </message>
+    <message>
+        <source>The member does not report its DB size in use.</source>
+        <translation>该成员未提供其文件中的空闲大小。</translation>
+    </message>
+    <message>
+        <source>What a defragmentation frees is unknown.</source>
+        <translation>碎片整理可释放的空间未知。</translation>
+    </message>
+    <message>
+        <source>Measuring exactly requires the root role. An estimate does not.</source>
+        <translation>精确测量需要 root 角色，估算则不需要。</translation>
+    </message>
+    <message>
+        <source>The snapshot of %1 needs more space than the %2 that are free in %3.</source>
+        <translation>%1 的快照所需空间超过了 %3 中可用的 %2。</translation>
+    </message>
+    <message>
+        <source>The snapshot needs more space than the %1 that are free in %2.</source>
+        <translation>快照所需空间超过了 %2 中可用的 %1。</translation>
+    </message>
+    <message>
+        <source>Free some space, or set TMPDIR to a folder on a larger disk.</source>
+        <translation>请腾出空间，或将 TMPDIR 设为更大磁盘上的文件夹。</translation>
     </message>
 </context>
 <context>
@@ -13359,10 +13289,6 @@ older versions.
         <translation>--compact-to 需要一个修订版本，例如 48213。</translation>
     </message>
     <message>
-        <source>Measures a cluster with a snapshot of one member. Needs root, and room for a temporary file.</source>
-        <translation>用一个成员的快照测量集群。需要 root 和存放临时文件的空间。</translation>
-    </message>
-    <message>
         <source>Prints one JSON object, with sizes in bytes.</source>
         <translation>输出一个 JSON 对象，大小以字节为单位。</translation>
     </message>
@@ -13379,8 +13305,12 @@ older versions.
         <translation>输出数据库文件的占用情况。</translation>
     </message>
     <message>
+        <source>Measures a cluster with a snapshot of one member. Needs root, and space for a temporary file.</source>
+        <translation>用一个成员的快照测量集群。需要 root 和存放临时文件的空间。</translation>
+    </message>
+    <message>
         <source>The figures of a cluster are an estimate, unless --exact is given. Those of a snapshot are exact.
-Without a source, the ETCDCTL_ variables count, and then 127.0.0.1:2379.
+The default source is the ETCDCTL_ variables, then 127.0.0.1:2379.
 Exit status: 0, or 2 after an error.</source>
         <translation>未指定 --exact 时，集群的数据是估算值。快照的数据是精确的。
 未指定来源时，使用 ETCDCTL_ 变量，其次是 127.0.0.1:2379。
@@ -13414,10 +13344,6 @@ Exit status: 0, or 2 after an error.</source>
         <translation>用法：etcdscope %1 [选项] %2</translation>
     </message>
     <message>
-        <source>Verbs, which need no display (see etcdscope VERB --help):</source>
-        <translation>无需显示器的命令（参见 etcdscope VERB --help）：</translation>
-    </message>
-    <message>
         <source>Unknown option “%1”.</source>
         <translation>未知选项“%1”。</translation>
     </message>
@@ -13429,16 +13355,16 @@ Exit status: 0, or 2 after an error.</source>
         <source>For JSON, use --json.</source>
         <translation>如需 JSON，请使用 --json。</translation>
     </message>
+    <message>
+        <source>Subcommands, which need no display (see etcdscope SUBCOMMAND --help):</source>
+        <translation>子命令，无需图形界面（参见 etcdscope SUBCOMMAND --help）：</translation>
+    </message>
 </context>
 <context>
     <name>Wal</name>
     <message>
         <source>Reading the files: %1%</source>
         <translation>正在读取文件：%1%</translation>
-    </message>
-    <message>
-        <source>%1 has no write-ahead log. Name a data directory, which has member/wal.</source>
-        <translation>%1 没有预写日志。请指定包含 member/wal 的数据目录。</translation>
     </message>
     <message>
         <source>Searched %1, found %2…</source>
@@ -13454,28 +13380,12 @@ Exit status: 0, or 2 after an error.</source>
         <translation>无法写入输出：%1</translation>
     </message>
     <message>
-        <source>The log has no entry that can be read.</source>
-        <translation>日志中没有可读取的条目。</translation>
-    </message>
-    <message>
         <source>Nothing found in the entries %1 to %2.</source>
         <translation>在条目 %1 至 %2 中未找到任何内容。</translation>
     </message>
     <message>
-        <source>Older entries are not in the log.</source>
-        <translation>更早的条目不在日志中。</translation>
-    </message>
-    <message>
         <source>The query means: %1.</source>
         <translation>查询的含义：%1。</translation>
-    </message>
-    <message>
-        <source>The log has no times.</source>
-        <translation>日志不记录时间。</translation>
-    </message>
-    <message>
-        <source>The log has no times, and names users only while authentication is on.</source>
-        <translation>日志不记录时间，且仅在启用认证时记录用户。</translation>
     </message>
     <message>
         <source>To search encrypted values, add --encryption-config.</source>
@@ -13525,19 +13435,39 @@ Exit status: 0 if a request was found, 1 if none was, 2 after an error.</source>
         <translation>不仅在名称中，也在值中搜索纯文本。</translation>
     </message>
     <message>
-        <source>Takes the query as plain text, even if it reads as a condition.</source>
+        <source>%1 has no WAL. Name a data directory, which has member/wal.</source>
+        <translation>%1 没有 WAL。请指定包含 member/wal 的数据目录。</translation>
+    </message>
+    <message>
+        <source>The WAL has no readable entries.</source>
+        <translation>WAL 中没有可读取的条目。</translation>
+    </message>
+    <message>
+        <source>Older entries are not in the WAL.</source>
+        <translation>更早的条目不在 WAL 中。</translation>
+    </message>
+    <message>
+        <source>The WAL has no timestamps.</source>
+        <translation>WAL 没有时间戳。</translation>
+    </message>
+    <message>
+        <source>The WAL has no timestamps, and names users only while authentication is on.</source>
+        <translation>WAL 没有时间戳，且仅在启用认证时记录用户。</translation>
+    </message>
+    <message>
+        <source>Treats the query as plain text, even if it looks like a condition.</source>
         <translation>将查询视为纯文本，即使它可以读作条件。</translation>
     </message>
     <message>
-        <source>Takes the query as a regular expression.</source>
+        <source>Treats the query as a regular expression.</source>
         <translation>将查询视为正则表达式。</translation>
     </message>
     <message>
-        <source>Tells upper and lower case apart.</source>
+        <source>Makes the search case-sensitive.</source>
         <translation>区分大小写。</translation>
     </message>
     <message>
-        <source>Prints one JSON object a line, with the values.</source>
+        <source>Prints one JSON object per line, with the values.</source>
         <translation>每行输出一个 JSON 对象，包含值。</translation>
     </message>
 </context>
@@ -13636,16 +13566,8 @@ TLS：%3
 <context>
     <name>etcdscope::AccessQuestion</name>
     <message>
-        <source>Keys that are asked about</source>
-        <translation>要查询的键</translation>
-    </message>
-    <message>
         <source>This Key</source>
         <translation>此键</translation>
-    </message>
-    <message>
-        <source>All Below It</source>
-        <translation>其下所有键</translation>
     </message>
     <message>
         <source>Read</source>
@@ -13654,10 +13576,6 @@ TLS：%3
     <message>
         <source>Write, delete</source>
         <translation>写入、删除</translation>
-    </message>
-    <message>
-        <source>What may %1 do to</source>
-        <translation>查询 %1 对以下键的权限</translation>
     </message>
     <message>
         <source>yes</source>
@@ -13672,10 +13590,6 @@ TLS：%3
         <translation>部分</translation>
     </message>
     <message>
-        <source>Give Role %1…</source>
-        <translation>授予角色 %1…</translation>
-    </message>
-    <message>
         <source>No permission of this role covers it.</source>
         <translation>此角色的权限均不涵盖此项。</translation>
     </message>
@@ -13688,20 +13602,36 @@ TLS：%3
         <translation>%1 的角色均无此权限。角色 %2 有此权限。</translation>
     </message>
     <message>
-        <source>Through %1, by the permission for %2</source>
-        <translation>来自角色 %1 的权限：%2</translation>
-    </message>
-    <message>
         <source>a key, or empty for all keys</source>
         <translation>输入键，留空表示所有键</translation>
     </message>
     <message>
-        <source>This applies once authentication is on.</source>
+        <source>Through %1, but only for %2</source>
+        <translation>通过 %1，但仅限 %2</translation>
+    </message>
+    <message>
+        <source>Keys to check</source>
+        <translation>要检查的键</translation>
+    </message>
+    <message>
+        <source>As Prefix</source>
+        <translation>作为前缀</translation>
+    </message>
+    <message>
+        <source>Access of %1 to</source>
+        <translation>%1 对以下键的权限</translation>
+    </message>
+    <message>
+        <source>Grant Role %1…</source>
+        <translation>授予角色 %1…</translation>
+    </message>
+    <message>
+        <source>This applies once authentication is enabled.</source>
         <translation>启用认证后才会生效。</translation>
     </message>
     <message>
-        <source>Through %1, but only for %2</source>
-        <translation>通过 %1，但仅限 %2</translation>
+        <source>Through %1, with the permission for %2</source>
+        <translation>来自角色 %1 的权限：%2</translation>
     </message>
 </context>
 <context>
@@ -13711,16 +13641,8 @@ TLS：%3
         <translation>访问控制</translation>
     </message>
     <message>
-        <source>Find a user or a role</source>
-        <translation>查找用户或角色</translation>
-    </message>
-    <message>
         <source>No user or role selected</source>
         <translation>未选择用户或角色</translation>
-    </message>
-    <message>
-        <source>Select one to see what it may do.</source>
-        <translation>选择一项以查看其权限。</translation>
     </message>
     <message>
         <source>Name</source>
@@ -13743,10 +13665,6 @@ TLS：%3
         <translation>修改密码(&amp;C)…</translation>
     </message>
     <message>
-        <source>New &amp;Permission…</source>
-        <translation>新建权限(&amp;P)…</translation>
-    </message>
-    <message>
         <source>Deny &amp;Keys…</source>
         <translation>禁止访问键(&amp;K)…</translation>
     </message>
@@ -13755,30 +13673,14 @@ TLS：%3
         <translation>删除(&amp;D)…</translation>
     </message>
     <message>
-        <source>Turn Authentication O&amp;n…</source>
-        <translation>开启认证(&amp;N)…</translation>
-    </message>
-    <message>
-        <source>Turn Authentication &amp;Off…</source>
-        <translation>关闭认证(&amp;O)…</translation>
-    </message>
-    <message>
         <source>Re&amp;load Users and Roles</source>
         <translation>重新加载用户和角色(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Turn On…</source>
-        <translation>开启…</translation>
     </message>
     <message numerus="yes">
         <source>%n user(s)</source>
         <translation>
             <numerusform>%n 个用户</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>may do nothing</source>
-        <translation>无任何权限</translation>
     </message>
     <message numerus="yes">
         <source>%n role(s)</source>
@@ -13795,52 +13697,12 @@ TLS：%3
         <translation>角色</translation>
     </message>
     <message>
-        <source>Authentication is on</source>
-        <translation>认证已开启</translation>
-    </message>
-    <message>
-        <source>Authentication is off</source>
-        <translation>认证已关闭</translation>
-    </message>
-    <message>
-        <source>Only users with the role root see the users.</source>
-        <translation>只有拥有 root 角色的用户才能查看用户。</translation>
-    </message>
-    <message>
-        <source>You lack the role root, so you see only yourself and change nothing here.</source>
-        <translation>你没有 root 角色，因此只能看到自己，且不能在此修改。</translation>
-    </message>
-    <message>
         <source>Sign In As…</source>
         <translation>以其他用户登录…</translation>
     </message>
     <message>
-        <source>Everybody may do everything.</source>
-        <translation>任何人都可执行任何操作。</translation>
-    </message>
-    <message>
-        <source>Clients without a login may do what the role guest may.</source>
-        <translation>未登录的客户端拥有 guest 角色的权限。</translation>
-    </message>
-    <message>
-        <source>The users are not known</source>
-        <translation>用户未知</translation>
-    </message>
-    <message>
-        <source>No user or role matches</source>
-        <translation>没有匹配的用户或角色</translation>
-    </message>
-    <message>
         <source>Loading…</source>
         <translation>正在加载…</translation>
-    </message>
-    <message>
-        <source>The Access workspace has not read the users yet.</source>
-        <translation>“访问控制”工作区尚未读取用户。</translation>
-    </message>
-    <message>
-        <source>This needs the role root.</source>
-        <translation>需要 root 角色。</translation>
     </message>
     <message>
         <source>Select a user or a role first.</source>
@@ -13851,24 +13713,8 @@ TLS：%3
         <translation>请先添加角色。权限归属于角色。</translation>
     </message>
     <message>
-        <source>Authentication is on already.</source>
-        <translation>认证已经开启。</translation>
-    </message>
-    <message>
-        <source>Authentication is off already.</source>
-        <translation>认证已经关闭。</translation>
-    </message>
-    <message>
         <source>Select a user first.</source>
         <translation>请先选择用户。</translation>
-    </message>
-    <message>
-        <source>The v2 API has no ranges. Grant each prefix that shall be allowed instead.</source>
-        <translation>v2 API 不支持范围。请改为逐个授予要允许的前缀。</translation>
-    </message>
-    <message>
-        <source>The role root is built in.</source>
-        <translation>root 是内置角色。</translation>
     </message>
     <message>
         <source>Added %1</source>
@@ -13891,40 +13737,120 @@ TLS：%3
         <translation>已修改 %1 的权限</translation>
     </message>
     <message>
-        <source>%1 of %2 steps were done.</source>
-        <translation>已完成 %1 步，共 %2 步。</translation>
-    </message>
-    <message>
-        <source>The change may have happened, wholly or in part. Check the user or role.</source>
-        <translation>修改可能已全部或部分生效。请检查该用户或角色。</translation>
-    </message>
-    <message>
-        <source>This user was added without a password, and etcd accepts none for it. Delete it and add it again.</source>
-        <translation>此用户添加时未设密码，etcd 不接受为其设置密码。请删除后重新添加。</translation>
-    </message>
-    <message>
         <source>This store has no users.</source>
         <translation>此存储没有用户。</translation>
     </message>
     <message>
-        <source>&amp;Give or Revoke a Role…</source>
+        <source>Filter users and roles</source>
+        <translation>筛选用户和角色</translation>
+    </message>
+    <message>
+        <source>Select one to see its permissions.</source>
+        <translation>选择一项以查看其权限。</translation>
+    </message>
+    <message>
+        <source>&amp;Grant or Revoke Role…</source>
         <translation>授予或收回角色(&amp;G)…</translation>
     </message>
     <message>
-        <source>This list was last read at %1. %2</source>
-        <translation>此列表最后读取于 %1。%2</translation>
+        <source>Grant &amp;Permission…</source>
+        <translation>授予权限(&amp;P)…</translation>
     </message>
     <message>
-        <source>Nothing was sent, because somebody else has changed this user or role. Check what your change would do now.</source>
-        <translation>未发送任何内容，因为其他人修改了此用户或角色。请检查你的变更现在会产生什么效果。</translation>
+        <source>E&amp;nable Authentication…</source>
+        <translation>启用认证(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>Dis&amp;able Authentication…</source>
+        <translation>禁用认证(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>Enable…</source>
+        <translation>启用…</translation>
+    </message>
+    <message>
+        <source>no permissions</source>
+        <translation>无任何权限</translation>
+    </message>
+    <message>
+        <source>Authentication enabled</source>
+        <translation>认证已启用</translation>
+    </message>
+    <message>
+        <source>Authentication disabled</source>
+        <translation>认证已禁用</translation>
+    </message>
+    <message>
+        <source>Last loaded at %1. %2</source>
+        <translation>最后加载于 %1。%2</translation>
+    </message>
+    <message>
+        <source>Listing users requires the root role.</source>
+        <translation>列出用户需要 root 角色。</translation>
+    </message>
+    <message>
+        <source>Without the root role, you see only your own user and cannot make changes.</source>
+        <translation>你没有 root 角色，因此只能看到自己，且不能在此修改。</translation>
+    </message>
+    <message>
+        <source>All clients have full access.</source>
+        <translation>所有客户端都拥有完全访问权限。</translation>
+    </message>
+    <message>
+        <source>Anonymous clients have the guest role.</source>
+        <translation>匿名客户端拥有 guest 角色。</translation>
+    </message>
+    <message>
+        <source>Cannot list users</source>
+        <translation>无法列出用户</translation>
+    </message>
+    <message>
+        <source>No matching users or roles</source>
+        <translation>没有匹配的用户或角色</translation>
+    </message>
+    <message>
+        <source>The Access page has not loaded the users yet.</source>
+        <translation>“访问控制”页面尚未加载用户。</translation>
+    </message>
+    <message>
+        <source>This requires the root role.</source>
+        <translation>需要 root 角色。</translation>
+    </message>
+    <message>
+        <source>Authentication is already enabled.</source>
+        <translation>认证已启用。</translation>
+    </message>
+    <message>
+        <source>Authentication is already disabled.</source>
+        <translation>认证已禁用。</translation>
+    </message>
+    <message>
+        <source>The v2 API has no ranges, so grant each allowed prefix instead.</source>
+        <translation>v2 API 不支持范围。请改为逐个授予要允许的前缀。</translation>
+    </message>
+    <message>
+        <source>The root role is built in.</source>
+        <translation>root 是内置角色。</translation>
+    </message>
+    <message>
+        <source>Nothing was sent: somebody else changed this user or role, so review your change again.</source>
+        <translation>未发送任何内容：其他人修改了此用户或角色，请重新检查你的变更。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 steps completed.</source>
+        <translation>已完成 %1 步，共 %2 步。</translation>
+    </message>
+    <message>
+        <source>The change may have been applied in full or in part, so check the user or role.</source>
+        <translation>修改可能已全部或部分生效。请检查该用户或角色。</translation>
+    </message>
+    <message>
+        <source>A user added without a password cannot get one, so delete it and add it again.</source>
+        <translation>此用户添加时未设密码，etcd 不接受为其设置密码。请删除后重新添加。</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::AccountPage</name>
-    <message>
-        <source>Who may do what</source>
-        <translation>权限一览</translation>
-    </message>
     <message>
         <source>By Role</source>
         <translation>按角色</translation>
@@ -13934,44 +13860,36 @@ TLS：%3
         <translation>按用户</translation>
     </message>
     <message>
-        <source>a role that no user has</source>
-        <translation>没有用户拥有的角色</translation>
-    </message>
-    <message>
-        <source>a role of %1</source>
-        <translation>%1 的角色</translation>
-    </message>
-    <message>
-        <source>a user without a role</source>
-        <translation>没有角色的用户</translation>
-    </message>
-    <message>
         <source>roles %1</source>
         <translation>角色：%1</translation>
-    </message>
-    <message>
-        <source>the role of every client without a login</source>
-        <translation>所有未登录客户端的角色</translation>
     </message>
     <message>
         <source>this tab is signed in as this user</source>
         <translation>本标签页以此用户登录</translation>
     </message>
+    <message>
+        <source>Permissions</source>
+        <translation>权限</translation>
+    </message>
+    <message>
+        <source>role without users</source>
+        <translation>没有用户的角色</translation>
+    </message>
+    <message>
+        <source>role granted to %1</source>
+        <translation>已授予 %1 的角色</translation>
+    </message>
+    <message>
+        <source>user without roles</source>
+        <translation>没有角色的用户</translation>
+    </message>
+    <message>
+        <source>role of all anonymous clients</source>
+        <translation>所有匿名客户端的角色</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::AccountSheet</name>
-    <message>
-        <source>This needs the role root.</source>
-        <translation>需要 root 角色。</translation>
-    </message>
-    <message>
-        <source>While authentication is on, the user root and its role root have to stay.</source>
-        <translation>认证开启期间，必须保留 root 用户及其 root 角色。</translation>
-    </message>
-    <message>
-        <source>Every client without a login has this role.</source>
-        <translation>所有未登录的客户端都拥有此角色。</translation>
-    </message>
     <message>
         <source>No user has this role.</source>
         <translation>没有用户拥有此角色。</translation>
@@ -13989,28 +13907,12 @@ TLS：%3
         <translation>用户(&amp;U)</translation>
     </message>
     <message>
-        <source>etcd takes at most 72 bytes of a password.</source>
-        <translation>etcd 的密码最长 72 字节。</translation>
-    </message>
-    <message>
         <source>Enter the password twice.</source>
         <translation>请输入两次密码。</translation>
     </message>
     <message>
-        <source>The two passwords differ.</source>
-        <translation>两次输入的密码不一致。</translation>
-    </message>
-    <message>
         <source>Enter a name.</source>
         <translation>请输入名称。</translation>
-    </message>
-    <message>
-        <source>A name in the v2 API has no slash and no colon.</source>
-        <translation>v2 API 中的名称不能含斜杠或冒号。</translation>
-    </message>
-    <message>
-        <source>%1 exists already.</source>
-        <translation>%1 已存在。</translation>
     </message>
     <message>
         <source>Add a user to %1</source>
@@ -14029,24 +13931,8 @@ TLS：%3
         <translation>密码(&amp;P)</translation>
     </message>
     <message>
-        <source>&amp;Without a password</source>
-        <translation>不设密码(&amp;W)</translation>
-    </message>
-    <message>
-        <source>A new user has no role yet.</source>
-        <translation>新用户还没有角色。</translation>
-    </message>
-    <message>
-        <source>It signs in with a client certificate whose common name is its name. It can never get a password.</source>
-        <translation>该用户使用通用名称与用户名相同的客户端证书登录，以后也无法设置密码。</translation>
-    </message>
-    <message>
         <source>Add a role to %1</source>
         <translation>向 %1 添加角色</translation>
-    </message>
-    <message>
-        <source>A new role has no permission yet.</source>
-        <translation>新角色还没有权限。</translation>
     </message>
     <message>
         <source>Change the password of %1 in %2</source>
@@ -14059,10 +13945,6 @@ TLS：%3
     <message>
         <source>New &amp;password</source>
         <translation>新密码(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Programs that use the old password are locked out at once.</source>
-        <translation>使用旧密码的程序将立即无法访问。</translation>
     </message>
     <message>
         <source>Delete the role %1 from %2?</source>
@@ -14085,10 +13967,6 @@ TLS：%3
         <translation>它已不存在。</translation>
     </message>
     <message>
-        <source>Give Role</source>
-        <translation>授予角色</translation>
-    </message>
-    <message>
         <source>Choose a user.</source>
         <translation>请选择用户。</translation>
     </message>
@@ -14097,84 +13975,16 @@ TLS：%3
         <translation>请选择角色。</translation>
     </message>
     <message>
-        <source>Give the role %1 to %2 in %3?</source>
-        <translation>在 %3 中将角色 %1 授予 %2？</translation>
-    </message>
-    <message>
-        <source>Turn authentication on in %1?</source>
-        <translation>在 %1 中开启认证？</translation>
-    </message>
-    <message>
-        <source>Turn On</source>
-        <translation>开启</translation>
-    </message>
-    <message>
-        <source>&amp;Password of root</source>
-        <translation>root 的密码(&amp;P)</translation>
-    </message>
-    <message>
-        <source>etcd cannot check a password while authentication is off. So root is added anew with this password, which replaces its old one. It keeps its roles and gets the role root.</source>
-        <translation>认证关闭时 etcd 无法校验密码，因此将用此密码重新添加 root，旧密码随之失效。它保留原有角色，并获得 root 角色。</translation>
-    </message>
-    <message>
-        <source>The user root is added with this password and the role root.</source>
-        <translation>将用此密码添加 root 用户，并授予 root 角色。</translation>
-    </message>
-    <message>
         <source>This tab then signs in as root. The password is not saved anywhere.</source>
         <translation>随后本标签页将以 root 登录。密码不会保存在任何地方。</translation>
-    </message>
-    <message>
-        <source>Every client without a login loses all access at once.</source>
-        <translation>所有未登录的客户端将立即失去全部访问权限。</translation>
-    </message>
-    <message>
-        <source>Clients without a login get the role guest. It may read and write every key until you change it.</source>
-        <translation>未登录的客户端将获得 guest 角色。在你修改之前，该角色可读写所有键。</translation>
-    </message>
-    <message>
-        <source>Users without any permission, who lose all access: %1</source>
-        <translation>以下用户没有任何权限，将完全无法访问：%1</translation>
-    </message>
-    <message>
-        <source>Authentication is on already.</source>
-        <translation>认证已经开启。</translation>
-    </message>
-    <message>
-        <source>Turn authentication off in %1?</source>
-        <translation>在 %1 中关闭认证？</translation>
-    </message>
-    <message>
-        <source>Turn Off</source>
-        <translation>关闭认证</translation>
     </message>
     <message>
         <source>Users and roles are kept, but have no effect.</source>
         <translation>用户和角色会保留，但不起作用。</translation>
     </message>
     <message>
-        <source>Everybody who reaches the cluster may then read, change and delete everything.</source>
-        <translation>此后任何能连到集群的人都可以读取、修改和删除所有内容。</translation>
-    </message>
-    <message>
-        <source>This tab is signed in as %1. Afterwards only another user with the role root can undo this.</source>
-        <translation>此标签页以 %1 登录。之后只有其他拥有 root 角色的用户才能撤销此操作。</translation>
-    </message>
-    <message>
-        <source>&amp;Repeat</source>
-        <translation>再次输入(&amp;R)</translation>
-    </message>
-    <message>
         <source>The %1 API has its own users, but this tab has one login for both. With a different password, this tab can lose access to its %1 keys.</source>
         <translation>%1 API 有自己的用户，但此标签页对两个 API 使用同一登录信息。若密码不同，此标签页可能无法访问其 %1 键。</translation>
-    </message>
-    <message>
-        <source>This tab goes on with the new password. A password saved in the keychain is not updated.</source>
-        <translation>此标签页将继续使用新密码。密钥环中保存的密码不会更新。</translation>
-    </message>
-    <message>
-        <source>Give or revoke a role in %1</source>
-        <translation>在 %1 中授予或收回角色</translation>
     </message>
     <message>
         <source>Revoke the role %1 from %2 in %3?</source>
@@ -14185,8 +13995,128 @@ TLS：%3
         <translation>收回角色</translation>
     </message>
     <message>
-        <source>This tab goes on with the new password. A password saved in the Credential Manager is not updated.</source>
+        <source>This requires the root role.</source>
+        <translation>需要 root 角色。</translation>
+    </message>
+    <message>
+        <source>The root user and its root role are required while authentication is enabled.</source>
+        <translation>认证启用期间，必须保留 root 用户及其 root 角色。</translation>
+    </message>
+    <message>
+        <source>This tab is signed in as %1. Only another user with the root role can undo this.</source>
+        <translation>此标签页以 %1 登录。之后只有其他拥有 root 角色的用户才能撤销此操作。</translation>
+    </message>
+    <message>
+        <source>All anonymous clients have this role.</source>
+        <translation>所有匿名客户端都拥有此角色。</translation>
+    </message>
+    <message>
+        <source>Confi&amp;rm password</source>
+        <translation>确认密码(&amp;R)</translation>
+    </message>
+    <message>
+        <source>etcd limits passwords to 72 bytes.</source>
+        <translation>etcd 的密码最长 72 字节。</translation>
+    </message>
+    <message>
+        <source>The passwords do not match.</source>
+        <translation>两次输入的密码不一致。</translation>
+    </message>
+    <message>
+        <source>v2 names cannot contain a slash or a colon.</source>
+        <translation>v2 API 中的名称不能含斜杠或冒号。</translation>
+    </message>
+    <message>
+        <source>%1 already exists.</source>
+        <translation>%1 已存在。</translation>
+    </message>
+    <message>
+        <source>N&amp;o password</source>
+        <translation>不设密码(&amp;O)</translation>
+    </message>
+    <message>
+        <source>A new user has no roles.</source>
+        <translation>新用户没有角色。</translation>
+    </message>
+    <message>
+        <source>The user signs in with a client certificate whose Common Name (CN) is the user name. A password cannot be added later.</source>
+        <translation>该用户使用通用名称（CN）与用户名相同的客户端证书登录，以后也无法设置密码。</translation>
+    </message>
+    <message>
+        <source>A new role has no permissions.</source>
+        <translation>新角色没有权限。</translation>
+    </message>
+    <message>
+        <source>Clients that use the old password are locked out immediately.</source>
+        <translation>使用旧密码的客户端将立即无法访问。</translation>
+    </message>
+    <message>
+        <source>This tab switches to the new password. A password saved in the Credential Manager is not updated.</source>
         <translation>此标签页将继续使用新密码。凭据管理器中保存的密码不会更新。</translation>
+    </message>
+    <message>
+        <source>This tab switches to the new password. A password saved in the keychain is not updated.</source>
+        <translation>此标签页将继续使用新密码。密钥环中保存的密码不会更新。</translation>
+    </message>
+    <message>
+        <source>Grant or revoke a role in %1</source>
+        <translation>在 %1 中授予或收回角色</translation>
+    </message>
+    <message>
+        <source>Grant Role</source>
+        <translation>授予角色</translation>
+    </message>
+    <message>
+        <source>Grant the role %1 to %2 in %3?</source>
+        <translation>在 %3 中将角色 %1 授予 %2？</translation>
+    </message>
+    <message>
+        <source>Enable authentication in %1?</source>
+        <translation>在 %1 中启用认证？</translation>
+    </message>
+    <message>
+        <source>Enable</source>
+        <translation>启用</translation>
+    </message>
+    <message>
+        <source>Root &amp;password</source>
+        <translation>root 密码(&amp;P)</translation>
+    </message>
+    <message>
+        <source>etcd cannot check a password while authentication is disabled, so root is recreated with this password, which replaces the old one. It keeps its roles and gets the root role.</source>
+        <translation>认证禁用时 etcd 无法校验密码，因此将用此密码重新创建 root，旧密码随之失效。它保留原有角色，并获得 root 角色。</translation>
+    </message>
+    <message>
+        <source>The user root is added with this password and the root role.</source>
+        <translation>将用此密码添加 root 用户，并授予 root 角色。</translation>
+    </message>
+    <message>
+        <source>Anonymous clients lose all access immediately.</source>
+        <translation>匿名客户端将立即失去全部访问权限。</translation>
+    </message>
+    <message>
+        <source>Anonymous clients get the guest role, which can read and write all keys until you change it.</source>
+        <translation>匿名客户端将获得 guest 角色。在你修改之前，该角色可读写所有键。</translation>
+    </message>
+    <message>
+        <source>These users have no permissions and lose all access: %1</source>
+        <translation>以下用户没有任何权限，将完全无法访问：%1</translation>
+    </message>
+    <message>
+        <source>Authentication is already enabled.</source>
+        <translation>认证已启用。</translation>
+    </message>
+    <message>
+        <source>Disable authentication in %1?</source>
+        <translation>在 %1 中禁用认证？</translation>
+    </message>
+    <message>
+        <source>Disable</source>
+        <translation>禁用</translation>
+    </message>
+    <message>
+        <source>Anyone who can reach the cluster can then read, change and delete everything.</source>
+        <translation>此后任何能连到集群的人都可以读取、修改和删除所有内容。</translation>
     </message>
 </context>
 <context>
@@ -14194,10 +14124,6 @@ TLS：%3
     <message>
         <source>%1, below %2</source>
         <translation>%1，位于 %2 下</translation>
-    </message>
-    <message>
-        <source>After its TTL</source>
-        <translation>TTL 到期后</translation>
     </message>
     <message>
         <source>Only when released</source>
@@ -14220,24 +14146,12 @@ TLS：%3
         <translation> s</translation>
     </message>
     <message>
-        <source>It stays even if Etcdscope quits or crashes. Somebody then has to break it.</source>
-        <translation>即使 Etcdscope 退出或崩溃，它也会一直存在，届时只能由人强制释放。</translation>
-    </message>
-    <message>
         <source>Wait</source>
         <translation>等待</translation>
     </message>
     <message>
-        <source>Give up after</source>
-        <translation>超时放弃</translation>
-    </message>
-    <message>
         <source>Do not wait</source>
         <translation>不等待</translation>
-    </message>
-    <message>
-        <source>Seconds to wait</source>
-        <translation>等待秒数</translation>
     </message>
     <message>
         <source>Campaign</source>
@@ -14246,10 +14160,6 @@ TLS：%3
     <message>
         <source>Campaign in an election in %1</source>
         <translation>在 %1 中参加选举</translation>
-    </message>
-    <message>
-        <source>Take a lock in %1</source>
-        <translation>在 %1 中获取锁</translation>
     </message>
     <message>
         <source>C&amp;andidate</source>
@@ -14272,10 +14182,6 @@ TLS：%3
         <translation>请输入名称。</translation>
     </message>
     <message>
-        <source>Enter a name for the candidate.</source>
-        <translation>请输入候选者名称。</translation>
-    </message>
-    <message>
         <source>&amp;Renew while this tab is open</source>
         <translation>此标签页打开期间自动续约(&amp;R)</translation>
     </message>
@@ -14284,32 +14190,56 @@ TLS：%3
         <translation>类型</translation>
     </message>
     <message>
-        <source>If occupied</source>
-        <translation>若已被占用</translation>
-    </message>
-    <message>
-        <source>Take Lock</source>
-        <translation>获取锁</translation>
-    </message>
-    <message>
-        <source>K&amp;ind</source>
-        <translation>类型(&amp;I)</translation>
-    </message>
-    <message>
         <source>&amp;Name</source>
         <translation>名称(&amp;N)</translation>
     </message>
     <message>
-        <source>If &amp;occupied</source>
-        <translation>若已被占用(&amp;O)</translation>
+        <source>&amp;TTL</source>
+        <translation>&amp;TTL</translation>
     </message>
     <message>
-        <source>Choose another kind.</source>
+        <source>When the TTL expires</source>
+        <translation>TTL 到期后</translation>
+    </message>
+    <message>
+        <source>It stays even if Etcdscope quits or crashes, and must then be removed manually.</source>
+        <translation>即使 Etcdscope 退出或崩溃，它也会一直存在，届时必须手动移除。</translation>
+    </message>
+    <message>
+        <source>If held</source>
+        <translation>若已被持有</translation>
+    </message>
+    <message>
+        <source>Time out after</source>
+        <translation>超时时间</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>超时秒数</translation>
+    </message>
+    <message>
+        <source>Acquire Lock</source>
+        <translation>获取锁</translation>
+    </message>
+    <message>
+        <source>Acquire a lock in %1</source>
+        <translation>在 %1 中获取锁</translation>
+    </message>
+    <message>
+        <source>T&amp;ype</source>
+        <translation>类型(&amp;Y)</translation>
+    </message>
+    <message>
+        <source>If &amp;held</source>
+        <translation>若已被持有(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Choose another type.</source>
         <translation>请选择其他类型。</translation>
     </message>
     <message>
-        <source>&amp;TTL</source>
-        <translation>&amp;TTL</translation>
+        <source>Enter a candidate name.</source>
+        <translation>请输入候选者名称。</translation>
     </message>
 </context>
 <context>
@@ -14332,10 +14262,6 @@ Not available: %2</source>
 </context>
 <context>
     <name>etcdscope::AdvicePage</name>
-    <message>
-        <source>What it means</source>
-        <translation>影响</translation>
-    </message>
     <message>
         <source>Cause</source>
         <translation>原因</translation>
@@ -14364,6 +14290,10 @@ Not available: %2</source>
         <source>Open Key</source>
         <translation>打开键</translation>
     </message>
+    <message>
+        <source>Impact</source>
+        <translation>影响</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::AlarmsPage</name>
@@ -14383,14 +14313,6 @@ Not available: %2</source>
         <source>Alarms</source>
         <translation>告警</translation>
     </message>
-    <message>
-        <source>The whole cluster only reads and deletes.</source>
-        <translation>整个集群只能读取和删除。</translation>
-    </message>
-    <message>
-        <source>The whole cluster refuses writes, and may refuse reads.</source>
-        <translation>整个集群拒绝写入，也可能拒绝读取。</translation>
-    </message>
     <message numerus="yes">
         <source>%n alarm(s)</source>
         <translation>
@@ -14402,24 +14324,28 @@ Not available: %2</source>
         <translation>无告警</translation>
     </message>
     <message>
-        <source>The alarms are not known</source>
+        <source>not known</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>The cluster accepts only reads and deletes.</source>
+        <translation>整个集群只能读取和删除。</translation>
+    </message>
+    <message>
+        <source>The cluster rejects writes, and may reject reads.</source>
+        <translation>整个集群拒绝写入，也可能拒绝读取。</translation>
+    </message>
+    <message>
+        <source>Alarm status unknown</source>
         <translation>告警状态未知</translation>
     </message>
     <message>
-        <source>A member raises NOSPACE when its database reaches the quota, and CORRUPT when its data differs from that of the others. An alarm stays until somebody disarms it.</source>
+        <source>A member raises NOSPACE when its DB size reaches the quota, and CORRUPT when its data differs from the other members. Alarms stay active until disarmed.</source>
         <translation>成员的数据库达到配额时会触发 NOSPACE，数据与其他成员不一致时会触发 CORRUPT。告警会一直保留，直到有人解除。</translation>
-    </message>
-    <message>
-        <source>not known</source>
-        <translation>未知</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::ApiSwitch</name>
-    <message>
-        <source>The v2 and the v3 API of etcd each have their own keys and users.</source>
-        <translation>etcd 的 v2 和 v3 API 各有自己的键和用户。</translation>
-    </message>
     <message>
         <source>v2 API</source>
         <translation>v2 API</translation>
@@ -14431,6 +14357,10 @@ Not available: %2</source>
     <message>
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>The v2 and v3 APIs have separate keys and users. The choice applies to this tab.</source>
+        <translation>v2 和 v3 API 各有自己的键和用户。所选项适用于此标签页。</translation>
     </message>
 </context>
 <context>
@@ -14456,10 +14386,6 @@ Not available: %2</source>
         <translation>%1 %2</translation>
     </message>
     <message>
-        <source>There is no workspace “%1”.</source>
-        <translation>没有“%1”工作区。</translation>
-    </message>
-    <message>
         <source>No screenshot: %1 cannot be written.</source>
         <translation>未截图：无法写入 %1。</translation>
     </message>
@@ -14468,16 +14394,16 @@ Not available: %2</source>
         <comment>a tab of an earlier run</comment>
         <translation>无法重新打开 %1，因为保存的地址已损坏。请重新输入地址。</translation>
     </message>
+    <message>
+        <source>There is no page “%1”.</source>
+        <translation>没有“%1”页面。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ApplyBar</name>
     <message>
         <source>Stop</source>
         <translation>停止</translation>
-    </message>
-    <message>
-        <source>It is written only if the key has not changed.</source>
-        <translation>仅当键未变化时才写入。</translation>
     </message>
     <message>
         <source>The v2 API writes keys one by one.</source>
@@ -14488,10 +14414,6 @@ Not available: %2</source>
         <translation>%1 项变更无法放入一个事务。</translation>
     </message>
     <message>
-        <source>All %1 are written at once or not at all.</source>
-        <translation>%1 项变更要么全部写入，要么都不写入。</translation>
-    </message>
-    <message>
         <source>The changes are being applied.</source>
         <translation>正在应用变更。</translation>
     </message>
@@ -14499,25 +14421,9 @@ Not available: %2</source>
         <source>Nothing is staged.</source>
         <translation>没有暂存的变更。</translation>
     </message>
-    <message numerus="yes">
-        <source>Settle %Ln conflict(s) first.</source>
-        <translation>
-            <numerusform>请先解决 %Ln 个冲突。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The lease of %1 has ended. Choose a TTL first.</source>
-        <translation>%1 的租约已结束。请先选择 TTL。</translation>
-    </message>
     <message>
         <source>&amp;Apply</source>
         <translation>应用(&amp;A)</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Apply in %Ln Part(s)…</source>
-        <translation>
-            <numerusform>分 %Ln 批应用(&amp;A)…</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>&amp;Apply %Ln Change(s)…</source>
@@ -14554,28 +14460,8 @@ Not available: %2</source>
         <translation>尝试用一个事务：此服务器的上限更高(&amp;T)</translation>
     </message>
     <message>
-        <source>One transaction writes all changes or none.</source>
-        <translation>一个事务要么写入全部变更，要么都不写入。</translation>
-    </message>
-    <message>
         <source>This deletes or renames %1.</source>
         <translation>这将删除或重命名 %1。</translation>
-    </message>
-    <message numerus="yes">
-        <source>They are written in %Ln part(s). Other clients may see a partial result. If a part fails, the parts that were written stay, and the rest stays staged.</source>
-        <translation>
-            <numerusform>将分 %Ln 批写入。其他客户端可能看到不完整的结果。若某批失败，已写入的批次会保留，其余仍在暂存中。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The cluster answers again: %Ln change(s) had been written after all.</source>
-        <translation>
-            <numerusform>集群已恢复应答：%Ln 项变更其实已写入。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>A transaction holds at most %1 operations and %2. All keys are checked before the first part, and again as they are written.</source>
-        <translation>一个事务最多容纳 %1 个操作和 %2。所有键会在写入第一部分之前检查，写入时再检查一次。</translation>
     </message>
     <message>
         <source>Unstage Conflicts</source>
@@ -14588,6 +14474,46 @@ Not available: %2</source>
     <message>
         <source>Apply Anyway</source>
         <translation>仍然应用</translation>
+    </message>
+    <message numerus="yes">
+        <source>Reconnected: %Ln change(s) had been written after all.</source>
+        <translation>
+            <numerusform>已重新连接：%Ln 项变更其实已写入。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Applied only if the key is unchanged.</source>
+        <translation>仅当键未变化时才应用。</translation>
+    </message>
+    <message>
+        <source>Applied in one transaction.</source>
+        <translation>在一个事务中应用。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Resolve %Ln conflict(s) first.</source>
+        <translation>
+            <numerusform>请先解决 %Ln 个冲突。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The lease of %1 has expired. Choose a TTL first.</source>
+        <translation>%1 的租约已过期。请先选择 TTL。</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Apply in %Ln Batch(es)…</source>
+        <translation>
+            <numerusform>分 %Ln 批应用(&amp;A)…</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Applied in %Ln batch(es), so other clients may see a partial result. If a batch fails, earlier batches stay written and the rest stays staged.</source>
+        <translation>
+            <numerusform>将分 %Ln 批写入。其他客户端可能看到不完整的结果。若某批失败，已写入的批次会保留，其余仍在暂存中。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A transaction holds at most %1 operations and %2. All keys are checked before the first batch, and again as they are written.</source>
+        <translation>一个事务最多容纳 %1 个操作和 %2。所有键会在第一批之前检查，写入时再检查一次。</translation>
     </message>
 </context>
 <context>
@@ -14633,20 +14559,12 @@ Not available: %2</source>
         <translation>保存密码(&amp;V)：</translation>
     </message>
     <message>
-        <source>Asked when you connect</source>
-        <translation>连接时询问</translation>
-    </message>
-    <message>
         <source>Unchanged</source>
         <translation>未更改</translation>
     </message>
     <message>
         <source>Only used for the test.</source>
         <translation>仅用于测试。</translation>
-    </message>
-    <message>
-        <source>Also applies to the key&apos;s passphrase, the proxy password and the SSH login. They are never written to a file.</source>
-        <translation>也适用于私钥口令、代理密码和 SSH 登录。它们绝不会写入文件。</translation>
     </message>
     <message>
         <source>The keychain is not available (%1). Choose another option.</source>
@@ -14657,14 +14575,6 @@ Not available: %2</source>
         <source>The keychain is not available (%1).</source>
         <comment>why</comment>
         <translation>密钥环不可用（%1）。</translation>
-    </message>
-    <message>
-        <source>Leave empty if the cluster has no users, or knows you by a client certificate.</source>
-        <translation>如果集群没有用户，或通过客户端证书识别你，请留空。</translation>
-    </message>
-    <message>
-        <source>Basics</source>
-        <translation>基本</translation>
     </message>
     <message>
         <source>Sign in with</source>
@@ -14700,11 +14610,27 @@ Not available: %2</source>
         <comment>why</comment>
         <translation>凭据管理器不可用（%1）。</translation>
     </message>
+    <message>
+        <source>General</source>
+        <translation>常规</translation>
+    </message>
+    <message>
+        <source>Leave empty if authentication is off or you use a client certificate.</source>
+        <translation>如果未启用认证或使用客户端证书，请留空。</translation>
+    </message>
+    <message>
+        <source>Prompt on connect</source>
+        <translation>连接时询问</translation>
+    </message>
+    <message>
+        <source>Also applies to the key passphrase, proxy password and SSH login. They are never written to a file.</source>
+        <translation>也适用于私钥口令、代理密码和 SSH 登录。它们绝不会写入文件。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::BackToResults</name>
     <message>
-        <source>Back to the Results</source>
+        <source>Back to Results</source>
         <translation>返回结果</translation>
     </message>
 </context>
@@ -14727,20 +14653,8 @@ Not available: %2</source>
         <translation>在 %3 中将候选者 %2 从“%1”移除？</translation>
     </message>
     <message>
-        <source>The holder stays the same. The client is not told and may go on waiting.</source>
-        <translation>持有者不变。该客户端不会收到通知，可能会继续等待。</translation>
-    </message>
-    <message>
-        <source>Next is %1.</source>
-        <translation>下一个是 %1。</translation>
-    </message>
-    <message>
         <source>Nobody is waiting.</source>
         <translation>无人等待。</translation>
-    </message>
-    <message>
-        <source>Revoke the Lease…</source>
-        <translation>吊销租约…</translation>
     </message>
     <message>
         <source>Break</source>
@@ -14755,16 +14669,28 @@ Not available: %2</source>
         <translation>这将删除键 %1，除非它在此期间发生变化。</translation>
     </message>
     <message>
-        <source>The leader is not stopped. What happens next depends on the program that keeps the key. Patroni holds a new election, which can end in a failover. For a planned change, use patronictl switchover.</source>
-        <translation>Leader 不会被停止。后续行为取决于维护此键的程序。Patroni 会重新选举，可能导致故障转移。计划内的切换请使用 patronictl switchover。</translation>
+        <source>A client notices sooner if you revoke its lease. That also deletes all other keys of the lease.</source>
+        <translation>吊销其租约可让客户端更早察觉，但这也会删除该租约的所有其他键。</translation>
     </message>
     <message>
-        <source>The holder is not told and may continue as if it still had the lock.</source>
+        <source>The leader is not stopped, and what happens next depends on the application. Patroni holds a new election, which can end in a failover. For a planned change, use patronictl switchover.</source>
+        <translation>Leader 不会被停止，后续行为取决于应用程序。Patroni 会重新选举，可能导致故障转移。计划内的切换请使用 patronictl switchover。</translation>
+    </message>
+    <message>
+        <source>The holder is not notified and may continue as if it still had the lock.</source>
         <translation>持有者不会收到通知，可能会像仍持有锁一样继续运行。</translation>
     </message>
     <message>
-        <source>A client notices sooner if you revoke its lease. That also deletes all other keys of the lease.</source>
-        <translation>吊销其租约可让客户端更早察觉，但这也会删除该租约的所有其他键。</translation>
+        <source>The holder stays the same. The client is not notified and may keep waiting.</source>
+        <translation>持有者不变。该客户端不会收到通知，可能会继续等待。</translation>
+    </message>
+    <message>
+        <source>Next in queue: %1.</source>
+        <translation>队列中的下一个：%1。</translation>
+    </message>
+    <message>
+        <source>Revoke Lease…</source>
+        <translation>吊销租约…</translation>
     </message>
 </context>
 <context>
@@ -14818,44 +14744,32 @@ Not available: %2</source>
 <context>
     <name>etcdscope::CacheShelf</name>
     <message>
-        <source>The file with the key names from last time was damaged, so it was not used.</source>
-        <translation>上次的键名文件已损坏，未使用。</translation>
-    </message>
-    <message>
-        <source>The key names from last time were not used. Another cluster answers here now, or this one was restored from a backup.</source>
-        <translation>未使用上次的键名。此地址现在是另一个集群，或集群已从备份恢复。</translation>
-    </message>
-    <message>
-        <source>The key names from last time were not used. The user, the permissions or the separator have changed.</source>
-        <translation>未使用上次的键名。用户、权限或分隔符已改变。</translation>
-    </message>
-    <message>
-        <source>The timeline from last time could not be read. Its file was renamed, and a new timeline begins.</source>
-        <translation>无法读取上次的时间线。其文件已重命名，并开始新的时间线。</translation>
-    </message>
-    <message>
-        <source>The timeline from last time was saved by a newer version of Etcdscope. Its file was renamed, and a new timeline begins.</source>
-        <translation>上次的时间线由较新版本的 Etcdscope 保存。其文件已重命名，并开始新的时间线。</translation>
-    </message>
-    <message>
         <source>The timeline cannot be saved to disk. It lasts until this tab is closed.</source>
         <translation>无法将时间线保存到磁盘。它会保留到此标签页关闭为止。</translation>
+    </message>
+    <message>
+        <source>The key cache was corrupt and was ignored.</source>
+        <translation>键缓存已损坏，已忽略。</translation>
+    </message>
+    <message>
+        <source>The key cache was ignored: this is a different cluster, or it was restored from a backup.</source>
+        <translation>已忽略键缓存：这是另一个集群，或集群已从备份恢复。</translation>
+    </message>
+    <message>
+        <source>The key cache was ignored: the user, permissions or separator changed.</source>
+        <translation>已忽略键缓存：用户、权限或分隔符已改变。</translation>
+    </message>
+    <message>
+        <source>The saved timeline could not be read, so its file was renamed and a new timeline begins.</source>
+        <translation>无法读取已保存的时间线。其文件已重命名，并开始新的时间线。</translation>
+    </message>
+    <message>
+        <source>The saved timeline is from a newer version of Etcdscope, so its file was renamed and a new timeline begins.</source>
+        <translation>已保存的时间线来自较新版本的 Etcdscope。其文件已重命名，并开始新的时间线。</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::ChangeNote</name>
-    <message>
-        <source>This is your staged value. The cluster does not have it yet.</source>
-        <translation>这是你暂存的值，尚未写入集群。</translation>
-    </message>
-    <message>
-        <source>A change of its TTL is staged.</source>
-        <translation>已暂存对其 TTL 的修改。</translation>
-    </message>
-    <message>
-        <source>This key is staged to be deleted.</source>
-        <translation>已暂存删除此键。</translation>
-    </message>
     <message>
         <source>This key is staged to be renamed to %1.</source>
         <translation>已暂存将此键重命名为 %1。</translation>
@@ -14875,6 +14789,18 @@ Not available: %2</source>
     <message>
         <source>Undo</source>
         <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Showing your staged value, which is not applied yet.</source>
+        <translation>显示的是暂存的值，尚未应用。</translation>
+    </message>
+    <message>
+        <source>A TTL change is staged.</source>
+        <translation>已暂存 TTL 修改。</translation>
+    </message>
+    <message>
+        <source>This key is staged for deletion.</source>
+        <translation>已暂存删除此键。</translation>
     </message>
 </context>
 <context>
@@ -14904,20 +14830,12 @@ Not available: %2</source>
         <translation>撤销(&amp;U)…</translation>
     </message>
     <message>
-        <source>Fo&amp;rget What I Changed…</source>
-        <translation>清除“我的修改”(&amp;R)…</translation>
-    </message>
-    <message>
         <source>&amp;Transaction…</source>
         <translation>事务(&amp;T)…</translation>
     </message>
     <message>
         <source>Co&amp;mpare and Swap…</source>
         <translation>比较并交换(&amp;M)…</translation>
-    </message>
-    <message>
-        <source>F&amp;ind a Key</source>
-        <translation>查找键(&amp;I)</translation>
     </message>
     <message>
         <source>More actions for the list</source>
@@ -14939,10 +14857,6 @@ Not available: %2</source>
         <source>Nothing was written.</source>
         <translation>未写入任何内容。</translation>
     </message>
-    <message>
-        <source>Select a row in “What I changed”.</source>
-        <translation>请在“我的修改”中选择一行。</translation>
-    </message>
     <message numerus="yes">
         <source>Discarded %Ln staged change(s).</source>
         <translation>
@@ -14950,20 +14864,8 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Remove this list and all its former values from this computer? Nothing in it can be undone then.</source>
-        <translation>从本机移除此列表及其中所有旧值？移除后，这些修改都将无法撤销。</translation>
-    </message>
-    <message>
-        <source>Forget</source>
-        <translation>清除</translation>
-    </message>
-    <message>
         <source>There is no staging step to undo.</source>
         <translation>没有可撤销的暂存步骤。</translation>
-    </message>
-    <message>
-        <source>The undo is staged first, so that you can review it.</source>
-        <translation>撤销会先暂存，供你检查。</translation>
     </message>
     <message>
         <source>Undo</source>
@@ -14972,6 +14874,30 @@ Not available: %2</source>
     <message>
         <source>U&amp;nstage</source>
         <translation>取消暂存(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Clea&amp;r Change History…</source>
+        <translation>清除变更历史(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>F&amp;ilter Change History</source>
+        <translation>筛选变更历史(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Select an entry in Change History.</source>
+        <translation>请在变更历史中选择一项。</translation>
+    </message>
+    <message>
+        <source>The undo is staged for review.</source>
+        <translation>撤销会先暂存，供你检查。</translation>
+    </message>
+    <message>
+        <source>Clear the change history and its previous values from this computer? These changes can no longer be undone.</source>
+        <translation>从本机清除变更历史及其中的旧值？清除后，这些变更将无法撤销。</translation>
+    </message>
+    <message>
+        <source>Clear History</source>
+        <translation>清除历史</translation>
     </message>
 </context>
 <context>
@@ -15019,8 +14945,8 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>To undo an earlier write, use “What I changed”.</source>
-        <translation>要撤销更早的写入，请使用“我的修改”。</translation>
+        <source>To undo an earlier write, use Change History.</source>
+        <translation>要撤销更早的写入，请使用变更历史。</translation>
     </message>
 </context>
 <context>
@@ -15161,14 +15087,6 @@ Not available: %2</source>
         <translation>成员</translation>
     </message>
     <message>
-        <source>Addresses of metrics</source>
-        <translation>指标地址</translation>
-    </message>
-    <message>
-        <source>Time span</source>
-        <translation>时间范围</translation>
-    </message>
-    <message>
         <source>Last 5 minutes</source>
         <translation>最近 5 分钟</translation>
     </message>
@@ -15201,28 +15119,12 @@ Not available: %2</source>
         <translation>、</translation>
     </message>
     <message>
-        <source>Set the Address…</source>
-        <translation>设置地址…</translation>
-    </message>
-    <message>
-        <source>changing members needs the role root, which this user lacks</source>
-        <translation>变更成员需要 root 角色，此用户没有该角色</translation>
-    </message>
-    <message>
         <source> · </source>
         <translation> · </translation>
     </message>
     <message>
         <source>values at %1</source>
         <translation>%1 时的数值</translation>
-    </message>
-    <message>
-        <source>Addresses of metrics, separated by spaces, such as http://10.0.0.3:2381</source>
-        <translation>指标地址，以空格分隔，例如 http://10.0.0.3:2381</translation>
-    </message>
-    <message>
-        <source>The tunnel does not reach the cluster. Any figures below are old.</source>
-        <translation>隧道无法到达集群。下方的数据均已过时。</translation>
     </message>
     <message>
         <source>checked %1</source>
@@ -15234,6 +15136,30 @@ Not available: %2</source>
         <translation>
             <numerusform>%n 个投票成员</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Metrics URLs</source>
+        <translation>指标 URL</translation>
+    </message>
+    <message>
+        <source>Metrics URLs, separated by spaces, such as http://10.0.0.3:2381</source>
+        <translation>指标 URL，以空格分隔，例如 http://10.0.0.3:2381</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>时间范围</translation>
+    </message>
+    <message>
+        <source>The cluster is unreachable through the tunnel. Metrics below are stale.</source>
+        <translation>隧道无法到达集群。下方的数据均已过时。</translation>
+    </message>
+    <message>
+        <source>Set Metrics URLs…</source>
+        <translation>设置指标 URL…</translation>
+    </message>
+    <message>
+        <source>changing members requires the root role</source>
+        <translation>变更成员需要 root 角色</translation>
     </message>
 </context>
 <context>
@@ -15249,12 +15175,6 @@ Not available: %2</source>
     <message>
         <source>Members</source>
         <translation>成员</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n outage(s) of a member</source>
-        <translation>
-            <numerusform>%n 次成员中断</numerusform>
-        </translation>
     </message>
     <message numerus="yes">
         <source>%n restart(s)</source>
@@ -15305,15 +15225,21 @@ Not available: %2</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n change(s) of the cluster ID</source>
-        <translation>
-            <numerusform>%n 次集群 ID 变更</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n failed check(s)</source>
         <translation>
             <numerusform>%n 项检查未通过</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n member outage(s)</source>
+        <translation>
+            <numerusform>%n 次成员中断</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n cluster ID change(s)</source>
+        <translation>
+            <numerusform>%n 次集群 ID 变更</numerusform>
         </translation>
     </message>
 </context>
@@ -15322,10 +15248,6 @@ Not available: %2</source>
     <message>
         <source>Members</source>
         <translation>成员</translation>
-    </message>
-    <message>
-        <source>The members are reading their databases…</source>
-        <translation>各成员正在读取数据库…</translation>
     </message>
     <message>
         <source>&amp;Add Member…</source>
@@ -15338,10 +15260,6 @@ Not available: %2</source>
     <message>
         <source>&amp;Promote…</source>
         <translation>提升(&amp;P)…</translation>
-    </message>
-    <message>
-        <source>Change Peer A&amp;ddresses…</source>
-        <translation>修改对等地址(&amp;D)…</translation>
     </message>
     <message>
         <source>&amp;Remove Member…</source>
@@ -15360,16 +15278,8 @@ Not available: %2</source>
         <translation>比较哈希(&amp;H)</translation>
     </message>
     <message>
-        <source>Read Keys from the C&amp;onnected Member Alone</source>
-        <translation>仅从所连成员读取键(&amp;O)</translation>
-    </message>
-    <message>
         <source>Pa&amp;use Charts</source>
         <translation>暂停图表(&amp;U)</translation>
-    </message>
-    <message>
-        <source>Set the Address of Me&amp;trics…</source>
-        <translation>设置指标地址(&amp;T)…</translation>
     </message>
     <message>
         <source>Export Charts as &amp;CSV…</source>
@@ -15384,28 +15294,8 @@ Not available: %2</source>
         <translation>v2 API 不支持此操作。</translation>
     </message>
     <message>
-        <source>Select a member in the Cluster workspace first.</source>
-        <translation>请先在“集群”工作区中选择成员。</translation>
-    </message>
-    <message>
-        <source>Open the Cluster workspace first.</source>
-        <translation>请先打开“集群”工作区。</translation>
-    </message>
-    <message>
-        <source>The members are not known.</source>
-        <translation>成员未知。</translation>
-    </message>
-    <message>
-        <source>No endpoint of this tab answers.</source>
-        <translation>本标签页的端点均无响应。</translation>
-    </message>
-    <message>
         <source>Without a leader, the members cannot be changed.</source>
         <translation>没有 Leader 时无法变更成员。</translation>
-    </message>
-    <message>
-        <source>There is no other voter.</source>
-        <translation>没有其他投票成员。</translation>
     </message>
     <message>
         <source>Only a learner can be promoted.</source>
@@ -15416,24 +15306,12 @@ Not available: %2</source>
         <translation>已显示所有成员。</translation>
     </message>
     <message>
-        <source>No voter answers.</source>
-        <translation>投票成员均无响应。</translation>
-    </message>
-    <message>
         <source>The hashes are being compared.</source>
         <translation>正在比较哈希。</translation>
     </message>
     <message>
-        <source>An address of metrics looks like http://10.0.0.3:2381. It has no user and no query.</source>
-        <translation>指标地址形如 http://10.0.0.3:2381，不含用户和查询参数。</translation>
-    </message>
-    <message>
         <source>The hashes of whole databases can differ in a healthy cluster.</source>
         <translation>即使集群健康，整个数据库的哈希也可能不同。</translation>
-    </message>
-    <message>
-        <source>Not every member told its hash. %1</source>
-        <translation>部分成员未返回哈希。%1</translation>
     </message>
     <message>
         <source>, </source>
@@ -15456,22 +15334,6 @@ Not available: %2</source>
         <translation>无法写入 %1：%2</translation>
     </message>
     <message>
-        <source>The leader has handed over</source>
-        <translation>Leader 已转移</translation>
-    </message>
-    <message>
-        <source>The members were changed</source>
-        <translation>成员已变更</translation>
-    </message>
-    <message>
-        <source>The cluster protects its quorum: the voters have to be connected for five seconds first. (%1)</source>
-        <translation>集群在保护法定人数：投票成员须先保持连接五秒。（%1）</translation>
-    </message>
-    <message>
-        <source>No answer came, and the change cannot be seen in the member list. It may have happened, or may still happen. %1</source>
-        <translation>未收到响应，成员列表中也看不到此变更。它可能已经生效，也可能稍后生效。%1</translation>
-    </message>
-    <message>
         <source>Nothing was changed. %1</source>
         <translation>未做任何更改。%1</translation>
     </message>
@@ -15486,10 +15348,6 @@ Not available: %2</source>
     <message>
         <source>Copied the commands</source>
         <translation>已复制命令</translation>
-    </message>
-    <message>
-        <source>The hashes need a login. Yours was not sent to %1, because those addresses are not part of this connection.</source>
-        <translation>获取哈希需要登录。你的登录信息未发送到 %1，因为这些地址不属于此连接。</translation>
     </message>
     <message>
         <source>This store is not a cluster.</source>
@@ -15518,6 +15376,74 @@ Not available: %2</source>
     <message>
         <source>Remove the learner, and add a new one.</source>
         <translation>请移除该 Learner，再添加一个新的。</translation>
+    </message>
+    <message>
+        <source>Comparing hashes…</source>
+        <translation>正在比较哈希…</translation>
+    </message>
+    <message>
+        <source>Up&amp;date Peer URLs…</source>
+        <translation>更新 Peer URL(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>All&amp;ow Stale Reads</source>
+        <translation>允许读取过时数据(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Set Me&amp;trics URLs…</source>
+        <translation>设置指标 URL(&amp;T)…</translation>
+    </message>
+    <message>
+        <source>Select a member on the Cluster page first.</source>
+        <translation>请先在“集群”页面选择成员。</translation>
+    </message>
+    <message>
+        <source>Open the Cluster page first.</source>
+        <translation>请先打开“集群”页面。</translation>
+    </message>
+    <message>
+        <source>The member list is unavailable.</source>
+        <translation>成员列表不可用。</translation>
+    </message>
+    <message>
+        <source>All endpoints of this tab are unreachable.</source>
+        <translation>本标签页的端点均无法访问。</translation>
+    </message>
+    <message>
+        <source>There is no other voting member.</source>
+        <translation>没有其他投票成员。</translation>
+    </message>
+    <message>
+        <source>No voting member is reachable.</source>
+        <translation>投票成员均无法访问。</translation>
+    </message>
+    <message>
+        <source>Enter a metrics URL such as http://10.0.0.3:2381, without a user or query.</source>
+        <translation>请输入形如 http://10.0.0.3:2381 的指标 URL，不含用户和查询参数。</translation>
+    </message>
+    <message>
+        <source>Not every member returned its hash. %1</source>
+        <translation>部分成员未返回哈希。%1</translation>
+    </message>
+    <message>
+        <source>Comparing hashes requires signing in to %1, which this connection does not include.</source>
+        <translation>比较哈希需要登录 %1，而此连接不包含这些地址。</translation>
+    </message>
+    <message>
+        <source>Leadership transferred</source>
+        <translation>Leader 已转移</translation>
+    </message>
+    <message>
+        <source>Membership updated</source>
+        <translation>成员已变更</translation>
+    </message>
+    <message>
+        <source>To protect quorum, etcd requires the voting members to be connected for five seconds first. (%1)</source>
+        <translation>集群在保护法定人数：投票成员须先保持连接五秒。（%1）</translation>
+    </message>
+    <message>
+        <source>Outcome unknown: the member list does not show the change, but it may have been applied or may still be. %1</source>
+        <translation>结果未知：成员列表中看不到此变更，但它可能已经生效，也可能稍后生效。%1</translation>
     </message>
 </context>
 <context>
@@ -15701,6 +15627,200 @@ Not available: %2</source>
         <source>leave out</source>
         <translation>排除</translation>
     </message>
+    <message>
+        <source>%1 (on)</source>
+        <comment>a toggle</comment>
+        <translation>%1（开）</translation>
+    </message>
+    <message>
+        <source>%1 (off)</source>
+        <comment>a toggle</comment>
+        <translation>%1（关）</translation>
+    </message>
+    <message>
+        <source>Give or Revoke a Role</source>
+        <translation>授予或收回角色</translation>
+    </message>
+    <message>
+        <source>Turn Authentication Off</source>
+        <translation>关闭认证</translation>
+    </message>
+    <message>
+        <source>Turn Authentication On</source>
+        <translation>开启认证</translation>
+    </message>
+    <message>
+        <source>New Permission</source>
+        <translation>新建权限</translation>
+    </message>
+    <message>
+        <source>Find a Key</source>
+        <translation>查找键</translation>
+    </message>
+    <message>
+        <source>Forget What I Changed</source>
+        <translation>清除“我的修改”</translation>
+    </message>
+    <message>
+        <source>Set the Address of Metrics</source>
+        <translation>设置指标地址</translation>
+    </message>
+    <message>
+        <source>Read Keys from the Connected Member Alone</source>
+        <translation>仅从所连成员读取键</translation>
+    </message>
+    <message>
+        <source>Change Peer Addresses</source>
+        <translation>修改对等地址</translation>
+    </message>
+    <message>
+        <source>Clone</source>
+        <translation>克隆</translation>
+    </message>
+    <message>
+        <source>Find a Connection</source>
+        <translation>查找连接</translation>
+    </message>
+    <message>
+        <source>Facts and Members</source>
+        <translation>概况和成员</translation>
+    </message>
+    <message>
+        <source>Open a File</source>
+        <translation>打开文件</translation>
+    </message>
+    <message>
+        <source>Open a Data Directory</source>
+        <translation>打开数据目录</translation>
+    </message>
+    <message>
+        <source>Paste a Log of etcd</source>
+        <translation>粘贴 etcd 日志</translation>
+    </message>
+    <message>
+        <source>Restore Sessions at Start</source>
+        <translation>启动时恢复会话</translation>
+    </message>
+    <message>
+        <source>Collapse All Below</source>
+        <translation>折叠所有下级</translation>
+    </message>
+    <message>
+        <source>Expand All Below</source>
+        <translation>展开所有下级</translation>
+    </message>
+    <message>
+        <source>Favourite</source>
+        <translation>收藏</translation>
+    </message>
+    <message>
+        <source>Fit the Key Column</source>
+        <translation>自动调整键列宽度</translation>
+    </message>
+    <message>
+        <source>Favourites and Recent Keys</source>
+        <translation>收藏和最近的键</translation>
+    </message>
+    <message>
+        <source>Load Folders When Opened</source>
+        <translation>打开文件夹时加载</translation>
+    </message>
+    <message>
+        <source>Restore a Namespace</source>
+        <translation>恢复命名空间</translation>
+    </message>
+    <message>
+        <source>Values in the List</source>
+        <translation>在列表中显示值</translation>
+    </message>
+    <message>
+        <source>Watch This</source>
+        <translation>监听此项</translation>
+    </message>
+    <message>
+        <source>Create Again</source>
+        <translation>重新创建</translation>
+    </message>
+    <message>
+        <source>Take a Lock</source>
+        <translation>获取锁</translation>
+    </message>
+    <message>
+        <source>Clear Free Locks</source>
+        <translation>清除空闲的锁</translation>
+    </message>
+    <message>
+        <source>Copy as Compare</source>
+        <translation>复制为比较条件</translation>
+    </message>
+    <message>
+        <source>Look Under Another Prefix</source>
+        <translation>在其他前缀下查找</translation>
+    </message>
+    <message>
+        <source>Raise an Alarm</source>
+        <translation>触发告警</translation>
+    </message>
+    <message>
+        <source>End NOSPACE</source>
+        <translation>处理 NOSPACE</translation>
+    </message>
+    <message>
+        <source>Snapshot</source>
+        <translation>快照</translation>
+    </message>
+    <message>
+        <source>Fill the Quota</source>
+        <translation>写满配额</translation>
+    </message>
+    <message>
+        <source>Open the Stopped Member&apos;s Data Directory</source>
+        <translation>打开已停止成员的数据目录</translation>
+    </message>
+    <message>
+        <source>Undo the Split</source>
+        <translation>撤销脑裂</translation>
+    </message>
+    <message>
+        <source>Split the Cluster</source>
+        <translation>制造脑裂</translation>
+    </message>
+    <message>
+        <source>Start a Runaway Writer</source>
+        <translation>启动失控的写入方</translation>
+    </message>
+    <message>
+        <source>Stop the Leader</source>
+        <translation>停止 Leader</translation>
+    </message>
+    <message>
+        <source>Stop the Runaway Writer</source>
+        <translation>停止失控的写入方</translation>
+    </message>
+    <message>
+        <source>History of the Key</source>
+        <translation>键的历史</translation>
+    </message>
+    <message>
+        <source>Tick All Keys</source>
+        <translation>勾选所有键</translation>
+    </message>
+    <message>
+        <source>Tick No Key</source>
+        <translation>不勾选任何键</translation>
+    </message>
+    <message>
+        <source>Log Below</source>
+        <translation>在下方显示日志</translation>
+    </message>
+    <message>
+        <source>Back to the Span Before</source>
+        <translation>返回上一个时间范围</translation>
+    </message>
+    <message>
+        <source>Select the Largest</source>
+        <translation>选中最大项</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ComparePage</name>
@@ -15789,10 +15909,6 @@ Not available: %2</source>
         <translation>下一个</translation>
     </message>
     <message>
-        <source>There is no change to take.</source>
-        <translation>没有可采用的更改。</translation>
-    </message>
-    <message>
         <source>Save or discard your edit first.</source>
         <translation>请先保存或丢弃你的编辑。</translation>
     </message>
@@ -15813,14 +15929,6 @@ Not available: %2</source>
         <translation>第 %1 处更改，共 %2 处</translation>
     </message>
     <message>
-        <source>Take to Left</source>
-        <translation>复制到左侧</translation>
-    </message>
-    <message>
-        <source>Take to Right</source>
-        <translation>复制到右侧</translation>
-    </message>
-    <message>
         <source>Stage Deletion on Left</source>
         <translation>在左侧暂存删除</translation>
     </message>
@@ -15829,28 +15937,40 @@ Not available: %2</source>
         <translation>在右侧暂存删除</translation>
     </message>
     <message>
-        <source>Collects this in Changes. Nothing is written yet.</source>
-        <translation>放入“变更”，暂不写入。</translation>
-    </message>
-    <message>
-        <source>Changes cannot be taken across in this format.</source>
-        <translation>此格式不支持把更改复制到另一侧。</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. %1. Select several changes to take them together.</source>
-        <translation>未暂存任何内容。%1。可选中多处更改一并复制。</translation>
-    </message>
-    <message>
-        <source>The data of a Secret can only be taken into another Secret.</source>
-        <translation>Secret 的数据只能复制到另一个 Secret。</translation>
-    </message>
-    <message>
         <source>Staged in %1: %2</source>
         <translation>已在 %1 中暂存：%2</translation>
     </message>
     <message>
         <source>Review and Apply</source>
         <translation>检查并应用</translation>
+    </message>
+    <message>
+        <source>There is no change to copy.</source>
+        <translation>没有可复制的更改。</translation>
+    </message>
+    <message>
+        <source>Copy to Left</source>
+        <translation>复制到左侧</translation>
+    </message>
+    <message>
+        <source>Copy to Right</source>
+        <translation>复制到右侧</translation>
+    </message>
+    <message>
+        <source>Stages this in Changes. Nothing is written yet.</source>
+        <translation>暂存到“变更”，暂不写入。</translation>
+    </message>
+    <message>
+        <source>Changes cannot be copied in this format.</source>
+        <translation>此格式不支持把更改复制到另一侧。</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. %1. Select several changes to copy them together.</source>
+        <translation>未暂存任何内容。%1。可选中多处更改一并复制。</translation>
+    </message>
+    <message>
+        <source>The data of a Secret can only be copied to another Secret.</source>
+        <translation>Secret 的数据只能复制到另一个 Secret。</translation>
     </message>
 </context>
 <context>
@@ -15868,22 +15988,6 @@ Not available: %2</source>
         <translation>键创建以来的写入次数</translation>
     </message>
     <message>
-        <source>revision of creation</source>
-        <translation>创建时的修订版本</translation>
-    </message>
-    <message>
-        <source>revision of the last change</source>
-        <translation>最后修改的修订版本</translation>
-    </message>
-    <message>
-        <source>ID of the lease</source>
-        <translation>租约 ID</translation>
-    </message>
-    <message>
-        <source>time left, such as 10 min</source>
-        <translation>剩余时间，例如 10 min</translation>
-    </message>
-    <message>
         <source>such as json, yaml or gzip</source>
         <translation>例如 json、yaml 或 gzip</translation>
     </message>
@@ -15894,10 +15998,6 @@ Not available: %2</source>
     <message>
         <source>Completions</source>
         <translation>补全建议</translation>
-    </message>
-    <message>
-        <source>How to Search</source>
-        <translation>如何搜索</translation>
     </message>
     <message>
         <source>completes</source>
@@ -15938,6 +16038,26 @@ Not available: %2</source>
         <source>a syntax error or a likely mistake</source>
         <translation>语法错误或可能的失误</translation>
     </message>
+    <message>
+        <source>create revision</source>
+        <translation>创建修订版本</translation>
+    </message>
+    <message>
+        <source>mod revision</source>
+        <translation>修改修订版本</translation>
+    </message>
+    <message>
+        <source>lease ID</source>
+        <translation>租约 ID</translation>
+    </message>
+    <message>
+        <source>remaining TTL, such as 10 min</source>
+        <translation>剩余 TTL，例如 10 min</translation>
+    </message>
+    <message>
+        <source>Query Syntax</source>
+        <translation>查询语法</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ConfirmationField</name>
@@ -15972,14 +16092,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::ConflictSheet</name>
     <message>
-        <source>Take Both Changes</source>
-        <translation>采用双方的修改</translation>
-    </message>
-    <message>
-        <source>Back to the Editor</source>
-        <translation>返回编辑器</translation>
-    </message>
-    <message>
         <source>Merges all changes that do not conflict. You edit the rest, with both versions shown above.</source>
         <translation>合并所有不冲突的修改。其余部分由你编辑，两个版本显示在上方。</translation>
     </message>
@@ -15988,37 +16100,13 @@ Not available: %2</source>
         <translation>在编辑器中合并双方的修改，由你检查结果并保存。</translation>
     </message>
     <message>
-        <source>Somebody else deleted this key after %1. Your edit is kept but not saved.</source>
-        <translation>他人在%1 之后删除了此键。你的编辑仍在，但未保存。</translation>
-    </message>
-    <message>
-        <source>Somebody else created this key at %1. Your text is kept but not saved.</source>
-        <translation>他人在%1 创建了此键。你的文本仍在，但未保存。</translation>
-    </message>
-    <message>
         <source>This key has another value now, probably from a restored backup. Your edit is kept but not saved.</source>
         <translation>此键现在是另一个值，可能来自恢复的备份。你的编辑仍在，但未保存。</translation>
-    </message>
-    <message>
-        <source>Somebody else changed this key. You edited %1, the cluster now has %2. Your edit is kept but not saved.</source>
-        <translation>他人修改了此键。你编辑的是%1，集群中现在是%2。你的编辑仍在，但未保存。</translation>
-    </message>
-    <message>
-        <source>Take Theirs</source>
-        <translation>采用对方的</translation>
-    </message>
-    <message>
-        <source>Keep It Deleted</source>
-        <translation>保持删除</translation>
     </message>
     <message>
         <source>Click Again to Overwrite %1</source>
         <comment>revision 812</comment>
         <translation>再次点击以覆盖%1</translation>
-    </message>
-    <message>
-        <source>Create Again</source>
-        <translation>重新创建</translation>
     </message>
     <message>
         <source>Overwrite Theirs…</source>
@@ -16031,6 +16119,38 @@ Not available: %2</source>
     <message>
         <source>Resolve Conflicts</source>
         <translation>解决冲突</translation>
+    </message>
+    <message>
+        <source>Merge Both Changes</source>
+        <translation>合并双方的修改</translation>
+    </message>
+    <message>
+        <source>Back to Editor</source>
+        <translation>返回编辑器</translation>
+    </message>
+    <message>
+        <source>Another client deleted this key after %1. Your edit is kept but not saved.</source>
+        <translation>其他客户端在%1 之后删除了此键。你的编辑仍在，但未保存。</translation>
+    </message>
+    <message>
+        <source>Another client created this key at %1. Your text is kept but not saved.</source>
+        <translation>其他客户端在%1 创建了此键。你的文本仍在，但未保存。</translation>
+    </message>
+    <message>
+        <source>Another client changed this key from %1 to %2. Your edit is kept but not saved.</source>
+        <translation>其他客户端已将此键从%1 修改为%2。你的编辑仍在，但未保存。</translation>
+    </message>
+    <message>
+        <source>Accept Theirs</source>
+        <translation>采用对方的</translation>
+    </message>
+    <message>
+        <source>Accept Deletion</source>
+        <translation>接受删除</translation>
+    </message>
+    <message>
+        <source>Recreate</source>
+        <translation>重新创建</translation>
     </message>
 </context>
 <context>
@@ -16107,7 +16227,7 @@ Not available: %2</source>
         <translation>文本中没有端点。</translation>
     </message>
     <message>
-        <source>The text is covered because it has a password or a token.</source>
+        <source>The text is masked because it contains a password or token.</source>
         <translation>文本包含密码或令牌，因此已被遮盖。</translation>
     </message>
 </context>
@@ -16162,10 +16282,6 @@ Not available: %2</source>
         <translation>未连接到 %1</translation>
     </message>
     <message>
-        <source>&amp;Try Again</source>
-        <translation>重试(&amp;T)</translation>
-    </message>
-    <message>
         <source>Disconnected</source>
         <translation>已断开</translation>
     </message>
@@ -16197,6 +16313,10 @@ Not available: %2</source>
         <source>Recover from Lost Quorum…</source>
         <translation>从法定人数丢失中恢复…</translation>
     </message>
+    <message>
+        <source>Re&amp;try</source>
+        <translation>重试(&amp;T)</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ConnectionFinder</name>
@@ -16207,10 +16327,6 @@ Not available: %2</source>
 </context>
 <context>
     <name>etcdscope::Connections</name>
-    <message>
-        <source>The connections could not be saved. Etcdscope tries again after the next change.</source>
-        <translation>无法保存连接。Etcdscope 会在下次更改后重试。</translation>
-    </message>
     <message>
         <source>Another program changed the connections. The list is up to date.</source>
         <translation>其他程序修改了连接，列表已更新。</translation>
@@ -16249,10 +16365,6 @@ Not available: %2</source>
         <translation>用户和密码来自 ETCDCTL_USER 和 ETCDCTL_PASSWORD，只会发送给上方的集群。</translation>
     </message>
     <message>
-        <source>Another program damaged the connections file. It was written again, and the damaged file was saved as %1.</source>
-        <translation>另一个程序损坏了连接文件。该文件已重新写入，损坏的文件已另存为 %1。</translation>
-    </message>
-    <message>
         <source>it needs a tunnel</source>
         <translation>需要隧道</translation>
     </message>
@@ -16269,10 +16381,6 @@ Not available: %2</source>
         <translation>无法将令牌保存到密钥环。它会保留在内存中，直到退出。</translation>
     </message>
     <message>
-        <source>The answer for ssh could not be saved in the keychain.</source>
-        <translation>无法将给 ssh 的回答保存到密钥环。</translation>
-    </message>
-    <message>
         <source>The token could not be saved in the Credential Manager. It is kept in memory until you quit.</source>
         <translation>无法将令牌保存到凭据管理器。它会保留在内存中，直到退出。</translation>
     </message>
@@ -16281,17 +16389,8 @@ Not available: %2</source>
         <translation>无法将密码存入凭据管理器，将在内存中保留到退出。</translation>
     </message>
     <message>
-        <source>The answer for ssh could not be saved in the Credential Manager.</source>
-        <translation>无法将给 ssh 的回答保存到凭据管理器。</translation>
-    </message>
-    <message>
         <source>Read Files with sudo</source>
         <translation>用 sudo 读取文件</translation>
-    </message>
-    <message>
-        <source>May Etcdscope run “sudo -n cat” on %1 to read these files? They stay in memory.</source>
-        <comment>an SSH server</comment>
-        <translation>是否允许 Etcdscope 在 %1 上运行“sudo -n cat”来读取这些文件？它们只保留在内存中。</translation>
     </message>
     <message>
         <source>&amp;Use sudo</source>
@@ -16300,6 +16399,27 @@ Not available: %2</source>
     <message>
         <source>&amp;Without sudo</source>
         <translation>不用 sudo(&amp;W)</translation>
+    </message>
+    <message>
+        <source>The connections could not be saved. Etcdscope retries after the next change.</source>
+        <translation>无法保存连接。Etcdscope 会在下次更改后重试。</translation>
+    </message>
+    <message>
+        <source>Another program corrupted the connections file, so it was rewritten. The corrupt copy is %1.</source>
+        <translation>另一个程序损坏了连接文件。该文件已重新写入，损坏的文件已另存为 %1。</translation>
+    </message>
+    <message>
+        <source>Run “sudo -n cat” on %1 to read these files? They stay in memory.</source>
+        <comment>an SSH server</comment>
+        <translation>在 %1 上运行“sudo -n cat”来读取这些文件？它们只保留在内存中。</translation>
+    </message>
+    <message>
+        <source>The SSH password or passphrase could not be saved in the Credential Manager.</source>
+        <translation>无法将 SSH 密码或口令保存到凭据管理器。</translation>
+    </message>
+    <message>
+        <source>The SSH password or passphrase could not be saved in the keychain.</source>
+        <translation>无法将 SSH 密码或口令保存到密钥环。</translation>
     </message>
 </context>
 <context>
@@ -16327,10 +16447,6 @@ Not available: %2</source>
     <message>
         <source>Rena&amp;me</source>
         <translation>重命名(&amp;M)</translation>
-    </message>
-    <message>
-        <source>&amp;Clone</source>
-        <translation>克隆(&amp;C)</translation>
     </message>
     <message>
         <source>&amp;Delete</source>
@@ -16468,10 +16584,6 @@ Not available: %2</source>
         <translation>全部检查(&amp;A)</translation>
     </message>
     <message>
-        <source>Find a Connection</source>
-        <translation>查找连接</translation>
-    </message>
-    <message>
         <source>Show Unsaved &amp;Work</source>
         <translation>显示未保存的工作(&amp;W)</translation>
     </message>
@@ -16490,10 +16602,6 @@ Not available: %2</source>
     <message>
         <source>This is not a saved connection.</source>
         <translation>这不是已保存的连接。</translation>
-    </message>
-    <message>
-        <source>No unsaved work is waiting here.</source>
-        <translation>这里没有未保存的工作。</translation>
     </message>
     <message>
         <source>Select a recent address or file.</source>
@@ -16528,12 +16636,24 @@ Not available: %2</source>
         <translation>需要通过 SSH 或代理？</translation>
     </message>
     <message>
-        <source>Got connections from a colleague?</source>
-        <translation>从同事那里获得了连接？</translation>
-    </message>
-    <message>
         <source>More actions</source>
         <translation>更多操作</translation>
+    </message>
+    <message>
+        <source>Find Connection</source>
+        <translation>查找连接</translation>
+    </message>
+    <message>
+        <source>Dupli&amp;cate</source>
+        <translation>创建副本(&amp;C)</translation>
+    </message>
+    <message>
+        <source>There is no unsaved work.</source>
+        <translation>没有未保存的工作。</translation>
+    </message>
+    <message>
+        <source>Have exported connections?</source>
+        <translation>已有导出的连接？</translation>
     </message>
 </context>
 <context>
@@ -16578,14 +16698,6 @@ Not available: %2</source>
         <translation>新前缀(&amp;X)</translation>
     </message>
     <message>
-        <source>Skip them</source>
-        <translation>跳过</translation>
-    </message>
-    <message>
-        <source>Overwrite, unless conflicting</source>
-        <translation>覆盖，冲突的除外</translation>
-    </message>
-    <message>
         <source>Overwrite always</source>
         <translation>始终覆盖</translation>
     </message>
@@ -16602,20 +16714,12 @@ Not available: %2</source>
         <translation>会过期的键(&amp;G)</translation>
     </message>
     <message>
-        <source>A snapshot cannot be changed. To restore keys, copy them in the tab of the cluster.</source>
-        <translation>快照无法修改。要恢复键，请在集群的标签页中复制。</translation>
-    </message>
-    <message>
         <source>Enter another prefix, or an older revision.</source>
         <translation>请输入其他前缀，或更早的修订版本。</translation>
     </message>
     <message>
         <source>Import a file, or copy keys into this cluster</source>
         <translation>导入文件，或将键复制到此集群</translation>
-    </message>
-    <message>
-        <source>The preview writes nothing. To copy from another cluster or a snapshot, open it in another tab.</source>
-        <translation>预览不会写入任何内容。要从其他集群或快照复制，请先在另一个标签页中打开它。</translation>
     </message>
     <message>
         <source>At most %1 and %2 can be staged.</source>
@@ -16648,10 +16752,6 @@ Not available: %2</source>
         <translation>请先在另一个标签页中打开 %1。</translation>
     </message>
     <message>
-        <source>The copy was given up. The keys that it has written stay.</source>
-        <translation>已放弃复制。已写入的键会保留。</translation>
-    </message>
-    <message>
         <source>It is unknown whether %1 more were written.</source>
         <translation>不知道是否还写入了另外 %1 个。</translation>
     </message>
@@ -16664,20 +16764,8 @@ Not available: %2</source>
         <translation>继续</translation>
     </message>
     <message>
-        <source>Give Up</source>
-        <translation>放弃</translation>
-    </message>
-    <message>
         <source>Copying: %1</source>
         <translation>正在复制：%1</translation>
-    </message>
-    <message>
-        <source>A key is conflicting if somebody wrote it after the preview. When keys are copied into the cluster that they come from, a write after the source&apos;s revision counts too.</source>
-        <translation>如果有人在预览之后写入了某个键，该键即为冲突。复制回键的来源集群时，来源修订版本之后的写入也算在内。</translation>
-    </message>
-    <message>
-        <source>Keep their TTL</source>
-        <translation>保留 TTL</translation>
     </message>
     <message>
         <source>Copy without a TTL</source>
@@ -16712,10 +16800,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>The values are those of revision %1.</source>
-        <translation>使用修订版本 %1 的值。</translation>
-    </message>
-    <message>
         <source>This overwrites more than %1.</source>
         <translation>这将覆盖超过 %1。</translation>
     </message>
@@ -16732,14 +16816,6 @@ Not available: %2</source>
         <translation>按 %1 读取</translation>
     </message>
     <message>
-        <source>Column Names</source>
-        <translation>列名</translation>
-    </message>
-    <message>
-        <source>A Key</source>
-        <translation>键</translation>
-    </message>
-    <message>
         <source>The source is empty.</source>
         <translation>来源为空。</translation>
     </message>
@@ -16748,20 +16824,8 @@ Not available: %2</source>
         <translation>没有新的键</translation>
     </message>
     <message>
-        <source>Many keys take several transactions. Until this tab is closed, you can stop, resume and undo the copy.</source>
-        <translation>键较多时需要多个事务。在关闭此标签页之前，可以停止、继续和撤销复制。</translation>
-    </message>
-    <message>
-        <source>Many keys take several transactions. You can stop, resume and undo the copy.</source>
-        <translation>键较多时需要多个事务。可以停止、继续和撤销复制。</translation>
-    </message>
-    <message>
         <source>No key matches the query.</source>
         <translation>没有与查询匹配的键。</translation>
-    </message>
-    <message>
-        <source>Open the snapshot from which these keys shall be restored.</source>
-        <translation>请打开要从中恢复这些键的快照。</translation>
     </message>
     <message>
         <source>Open a Snapshot…</source>
@@ -16770,22 +16834,6 @@ Not available: %2</source>
     <message>
         <source>Open a Snapshot</source>
         <translation>打开快照</translation>
-    </message>
-    <message>
-        <source>The query is applied to this cluster as it is now. The keys that match get their values from the snapshot.</source>
-        <translation>查询应用于此集群的当前状态。匹配的键将取快照中的值。</translation>
-    </message>
-    <message>
-        <source>Apply It to the Snapshot</source>
-        <translation>应用于快照</translation>
-    </message>
-    <message>
-        <source>The query is applied to the snapshot. It finds the keys that matched then, also those that were deleted since.</source>
-        <translation>查询应用于快照。它会找到当时匹配的键，包括此后已删除的键。</translation>
-    </message>
-    <message>
-        <source>Apply It to This Cluster</source>
-        <translation>应用于此集群</translation>
     </message>
     <message>
         <source>Nothing to copy</source>
@@ -16841,6 +16889,78 @@ Not available: %2</source>
         <source>Copy Anyway</source>
         <translation>仍然复制</translation>
     </message>
+    <message>
+        <source>Skip</source>
+        <translation>跳过</translation>
+    </message>
+    <message>
+        <source>Overwrite, skip conflicts</source>
+        <translation>覆盖，跳过冲突</translation>
+    </message>
+    <message>
+        <source>A conflict is a key that was modified after the preview or, within one cluster, after the source revision.</source>
+        <translation>冲突是指键在预览之后被修改；在同一集群内，也包括在来源修订版本之后被修改。</translation>
+    </message>
+    <message>
+        <source>Keep TTL</source>
+        <translation>保留 TTL</translation>
+    </message>
+    <message>
+        <source>Use as Header</source>
+        <translation>作为标题行</translation>
+    </message>
+    <message>
+        <source>Use as Data</source>
+        <translation>作为数据</translation>
+    </message>
+    <message>
+        <source>Snapshots are read-only. Restore keys from the cluster&apos;s tab.</source>
+        <translation>快照为只读。请在集群的标签页中恢复键。</translation>
+    </message>
+    <message>
+        <source>To copy from another cluster or a snapshot, open it in another tab.</source>
+        <translation>要从其他集群或快照复制，请先在另一个标签页中打开它。</translation>
+    </message>
+    <message>
+        <source>Values are read at revision %1.</source>
+        <translation>使用修订版本 %1 的值。</translation>
+    </message>
+    <message>
+        <source>Large copies use several transactions. You can stop, resume and undo the copy until this tab is closed.</source>
+        <translation>键较多时需要多个事务。在关闭此标签页之前，可以停止、继续和撤销复制。</translation>
+    </message>
+    <message>
+        <source>Large copies use several transactions. You can stop, resume and undo the copy.</source>
+        <translation>键较多时需要多个事务。可以停止、继续和撤销复制。</translation>
+    </message>
+    <message>
+        <source>Open the snapshot to restore these keys from.</source>
+        <translation>请打开要从中恢复这些键的快照。</translation>
+    </message>
+    <message>
+        <source>The query is applied to this cluster, and matching keys get their values from the snapshot.</source>
+        <translation>查询应用于此集群，匹配的键将取快照中的值。</translation>
+    </message>
+    <message>
+        <source>Query the Snapshot</source>
+        <translation>查询快照</translation>
+    </message>
+    <message>
+        <source>The query is applied to the snapshot, so it also finds keys deleted since.</source>
+        <translation>查询应用于快照，因此也会找到此后已删除的键。</translation>
+    </message>
+    <message>
+        <source>Query This Cluster</source>
+        <translation>查询此集群</translation>
+    </message>
+    <message>
+        <source>The copy was aborted. Keys already written are kept.</source>
+        <translation>复制已中止。已写入的键会保留。</translation>
+    </message>
+    <message>
+        <source>Abort</source>
+        <translation>中止</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CredentialView</name>
@@ -16868,13 +16988,13 @@ Not available: %2</source>
         <translation>停止解密</translation>
     </message>
     <message>
-        <source>No EncryptionConfiguration is chosen.</source>
+        <source>No EncryptionConfiguration is selected.</source>
         <translation>未选择 EncryptionConfiguration。</translation>
     </message>
     <message numerus="yes">
-        <source>Encrypted objects are tried with the %Ln key(s) in %1. Keys stay in memory until this tab is closed.</source>
+        <source>Decrypting with the %Ln key(s) in %1. Keys stay in memory until this tab is closed.</source>
         <translation>
-            <numerusform>将用 %1 中的 %Ln 个密钥尝试解密加密的对象。密钥保留在内存中，直到此标签页关闭。</numerusform>
+            <numerusform>使用 %1 中的 %Ln 个密钥解密。密钥保留在内存中，直到此标签页关闭。</numerusform>
         </translation>
     </message>
 </context>
@@ -16905,20 +17025,16 @@ Not available: %2</source>
         <translation>你未保存的编辑会保留。</translation>
     </message>
     <message>
-        <source>Not staged: a staged renaming gives this name to another key. Discard it in Changes, or delete this key now.</source>
-        <translation>未暂存：一个已暂存的重命名会把此名称给另一个键。请在“变更”中丢弃它，或立即删除此键。</translation>
+        <source>Not staged: a staged rename gives this name to another key. Unstage it in Changes, or delete this key now.</source>
+        <translation>未暂存：一个已暂存的重命名会把此名称给另一个键。请在“变更”中取消暂存，或立即删除此键。</translation>
     </message>
     <message>
-        <source>Its value (%2) was written at %1. If somebody changes it first, nothing is deleted.</source>
-        <translation>其值（%2）写入于%1。如果有人先更改了它，则不会删除任何内容。</translation>
+        <source>Its value (%2) was written at %1. If it changes first, nothing is deleted.</source>
+        <translation>其值（%2）写入于%1。如果它先被更改，则不会删除。</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::DeleteSheet</name>
-    <message>
-        <source>Delete each &amp;directory in one step, with everything in it</source>
-        <translation>一步删除每个目录及其全部内容(&amp;D)</translation>
-    </message>
     <message>
         <source>Keys loaded</source>
         <translation>已加载的键</translation>
@@ -16942,10 +17058,6 @@ Not available: %2</source>
     <message>
         <source>The keys could not be loaded. %1</source>
         <translation>无法加载键。%1</translation>
-    </message>
-    <message>
-        <source>Try Again</source>
-        <translation>重试</translation>
     </message>
     <message>
         <source>… and %1 more</source>
@@ -16980,10 +17092,6 @@ Not available: %2</source>
         <translation>值太大，无法保留，因此不能撤销或暂存。</translation>
     </message>
     <message>
-        <source>Each directory disappears in one step.</source>
-        <translation>每个目录都一步删除。</translation>
-    </message>
-    <message>
         <source>Keys are deleted one by one. Other clients may see a partial result.</source>
         <translation>键将逐个删除。其他客户端可能看到不完整的结果。</translation>
     </message>
@@ -16994,10 +17102,6 @@ Not available: %2</source>
     <message>
         <source>This takes several steps. Other clients may see a partial result.</source>
         <translation>需要分多步执行。其他客户端可能看到不完整的结果。</translation>
-    </message>
-    <message>
-        <source>All keys are deleted in one step, unless some change in the meantime.</source>
-        <translation>所有键一步删除，除非其间有键被修改。</translation>
     </message>
     <message>
         <source>Delete %1</source>
@@ -17018,10 +17122,6 @@ Not available: %2</source>
     <message>
         <source>Another bulk operation is running.</source>
         <translation>另一个批量操作正在进行。</translation>
-    </message>
-    <message>
-        <source>How many keys have a lease is not known. The leases are kept.</source>
-        <translation>带租约的键的数量未知。租约会保留。</translation>
     </message>
     <message>
         <source>You can undo this in Changes until this tab is closed.</source>
@@ -17065,16 +17165,32 @@ Not available: %2</source>
         <source>The copy was undone, so the originals are kept.</source>
         <translation>复制已撤销，因此保留原键。</translation>
     </message>
+    <message>
+        <source>Delete each &amp;directory recursively, in one request</source>
+        <translation>用一个请求递归删除每个目录(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>The number of keys with a lease is not known. The leases are kept.</source>
+        <translation>带租约的键的数量未知。租约会保留。</translation>
+    </message>
+    <message>
+        <source>Each directory is deleted atomically.</source>
+        <translation>每个目录都以原子方式删除。</translation>
+    </message>
+    <message>
+        <source>Deleted in one transaction, unless keys change in the meantime.</source>
+        <translation>在一个事务中删除，除非其间有键被修改。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DiffList</name>
     <message>
         <source>Key</source>
         <translation>键</translation>
-    </message>
-    <message>
-        <source>Odd one out</source>
-        <translation>与多数不同者</translation>
     </message>
     <message>
         <source>Keys that differ</source>
@@ -17108,6 +17224,10 @@ Not available: %2</source>
         <source>%1 · %2</source>
         <translation>%1 · %2</translation>
     </message>
+    <message>
+        <source>Outlier</source>
+        <translation>与多数不同者</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DiffPage</name>
@@ -17118,10 +17238,6 @@ Not available: %2</source>
     <message>
         <source>Export List…</source>
         <translation>导出列表…</translation>
-    </message>
-    <message>
-        <source>It lists the keys whose value, revisions, version or lease differ between the voters. Nothing is changed, but the members have more to do meanwhile.</source>
-        <translation>它会列出在投票成员之间值、修订版本、版本或租约不同的键。不会更改任何内容，但期间成员的负载会增加。</translation>
     </message>
     <message>
         <source>Up to %1 are transferred.</source>
@@ -17135,10 +17251,6 @@ Not available: %2</source>
     <message>
         <source>The comparison reads all keys and values from every member</source>
         <translation>比较会从每个成员读取所有键和值</translation>
-    </message>
-    <message>
-        <source>Start the Comparison</source>
-        <translation>开始比较</translation>
     </message>
     <message>
         <source>The connection was closed.</source>
@@ -17166,20 +17278,12 @@ Not available: %2</source>
         <translation>重新比较</translation>
     </message>
     <message>
-        <source>Your login was not sent to %1, because those addresses are not part of this connection.</source>
-        <translation>你的登录信息未发送到 %1，因为这些地址不属于此连接。</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>，</translation>
     </message>
     <message>
         <source>Sign In There</source>
         <translation>登录该地址</translation>
-    </message>
-    <message>
-        <source>Compare Their Newest Keys</source>
-        <translation>比较各自最新的键</translation>
     </message>
     <message>
         <source>Find Differing Keys: %1</source>
@@ -17201,6 +17305,22 @@ Not available: %2</source>
         <source>%1 could not be written: %2</source>
         <translation>无法写入 %1：%2</translation>
     </message>
+    <message>
+        <source>It lists the keys whose value, revisions, version or lease differ between voting members. It is read-only, but adds load.</source>
+        <translation>它会列出在投票成员之间值、修订版本、版本或租约不同的键。不会更改任何内容，但期间成员的负载会增加。</translation>
+    </message>
+    <message>
+        <source>Start Comparison</source>
+        <translation>开始比较</translation>
+    </message>
+    <message>
+        <source>Your credentials were not sent to %1, which this connection does not include.</source>
+        <translation>你的登录信息未发送到 %1，因为这些地址不属于此连接。</translation>
+    </message>
+    <message>
+        <source>Compare Latest Revisions</source>
+        <translation>比较最新修订版本</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DiffView</name>
@@ -17211,10 +17331,6 @@ Not available: %2</source>
     <message>
         <source>after</source>
         <translation>修改后</translation>
-    </message>
-    <message>
-        <source>Difference</source>
-        <translation>差异</translation>
     </message>
     <message>
         <source>Alt+Down and Alt+Up move between changes.</source>
@@ -17239,6 +17355,10 @@ Not available: %2</source>
     <message>
         <source>No difference</source>
         <translation>没有差异</translation>
+    </message>
+    <message>
+        <source>Diff</source>
+        <translation>差异</translation>
     </message>
 </context>
 <context>
@@ -17300,10 +17420,6 @@ Not available: %2</source>
         <translation>请先选择要复制的键。</translation>
     </message>
     <message>
-        <source>The past cannot be changed.</source>
-        <translation>历史状态无法修改。</translation>
-    </message>
-    <message>
         <source>Both sides have the same names and values, and the same keys expire.</source>
         <translation>两侧的名称和值相同，会过期的键也相同。</translation>
     </message>
@@ -17316,10 +17432,6 @@ Not available: %2</source>
         <translation>只能有一侧是磁盘上的文件夹。</translation>
     </message>
     <message>
-        <source>Keys are matched by their names after the prefixes. To compare with another cluster or a snapshot, open it in another tab. One side can be a folder of files.</source>
-        <translation>键按前缀之后的名称匹配。要与其他集群或快照比较，请在另一个标签页中打开它。其中一侧可以是磁盘上的文件夹。</translation>
-    </message>
-    <message>
         <source>%1 not compared (skipped files)</source>
         <translation>%1 个未比较（已跳过的文件）</translation>
     </message>
@@ -17328,20 +17440,8 @@ Not available: %2</source>
         <translation>未发现差异</translation>
     </message>
     <message>
-        <source>Keys that a skipped file may stand for were not compared.</source>
-        <translation>可能与已跳过文件对应的键未作比较。</translation>
-    </message>
-    <message>
         <source>Both sides have the same names and values. Files have no TTL to compare.</source>
         <translation>两侧的名称和值相同。文件没有可比较的 TTL。</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. The cluster cannot store these files, or the keys have no file and you have not asked for their deletion.</source>
-        <translation>未暂存任何内容。集群无法存储这些文件，或者这些键没有对应文件而你未要求删除它们。</translation>
-    </message>
-    <message>
-        <source>The prefix “%1” does not end with “/”. The names of the files follow it directly, and all keys that begin with it are compared.</source>
-        <translation>前缀“%1”不以“/”结尾。文件名会直接接在它后面，所有以它开头的键都会参与比较。</translation>
     </message>
     <message>
         <source>A key is compared if it matches on either side.</source>
@@ -17372,14 +17472,6 @@ Not available: %2</source>
         <translation>右侧：%1</translation>
     </message>
     <message>
-        <source>A key that such a side lacks may have existed there.</source>
-        <translation>这样的一侧缺少的键可能曾存在于该侧。</translation>
-    </message>
-    <message>
-        <source>Also stage the &amp;deletion of selected keys that the other side lacks</source>
-        <translation>同时暂存删除另一侧没有的所选键(&amp;D)</translation>
-    </message>
-    <message>
         <source>Side by Side</source>
         <translation>并排视图</translation>
     </message>
@@ -17396,8 +17488,36 @@ Not available: %2</source>
         <translation>暂存到右侧</translation>
     </message>
     <message>
-        <source>Nothing was staged. These keys cannot be copied in this direction, and you have not asked for their deletion.</source>
-        <translation>未暂存任何内容。这些键无法朝此方向复制，你也没有要求删除它们。</translation>
+        <source>Also stage &amp;deletions of selected keys missing on the other side</source>
+        <translation>同时暂存删除另一侧没有的所选键(&amp;D)</translation>
+    </message>
+    <message>
+        <source>The prefix “%1” does not end with “/”, so file names are appended to it directly and all keys that start with it are compared.</source>
+        <translation>前缀“%1”不以“/”结尾，因此文件名会直接接在其后，所有以它开头的键都会参与比较。</translation>
+    </message>
+    <message>
+        <source>Keys missing on that side may have existed there.</source>
+        <translation>该侧缺少的键可能曾经存在。</translation>
+    </message>
+    <message>
+        <source>To compare with another cluster or a snapshot, open it in another tab. One side can be a folder of files.</source>
+        <translation>要与其他集群或快照比较，请在另一个标签页中打开它。其中一侧可以是磁盘上的文件夹。</translation>
+    </message>
+    <message>
+        <source>Keys that correspond to skipped files were not compared.</source>
+        <translation>可能与已跳过文件对应的键未作比较。</translation>
+    </message>
+    <message>
+        <source>Past revisions are read-only.</source>
+        <translation>历史修订版本为只读。</translation>
+    </message>
+    <message>
+        <source>Nothing was staged: the cluster cannot store these files, or the keys have no file and deletions are turned off.</source>
+        <translation>未暂存任何内容：集群无法存储这些文件，或这些键没有对应文件且未启用删除。</translation>
+    </message>
+    <message>
+        <source>Nothing was staged: these keys cannot be copied in this direction, and deletions are turned off.</source>
+        <translation>未暂存任何内容：这些键无法朝此方向复制，且未启用删除。</translation>
     </message>
 </context>
 <context>
@@ -17411,10 +17531,6 @@ Not available: %2</source>
         <translation>无法加载目录。%1</translation>
     </message>
     <message>
-        <source>Try Again</source>
-        <translation>重试</translation>
-    </message>
-    <message>
         <source>This directory expired or was deleted.</source>
         <translation>此目录已过期或被删除。</translation>
     </message>
@@ -17426,16 +17542,16 @@ Not available: %2</source>
         <source>loading…</source>
         <translation>正在加载…</translation>
     </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DowngradePage</name>
     <message>
         <source>Member</source>
         <translation>成员</translation>
-    </message>
-    <message>
-        <source>Program version</source>
-        <translation>程序版本</translation>
     </message>
     <message>
         <source>Storage version</source>
@@ -17448,10 +17564,6 @@ Not available: %2</source>
     <message>
         <source>A downgrade to %1 is enabled</source>
         <translation>已启用降级到 %1</translation>
-    </message>
-    <message>
-        <source>Wait until every member that tells its storage version has %1. Then replace the members with etcd %1, one at a time. The downgrade ends by itself after the last one.</source>
-        <translation>请等到所有报告存储版本的成员都变为 %1，再逐个将成员替换为 etcd %1。最后一个替换完后，降级自动结束。</translation>
     </message>
     <message>
         <source>Downgrade</source>
@@ -17478,16 +17590,8 @@ Not available: %2</source>
         <translation>已启用降级</translation>
     </message>
     <message>
-        <source>The members that answer here do not tell its target. Replace the members that still run the newer version, one at a time. The downgrade ends by itself after the last one.</source>
-        <translation>在此应答的成员未告知降级目标。请逐个替换仍运行较新版本的成员。替换完最后一个后，降级会自动结束。</translation>
-    </message>
-    <message>
         <source>No downgrade is enabled</source>
         <translation>未启用降级</translation>
-    </message>
-    <message>
-        <source>The cluster still works at an older version. It moves up by itself some seconds after all members run the newer one.</source>
-        <translation>集群仍以较旧的版本工作。所有成员都运行较新版本几秒后，它会自动升上去。</translation>
     </message>
     <message>
         <source>not known</source>
@@ -17496,6 +17600,22 @@ Not available: %2</source>
     <message>
         <source>A member of etcd 3.5 refuses to start while a downgrade is enabled. Do not restart one with 3.5 before you have disabled it.</source>
         <translation>降级启用期间，etcd 3.5 的成员会拒绝启动。停用降级之前，请勿用 3.5 重启成员。</translation>
+    </message>
+    <message>
+        <source>Server version</source>
+        <translation>服务器版本</translation>
+    </message>
+    <message>
+        <source>Wait until every member that reports a storage version shows %1. Then replace the members with etcd %1, one at a time. The downgrade completes after the last one.</source>
+        <translation>请等到所有报告存储版本的成员都变为 %1，再逐个将成员替换为 etcd %1。最后一个替换完后，降级自动结束。</translation>
+    </message>
+    <message>
+        <source>The reachable members do not report the target version. Replace the members that still run the newer version, one at a time. The downgrade completes after the last one.</source>
+        <translation>在此应答的成员未告知降级目标。请逐个替换仍运行较新版本的成员。替换完最后一个后，降级会自动结束。</translation>
+    </message>
+    <message>
+        <source>The cluster version is still the older one. It updates a few seconds after all members run the newer version.</source>
+        <translation>集群仍以较旧的版本工作。所有成员都运行较新版本几秒后，它会自动升上去。</translation>
     </message>
 </context>
 <context>
@@ -17615,24 +17735,12 @@ Not available: %2</source>
         <translation>选择其他文件(&amp;C)…</translation>
     </message>
     <message>
-        <source>&amp;Read the File Again</source>
-        <translation>重新读取文件(&amp;R)</translation>
-    </message>
-    <message>
         <source>&amp;Stop Decrypting</source>
         <translation>停止解密(&amp;S)</translation>
     </message>
     <message>
-        <source>Choose a File…</source>
-        <translation>选择文件…</translation>
-    </message>
-    <message>
         <source>Decrypt Secrets with: %1</source>
         <translation>解密 Secret 所用文件：%1</translation>
-    </message>
-    <message>
-        <source>The file that the API server gets with --encryption-provider-config</source>
-        <translation>通过 --encryption-provider-config 传给 API 服务器的文件</translation>
     </message>
     <message>
         <source>Its keys stay in memory until the tab is closed.</source>
@@ -17641,6 +17749,18 @@ Not available: %2</source>
     <message>
         <source>Choose an EncryptionConfiguration</source>
         <translation>选择 EncryptionConfiguration</translation>
+    </message>
+    <message>
+        <source>&amp;Reload File</source>
+        <translation>重新加载文件(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Choose File…</source>
+        <translation>选择文件…</translation>
+    </message>
+    <message>
+        <source>The file passed to kube-apiserver as --encryption-provider-config</source>
+        <translation>通过 --encryption-provider-config 传给 kube-apiserver 的文件</translation>
     </message>
 </context>
 <context>
@@ -17722,10 +17842,6 @@ Not available: %2</source>
         <translation>无</translation>
     </message>
     <message>
-        <source>As in the SRV records</source>
-        <translation>依照 SRV 记录</translation>
-    </message>
-    <message>
         <source>Always (https)</source>
         <translation>始终（https）</translation>
     </message>
@@ -17797,18 +17913,6 @@ Not available: %2</source>
         <translation>%1必须是 /etcd 这样的路径，不能含空格、“?”或“#”。</translation>
     </message>
     <message>
-        <source>One per line: host, host:port or URL. Default port: 2379. With any TLS setting, the default is https://.</source>
-        <translation>每行一个：host、host:port 或 URL。默认端口为 2379。只要有 TLS 设置，就默认使用 https://。</translation>
-    </message>
-    <message>
-        <source>Finds more endpoints through DNS, for example _etcd-client-ssl._tcp. With any TLS setting, they always use https://.</source>
-        <translation>通过 DNS 发现更多端点，如 _etcd-client-ssl._tcp。只要有 TLS 设置，它们就始终使用 https://。</translation>
-    </message>
-    <message>
-        <source>Only needed if a proxy serves the cluster below a path.</source>
-        <translation>仅当代理在某个路径下提供集群服务时才需要。</translation>
-    </message>
-    <message>
         <source>Replaces /v2, as in python-etcd.</source>
         <translation>替换 /v2，与 python-etcd 相同。</translation>
     </message>
@@ -17831,6 +17935,22 @@ Not available: %2</source>
     <message>
         <source>&amp;Address:</source>
         <translation>地址(&amp;A)：</translation>
+    </message>
+    <message>
+        <source>From SRV records</source>
+        <translation>依照 SRV 记录</translation>
+    </message>
+    <message>
+        <source>One per line: host, host:port or URL. The default port is 2379. Any TLS setting implies https://.</source>
+        <translation>每行一个：host、host:port 或 URL。默认端口为 2379。只要有 TLS 设置，就默认使用 https://。</translation>
+    </message>
+    <message>
+        <source>Discovers endpoints through DNS, such as _etcd-client-ssl._tcp. Any TLS setting forces https://.</source>
+        <translation>通过 DNS 发现更多端点，如 _etcd-client-ssl._tcp。只要有 TLS 设置，它们就始终使用 https://。</translation>
+    </message>
+    <message>
+        <source>Only needed if a proxy serves the cluster under a path prefix.</source>
+        <translation>仅当代理在某个路径下提供集群服务时才需要。</translation>
     </message>
 </context>
 <context>
@@ -17867,10 +17987,6 @@ Not available: %2</source>
         <translation>查找键或成员</translation>
     </message>
     <message>
-        <source>No event in this span matches</source>
-        <translation>此时间范围内没有匹配的事件</translation>
-    </message>
-    <message>
         <source>Events name folders and members, and seldom single keys.</source>
         <translation>事件提到的是文件夹和成员，很少提到单个键。</translation>
     </message>
@@ -17887,16 +18003,20 @@ Not available: %2</source>
         <translation>%1 个事件</translation>
     </message>
     <message>
-        <source>%1 · older ones not kept: %2</source>
-        <translation>%1 · 未保留的较早事件：%2</translation>
-    </message>
-    <message>
         <source>Shows the keys as they were at this revision</source>
         <translation>显示键在此修订版本时的状态</translation>
     </message>
     <message>
         <source> · </source>
         <translation> · </translation>
+    </message>
+    <message>
+        <source>No matching events in this time range</source>
+        <translation>此时间范围内没有匹配的事件</translation>
+    </message>
+    <message>
+        <source>%1 · older events dropped: %2</source>
+        <translation>%1 · 未保留的较早事件：%2</translation>
     </message>
 </context>
 <context>
@@ -17977,10 +18097,6 @@ Not available: %2</source>
         <translation>原为 %1</translation>
     </message>
     <message>
-        <source>the same value</source>
-        <translation>值未变</translation>
-    </message>
-    <message>
         <source>Revision</source>
         <translation>修订版本</translation>
     </message>
@@ -18004,6 +18120,10 @@ Not available: %2</source>
         <source>Time</source>
         <translation>时间</translation>
     </message>
+    <message>
+        <source>value unchanged</source>
+        <translation>值不变</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::EventPanel</name>
@@ -18020,16 +18140,8 @@ Not available: %2</source>
         <translation>事件</translation>
     </message>
     <message>
-        <source>The cluster no longer had these changes when the watch asked for them. They may or may not concern its keys.</source>
-        <translation>监听请求这些变更时，集群已不再保留它们。它们可能涉及所监听的键，也可能不涉及。</translation>
-    </message>
-    <message>
         <source>%1 · %2 older ones dropped</source>
         <translation>%1 · 已丢弃较早的 %2 行</translation>
-    </message>
-    <message>
-        <source>previous value not known</source>
-        <translation>先前的值未知</translation>
     </message>
     <message numerus="yes">
         <source>%Ln event(s)</source>
@@ -18056,10 +18168,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Searched the new and the former value of each event.</source>
-        <translation>已搜索每个事件的新值和旧值。</translation>
-    </message>
-    <message>
         <source>Not searched yet</source>
         <translation>尚未搜索</translation>
     </message>
@@ -18081,6 +18189,18 @@ Not available: %2</source>
         <source>Stop</source>
         <translation>停止</translation>
     </message>
+    <message>
+        <source>These changes were no longer in the cluster&apos;s history. They may or may not affect the watched keys.</source>
+        <translation>集群历史中已没有这些变更。它们可能涉及所监听的键，也可能不涉及。</translation>
+    </message>
+    <message>
+        <source>previous value unknown</source>
+        <translation>旧值未知</translation>
+    </message>
+    <message>
+        <source>Searched the new and previous value of each event.</source>
+        <translation>已搜索每个事件的新值和旧值。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::EventText</name>
@@ -18101,10 +18221,6 @@ Not available: %2</source>
         <translation>日志</translation>
     </message>
     <message>
-        <source>Written per second</source>
-        <translation>每秒写入量</translation>
-    </message>
-    <message>
         <source>Revisions per second</source>
         <translation>每秒修订版本数</translation>
     </message>
@@ -18112,21 +18228,25 @@ Not available: %2</source>
         <source>Slowest request</source>
         <translation>最慢的请求</translation>
     </message>
+    <message>
+        <source>Write throughput</source>
+        <translation>写入吞吐量</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ExactRow</name>
     <message>
-        <source>Open the folder</source>
-        <translation>打开文件夹</translation>
-    </message>
-    <message>
-        <source>Open the exact key</source>
-        <translation>直接打开键</translation>
-    </message>
-    <message>
         <source>%1 %2</source>
         <comment>open the exact key, its name</comment>
         <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>Open folder</source>
+        <translation>打开文件夹</translation>
+    </message>
+    <message>
+        <source>Open exact key</source>
+        <translation>直接打开键</translation>
     </message>
 </context>
 <context>
@@ -18144,20 +18264,12 @@ Not available: %2</source>
         <translation>刷新 TTL</translation>
     </message>
     <message>
-        <source>Keep refreshing while open</source>
-        <translation>打开期间持续刷新</translation>
-    </message>
-    <message>
         <source>Removes the TTL, so it no longer expires</source>
         <translation>移除 TTL，使其不再过期</translation>
     </message>
     <message>
         <source>Restarts the TTL without notifying watchers</source>
         <translation>重新开始 TTL 计时，不通知监听方</translation>
-    </message>
-    <message>
-        <source>Refreshes after each third of the TTL until you open something else</source>
-        <translation>每过 TTL 的三分之一刷新一次，直到你打开其他内容</translation>
     </message>
     <message>
         <source>At %1 by this computer&apos;s clock</source>
@@ -18168,16 +18280,36 @@ Not available: %2</source>
         <translation>正在保存。</translation>
     </message>
     <message>
-        <source>Change</source>
-        <translation>修改</translation>
-    </message>
-    <message>
         <source>Set TTL</source>
         <translation>设置 TTL</translation>
     </message>
     <message>
-        <source>Stages the change of the TTL instead of writing it</source>
+        <source>Keep alive while open</source>
+        <translation>打开期间保活</translation>
+    </message>
+    <message>
+        <source>Stages the TTL change instead of writing it</source>
         <translation>暂存对 TTL 的更改，而不是写入</translation>
+    </message>
+    <message>
+        <source>Refreshes after each third of the TTL until you open another key</source>
+        <translation>每过 TTL 的三分之一刷新一次，直到你打开其他键</translation>
+    </message>
+    <message>
+        <source>New TTL:</source>
+        <translation>新 TTL：</translation>
+    </message>
+    <message>
+        <source>New expiry: %1</source>
+        <translation>新的过期时间：%1</translation>
+    </message>
+    <message>
+        <source>Keeping Alive…</source>
+        <translation>保活中…</translation>
+    </message>
+    <message>
+        <source>Set TTL…</source>
+        <translation>设置 TTL…</translation>
     </message>
 </context>
 <context>
@@ -18221,10 +18353,6 @@ Not available: %2</source>
     <message>
         <source>Only you can read the file. It has no address, user or password of the connection.</source>
         <translation>只有你可以读取该文件。其中不含连接的地址、用户或密码。</translation>
-    </message>
-    <message>
-        <source>Keys that this session does not show are left out.</source>
-        <translation>本会话不显示的键不会导出。</translation>
     </message>
     <message>
         <source>Export Keys</source>
@@ -18291,20 +18419,8 @@ Not available: %2</source>
         <translation>每个键一个文件，字节完全一致，例如可用于 git。名称不含前缀。不保留租约和 TTL。</translation>
     </message>
     <message>
-        <source>For reading. Only values that are text can be imported again.</source>
-        <translation>用于阅读。只有文本值可以再次导入。</translation>
-    </message>
-    <message>
-        <source>For a spreadsheet. A text that looks like a formula gets an apostrophe in front. Only values that are text can be imported again.</source>
-        <translation>用于电子表格。形似公式的文本前会加上撇号。只有文本值可以再次导入。</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-    <message>
-        <source>Change Files</source>
-        <translation>更改文件</translation>
     </message>
     <message>
         <source>First files</source>
@@ -18319,10 +18435,6 @@ Not available: %2</source>
         <translation>在前缀后加上“/”即可得到普通名称。</translation>
     </message>
     <message>
-        <source>Empty directories are left out.</source>
-        <translation>不导出空目录。</translation>
-    </message>
-    <message>
         <source>Keep Files</source>
         <translation>保留文件</translation>
     </message>
@@ -18335,40 +18447,60 @@ Not available: %2</source>
         <translation>导出到 %1 已停止。%2</translation>
     </message>
     <message>
-        <source>The folder would have more than the limit of %1 files and folders.</source>
-        <translation>该文件夹将超过 %1 个文件和文件夹的上限。</translation>
-    </message>
-    <message>
-        <source>The export to %1 has failed. %2 %3</source>
-        <translation>导出到 %1 失败。%2 %3</translation>
-    </message>
-    <message>
         <source>Exported %1 at %2 to %3. %4 %5</source>
         <translation>已将 %2 时的 %1 导出到 %3。%4 %5</translation>
-    </message>
-    <message>
-        <source>To count the keys that match, the values have to be read.</source>
-        <translation>要统计匹配的键，需要读取值。</translation>
-    </message>
-    <message>
-        <source>Count the Keys</source>
-        <translation>统计键数</translation>
     </message>
     <message>
         <source>Kubernetes manifests</source>
         <translation>Kubernetes 清单</translation>
     </message>
     <message>
-        <source>For kubectl apply: each object without what its cluster has assigned. Secrets are written decrypted, with their values. Other keys are left out.</source>
-        <translation>供 kubectl apply 使用：每个对象都不含集群分配的内容。Secret 会解密后连同其值写入。其他键会被略过。</translation>
-    </message>
-    <message>
-        <source>A folder cannot say that. Do not delete keys because it has no file for them.</source>
-        <translation>文件夹无法记录这一点。请勿因为其中没有对应文件而删除键。</translation>
-    </message>
-    <message>
         <source>A PowerShell script that puts the exact bytes, with new leases. It overwrites keys without comparing them.</source>
         <translation>按原始字节写入的 PowerShell 脚本，使用新租约。它会不经比较直接覆盖键。</translation>
+    </message>
+    <message>
+        <source>Human-readable. Only text values can be imported again.</source>
+        <translation>便于阅读。只有文本值可以再次导入。</translation>
+    </message>
+    <message>
+        <source>For spreadsheets. Cells that look like formulas are escaped with an apostrophe. Only text values can be imported again.</source>
+        <translation>用于电子表格。形似公式的文本前会加上撇号。只有文本值可以再次导入。</translation>
+    </message>
+    <message>
+        <source>For kubectl apply, without server-assigned fields. Secrets are written decrypted, with their values. Other keys are skipped.</source>
+        <translation>供 kubectl apply 使用，不含服务器分配的字段。Secret 会解密后连同其值写入。其他键会被跳过。</translation>
+    </message>
+    <message>
+        <source>Update Files</source>
+        <translation>更新文件</translation>
+    </message>
+    <message>
+        <source>Counting matches requires reading the values.</source>
+        <translation>要统计匹配的键，需要读取值。</translation>
+    </message>
+    <message>
+        <source>Count Keys</source>
+        <translation>统计键数</translation>
+    </message>
+    <message>
+        <source>Keys outside this session&apos;s scope are skipped.</source>
+        <translation>本会话不显示的键不会导出。</translation>
+    </message>
+    <message>
+        <source>Empty directories are skipped.</source>
+        <translation>不导出空目录。</translation>
+    </message>
+    <message>
+        <source>The folder would exceed the limit of %1 files and folders.</source>
+        <translation>该文件夹将超过 %1 个文件和文件夹的上限。</translation>
+    </message>
+    <message>
+        <source>The export to %1 failed. %2 %3</source>
+        <translation>导出到 %1 失败。%2 %3</translation>
+    </message>
+    <message>
+        <source>The folder does not record this, so do not delete keys because their files are missing.</source>
+        <translation>文件夹无法记录这一点。请勿因为其中没有对应文件而删除键。</translation>
     </message>
 </context>
 <context>
@@ -18438,10 +18570,6 @@ Not available: %2</source>
         <translation>修正此处文本中的错误后，将应用外部文件。</translation>
     </message>
     <message>
-        <source>Open in an external editor. Each save there updates this edit, until you save or discard it here.</source>
-        <translation>已在外部编辑器中打开。在那里每次保存都会更新此编辑，直到您在此处保存或丢弃它。</translation>
-    </message>
-    <message>
         <source>No value is open.</source>
         <translation>没有打开的值。</translation>
     </message>
@@ -18464,6 +18592,18 @@ Not available: %2</source>
     <message>
         <source>Discard File</source>
         <translation>丢弃文件</translation>
+    </message>
+    <message>
+        <source>Open in an external editor. Saving there updates this edit.</source>
+        <translation>已在外部编辑器中打开。在那里保存会更新此编辑。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::FieldNote</name>
+    <message>
+        <source>%1:</source>
+        <comment>the label of a field</comment>
+        <translation>%1：</translation>
     </message>
 </context>
 <context>
@@ -18512,14 +18652,6 @@ Not available: %2</source>
         <translation>无法读取 %1：%2。</translation>
     </message>
     <message>
-        <source>%1 is not a snapshot of etcd 3. If it is compressed, unpack it first.</source>
-        <translation>%1 不是 etcd 3 的快照。如果是压缩包，请先解压。</translation>
-    </message>
-    <message>
-        <source>%1 is a bbolt database, but not one of etcd.</source>
-        <translation>%1 是 bbolt 数据库，但不是 etcd 的。</translation>
-    </message>
-    <message>
         <source>%1 is incomplete: the end of the file is missing.</source>
         <translation>%1 不完整：文件末尾缺失。</translation>
     </message>
@@ -18536,32 +18668,12 @@ Not available: %2</source>
         <translation>%1 是证书或私钥。请在连接的 TLS 页面中选择它。</translation>
     </message>
     <message>
-        <source>Open a File</source>
-        <translation>打开文件</translation>
-    </message>
-    <message>
-        <source>%1 is a recording of a watch. Open any cluster, or the playground, to replay it. That writes nothing.</source>
-        <translation>%1 是监听的录制文件。打开任意集群或演练场即可回放，不会写入任何内容。</translation>
-    </message>
-    <message>
         <source>%1 is compressed, and no snapshot or file of keys was found in it. Unpack it, and open what is in it.</source>
         <translation>%1 是压缩文件，其中未找到快照或包含键的文件。请先解压，再打开其中的内容。</translation>
     </message>
     <message>
         <source>%1 is an export as a script, which cannot be imported. Run it in a shell.</source>
         <translation>%1 是脚本形式的导出文件，无法导入。请在 shell 中运行它。</translation>
-    </message>
-    <message>
-        <source>%1 is a file of keys. Open the cluster to import it into. You will see a preview first.</source>
-        <translation>%1 是包含键的文件。请打开要导入的目标集群，导入前会先显示预览。</translation>
-    </message>
-    <message>
-        <source>%1 is not a data directory of etcd. To import its files as keys, open a cluster. You will see a preview first.</source>
-        <translation>%1 不是 etcd 的数据目录。要把其中的文件导入为键，请打开一个集群，导入前会先显示预览。</translation>
-    </message>
-    <message>
-        <source>Open a Folder</source>
-        <translation>打开文件夹</translation>
     </message>
     <message>
         <source>, </source>
@@ -18575,35 +18687,8 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Unpacked, %1 does not fit into the %2 that are free in %3.</source>
-        <comment>a file, a size, a folder</comment>
-        <translation>%1 解压后放不进 %3 中剩余的 %2。</translation>
-    </message>
-    <message>
-        <source>Unpacked, %1 takes %2, but only %3 are free in %4.</source>
-        <comment>a file, two sizes, a folder</comment>
-        <translation>%1 解压后需要 %2，但 %4 中只剩 %3。</translation>
-    </message>
-    <message>
-        <source>Etcdscope leaves %1 free. Make room, or set TMPDIR to a folder on a larger disk.</source>
-        <translation>Etcdscope 会保留 %1 空间。请腾出空间，或将 TMPDIR 设为更大磁盘上的文件夹。</translation>
-    </message>
-    <message>
-        <source>%1 contains no snapshot of etcd 3.</source>
-        <translation>%1 中没有 etcd 3 的快照。</translation>
-    </message>
-    <message>
-        <source>%1 contains no snapshot of etcd 3, only %2.</source>
-        <comment>an archive, files</comment>
-        <translation>%1 中没有 etcd 3 的快照，只有 %2。</translation>
-    </message>
-    <message>
         <source>%1 is encrypted. Unpack it with its password, and open the snapshot.</source>
         <translation>%1 已加密。请用其密码解压，再打开快照。</translation>
-    </message>
-    <message>
-        <source>%1 is compressed in a way that Etcdscope cannot read. Unpack it first.</source>
-        <translation>Etcdscope 无法读取 %1 的压缩方式。请先解压。</translation>
     </message>
     <message>
         <source>%1 cannot be unpacked into %2.</source>
@@ -18611,46 +18696,9 @@ Not available: %2</source>
         <translation>无法将 %1 解压到 %2。</translation>
     </message>
     <message>
-        <source>%1 is compressed with %2, which Etcdscope does not read. Unpack it, and open what is in it.</source>
-        <comment>a file, xz or gzip + gzip</comment>
-        <translation>%1 使用 %2 压缩，Etcdscope 无法读取。请先解压，再打开其中的内容。</translation>
-    </message>
-    <message>
-        <source>%1 has the keys with which Kubernetes encrypts objects. Open the cluster or the snapshot first, and then this file again.</source>
-        <translation>%1 包含 Kubernetes 加密对象所用的密钥。请先打开集群或快照，然后再次打开此文件。</translation>
-    </message>
-    <message>
-        <source>%1 is not a snapshot, a recording, a log of etcd, or a file of keys or connections.</source>
-        <translation>%1 不是快照、录制文件、etcd 日志，也不是包含键或连接的文件。</translation>
-    </message>
-    <message>
-        <source>Paste a &amp;Log of etcd</source>
-        <translation>粘贴 etcd 日志(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Only logs of etcd can be opened together. Open other files one at a time.</source>
-        <translation>只有 etcd 日志可以一起打开。其他文件请逐个打开。</translation>
-    </message>
-    <message>
         <source>Logs</source>
         <comment>the tab of logs without a cluster</comment>
         <translation>日志</translation>
-    </message>
-    <message>
-        <source>%1 is a write-ahead log of etcd outside of a data directory. Put it into a folder member/wal with the other files of that log, and open member.</source>
-        <translation>%1 是位于数据目录之外的 etcd 预写日志。请将它与该日志的其他文件一起放入文件夹 member/wal，然后打开 member。</translation>
-    </message>
-    <message>
-        <source>%1 has files of a write-ahead log, but is not a data directory. Put them into a folder member/wal, and open member.</source>
-        <translation>%1 包含预写日志的文件，但不是数据目录。请将它们放入文件夹 member/wal，然后打开 member。</translation>
-    </message>
-    <message>
-        <source>Open a &amp;Data Directory…</source>
-        <translation>打开数据目录(&amp;D)…</translation>
-    </message>
-    <message>
-        <source>%1 is neither a file nor a data directory of etcd 3, which has member/snap or member/wal.</source>
-        <translation>%1 既不是文件，也不是包含 member/snap 或 member/wal 的 etcd 3 数据目录。</translation>
     </message>
     <message>
         <source>A running etcd has locked %1. Open its data directory instead, or save a snapshot of it and open that.</source>
@@ -18667,6 +18715,98 @@ Not available: %2</source>
     <message>
         <source>%1 is an SQLite database, not an etcd snapshot.</source>
         <translation>%1 是 SQLite 数据库，不是 etcd 快照。</translation>
+    </message>
+    <message>
+        <source>%1 is an EncryptionConfiguration. Open the cluster or snapshot first, then this file.</source>
+        <translation>%1 是 EncryptionConfiguration。请先打开集群或快照，再打开此文件。</translation>
+    </message>
+    <message>
+        <source>%1 is compressed with %2, which is not supported. Extract it first.</source>
+        <comment>a file, xz or gzip + gzip</comment>
+        <translation>%1 使用了不支持的 %2 压缩。请先解压。</translation>
+    </message>
+    <message>
+        <source>%1 is a WAL segment outside a data directory. Put it with the other segments into a member/wal folder, and open member.</source>
+        <translation>%1 是位于数据目录之外的 WAL 段文件。请将它与其他段文件一起放入 member/wal 文件夹，然后打开 member。</translation>
+    </message>
+    <message>
+        <source>%1 has WAL segments, but is not a data directory. Put them into a member/wal folder, and open member.</source>
+        <translation>%1 包含 WAL 段文件，但不是数据目录。请将它们放入 member/wal 文件夹，然后打开 member。</translation>
+    </message>
+    <message>
+        <source>%1 is not a snapshot, a recording, an etcd log, or a file of keys or connections.</source>
+        <translation>%1 不是快照、录制文件、etcd 日志，也不是包含键或连接的文件。</translation>
+    </message>
+    <message>
+        <source>%1 is a file of keys. Open a cluster to preview the import.</source>
+        <translation>%1 是包含键的文件。请打开集群以预览导入。</translation>
+    </message>
+    <message>
+        <source>%1 is not an etcd data directory. Open a cluster to preview importing its files as keys.</source>
+        <translation>%1 不是 etcd 数据目录。请打开集群，预览将其中的文件导入为键。</translation>
+    </message>
+    <message>
+        <source>%1 is a watch recording. Open any cluster or the playground to replay it; nothing is written.</source>
+        <translation>%1 是监听的录制文件。打开任意集群或演练场即可回放，不会写入任何内容。</translation>
+    </message>
+    <message>
+        <source>Open &amp;Data Directory…</source>
+        <translation>打开数据目录(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>Paste etcd &amp;Log</source>
+        <translation>粘贴 etcd 日志(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Open Folder</source>
+        <translation>打开文件夹</translation>
+    </message>
+    <message>
+        <source>Open File</source>
+        <translation>打开文件</translation>
+    </message>
+    <message>
+        <source>Only etcd logs can be opened together. Open other files one at a time.</source>
+        <translation>只有 etcd 日志可以一起打开。其他文件请逐个打开。</translation>
+    </message>
+    <message>
+        <source>Decompressed, %1 needs more than the %2 free in %3.</source>
+        <comment>a file, a size, a folder</comment>
+        <translation>%1 解压后放不进 %3 中剩余的 %2。</translation>
+    </message>
+    <message>
+        <source>Decompressed, %1 needs %2, but only %3 are free in %4.</source>
+        <comment>a file, two sizes, a folder</comment>
+        <translation>%1 解压后需要 %2，但 %4 中只剩 %3。</translation>
+    </message>
+    <message>
+        <source>Etcdscope leaves %1 free. Free up space, or set TMPDIR to a folder on a larger disk.</source>
+        <translation>Etcdscope 会保留 %1 空间。请腾出空间，或将 TMPDIR 设为更大磁盘上的文件夹。</translation>
+    </message>
+    <message>
+        <source>%1 is neither a file nor an etcd 3 data directory (with member/snap or member/wal).</source>
+        <translation>%1 既不是文件，也不是包含 member/snap 或 member/wal 的 etcd 3 数据目录。</translation>
+    </message>
+    <message>
+        <source>%1 is not an etcd 3 snapshot. If it is compressed, extract it first.</source>
+        <translation>%1 不是 etcd 3 的快照。如果是压缩包，请先解压。</translation>
+    </message>
+    <message>
+        <source>%1 is a bbolt database, but not an etcd database.</source>
+        <translation>%1 是 bbolt 数据库，但不是 etcd 的。</translation>
+    </message>
+    <message>
+        <source>%1 contains no etcd 3 snapshot.</source>
+        <translation>%1 中没有 etcd 3 的快照。</translation>
+    </message>
+    <message>
+        <source>%1 contains no etcd 3 snapshot, only %2.</source>
+        <comment>an archive, files</comment>
+        <translation>%1 中没有 etcd 3 的快照，只有 %2。</translation>
+    </message>
+    <message>
+        <source>%1 uses an unsupported compression. Extract it first.</source>
+        <translation>Etcdscope 无法读取 %1 的压缩方式。请先解压。</translation>
     </message>
 </context>
 <context>
@@ -18780,10 +18920,6 @@ Not available: %2</source>
         <translation>%1 个键</translation>
     </message>
     <message>
-        <source>%1 of them in subfolders</source>
-        <translation>其中 %1 个在子文件夹中</translation>
-    </message>
-    <message>
         <source>%1 of them in the table</source>
         <translation>其中 %1 个在表格中</translation>
     </message>
@@ -18796,16 +18932,20 @@ Not available: %2</source>
         <translation>%1 个带租约</translation>
     </message>
     <message>
-        <source>newest value %1</source>
-        <translation>最近写入于 %1</translation>
-    </message>
-    <message>
         <source>r %1</source>
         <translation>r %1</translation>
     </message>
     <message>
-        <source>reading…</source>
-        <translation>正在读取…</translation>
+        <source>%1 in subfolders</source>
+        <translation>其中 %1 个在子文件夹中</translation>
+    </message>
+    <message>
+        <source>last modified %1</source>
+        <translation>最近写入于 %1</translation>
+    </message>
+    <message>
+        <source>loading…</source>
+        <translation>正在加载…</translation>
     </message>
 </context>
 <context>
@@ -18815,20 +18955,8 @@ Not available: %2</source>
         <translation>文件</translation>
     </message>
     <message>
-        <source>What happens</source>
-        <translation>处理方式</translation>
-    </message>
-    <message>
-        <source>&amp;Delete the files that have no key</source>
-        <translation>删除没有对应键的文件(&amp;D)</translation>
-    </message>
-    <message>
         <source>Files in the folder</source>
         <translation>文件夹中的文件</translation>
-    </message>
-    <message>
-        <source>%1 has files already.</source>
-        <translation>%1 中已有文件。</translation>
     </message>
     <message numerus="yes">
         <source>%Ln file(s) will be created.</source>
@@ -18868,10 +18996,6 @@ Not available: %2</source>
         <source>no key, will be deleted</source>
         <translation>无对应键，将被删除</translation>
     </message>
-    <message>
-        <source>no key, stays</source>
-        <translation>无对应键，保留</translation>
-    </message>
     <message numerus="yes">
         <source>Wrote %Ln file(s).</source>
         <translation>
@@ -18894,30 +19018,6 @@ Not available: %2</source>
             <numerusform>保留了 %Ln 个没有对应键的文件。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Left out %Ln key(s) that disappeared during the export.</source>
-        <translation>
-            <numerusform>未导出在导出期间消失的 %Ln 个键。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Left %Ln link(s) or special file(s) alone.</source>
-        <translation>
-            <numerusform>未改动 %Ln 个链接或特殊文件。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The files do not have the TTL of %Ln key(s).</source>
-        <translation>
-            <numerusform>文件中不含 %Ln 个键的 TTL。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Left out %Ln empty directories.</source>
-        <translation>
-            <numerusform>未导出 %Ln 个空目录。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>No file was changed.</source>
         <translation>未更改任何文件。</translation>
@@ -18927,12 +19027,52 @@ Not available: %2</source>
         <translation>已写入文件：%1 / %2。</translation>
     </message>
     <message>
-        <source>Each file is whole, and the others are as before. Export again to complete the folder.</source>
-        <translation>每个文件都是完整的，其余文件保持原样。再次导出即可补全文件夹。</translation>
-    </message>
-    <message>
         <source>The keys come from a damaged database. No file is deleted, and the folder will not tell the salvaged keys from the others.</source>
         <translation>这些键来自已损坏的数据库。不会删除任何文件，且文件夹中无法区分抢救出的键与其他键。</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>&amp;Delete files that have no key</source>
+        <translation>删除没有对应键的文件(&amp;D)</translation>
+    </message>
+    <message>
+        <source>%1 is not empty.</source>
+        <translation>%1 不为空。</translation>
+    </message>
+    <message>
+        <source>no key, will be kept</source>
+        <translation>无对应键，保留</translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s) that disappeared during the export.</source>
+        <translation>
+            <numerusform>未导出在导出期间消失的 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln link(s) or special file(s).</source>
+        <translation>
+            <numerusform>已跳过 %Ln 个链接或特殊文件。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The TTL of %Ln key(s) was not exported.</source>
+        <translation>
+            <numerusform>未导出 %Ln 个键的 TTL。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln empty directories.</source>
+        <translation>
+            <numerusform>未导出 %Ln 个空目录。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No file is partly written. Export again to complete the folder.</source>
+        <translation>没有只写入一部分的文件。再次导出即可补全文件夹。</translation>
     </message>
 </context>
 <context>
@@ -18957,32 +19097,12 @@ Not available: %2</source>
         <translation>Schema 文件</translation>
     </message>
     <message>
-        <source>Format for a Key Pattern</source>
-        <translation>为键模式指定格式</translation>
-    </message>
-    <message>
-        <source>&amp;Keys</source>
-        <translation>键(&amp;K)</translation>
-    </message>
-    <message>
         <source>&amp;Format</source>
         <translation>格式(&amp;F)</translation>
     </message>
     <message>
-        <source>&amp;Schema file</source>
-        <translation>&amp;Schema 文件</translation>
-    </message>
-    <message>
-        <source>&amp;Message or table</source>
-        <translation>消息或表(&amp;M)</translation>
-    </message>
-    <message>
         <source>Remove Rule</source>
         <translation>移除规则</translation>
-    </message>
-    <message>
-        <source>Detect</source>
-        <translation>自动检测</translation>
     </message>
     <message>
         <source>.proto file or descriptor set</source>
@@ -19011,6 +19131,26 @@ Not available: %2</source>
     <message>
         <source>* matches any characters. If several rules match, the most specific one wins. Rules are saved for this connection and change no value.</source>
         <translation>* 匹配任意字符。多条规则匹配时，以最具体的为准。规则随此连接保存，不会修改任何值。</translation>
+    </message>
+    <message>
+        <source>Format Rule</source>
+        <translation>格式规则</translation>
+    </message>
+    <message>
+        <source>&amp;Key pattern:</source>
+        <translation>键模式(&amp;K)：</translation>
+    </message>
+    <message>
+        <source>&amp;Schema file:</source>
+        <translation>&amp;Schema 文件：</translation>
+    </message>
+    <message>
+        <source>&amp;Message or table:</source>
+        <translation>消息或表(&amp;M)：</translation>
+    </message>
+    <message>
+        <source>Auto-Detect</source>
+        <translation>自动检测</translation>
     </message>
 </context>
 <context>
@@ -19062,10 +19202,6 @@ Not available: %2</source>
         <translation>标签</translation>
     </message>
     <message>
-        <source>Colour</source>
-        <translation>颜色</translation>
-    </message>
-    <message>
         <source>Open &amp;read-only</source>
         <translation>以只读方式打开(&amp;R)</translation>
     </message>
@@ -19084,14 +19220,6 @@ Not available: %2</source>
     <message>
         <source>None. Use “/” for subfolders.</source>
         <translation>无。用“/”分隔子文件夹。</translation>
-    </message>
-    <message>
-        <source>&amp;Colour</source>
-        <translation>颜色(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Unsaved edits come back after a restart, and the tree opens at once. The files contain names and some values from the cluster. Only you can read them. Favourites and chosen formats are always kept.</source>
-        <translation>重启后未保存的编辑仍在，键树也能立即打开。这些文件包含集群中的键名和部分值，只有你可以读取。收藏和选定的格式始终会保留。</translation>
     </message>
     <message>
         <source>&amp;Name:</source>
@@ -19138,36 +19266,48 @@ Not available: %2</source>
         <translation>紫色(&amp;V)</translation>
     </message>
     <message>
-        <source>Gr&amp;ey</source>
-        <translation>灰色(&amp;E)</translation>
-    </message>
-    <message>
         <source>&amp;Custom…</source>
         <translation>自定义(&amp;C)…</translation>
-    </message>
-    <message>
-        <source>&amp;Keep unsaved edits, undo history and key names on disk</source>
-        <translation>在磁盘上保留未保存的编辑、撤销历史和键名(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Keep unsaved edits, undo history and key names on disk</source>
-        <translation>在磁盘上保留未保存的编辑、撤销历史和键名</translation>
     </message>
     <message>
         <source>Options</source>
         <translation>选项</translation>
     </message>
     <message>
-        <source>Also keep the &amp;values of secrets</source>
-        <translation>同时保留机密的值(&amp;V)</translation>
+        <source>Color</source>
+        <translation>颜色</translation>
     </message>
     <message>
-        <source>Also keep the values of secrets</source>
-        <translation>同时保留机密的值</translation>
+        <source>&amp;Keep local data (unsaved edits, change history, key cache)</source>
+        <translation>保留本地数据（未保存的编辑、变更历史、键缓存）(&amp;K)</translation>
     </message>
     <message>
-        <source>Without this, Kubernetes Secrets are never stored, and other secrets only if the files are encrypted. Encryption needs a keychain.</source>
+        <source>Keep local data (unsaved edits, change history, key cache)</source>
+        <translation>保留本地数据（未保存的编辑、变更历史、键缓存）</translation>
+    </message>
+    <message>
+        <source>Include secret &amp;values</source>
+        <translation>包含机密值(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Include secret values</source>
+        <translation>包含机密值</translation>
+    </message>
+    <message>
+        <source>&amp;Color</source>
+        <translation>颜色(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Edits survive a restart, and the tree opens faster. The files hold key names and some values, and only you can read them. Favorites and format choices are always saved.</source>
+        <translation>重启后编辑仍在，键树打开更快。文件包含键名和部分值，只有你可以读取。收藏和选定的格式始终会保存。</translation>
+    </message>
+    <message>
+        <source>When off, Kubernetes Secrets are never stored, and other secrets only in encrypted files, which need a keychain.</source>
         <translation>不选此项时，Kubernetes Secret 从不存储，其他机密仅在文件已加密时存储。加密需要密钥环。</translation>
+    </message>
+    <message>
+        <source>Gr&amp;ay</source>
+        <translation>灰色(&amp;A)</translation>
     </message>
 </context>
 <context>
@@ -19192,10 +19332,6 @@ Not available: %2</source>
         <translation>本标签页打开期间为其保活(&amp;A)</translation>
     </message>
     <message>
-        <source>New lease in %1</source>
-        <translation>在 %1 中新建租约</translation>
-    </message>
-    <message>
         <source>Grant</source>
         <translation>创建</translation>
     </message>
@@ -19204,16 +19340,20 @@ Not available: %2</source>
         <translation>&amp;TTL</translation>
     </message>
     <message>
-        <source>&amp;ID, hexadecimal</source>
+        <source>automatic</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>Grant a lease in %1</source>
+        <translation>在 %1 中创建租约</translation>
+    </message>
+    <message>
+        <source>&amp;ID (hex)</source>
         <translation>&amp;ID（十六进制）</translation>
     </message>
     <message>
-        <source>An ID is a hexadecimal number from 1 to 7fffffffffffffff.</source>
-        <translation>ID 是 1 到 7fffffffffffffff 之间的十六进制数。</translation>
-    </message>
-    <message>
-        <source>automatic</source>
-        <translation>自动</translation>
+        <source>The ID must be a hexadecimal number from 1 to 7fffffffffffffff.</source>
+        <translation>ID 必须是 1 到 7fffffffffffffff 之间的十六进制数。</translation>
     </message>
 </context>
 <context>
@@ -19355,11 +19495,11 @@ Not available: %2</source>
         <translation>“%1”下没有键。</translation>
     </message>
     <message>
-        <source>First %1 of %2 at %3. Load again to see changes.</source>
+        <source>First %1 of %2 at %3. Reload to see changes.</source>
         <translation>共 %2，显示前 %1 个（%3）。重新加载可查看变化。</translation>
     </message>
     <message>
-        <source>%1 at %2. Load again to see changes.</source>
+        <source>%1 at %2. Reload to see changes.</source>
         <translation>%1（%2）。重新加载可查看变化。</translation>
     </message>
 </context>
@@ -19401,16 +19541,16 @@ Not available: %2</source>
         <translation>图片过大，无法显示：%1。上限为 %2 百万像素。</translation>
     </message>
     <message>
-        <source>This %1 image is damaged or incomplete.</source>
-        <translation>此 %1 图片已损坏或不完整。</translation>
-    </message>
-    <message>
         <source>%1 · frame 1 of %2</source>
         <translation>%1 · 第 1 帧，共 %2 帧</translation>
     </message>
     <message>
         <source>Value as image</source>
         <translation>以图片显示的值</translation>
+    </message>
+    <message>
+        <source>This %1 image is corrupt or incomplete.</source>
+        <translation>此 %1 图片已损坏或不完整。</translation>
     </message>
 </context>
 <context>
@@ -19468,10 +19608,6 @@ Not available: %2</source>
         <translation>客户端证书</translation>
     </message>
     <message>
-        <source>a certificate authority</source>
-        <translation>CA 证书</translation>
-    </message>
-    <message>
         <source>Found: %1</source>
         <translation>已找到：%1</translation>
     </message>
@@ -19494,10 +19630,6 @@ Not available: %2</source>
     <message>
         <source>%1: certificates and keys were not imported. Choose their files in the connection.</source>
         <translation>%1：未导入证书和私钥。请在连接中选择这些文件。</translation>
-    </message>
-    <message>
-        <source>%1 was skipped because its kind of tunnel cannot be imported.</source>
-        <translation>已跳过 %1：无法导入这种隧道。</translation>
     </message>
     <message>
         <source>%1: the key file of a jump host was not imported. Add the key to your SSH agent, or name it in ~/.ssh/config.</source>
@@ -19531,10 +19663,6 @@ Not available: %2</source>
         <translation>取消</translation>
     </message>
     <message>
-        <source>Passphrase of the file</source>
-        <translation>文件的口令</translation>
-    </message>
-    <message>
         <source>Fill In</source>
         <translation>填入</translation>
     </message>
@@ -19549,14 +19677,6 @@ Not available: %2</source>
     <message>
         <source>From E&amp;xported File…</source>
         <translation>从导出的文件导入(&amp;X)…</translation>
-    </message>
-    <message>
-        <source>Exports of Etcdscope, dbx, etcd-workbench, TableCraft and TablePro can be read. Their passwords and keys are left out. For etcdkeeper, paste its command line and its cookie etcd-endpoint=… above.</source>
-        <translation>可读取 Etcdscope、dbx、etcd-workbench、TableCraft 和 TablePro 导出的文件，其中的密码和私钥不会导入。对于 etcdkeeper，请在上方粘贴它的命令行和 Cookie etcd-endpoint=…。</translation>
-    </message>
-    <message>
-        <source>P&amp;assphrase of the file:</source>
-        <translation>文件的口令(&amp;A)：</translation>
     </message>
     <message>
         <source>Close</source>
@@ -19597,20 +19717,8 @@ Not available: %2</source>
         <translation>口令错误，或文件已损坏。</translation>
     </message>
     <message>
-        <source>This kind of encryption is not known. Export the connections without it.</source>
-        <translation>无法识别这种加密方式。请在不加密的情况下导出连接。</translation>
-    </message>
-    <message>
-        <source>The JSON is not valid in line %1: %2. Comments and trailing commas are not allowed.</source>
-        <translation>JSON 在第 %1 行无效：%2。其中不能有注释，右括号前也不能有逗号。</translation>
-    </message>
-    <message>
         <source>&amp;Paste addresses, an etcdctl command, variables or a server&apos;s settings:</source>
         <translation>粘贴地址、etcdctl 命令、环境变量或服务器配置(&amp;P)：</translation>
-    </message>
-    <message>
-        <source>Character &amp;set of the file:</source>
-        <translation>文件的字符集(&amp;S)：</translation>
     </message>
     <message>
         <source>a token</source>
@@ -19620,44 +19728,17 @@ Not available: %2</source>
         <source>Not used: %1</source>
         <translation>未使用：%1</translation>
     </message>
-    <message numerus="yes">
-        <source>Not used: %1 and %n more (point here to see all)</source>
-        <comment>words</comment>
-        <translation>
-            <numerusform>未使用：%1 及另外 %n 项（悬停可查看全部）</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The value of %1 depends on your shell: the text does not set %2. Enter the result instead.</source>
         <translation>%1 的值取决于你的 shell：文本中没有设置 %2。请直接输入展开后的结果。</translation>
-    </message>
-    <message>
-        <source>The value of %1 ends at a blank or a sign of the shell. Put it in quotes if more belongs to it.</source>
-        <translation>%1 的值在空格或 shell 的特殊字符处结束。如果后面的内容也属于该值，请加上引号。</translation>
-    </message>
-    <message>
-        <source>The text does not set %1, which may stand for flags. Enter them instead.</source>
-        <translation>文本中没有设置 %1，它可能代表一些参数。请直接输入这些参数。</translation>
-    </message>
-    <message>
-        <source>The server listens on %1, which is no endpoint. Enter the address of its host.</source>
-        <translation>服务器监听的 %1 不是端点。请输入其主机的地址。</translation>
     </message>
     <message>
         <source>The text is too long for connection settings.</source>
         <translation>文本太长，无法作为连接设置读取。</translation>
     </message>
     <message>
-        <source>The commands have different endpoints. The last ones were taken.</source>
-        <translation>这些命令的端点不同，已采用最后一组。</translation>
-    </message>
-    <message>
         <source>These are a server&apos;s settings. Its paths and local addresses may not be this computer&apos;s.</source>
         <translation>这是服务器的配置，其中的路径和本地地址可能不属于这台计算机。</translation>
-    </message>
-    <message>
-        <source>The server asks for a client certificate. Its own certificate was not taken.</source>
-        <translation>服务器要求客户端证书。未采用服务器自己的证书。</translation>
     </message>
     <message>
         <source>The text is for a container or another host. Its paths and local addresses may not be this computer&apos;s.</source>
@@ -19666,10 +19747,6 @@ Not available: %2</source>
     <message>
         <source>Lines not used: %1</source>
         <translation>未使用的行：%1</translation>
-    </message>
-    <message>
-        <source>These can be read: addresses, etcdctl and curl commands, ETCDCTL_ variables, and the settings of etcd, kube-apiserver and k3s.</source>
-        <translation>可以读取：地址、etcdctl 和 curl 命令、ETCDCTL_ 变量，以及 etcd、kube-apiserver 和 k3s 的配置。</translation>
     </message>
     <message>
         <source>No endpoint found. etcdctl&apos;s default is 127.0.0.1:2379.</source>
@@ -19687,6 +19764,69 @@ Not available: %2</source>
         <source>The command uses sudo. Etcdscope uses it only if you agree.</source>
         <translation>该命令使用了 sudo。Etcdscope 只在你同意后才会使用它。</translation>
     </message>
+    <message>
+        <source>Invalid JSON on line %1: %2. Comments and trailing commas are not allowed.</source>
+        <translation>JSON 在第 %1 行无效：%2。其中不能有注释，右括号前也不能有逗号。</translation>
+    </message>
+    <message>
+        <source>%1 was skipped: unsupported tunnel type.</source>
+        <translation>已跳过 %1：不支持此隧道类型。</translation>
+    </message>
+    <message>
+        <source>File passphrase</source>
+        <translation>文件口令</translation>
+    </message>
+    <message>
+        <source>Reads exports of Etcdscope, dbx, etcd-workbench, TableCraft and TablePro, without their passwords and keys. For etcdkeeper, paste its command line and its etcd-endpoint=… cookie above.</source>
+        <translation>可读取 Etcdscope、dbx、etcd-workbench、TableCraft 和 TablePro 导出的文件，其中的密码和私钥不会导入。对于 etcdkeeper，请在上方粘贴它的命令行和 Cookie etcd-endpoint=…。</translation>
+    </message>
+    <message>
+        <source>File p&amp;assphrase:</source>
+        <translation>文件口令(&amp;A)：</translation>
+    </message>
+    <message>
+        <source>File character &amp;set:</source>
+        <translation>文件字符集(&amp;S)：</translation>
+    </message>
+    <message>
+        <source>This encryption is not supported. Export the connections unencrypted.</source>
+        <translation>不支持这种加密方式。请在不加密的情况下导出连接。</translation>
+    </message>
+    <message>
+        <source>a CA certificate</source>
+        <translation>CA 证书</translation>
+    </message>
+    <message numerus="yes">
+        <source>Not used: %1 and %n more (hover to see all)</source>
+        <comment>words</comment>
+        <translation>
+            <numerusform>未使用：%1 及另外 %n 项（悬停可查看全部）</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The value of %1 ends at a space or a shell metacharacter. Quote it if it is longer.</source>
+        <translation>%1 的值在空格或 shell 的特殊字符处结束。如果后面的内容也属于该值，请加上引号。</translation>
+    </message>
+    <message>
+        <source>The text does not set %1, which may expand to flags. Enter them instead.</source>
+        <translation>文本中没有设置 %1，它可能代表一些参数。请直接输入这些参数。</translation>
+    </message>
+    <message>
+        <source>The server listens on %1, which is not an endpoint. Enter the address of its host.</source>
+        <translation>服务器监听的 %1 不是端点。请输入其主机的地址。</translation>
+    </message>
+    <message>
+        <source>The commands have different endpoints. The last ones are used.</source>
+        <translation>这些命令的端点不同，已采用最后一组。</translation>
+    </message>
+    <message>
+        <source>The server requires a client certificate. Its own certificate was not imported.</source>
+        <translation>服务器要求客户端证书。未采用服务器自己的证书。</translation>
+    </message>
+    <message>
+        <source>Supported: addresses, etcdctl and curl commands, ETCDCTL_ variables, and the settings of etcd, kube-apiserver and k3s.</source>
+        <translation>支持：地址、etcdctl 和 curl 命令、ETCDCTL_ 变量，以及 etcd、kube-apiserver 和 k3s 的配置。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ImportOptions</name>
@@ -19703,28 +19843,12 @@ Not available: %2</source>
         <translation>嵌套的值</translation>
     </message>
     <message>
-        <source>A key for each leaf</source>
-        <translation>每个叶子一个键</translation>
-    </message>
-    <message>
-        <source>One key for each top-level name</source>
-        <translation>每个顶层名称一个键</translation>
-    </message>
-    <message>
         <source>Join names with</source>
         <translation>名称连接符</translation>
     </message>
     <message>
         <source>Remove apostrophes before formulas</source>
         <translation>去掉公式前的撇号</translation>
-    </message>
-    <message>
-        <source>The values are really empty</source>
-        <translation>这些值确实为空</translation>
-    </message>
-    <message>
-        <source>Keys that exist then count as changed, and overwriting empties them.</source>
-        <translation>这样，已存在的键会算作有改动，覆盖会清空它们的值。</translation>
     </message>
     <message>
         <source>Separator</source>
@@ -19751,16 +19875,32 @@ Not available: %2</source>
         <translation>值列</translation>
     </message>
     <message>
-        <source>not recognised</source>
-        <translation>未识别</translation>
-    </message>
-    <message>
         <source>Backslashes are escapes</source>
         <translation>反斜杠是转义符</translation>
     </message>
     <message>
         <source>Keep # and backslashes</source>
         <translation>保留 # 和反斜杠</translation>
+    </message>
+    <message>
+        <source>One key per leaf</source>
+        <translation>每个叶子一个键</translation>
+    </message>
+    <message>
+        <source>One key per top-level name</source>
+        <translation>每个顶层名称一个键</translation>
+    </message>
+    <message>
+        <source>Import empty values</source>
+        <translation>导入空值</translation>
+    </message>
+    <message>
+        <source>Existing keys count as changed, and overwriting empties them.</source>
+        <translation>这样，已存在的键会算作有改动，覆盖会清空它们的值。</translation>
+    </message>
+    <message>
+        <source>not recognized</source>
+        <translation>未识别</translation>
     </message>
 </context>
 <context>
@@ -19808,10 +19948,6 @@ Not available: %2</source>
         <translation>重做…</translation>
     </message>
     <message>
-        <source>What I changed</source>
-        <translation>我的修改</translation>
-    </message>
-    <message>
         <source>Find a key</source>
         <translation>查找键</translation>
     </message>
@@ -19824,14 +19960,6 @@ Not available: %2</source>
         <translation>昨天</translation>
     </message>
     <message>
-        <source>What you write appears here, and can be undone.</source>
-        <translation>你的写入会显示在这里，并且可以撤销。</translation>
-    </message>
-    <message>
-        <source>This list and the stage are kept until you close this tab.</source>
-        <translation>此列表和暂存的变更仅保留到本标签页关闭。</translation>
-    </message>
-    <message>
         <source>r %1</source>
         <translation>r %1</translation>
     </message>
@@ -19840,20 +19968,8 @@ Not available: %2</source>
         <translation>i %1</translation>
     </message>
     <message>
-        <source>The former values are not known</source>
-        <translation>旧值未知</translation>
-    </message>
-    <message>
-        <source>No answer came. The transaction may have run.</source>
-        <translation>未收到响应。事务可能已执行。</translation>
-    </message>
-    <message>
         <source>Undo This Key…</source>
         <translation>撤销此键…</translation>
-    </message>
-    <message>
-        <source>None of the keys that you changed matches.</source>
-        <translation>你修改过的键中没有匹配项。</translation>
     </message>
     <message>
         <source>Changes with secrets are kept until you close this tab.</source>
@@ -19868,8 +19984,32 @@ Not available: %2</source>
         <translation>含机密的值未保留在磁盘上。</translation>
     </message>
     <message>
-        <source>They were too large to keep, were not read, or have a secret.</source>
+        <source>Change History</source>
+        <translation>变更历史</translation>
+    </message>
+    <message>
+        <source>Your writes appear here and can be undone.</source>
+        <translation>你的写入会显示在这里，并且可以撤销。</translation>
+    </message>
+    <message>
+        <source>No changed key matches.</source>
+        <translation>你修改过的键中没有匹配项。</translation>
+    </message>
+    <message>
+        <source>History and staged changes are kept until you close this tab.</source>
+        <translation>历史和暂存的变更仅保留到本标签页关闭。</translation>
+    </message>
+    <message>
+        <source>Previous values unknown</source>
+        <translation>旧值未知</translation>
+    </message>
+    <message>
+        <source>They were too large, were not read, or contain a secret.</source>
         <translation>旧值太大未能保留、未曾读取，或含有机密。</translation>
+    </message>
+    <message>
+        <source>No response. The transaction may have run.</source>
+        <translation>未收到响应。事务可能已执行。</translation>
     </message>
 </context>
 <context>
@@ -19917,10 +20057,6 @@ Not available: %2</source>
     <message>
         <source>Ti&amp;me Travel</source>
         <translation>时间回溯(&amp;M)</translation>
-    </message>
-    <message>
-        <source>&amp;Watch This</source>
-        <translation>监听此项(&amp;W)</translation>
     </message>
     <message>
         <source>Compare With…</source>
@@ -20015,24 +20151,12 @@ Not available: %2</source>
         <translation>比较文件夹…</translation>
     </message>
     <message>
-        <source>&amp;Expand All Below</source>
-        <translation>展开所有下级(&amp;E)</translation>
-    </message>
-    <message>
-        <source>C&amp;ollapse All Below</source>
-        <translation>折叠所有下级(&amp;O)</translation>
-    </message>
-    <message>
         <source>Reload Ke&amp;ys</source>
         <translation>重新加载键(&amp;Y)</translation>
     </message>
     <message>
         <source>S&amp;top Loading</source>
         <translation>停止加载(&amp;T)</translation>
-    </message>
-    <message>
-        <source>Load Folders When O&amp;pened</source>
-        <translation>打开文件夹时加载(&amp;P)</translation>
     </message>
     <message>
         <source>Show Hidden &amp;Keys</source>
@@ -20055,14 +20179,6 @@ Not available: %2</source>
         <translation>转到键(&amp;G)…</translation>
     </message>
     <message>
-        <source>Favourites and Recent &amp;Keys…</source>
-        <translation>收藏和最近的键(&amp;K)…</translation>
-    </message>
-    <message>
-        <source>Fav&amp;ourite</source>
-        <translation>收藏(&amp;O)</translation>
-    </message>
-    <message>
         <source>Find in &amp;Value</source>
         <translation>在值中查找(&amp;V)</translation>
     </message>
@@ -20083,10 +20199,6 @@ Not available: %2</source>
         <translation>v2 API 不支持二进制键。</translation>
     </message>
     <message>
-        <source>Values in the &amp;List</source>
-        <translation>在列表中显示值(&amp;L)</translation>
-    </message>
-    <message>
         <source>No keys are loading.</source>
         <translation>没有正在加载的键。</translation>
     </message>
@@ -20103,10 +20215,6 @@ Not available: %2</source>
         <translation>此键已被删除。</translation>
     </message>
     <message>
-        <source>A snapshot has no server to send a command to.</source>
-        <translation>快照没有可接收命令的服务器。</translation>
-    </message>
-    <message>
         <source>These commands only work with the v3 API.</source>
         <translation>这些命令仅适用于 v3 API。</translation>
     </message>
@@ -20117,18 +20225,6 @@ Not available: %2</source>
     <message>
         <source>Select a folder first.</source>
         <translation>请先选择文件夹。</translation>
-    </message>
-    <message>
-        <source>The v2 API keeps no old values.</source>
-        <translation>v2 API 不保留旧值。</translation>
-    </message>
-    <message>
-        <source>Nothing changes in a snapshot.</source>
-        <translation>快照中的内容不会变化。</translation>
-    </message>
-    <message>
-        <source>The v2 API cannot do this in one step. Create a new key and delete this one.</source>
-        <translation>v2 API 无法一步完成此操作。请新建一个键，再删除此键。</translation>
     </message>
     <message>
         <source>Discard &amp;Edit</source>
@@ -20147,20 +20243,64 @@ Not available: %2</source>
         <translation>Schema 与键模式…</translation>
     </message>
     <message>
-        <source>Fit the Key Column</source>
-        <translation>自动调整键列宽度</translation>
-    </message>
-    <message>
-        <source>This is only staged. Apply or discard it in Changes.</source>
-        <translation>它只是已暂存。请在“变更”中应用或丢弃。</translation>
-    </message>
-    <message>
         <source>&amp;Manifest</source>
         <translation>清单(&amp;M)</translation>
     </message>
     <message>
         <source>Open in &amp;External Editor</source>
         <translation>在外部编辑器中打开(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;Watch</source>
+        <translation>监听(&amp;W)</translation>
+    </message>
+    <message>
+        <source>&amp;Expand All</source>
+        <translation>全部展开(&amp;E)</translation>
+    </message>
+    <message>
+        <source>C&amp;ollapse All</source>
+        <translation>全部折叠(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Load &amp;Folders on Demand</source>
+        <translation>按需加载文件夹(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Favorites and Recent &amp;Keys…</source>
+        <translation>收藏和最近的键(&amp;K)…</translation>
+    </message>
+    <message>
+        <source>Fav&amp;orite</source>
+        <translation>收藏(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Show Values in &amp;List</source>
+        <translation>在列表中显示值(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Fit Key Column</source>
+        <translation>自动调整键列宽度</translation>
+    </message>
+    <message>
+        <source>Staged only. Apply or unstage it in Changes.</source>
+        <translation>仅已暂存。请在“变更”中应用或取消暂存。</translation>
+    </message>
+    <message>
+        <source>Commands are not available for a snapshot.</source>
+        <translation>快照不支持命令。</translation>
+    </message>
+    <message>
+        <source>The v2 API has no history.</source>
+        <translation>v2 API 没有历史记录。</translation>
+    </message>
+    <message>
+        <source>A snapshot cannot be watched.</source>
+        <translation>无法监听快照。</translation>
+    </message>
+    <message>
+        <source>The v2 API cannot do this atomically. Create a new key and delete this one.</source>
+        <translation>v2 API 无法原子地完成此操作。请新建一个键，再删除此键。</translation>
     </message>
 </context>
 <context>
@@ -20178,12 +20318,12 @@ Not available: %2</source>
         <translation>请最多选择 %1 行，或全选。</translation>
     </message>
     <message>
-        <source>This is not a regular expression.</source>
-        <translation>这不是正则表达式。</translation>
-    </message>
-    <message>
         <source>Nothing was copied: some keys are not loaded. Export the results instead.</source>
         <translation>未复制任何内容：部分键尚未加载。请改为导出结果。</translation>
+    </message>
+    <message>
+        <source>Invalid regular expression.</source>
+        <translation>正则表达式无效。</translation>
     </message>
 </context>
 <context>
@@ -20247,7 +20387,7 @@ Not available: %2</source>
         <translation>租约</translation>
     </message>
     <message>
-        <source>Fit the Key Column</source>
+        <source>Fit Key Column</source>
         <translation>自动调整键列宽度</translation>
     </message>
 </context>
@@ -20281,10 +20421,6 @@ Not available: %2</source>
         <source>Value copied, %1</source>
         <translation>已复制值，%1</translation>
     </message>
-    <message>
-        <source>Value copied as hexadecimal, %1: it is not text</source>
-        <translation>值不是文本，已复制为十六进制，%1</translation>
-    </message>
     <message numerus="yes">
         <source>%n value(s) copied</source>
         <translation>
@@ -20296,10 +20432,6 @@ Not available: %2</source>
         <translation>
             <numerusform>已将 %n 个键复制为 JSON</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Nothing was copied: the text has more than 32 MiB</source>
-        <translation>未复制：文本超过 32 MiB</translation>
     </message>
     <message numerus="yes">
         <source>%n key(s) copied as YAML</source>
@@ -20348,8 +20480,16 @@ Not available: %2</source>
         <translation>已复制索引：%1</translation>
     </message>
     <message>
-        <source>Value copied, %1. Other programs get its line ends as CR LF.</source>
-        <translation>已复制值，%1。其他程序得到的换行符为 CR LF。</translation>
+        <source>Value copied, %1. Other programs get CRLF line endings.</source>
+        <translation>已复制值，%1。其他程序得到的换行符为 CRLF。</translation>
+    </message>
+    <message>
+        <source>Binary value copied as hexadecimal, %1</source>
+        <translation>已将二进制值复制为十六进制，%1</translation>
+    </message>
+    <message>
+        <source>Nothing was copied: the text exceeds 32 MiB</source>
+        <translation>未复制：文本超过 32 MiB</translation>
     </message>
 </context>
 <context>
@@ -20359,7 +20499,7 @@ Not available: %2</source>
         <translation>键</translation>
     </message>
     <message>
-        <source>Kept query</source>
+        <source>Saved query</source>
         <translation>已保存的查询</translation>
     </message>
 </context>
@@ -20378,16 +20518,8 @@ Not available: %2</source>
         <translation>正在保存…</translation>
     </message>
     <message>
-        <source>This user may not write this key</source>
-        <translation>此用户无权写入此键</translation>
-    </message>
-    <message>
         <source>Discard</source>
         <translation>放弃</translation>
-    </message>
-    <message>
-        <source>Not saved: this user may not write this key</source>
-        <translation>未保存：此用户无权写入此键</translation>
     </message>
     <message>
         <source>Not saved: new key</source>
@@ -20396,10 +20528,6 @@ Not available: %2</source>
     <message>
         <source>Not saved</source>
         <translation>未保存</translation>
-    </message>
-    <message>
-        <source>Not saved, and kept only in this tab</source>
-        <translation>未保存，仅保留在此标签页中</translation>
     </message>
     <message>
         <source>Ln %1, Col %2</source>
@@ -20423,13 +20551,21 @@ Not available: %2</source>
             <numerusform>已更改 %Ln 行</numerusform>
         </translation>
     </message>
+    <message>
+        <source>No write permission</source>
+        <translation>无写权限</translation>
+    </message>
+    <message>
+        <source>Not saved: no write permission</source>
+        <translation>未保存：无写权限</translation>
+    </message>
+    <message>
+        <source>Not saved, kept only in this tab</source>
+        <translation>未保存，仅保留在此标签页中</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyFormat</name>
-    <message>
-        <source>This key looks like a row of the typed table in slot %1. An edit here changes no index.</source>
-        <translation>此键像是槽位 %1 中类型化表的一行。在此编辑不会更新索引。</translation>
-    </message>
     <message>
         <source>Show as Table</source>
         <translation>显示为表格</translation>
@@ -20441,6 +20577,10 @@ Not available: %2</source>
     <message>
         <source>Ignored Checks…</source>
         <translation>已忽略的检查…</translation>
+    </message>
+    <message>
+        <source>This key looks like a row of the typed table in slot %1. Editing it here does not update indexes.</source>
+        <translation>此键像是槽位 %1 中类型化表的一行。在此编辑不会更新索引。</translation>
     </message>
 </context>
 <context>
@@ -20494,10 +20634,6 @@ Not available: %2</source>
         <translation>无租约</translation>
     </message>
     <message>
-        <source>TTL %1 s when loaded</source>
-        <translation>加载时 TTL 为 %1 s</translation>
-    </message>
-    <message>
         <source>no TTL</source>
         <translation>无 TTL</translation>
     </message>
@@ -20522,7 +20658,7 @@ Not available: %2</source>
         <translation>复制键</translation>
     </message>
     <message>
-        <source>Copies the name of the key. Its value is under Copy As.</source>
+        <source>Copies the key name. For the value, use Copy As.</source>
         <translation>复制键名。键的值在“复制为”中。</translation>
     </message>
 </context>
@@ -20557,10 +20693,6 @@ Not available: %2</source>
         <translation>无法读取历史。%1</translation>
     </message>
     <message>
-        <source>Try Again</source>
-        <translation>重试</translation>
-    </message>
-    <message>
         <source>History</source>
         <translation>历史</translation>
     </message>
@@ -20573,20 +20705,8 @@ Not available: %2</source>
         <translation>快照中有 %1 个版本</translation>
     </message>
     <message>
-        <source>%1 kept on this computer</source>
-        <translation>本机保留 %1 个</translation>
-    </message>
-    <message>
-        <source>%1 gone</source>
-        <translation>%1 个已不存在</translation>
-    </message>
-    <message>
         <source>compacted before r %1</source>
         <translation>r %1 之前已压缩</translation>
-    </message>
-    <message>
-        <source>The v2 API keeps no old values. These are the ones that this program has kept.</source>
-        <translation>v2 API 不保留旧值。这些是本程序保留下来的。</translation>
     </message>
     <message>
         <source>Never changed since r %1.</source>
@@ -20645,10 +20765,6 @@ Not available: %2</source>
         <translation>租约 %1</translation>
     </message>
     <message>
-        <source>Only the value is restored: the lease of that time is not known.</source>
-        <translation>只恢复值：当时的租约未知。</translation>
-    </message>
-    <message>
         <source>Restoring removes the lease: the key had none then.</source>
         <translation>恢复会解除租约：该键当时没有租约。</translation>
     </message>
@@ -20659,10 +20775,6 @@ Not available: %2</source>
     <message>
         <source>Keys at This Revision</source>
         <translation>此修订版本的键</translation>
-    </message>
-    <message>
-        <source>Compare with now</source>
-        <translation>与当前比较</translation>
     </message>
     <message>
         <source>Compare with previous</source>
@@ -20701,14 +20813,6 @@ Not available: %2</source>
         <translation>版本：数据库中 %1 个</translation>
     </message>
     <message>
-        <source>%1 in the log</source>
-        <translation>日志中 %1 个</translation>
-    </message>
-    <message>
-        <source>The log has changed since it was opened.</source>
-        <translation>日志在打开后已发生变化。</translation>
-    </message>
-    <message>
         <source>This request keeps the value</source>
         <translation>此请求保留原值</translation>
     </message>
@@ -20717,8 +20821,40 @@ Not available: %2</source>
         <translation>它只设置该键的租约。</translation>
     </message>
     <message>
-        <source>Show in the Log</source>
-        <translation>在日志中显示</translation>
+        <source>Compare with current</source>
+        <translation>与当前比较</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>%1 stored locally</source>
+        <translation>本地保存 %1 个</translation>
+    </message>
+    <message>
+        <source>%1 in the WAL</source>
+        <translation>WAL 中 %1 个</translation>
+    </message>
+    <message>
+        <source>%1 unavailable</source>
+        <translation>%1 个不可用</translation>
+    </message>
+    <message>
+        <source>The v2 API has no history. These versions come from local data.</source>
+        <translation>v2 API 没有历史。这些版本来自本地数据。</translation>
+    </message>
+    <message>
+        <source>The WAL has changed since it was opened.</source>
+        <translation>WAL 在打开后已发生变化。</translation>
+    </message>
+    <message>
+        <source>Only the value is restored: its lease at that time is not known.</source>
+        <translation>只恢复值：当时的租约未知。</translation>
+    </message>
+    <message>
+        <source>Show in WAL</source>
+        <translation>在 WAL 中显示</translation>
     </message>
 </context>
 <context>
@@ -20743,22 +20879,6 @@ Not available: %2</source>
         <translation>已在%1 保存：%2</translation>
     </message>
     <message>
-        <source>Not deleted because somebody else changed it: %1</source>
-        <translation>已被他人修改，未删除：%1</translation>
-    </message>
-    <message>
-        <source>Not saved because somebody else changed it: %1</source>
-        <translation>已被他人修改，未保存：%1</translation>
-    </message>
-    <message>
-        <source>It is not known whether this key was deleted: %1</source>
-        <translation>不知道此键是否已删除：%1</translation>
-    </message>
-    <message>
-        <source>It is not known whether this key was saved: %1</source>
-        <translation>不知道此键是否已保存：%1</translation>
-    </message>
-    <message>
         <source>Not deleted. Open the key to see why: %1</source>
         <translation>未删除。打开此键可查看原因：%1</translation>
     </message>
@@ -20769,18 +20889,6 @@ Not available: %2</source>
     <message>
         <source>Compare</source>
         <translation>比较</translation>
-    </message>
-    <message>
-        <source>This key expired. Your edit is kept, and you can create the key again.</source>
-        <translation>此键已过期。你的编辑仍保留，可以重新创建此键。</translation>
-    </message>
-    <message>
-        <source>Somebody else deleted this key. Your edit is kept, and you can create the key again.</source>
-        <translation>他人删除了此键。你的编辑仍保留，可以重新创建此键。</translation>
-    </message>
-    <message>
-        <source>Create Again</source>
-        <translation>重新创建</translation>
     </message>
     <message>
         <source>Allow Writing…</source>
@@ -20807,14 +20915,6 @@ Not available: %2</source>
         <translation>集群未响应，你的编辑可能已保存，也可能没有。%1再次保存是安全的：只有此键仍处于%2 时才会成功。</translation>
     </message>
     <message>
-        <source>Nothing was deleted because somebody else saved %1. It is shown now.</source>
-        <translation>他人保存了%1，因此未删除。现在显示的就是它。</translation>
-    </message>
-    <message>
-        <source>Somebody else already deleted this key.</source>
-        <translation>此键已被他人删除。</translation>
-    </message>
-    <message>
         <source>Discard My Edit</source>
         <translation>丢弃我的编辑</translation>
     </message>
@@ -20834,13 +20934,45 @@ Not available: %2</source>
         <source>This key was changed at %1. Your edit, based on %2, is kept.</source>
         <translation>此键已在 %1 被修改。你基于 %2 的编辑已保留。</translation>
     </message>
+    <message>
+        <source>Not deleted because another client changed it: %1</source>
+        <translation>已被其他客户端修改，未删除：%1</translation>
+    </message>
+    <message>
+        <source>Not saved because another client changed it: %1</source>
+        <translation>已被其他客户端修改，未保存：%1</translation>
+    </message>
+    <message>
+        <source>Unknown whether this key was deleted: %1</source>
+        <translation>无法确定此键是否已删除：%1</translation>
+    </message>
+    <message>
+        <source>Unknown whether this key was saved: %1</source>
+        <translation>无法确定此键是否已保存：%1</translation>
+    </message>
+    <message>
+        <source>This key expired. Your edit is kept.</source>
+        <translation>此键已过期。你的编辑仍保留。</translation>
+    </message>
+    <message>
+        <source>Another client deleted this key. Your edit is kept.</source>
+        <translation>其他客户端删除了此键。你的编辑仍保留。</translation>
+    </message>
+    <message>
+        <source>Recreate</source>
+        <translation>重新创建</translation>
+    </message>
+    <message>
+        <source>Nothing was deleted: another client saved %1, which is shown now.</source>
+        <translation>未删除：其他客户端保存了%1，现已显示。</translation>
+    </message>
+    <message>
+        <source>Another client already deleted this key.</source>
+        <translation>此键已被其他客户端删除。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyPage</name>
-    <message>
-        <source>Loading the value…</source>
-        <translation>正在加载值…</translation>
-    </message>
     <message>
         <source>This key expired</source>
         <translation>此键已过期</translation>
@@ -20848,10 +20980,6 @@ Not available: %2</source>
     <message>
         <source>Expired at %1.</source>
         <translation>过期于%1。</translation>
-    </message>
-    <message>
-        <source>Create Again…</source>
-        <translation>重新创建…</translation>
     </message>
     <message>
         <source>This key was deleted</source>
@@ -20874,24 +21002,8 @@ Not available: %2</source>
         <translation>创建键…</translation>
     </message>
     <message>
-        <source>This user may not read this key</source>
-        <translation>此用户无权读取此键</translation>
-    </message>
-    <message>
-        <source>You can still write a new value if the user is allowed to.</source>
-        <translation>如果该用户有写权限，仍可写入新值。</translation>
-    </message>
-    <message>
-        <source>Write a Value…</source>
-        <translation>写入值…</translation>
-    </message>
-    <message>
         <source>The value could not be loaded</source>
         <translation>无法加载值</translation>
-    </message>
-    <message>
-        <source>Try Again</source>
-        <translation>重试</translation>
     </message>
     <message>
         <source>loading…</source>
@@ -20913,10 +21025,6 @@ Not available: %2</source>
     <message>
         <source>not loaded</source>
         <translation>未加载</translation>
-    </message>
-    <message>
-        <source>Somebody else saved %1. It is shown now</source>
-        <translation>他人保存了%1，现在显示的就是它</translation>
     </message>
     <message>
         <source>The key is being saved.</source>
@@ -20943,16 +21051,44 @@ Not available: %2</source>
         <translation>新键</translation>
     </message>
     <message>
-        <source>Search the Log</source>
-        <translation>在日志中查找</translation>
-    </message>
-    <message>
         <source>This key was not found</source>
         <translation>未找到此键</translation>
     </message>
     <message>
         <source>not found</source>
         <translation>未找到</translation>
+    </message>
+    <message>
+        <source>Loading value…</source>
+        <translation>正在加载值…</translation>
+    </message>
+    <message>
+        <source>Search WAL</source>
+        <translation>在 WAL 中查找</translation>
+    </message>
+    <message>
+        <source>Recreate…</source>
+        <translation>重新创建…</translation>
+    </message>
+    <message>
+        <source>No read permission for this key</source>
+        <translation>无权读取此键</translation>
+    </message>
+    <message>
+        <source>With write permission, you can still set a new value.</source>
+        <translation>如有写权限，仍可写入新值。</translation>
+    </message>
+    <message>
+        <source>Write Value…</source>
+        <translation>写入值…</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Updated to %1 by another client</source>
+        <translation>已被其他客户端更新到%1</translation>
     </message>
 </context>
 <context>
@@ -21004,10 +21140,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::KeyPaste</name>
     <message>
-        <source>The tab that these keys came from was closed. Open it and copy them again.</source>
-        <translation>这些键所在的标签页已关闭。请打开后重新复制。</translation>
-    </message>
-    <message>
         <source>These keys are only staged. Apply them first.</source>
         <translation>这些键仅已暂存。请先应用。</translation>
     </message>
@@ -21023,50 +21155,39 @@ Not available: %2</source>
         <source>The keys are already in this folder.</source>
         <translation>这些键已在此文件夹中。</translation>
     </message>
+    <message>
+        <source>The source tab was closed. Reopen it and copy the keys again.</source>
+        <translation>源标签页已关闭。请重新打开后再复制。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyPlaces</name>
     <message>
-        <source>No favourites. Ctrl+D adds one.</source>
-        <translation>没有收藏。按 Ctrl+D 添加。</translation>
-    </message>
-    <message>
         <source>No recent keys.</source>
         <translation>没有最近的键。</translation>
     </message>
-</context>
-<context>
-    <name>etcdscope::KeySpaceHead</name>
     <message>
-        <source>%1, %2, open</source>
-        <translation>%1，%2，已打开</translation>
-    </message>
-    <message>
-        <source>%1, %2</source>
-        <translation>%1，%2</translation>
-    </message>
-    <message>
-        <source>%1. Click to open.</source>
-        <translation>%1。点击打开。</translation>
+        <source>No favorites. Ctrl+D adds one.</source>
+        <translation>没有收藏。按 Ctrl+D 添加。</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::KeySpaceView</name>
     <message>
-        <source>Too many keys to expand everything</source>
-        <translation>键太多，无法全部展开</translation>
-    </message>
-    <message>
         <source>Created at %1: %2</source>
         <translation>已在%1 创建：%2</translation>
     </message>
     <message>
-        <source>This key is in no folder</source>
-        <translation>此键不在任何文件夹中</translation>
-    </message>
-    <message>
         <source>Too many rows are selected</source>
         <translation>所选的行过多</translation>
+    </message>
+    <message>
+        <source>Too many keys to expand all</source>
+        <translation>键太多，无法全部展开</translation>
+    </message>
+    <message>
+        <source>This key is not in a folder</source>
+        <translation>此键不在任何文件夹中</translation>
     </message>
 </context>
 <context>
@@ -21210,10 +21331,6 @@ Not available: %2</source>
         <translation>绑定租约 %1</translation>
     </message>
     <message>
-        <source>lease not known</source>
-        <translation>租约未知</translation>
-    </message>
-    <message>
         <source>new, staged</source>
         <translation>新建，已暂存</translation>
     </message>
@@ -21228,6 +21345,10 @@ Not available: %2</source>
     <message>
         <source>changed %1</source>
         <translation>修改于 %1</translation>
+    </message>
+    <message>
+        <source>lease unknown</source>
+        <translation>租约未知</translation>
     </message>
 </context>
 <context>
@@ -21256,14 +21377,6 @@ Not available: %2</source>
         <translation>所有键</translation>
     </message>
     <message>
-        <source>Folders when opened</source>
-        <translation>打开文件夹时加载</translation>
-    </message>
-    <message>
-        <source>For slow networks and very large clusters, load folders when opened.</source>
-        <translation>网络较慢或集群很大时，建议在打开文件夹时才加载。</translation>
-    </message>
-    <message>
         <source>&amp;Prefixes:</source>
         <translation>前缀(&amp;P)：</translation>
     </message>
@@ -21284,12 +21397,20 @@ Not available: %2</source>
         <translation>分隔符必须是一个字节，如 / 或 :</translation>
     </message>
     <message>
-        <source>One per line. Only keys below them are shown. Leave empty for all keys. Write other bytes as \xNN.</source>
-        <translation>每行一个。只显示这些前缀下的键，留空则显示所有键。其他字节写作 \xNN。</translation>
-    </message>
-    <message>
         <source>Separates folders in keys.</source>
         <translation>用于分隔键中的文件夹。</translation>
+    </message>
+    <message>
+        <source>On demand</source>
+        <translation>按需</translation>
+    </message>
+    <message>
+        <source>On demand loads a folder when you open it. Use it for slow networks and very large clusters.</source>
+        <translation>“按需”在打开文件夹时才加载，适合慢速网络和超大集群。</translation>
+    </message>
+    <message>
+        <source>One per line, or empty for all keys. Only keys with these prefixes are shown. Escape bytes as \xNN.</source>
+        <translation>每行一个。只显示这些前缀下的键，留空则显示所有键。其他字节写作 \xNN。</translation>
     </message>
 </context>
 <context>
@@ -21299,12 +21420,12 @@ Not available: %2</source>
         <translation>键</translation>
     </message>
     <message>
-        <source>Restore a Namespace…</source>
-        <translation>恢复命名空间…</translation>
-    </message>
-    <message>
         <source>No Kubernetes objects were found here.</source>
         <translation>此处未找到 Kubernetes 对象。</translation>
+    </message>
+    <message>
+        <source>Restore Namespace…</source>
+        <translation>恢复命名空间…</translation>
     </message>
 </context>
 <context>
@@ -21415,16 +21536,12 @@ Not available: %2</source>
         <translation>大小</translation>
     </message>
     <message>
-        <source>Keys of the lease</source>
-        <translation>租约绑定的键</translation>
+        <source>Attached keys</source>
+        <translation>绑定的键</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::LeaseNote</name>
-    <message>
-        <source>Its lease was granted for %1. A snapshot does not have the time left.</source>
-        <translation>其租约创建时的时长为 %1。快照中没有剩余时间。</translation>
-    </message>
     <message>
         <source>Show Lease</source>
         <translation>查看租约</translation>
@@ -21432,6 +21549,10 @@ Not available: %2</source>
     <message>
         <source>Its lease %1 is not in the snapshot.</source>
         <translation>其租约 %1 不在快照中。</translation>
+    </message>
+    <message>
+        <source>Lease granted for %1. Snapshots do not store the remaining TTL.</source>
+        <translation>租约 TTL 为 %1。快照不保存剩余 TTL。</translation>
     </message>
 </context>
 <context>
@@ -21449,20 +21570,8 @@ Not available: %2</source>
         <translation>保活方：%1</translation>
     </message>
     <message>
-        <source>The last values are gone: the cluster has compacted its history since.</source>
-        <translation>最后的值已丢失：集群此后压缩了历史。</translation>
-    </message>
-    <message>
         <source>The keys could not be read. %1</source>
         <translation>无法读取键。%1</translation>
-    </message>
-    <message>
-        <source>None of the keys that this tab has loaded ended with this lease.</source>
-        <translation>本标签页已加载的键中，没有随此租约结束的。</translation>
-    </message>
-    <message>
-        <source>Deleted with the lease. These are the last values.</source>
-        <translation>已随租约删除。以下是最后的值。</translation>
     </message>
     <message>
         <source>No key is attached to this lease.</source>
@@ -21480,13 +21589,21 @@ Not available: %2</source>
         <source>This lease seems to belong to a lock or an election.</source>
         <translation>此租约似乎属于某个锁或选举。</translation>
     </message>
+    <message>
+        <source>The last values are no longer available, because the history was compacted.</source>
+        <translation>历史已被压缩，最后的值不再可用。</translation>
+    </message>
+    <message>
+        <source>No loaded key was deleted with this lease.</source>
+        <translation>没有已加载的键随此租约删除。</translation>
+    </message>
+    <message>
+        <source>Last values of the keys deleted with this lease.</source>
+        <translation>随此租约删除的键的最后值。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LeasePanel</name>
-    <message>
-        <source>Set TTL…</source>
-        <translation>设置 TTL…</translation>
-    </message>
     <message>
         <source>Show Lease</source>
         <translation>查看租约</translation>
@@ -21496,34 +21613,12 @@ Not available: %2</source>
         <translation>要修改的键</translation>
     </message>
     <message>
-        <source>Refreshing stopped: the key has left its lease</source>
-        <translation>刷新已停止：此键已脱离原租约</translation>
-    </message>
-    <message>
-        <source>Does not expire</source>
-        <translation>永不过期</translation>
-    </message>
-    <message>
         <source>Expires in %1</source>
         <translation>%1 后过期</translation>
     </message>
     <message>
         <source>Lease: %1</source>
         <translation>租约：%1</translation>
-    </message>
-    <message numerus="yes">
-        <source>Its lease holds %Ln other key(s).</source>
-        <translation>
-            <numerusform>其租约还绑定了另外 %Ln 个键。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Its lease also holds keys that this user may not read.</source>
-        <translation>其租约还绑定了此用户无权读取的键。</translation>
-    </message>
-    <message>
-        <source>It has a lease of its own.</source>
-        <translation>它独占一个租约。</translation>
     </message>
     <message>
         <source>This window keeps it alive.</source>
@@ -21532,10 +21627,6 @@ Not available: %2</source>
     <message>
         <source>Another client renews it, until you change the TTL.</source>
         <translation>其他客户端在为其续约，直到你修改 TTL。</translation>
-    </message>
-    <message>
-        <source>Nothing was written. This window keeps its lease alive, but a new TTL is a new lease, which would expire. Stop keeping it alive first.</source>
-        <translation>未写入任何内容。本窗口正在为其租约保活，而新的 TTL 意味着新租约，它会过期。请先停止保活。</translation>
     </message>
     <message>
         <source>Nothing was written. %1</source>
@@ -21570,44 +21661,58 @@ Not available: %2</source>
         <translation>刷新未得到确认。%1</translation>
     </message>
     <message>
-        <source>Refreshing stopped</source>
-        <translation>刷新已停止</translation>
-    </message>
-    <message>
-        <source>Refreshing, TTL %1</source>
-        <translation>持续刷新中，TTL %1</translation>
-    </message>
-    <message>
-        <source>No answer, trying again</source>
-        <translation>无响应，正在重试</translation>
-    </message>
-    <message>
-        <source>Refreshing stopped. %1</source>
-        <translation>刷新已停止。%1</translation>
-    </message>
-    <message>
         <source>Only this key</source>
         <translation>仅此键</translation>
     </message>
     <message>
-        <source>All keys of the lease</source>
+        <source>All keys on the lease</source>
         <translation>租约的所有键</translation>
     </message>
     <message>
-        <source>Nothing was written. This key is a lock, and must keep its holder&apos;s lease to expire with it.</source>
-        <translation>未写入任何内容。此键是一个锁，必须保留持有者的租约才能随之过期。</translation>
+        <source>Keep-alive stopped: the key has left its lease.</source>
+        <translation>保活已停止：此键已脱离原租约。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Its lease has %Ln other key(s).</source>
+        <translation>
+            <numerusform>其租约还绑定了另外 %Ln 个键。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its lease also has keys that this user cannot read.</source>
+        <translation>其租约还绑定了此用户无权读取的键。</translation>
+    </message>
+    <message>
+        <source>No other key uses its lease.</source>
+        <translation>没有其他键使用其租约。</translation>
+    </message>
+    <message>
+        <source>Nothing was written: this key is a lock and must keep its holder&apos;s lease.</source>
+        <translation>未写入：此键是锁，必须保留持有者的租约。</translation>
+    </message>
+    <message>
+        <source>Nothing was written: a new TTL needs a new lease, which would expire. Stop the keep-alive first.</source>
+        <translation>未写入：新的 TTL 需要新租约，而它会过期。请先停止保活。</translation>
+    </message>
+    <message>
+        <source>Keep-alive stopped</source>
+        <translation>保活已停止</translation>
+    </message>
+    <message>
+        <source>Keeping alive, TTL %1</source>
+        <translation>保活中，TTL %1</translation>
+    </message>
+    <message>
+        <source>No response, retrying</source>
+        <translation>无响应，正在重试</translation>
+    </message>
+    <message>
+        <source>Keep-alive stopped. %1</source>
+        <translation>保活已停止。%1</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::LeasesWorkspace</name>
-    <message>
-        <source>Keys on it</source>
-        <translation>绑定的键</translation>
-    </message>
-    <message>
-        <source>Granted for</source>
-        <translation>时长</translation>
-    </message>
     <message>
         <source>Remaining</source>
         <translation>剩余</translation>
@@ -21621,16 +21726,8 @@ Not available: %2</source>
         <translation>租约</translation>
     </message>
     <message>
-        <source>Find a lease by its key or ID</source>
-        <translation>输入键名或 ID 查找租约</translation>
-    </message>
-    <message>
         <source>No lease selected</source>
         <translation>未选择租约</translation>
-    </message>
-    <message>
-        <source>Select a lease to see its keys and its time.</source>
-        <translation>选择租约以查看其键和时间。</translation>
     </message>
     <message>
         <source>The lease %1 is no longer kept alive.</source>
@@ -21669,16 +21766,8 @@ Not available: %2</source>
         <translation>复制 &amp;ID</translation>
     </message>
     <message>
-        <source>Copied the ID of the lease</source>
-        <translation>已复制租约 ID</translation>
-    </message>
-    <message>
         <source>&amp;Revoke…</source>
         <translation>吊销(&amp;R)…</translation>
-    </message>
-    <message>
-        <source>Create A&amp;gain…</source>
-        <translation>重新创建(&amp;G)…</translation>
     </message>
     <message>
         <source>&amp;Clear Ended Leases</source>
@@ -21687,14 +21776,6 @@ Not available: %2</source>
     <message>
         <source>Re&amp;load Leases</source>
         <translation>重新加载租约(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Running out</source>
-        <translation>即将过期</translation>
-    </message>
-    <message>
-        <source>Ended while you watched</source>
-        <translation>查看期间结束</translation>
     </message>
     <message>
         <source>Clear</source>
@@ -21713,20 +21794,8 @@ Not available: %2</source>
         <translation>只显示已加载的键的租约，因为集群不列出其他租约。%1</translation>
     </message>
     <message>
-        <source>The leases and their times may be out of date. %1</source>
-        <translation>租约及其时间可能已过时。%1</translation>
-    </message>
-    <message>
         <source>Searching…</source>
         <translation>正在搜索…</translation>
-    </message>
-    <message>
-        <source>No lease matches</source>
-        <translation>没有匹配的租约</translation>
-    </message>
-    <message>
-        <source>The leases cannot be listed</source>
-        <translation>无法列出租约</translation>
     </message>
     <message>
         <source>Loading…</source>
@@ -21747,18 +21816,6 @@ Not available: %2</source>
     <message>
         <source>Select one of its keys first.</source>
         <translation>请先选择它的一个键。</translation>
-    </message>
-    <message>
-        <source>Without its lease, this key would block its lock for ever.</source>
-        <translation>没有租约，此键会永远占着它的锁。</translation>
-    </message>
-    <message>
-        <source>This window keeps it alive already.</source>
-        <translation>本窗口已在为其保活。</translation>
-    </message>
-    <message>
-        <source>Keep Alive is not switched on for this lease.</source>
-        <translation>未对此租约开启“保活”。</translation>
     </message>
     <message>
         <source>The lease has not ended.</source>
@@ -21802,20 +21859,12 @@ Not available: %2</source>
         <translation>键(&amp;Y)</translation>
     </message>
     <message>
-        <source>The key keeps its value, and leaves any other lease. It is deleted when this lease ends.</source>
-        <translation>键的值不变；若已绑定其他租约，会先解绑。此租约结束时，该键将被删除。</translation>
-    </message>
-    <message>
         <source>Attach</source>
         <translation>绑定</translation>
     </message>
     <message>
         <source>Nothing was written.</source>
         <translation>未写入任何内容。</translation>
-    </message>
-    <message>
-        <source>%1 is no longer on this lease.</source>
-        <translation>%1 已不再绑定此租约。</translation>
     </message>
     <message>
         <source>The key %1 does not exist.</source>
@@ -21830,40 +21879,100 @@ Not available: %2</source>
         <translation>已绑定 %1。</translation>
     </message>
     <message>
-        <source>Created %1 again.</source>
-        <translation>已重新创建 %1。</translation>
-    </message>
-    <message>
         <source>Only the v3 API has leases.</source>
         <translation>只有 v3 API 才有租约。</translation>
-    </message>
-    <message>
-        <source>The cluster does not tell this user which keys have a lease. Only the leases of locks, and of keys that were written while you watched, are shown. %1</source>
-        <translation>集群不向此用户透露哪些键带有租约。只显示锁的租约，以及打开之后写入的键的租约。%1</translation>
     </message>
     <message>
         <source>Missing from the snapshot</source>
         <translation>快照中缺失</translation>
     </message>
     <message>
-        <source>A snapshot does not record how much time a lease had left.</source>
-        <translation>快照不记录租约的剩余时间。</translation>
+        <source>Attached keys</source>
+        <translation>绑定的键</translation>
     </message>
     <message>
-        <source>A lease deletes its keys when its time runs out.</source>
+        <source>Granted TTL</source>
+        <translation>授予的 TTL</translation>
+    </message>
+    <message>
+        <source>Filter by key or lease ID</source>
+        <translation>按键或租约 ID 筛选</translation>
+    </message>
+    <message>
+        <source>Select a lease to see its keys and TTL.</source>
+        <translation>选择租约以查看其键和 TTL。</translation>
+    </message>
+    <message>
+        <source>Copied the lease ID</source>
+        <translation>已复制租约 ID</translation>
+    </message>
+    <message>
+        <source>R&amp;ecreate Keys…</source>
+        <translation>重新创建键(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>Expiring soon</source>
+        <translation>即将过期</translation>
+    </message>
+    <message>
+        <source>Recently ended</source>
+        <translation>最近结束</translation>
+    </message>
+    <message>
+        <source>This user cannot list leased keys, so only the leases of locks and of keys written since you opened this page are shown. %1</source>
+        <translation>此用户无法列出带租约的键，因此只显示锁的租约，以及打开此页面后写入的键的租约。%1</translation>
+    </message>
+    <message>
+        <source>Leases and TTLs may be stale. %1</source>
+        <translation>租约和 TTL 可能已过时。%1</translation>
+    </message>
+    <message>
+        <source>Snapshots do not record the remaining TTL.</source>
+        <translation>快照不记录剩余 TTL。</translation>
+    </message>
+    <message>
+        <source>No matching leases</source>
+        <translation>没有匹配的租约</translation>
+    </message>
+    <message>
+        <source>Cannot list leases</source>
+        <translation>无法列出租约</translation>
+    </message>
+    <message>
+        <source>When a lease expires, its keys are deleted.</source>
         <translation>租约到期时会删除其绑定的键。</translation>
     </message>
     <message>
-        <source>time left known for %1 of %2</source>
-        <translation>已知剩余时间：%1 / %2</translation>
+        <source>TTL loaded for %1 of %2</source>
+        <translation>已加载 TTL：%1 / %2</translation>
+    </message>
+    <message>
+        <source>Without its lease, this key would hold its lock forever.</source>
+        <translation>没有租约，此键会永远占着它的锁。</translation>
+    </message>
+    <message>
+        <source>This window is already keeping it alive.</source>
+        <translation>本窗口已在为其保活。</translation>
+    </message>
+    <message>
+        <source>Keep Alive is off for this lease.</source>
+        <translation>未对此租约开启“保活”。</translation>
+    </message>
+    <message>
+        <source>The key keeps its value, is detached from any other lease, and is deleted when this lease ends.</source>
+        <translation>键的值不变；若已绑定其他租约，会先解绑。此租约结束时，该键将被删除。</translation>
+    </message>
+    <message>
+        <source>%1 is no longer attached to this lease.</source>
+        <translation>%1 已不再绑定此租约。</translation>
+    </message>
+    <message>
+        <source>Recreated %1.</source>
+        <translation>已重新创建 %1。</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::LinkPrompt</name>
-    <message>
-        <source>Open a Link</source>
-        <translation>打开链接</translation>
-    </message>
     <message>
         <source>Hosts: %1</source>
         <translation>主机：%1</translation>
@@ -21932,6 +22041,10 @@ Not available: %2</source>
         <source>The link has more than the limit of 65,536 characters.</source>
         <translation>链接超过了 65,536 个字符的上限。</translation>
     </message>
+    <message>
+        <source>Open Link</source>
+        <translation>打开链接</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ListButtons</name>
@@ -21958,11 +22071,11 @@ Not available: %2</source>
         <translation>%1 比这些成员更新：最后一次见到它时索引为 %2。</translation>
     </message>
     <message>
-        <source>Members tell their status and keys without a quorum, but nobody can sign in. If a member is missing here, add its data directory.</source>
+        <source>Members report their status and keys without a quorum, but signing in fails. If a member is missing here, add its data directory.</source>
         <translation>没有法定人数时，成员仍会报告状态和键，但任何人都无法登录。如果这里缺少某个成员，请添加它的数据目录。</translation>
     </message>
     <message>
-        <source>Not every member told its keys. %1</source>
+        <source>Not every member returned its keys. %1</source>
         <translation>并非每个成员都报告了它的键。%1</translation>
     </message>
 </context>
@@ -22011,10 +22124,6 @@ Not available: %2</source>
         <translation>切换为实时</translation>
     </message>
     <message>
-        <source>Load the Rest</source>
-        <translation>加载其余部分</translation>
-    </message>
-    <message>
         <source>%1 of %2 keys at %3, connection lost, retrying</source>
         <translation>%1 / %2 个键，%3，连接已断开，正在重试</translation>
     </message>
@@ -22023,16 +22132,8 @@ Not available: %2</source>
         <translation>加载键失败，正在重试</translation>
     </message>
     <message>
-        <source>Try Again</source>
-        <translation>重试</translation>
-    </message>
-    <message>
         <source>%1 of %2 keys at %3</source>
         <translation>%1 / %2 个键，%3</translation>
-    </message>
-    <message>
-        <source>Loading the keys…</source>
-        <translation>正在加载键…</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -22041,10 +22142,6 @@ Not available: %2</source>
     <message>
         <source>%1 as of %2, catching up</source>
         <translation>%1，截至%2，正在同步</translation>
-    </message>
-    <message>
-        <source>These names were kept when this connection was last closed. What has changed since is being read.</source>
-        <translation>这些键名是上次关闭此连接时保留的。正在读取此后的变更。</translation>
     </message>
     <message>
         <source>%1 keys loaded at %2, folders load when opened</source>
@@ -22092,16 +22189,6 @@ Not available: %2</source>
             <numerusform>集群压缩历史的速度快于加载键的速度。加载已重新开始 %n 次。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n time(s). Try “Load Folders When Opened” in the Key menu.</source>
-        <translation>
-            <numerusform>集群压缩历史的速度快于加载全部键的速度。加载已重新开始 %n 次。请尝试“键”菜单中的“打开文件夹时加载”。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1, reloaded after a gap</source>
-        <translation>%1，出现遗漏后已重新加载</translation>
-    </message>
     <message>
         <source>Changes after %1 up to %2 were compacted before they arrived. The keys were reloaded.</source>
         <translation>%1 之后直到%2 的变更在送达前已被压缩。已重新加载键。</translation>
@@ -22120,10 +22207,6 @@ Not available: %2</source>
         <translation>无法加载“%1”。再次打开即可重试。%2</translation>
     </message>
     <message>
-        <source>Load Everything</source>
-        <translation>全部加载</translation>
-    </message>
-    <message>
         <source>%1 so far at %2</source>
         <translation>目前已加载 %1（%2）</translation>
     </message>
@@ -22135,6 +22218,36 @@ Not available: %2</source>
     <message>
         <source>%1 at %2, polling</source>
         <translation>%1，%2，轮询中</translation>
+    </message>
+    <message>
+        <source>Load Remaining</source>
+        <translation>加载其余部分</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Loading keys…</source>
+        <translation>正在加载键…</translation>
+    </message>
+    <message>
+        <source>Showing cached key names while loading the changes since the last session.</source>
+        <translation>显示的是缓存的键名，正在加载上次会话之后的变更。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The cluster compacts its history faster than all keys can be loaded. Loading restarted %n time(s). Try “Load Folders on Demand”.</source>
+        <translation>
+            <numerusform>集群压缩历史的速度快于加载全部键的速度。加载已重新开始 %n 次。请尝试“按需加载文件夹”。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1, reloaded after compaction</source>
+        <translation>%1，压缩后已重新加载</translation>
+    </message>
+    <message>
+        <source>Load All</source>
+        <translation>全部加载</translation>
     </message>
 </context>
 <context>
@@ -22199,36 +22312,12 @@ Not available: %2</source>
         <translation>名称</translation>
     </message>
     <message>
-        <source>Earlier leaders and values</source>
-        <translation>历任 Leader 及其值</translation>
-    </message>
-    <message>
-        <source>Former holders</source>
-        <translation>历任持有者</translation>
-    </message>
-    <message>
         <source>Show Lease</source>
         <translation>查看租约</translation>
     </message>
     <message>
-        <source>Kubernetes manages this object, so it is only shown here.</source>
-        <translation>此对象由 Kubernetes 管理，这里仅供查看。</translation>
-    </message>
-    <message>
         <source>Only programs that keep their candidates below /_elections take part. The old module /mod/v2/leader no longer exists: client libraries raise NotImplementedError for it.</source>
         <translation>只有把候选者放在 /_elections 下的程序才会参与。旧模块 /mod/v2/leader 已不存在，客户端库调用时会抛出 NotImplementedError。</translation>
-    </message>
-    <message>
-        <source>A lock is advisory: any client can still write the keys that it protects. To fence a write, compare the create revision of the holder&apos;s key.</source>
-        <translation>锁只是建议性的：任何客户端仍可写入它所保护的键。要为写入加上防护（fencing），请比较持有者的键的创建修订版本。</translation>
-    </message>
-    <message>
-        <source>Copy as Compare</source>
-        <translation>复制为比较条件</translation>
-    </message>
-    <message>
-        <source>A lock is advisory: any client can still write the keys that it protects.</source>
-        <translation>锁只是建议性的：任何客户端仍可写入它所保护的键。</translation>
     </message>
     <message>
         <source>Timeline</source>
@@ -22239,8 +22328,32 @@ Not available: %2</source>
         <translation>虚线：等待。实线：持有。</translation>
     </message>
     <message>
-        <source>This key names a leader and expires unless it is renewed. Patroni keeps its leader this way, but etcd does not tell which program wrote the key.</source>
-        <translation>此键记录 Leader 的名称，不续约就会过期。Patroni 以这种方式保存其 Leader，但 etcd 不会说明是哪个程序写入了此键。</translation>
+        <source>Previous leaders and values</source>
+        <translation>历任 Leader 及其值</translation>
+    </message>
+    <message>
+        <source>Previous holders</source>
+        <translation>历任持有者</translation>
+    </message>
+    <message>
+        <source>This object is managed by Kubernetes and is read-only here.</source>
+        <translation>此对象由 Kubernetes 管理，在此为只读。</translation>
+    </message>
+    <message>
+        <source>This key names a leader and expires unless renewed. Patroni uses such keys, but etcd does not record which application wrote it.</source>
+        <translation>此键记录 Leader 的名称，不续约就会过期。Patroni 使用这类键，但 etcd 不记录是哪个应用写入的。</translation>
+    </message>
+    <message>
+        <source>Locks are advisory. To fence a write, compare the create revision of the holder&apos;s key.</source>
+        <translation>锁只是建议性的。要为写入加上防护（fencing），请比较持有者的键的创建修订版本。</translation>
+    </message>
+    <message>
+        <source>Copy as Txn Condition</source>
+        <translation>复制为事务条件</translation>
+    </message>
+    <message>
+        <source>Locks are advisory: any client can still write the protected keys.</source>
+        <translation>锁只是建议性的：任何客户端仍可写入它所保护的键。</translation>
     </message>
 </context>
 <context>
@@ -22250,16 +22363,8 @@ Not available: %2</source>
         <translation>锁</translation>
     </message>
     <message>
-        <source>Find a lock, an election or a holder</source>
-        <translation>查找锁、选举或持有者</translation>
-    </message>
-    <message>
         <source>No lock selected</source>
         <translation>未选择锁</translation>
-    </message>
-    <message>
-        <source>Select a lock to see who holds it and who waits.</source>
-        <translation>选择锁以查看持有者和等待者。</translation>
     </message>
     <message>
         <source>Name</source>
@@ -22278,16 +22383,8 @@ Not available: %2</source>
         <translation>等待者</translation>
     </message>
     <message>
-        <source>&amp;Take a Lock…</source>
-        <translation>获取锁(&amp;T)…</translation>
-    </message>
-    <message>
         <source>Campaign in an &amp;Election…</source>
         <translation>参加选举(&amp;E)…</translation>
-    </message>
-    <message>
-        <source>Copied a comparison for etcdctl txn</source>
-        <translation>已复制 etcdctl txn 的比较条件</translation>
     </message>
     <message>
         <source>&amp;Wait in Queue…</source>
@@ -22310,10 +22407,6 @@ Not available: %2</source>
         <translation>强制释放锁(&amp;B)…</translation>
     </message>
     <message>
-        <source>Copy as Co&amp;mpare</source>
-        <translation>复制为比较条件(&amp;M)</translation>
-    </message>
-    <message>
         <source>Show &amp;Key</source>
         <translation>查看键(&amp;K)</translation>
     </message>
@@ -22322,20 +22415,8 @@ Not available: %2</source>
         <translation>查看租约(&amp;L)</translation>
     </message>
     <message>
-        <source>Look &amp;Under Another Prefix…</source>
-        <translation>在其他前缀下查找(&amp;U)…</translation>
-    </message>
-    <message>
-        <source>&amp;Clear Free Locks</source>
-        <translation>清除空闲的锁(&amp;C)</translation>
-    </message>
-    <message>
         <source>Rel&amp;oad Locks</source>
         <translation>重新加载锁(&amp;O)</translation>
-    </message>
-    <message>
-        <source>Others wait</source>
-        <translation>有人等待</translation>
     </message>
     <message>
         <source>Held</source>
@@ -22358,28 +22439,8 @@ Not available: %2</source>
         <translation>无法读取全部 %1 锁。%2</translation>
     </message>
     <message>
-        <source>The %1 locks may be out of date, because the keys are not live.</source>
-        <translation>键不是实时的，%1 锁可能已过时。</translation>
-    </message>
-    <message>
-        <source>The v3 locks cannot be seen, because the keys cannot be read. %1</source>
-        <translation>无法读取键，因此看不到 v3 锁。%1</translation>
-    </message>
-    <message>
-        <source>Not all v3 keys are loaded, so there may be more locks. You can name their prefix below.</source>
-        <translation>v3 键未全部加载，可能还有其他锁。可以在下方指定它们的前缀。</translation>
-    </message>
-    <message>
-        <source>This tab or its user sees only a part of the v3 keys. There may be locks among the others.</source>
-        <translation>本标签页或其用户只能看到部分 v3 键，其余的键中可能还有锁。</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>、</translation>
-    </message>
-    <message>
-        <source>No lock matches</source>
-        <translation>没有匹配的锁</translation>
     </message>
     <message>
         <source>Loading…</source>
@@ -22392,10 +22453,6 @@ Not available: %2</source>
     <message>
         <source>C&amp;ampaign…</source>
         <translation>竞选(&amp;A)…</translation>
-    </message>
-    <message>
-        <source>T&amp;ake This Lock…</source>
-        <translation>获取此锁(&amp;A)…</translation>
     </message>
     <message>
         <source>&amp;Resign</source>
@@ -22450,10 +22507,6 @@ Not available: %2</source>
         <translation>值(&amp;A)</translation>
     </message>
     <message>
-        <source>All who observe the election get the new value. This window stays the leader.</source>
-        <translation>所有观察此选举的客户端都会收到新值。本窗口仍是 Leader。</translation>
-    </message>
-    <message>
         <source>Proclaim</source>
         <translation>宣告</translation>
     </message>
@@ -22468,10 +22521,6 @@ Not available: %2</source>
     <message>
         <source>Nothing was proclaimed. %1</source>
         <translation>未宣告任何内容。%1</translation>
-    </message>
-    <message>
-        <source>This window no longer leads.</source>
-        <translation>本窗口已不再是 Leader。</translation>
     </message>
     <message>
         <source>Deleted %1.</source>
@@ -22494,24 +22543,12 @@ Not available: %2</source>
         <translation>无法删除 %1。%2</translation>
     </message>
     <message>
-        <source>Nobody holds a lock in a snapshot. Keys shows the keys of former locks.</source>
-        <translation>快照中没有人持有锁。可以在“键”中查看以前的锁留下的键。</translation>
-    </message>
-    <message>
         <source>This store has no locks.</source>
         <translation>此存储没有锁。</translation>
     </message>
     <message>
         <source>Expired</source>
         <translation>已过期</translation>
-    </message>
-    <message>
-        <source>The cluster does not tell this user which keys have a lease. Only up to 2,000 keys whose names look like those of locks were read, so there may be more locks.</source>
-        <translation>集群不向此用户透露哪些键带有租约。最多只读取了 2,000 个名称像锁的键，因此可能还有其他锁。</translation>
-    </message>
-    <message>
-        <source>Released while you watched</source>
-        <translation>查看期间已释放</translation>
     </message>
     <message>
         <source>v2: This list shows locks of python-etcd and elections below %1, and leader keys among the loaded keys.</source>
@@ -22534,16 +22571,92 @@ Not available: %2</source>
         <translation>移除 Leader(&amp;V)…</translation>
     </message>
     <message>
-        <source>Only the program that keeps this key can take part.</source>
-        <translation>只有维护此键的程序才能参与。</translation>
-    </message>
-    <message>
-        <source>This key does not belong to a client of the lock. Look at it with Show Key.</source>
-        <translation>此键不属于该锁的客户端。请用“显示键”查看。</translation>
-    </message>
-    <message>
         <source>This needs a lock that is held with a lease.</source>
         <translation>这需要一个通过租约持有的锁。</translation>
+    </message>
+    <message>
+        <source>Filter by lock, election or holder</source>
+        <translation>按锁、选举或持有者筛选</translation>
+    </message>
+    <message>
+        <source>Select a lock to see its holder and waiters.</source>
+        <translation>选择锁以查看持有者和等待者。</translation>
+    </message>
+    <message>
+        <source>Ac&amp;quire Lock…</source>
+        <translation>获取锁(&amp;Q)…</translation>
+    </message>
+    <message>
+        <source>Copied a condition for etcdctl txn</source>
+        <translation>已复制 etcdctl txn 的条件</translation>
+    </message>
+    <message>
+        <source>Copy as T&amp;xn Condition</source>
+        <translation>复制为事务条件(&amp;X)</translation>
+    </message>
+    <message>
+        <source>Add Pre&amp;fix…</source>
+        <translation>添加前缀(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>&amp;Clear Released Locks</source>
+        <translation>清除已释放的锁(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Contended</source>
+        <translation>存在争用</translation>
+    </message>
+    <message>
+        <source>Recently released</source>
+        <translation>最近释放</translation>
+    </message>
+    <message>
+        <source>The %1 locks may be stale, because the keys are not live.</source>
+        <translation>键不是实时的，%1 锁可能已过时。</translation>
+    </message>
+    <message>
+        <source>Cannot list v3 locks, because the keys cannot be read. %1</source>
+        <translation>无法读取键，因此无法列出 v3 锁。%1</translation>
+    </message>
+    <message>
+        <source>Not all v3 keys are loaded, so there may be more locks. Add their prefix below.</source>
+        <translation>v3 键未全部加载，可能还有其他锁。请在下方添加其前缀。</translation>
+    </message>
+    <message>
+        <source>This tab or its user sees only some v3 keys, so there may be more locks.</source>
+        <translation>本标签页或其用户只能看到部分 v3 键，因此可能还有其他锁。</translation>
+    </message>
+    <message>
+        <source>This user cannot list leased keys. Only up to 2,000 keys named like locks were read, so there may be more locks.</source>
+        <translation>此用户无法列出带租约的键。最多只读取了 2,000 个名称像锁的键，因此可能还有其他锁。</translation>
+    </message>
+    <message>
+        <source>No matching locks</source>
+        <translation>没有匹配的锁</translation>
+    </message>
+    <message>
+        <source>&amp;Acquire This Lock…</source>
+        <translation>获取此锁(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>Only the application that owns this key can take part.</source>
+        <translation>只有拥有此键的应用才能参与。</translation>
+    </message>
+    <message>
+        <source>This key does not belong to a lock client. Use Show Key to inspect it.</source>
+        <translation>此键不属于该锁的客户端。请用“查看键”检查。</translation>
+    </message>
+    <message>
+        <source>All observers of the election get the new value. This window stays the leader.</source>
+        <translation>所有观察此选举的客户端都会收到新值。本窗口仍是 Leader。</translation>
+    </message>
+    <message>
+        <source>This window is no longer the leader.</source>
+        <translation>本窗口已不再是 Leader。</translation>
+    </message>
+    <message>
+        <source>A snapshot has no active locks. Their keys are on the Keys page.</source>
+        <translation>快照中没有活动的锁。它们的键在“键”页面中。</translation>
     </message>
 </context>
 <context>
@@ -22607,16 +22720,16 @@ Not available: %2</source>
         <translation>指定…</translation>
     </message>
     <message>
-        <source>%1 had been added before. It was read again, and counts once.</source>
-        <translation>%1 之前已添加。已重新读取，只计算一次。</translation>
+        <source>%1 was already added, and has been reloaded.</source>
+        <translation>%1 之前已添加，现已重新加载。</translation>
     </message>
     <message>
-        <source>%1 was left out, because another log has all of its text.</source>
-        <translation>已略过 %1，因为另一份日志包含其全部文本。</translation>
-    </message>
-    <message>
-        <source>%1 names no member id that this cluster has. It may be of another cluster, or from before a restore or of a removed member.</source>
+        <source>%1 contains no member ID of this cluster. It may be from another cluster, a removed member, or before a restore.</source>
         <translation>%1 中的成员 ID 均不属于此集群。它可能来自另一个集群、恢复之前或已移除的成员。</translation>
+    </message>
+    <message>
+        <source>%1 was skipped, because another log contains all of it.</source>
+        <translation>已略过 %1，因为另一份日志包含其全部文本。</translation>
     </message>
 </context>
 <context>
@@ -22643,10 +22756,6 @@ Not available: %2</source>
         <translation>从时间线中移除(&amp;R)</translation>
     </message>
     <message>
-        <source>Lines: %1. Not understood: %2.</source>
-        <translation>行数：%1。无法识别：%2。</translation>
-    </message>
-    <message>
         <source>Members: %1</source>
         <translation>成员：%1</translation>
     </message>
@@ -22664,24 +22773,28 @@ Not available: %2</source>
         <translation>无法读取 %1。%2</translation>
     </message>
     <message>
-        <source>%1 has no line of an etcd log.</source>
-        <translation>%1 中没有 etcd 日志行。</translation>
-    </message>
-    <message>
         <source>%1 does not say which member wrote it.</source>
         <translation>%1 未说明由哪个成员写入。</translation>
     </message>
     <message>
-        <source>Some lines of %1 have no time, because their year or month is not known.</source>
+        <source>Lines: %1. Not parsed: %2.</source>
+        <translation>行数：%1。无法识别：%2。</translation>
+    </message>
+    <message>
+        <source>%1 contains no etcd log lines.</source>
+        <translation>%1 中没有 etcd 日志行。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 overlap in time and seem to be from the same member, so events may count twice.</source>
+        <translation>%1 和 %2 在时间上重叠，且似乎来自同一成员。两者都记录的内容可能被计算两次。</translation>
+    </message>
+    <message>
+        <source>Some lines of %1 have no timestamp, because their year or month is unknown.</source>
         <translation>%1 中有些行的年份或月份未知，因此没有时间。</translation>
     </message>
     <message>
-        <source>%1 names no time zone, so UTC is assumed.</source>
+        <source>%1 has no time zone, so UTC is assumed.</source>
         <translation>%1 未注明时区，因此按 UTC 处理。</translation>
-    </message>
-    <message>
-        <source>%1 and %2 overlap in time and seem to be of one member. What both tell of may count twice.</source>
-        <translation>%1 和 %2 在时间上重叠，且似乎来自同一成员。两者都记录的内容可能被计算两次。</translation>
     </message>
 </context>
 <context>
@@ -22767,14 +22880,6 @@ Not available: %2</source>
         <translation>该请求可能被拒绝。</translation>
     </message>
     <message>
-        <source>It stands in a transaction whose branch is not known.</source>
-        <translation>它位于一个事务中，无法得知该事务执行了哪个分支。</translation>
-    </message>
-    <message>
-        <source>It did not happen: the transaction took its other branch.</source>
-        <translation>并未发生：事务执行了另一个分支。</translation>
-    </message>
-    <message>
         <source>It was refused.</source>
         <translation>该请求被拒绝。</translation>
     </message>
@@ -22783,56 +22888,64 @@ Not available: %2</source>
         <translation>该请求没有更改任何内容。</translation>
     </message>
     <message>
-        <source>It did not happen: a later leader overwrote the entry.</source>
-        <translation>并未发生：后来的 Leader 覆盖了该条目。</translation>
-    </message>
-    <message>
-        <source>No request in the log is known to have made this version.</source>
-        <translation>无法确定日志中哪个请求生成了此版本。</translation>
-    </message>
-    <message>
-        <source>The entry is not known to be agreed.</source>
-        <translation>无法得知该条目是否已达成共识。</translation>
-    </message>
-    <message>
-        <source>The entry was agreed, but the database on disk lacks it.</source>
-        <translation>该条目已达成共识，但磁盘上的数据库中没有它。</translation>
-    </message>
-    <message>
-        <source>It is only in the log: the database was compacted since.</source>
-        <translation>它只存在于日志中：数据库此后已被压缩。</translation>
-    </message>
-    <message>
-        <source>Reading the write-ahead log…</source>
-        <translation>正在读取预写日志…</translation>
-    </message>
-    <message>
-        <source>There is no write-ahead log that could be read.</source>
-        <translation>没有可读取的预写日志。</translation>
-    </message>
-    <message>
-        <source>No request for this key was found in the log.</source>
-        <translation>日志中未找到针对此键的请求。</translation>
-    </message>
-    <message>
-        <source>The log has no times, and names only while authentication is on.</source>
-        <translation>日志不含时间，且仅在启用认证时才含用户名。</translation>
-    </message>
-    <message>
-        <source>The log has no times.</source>
-        <translation>日志不记录时间。</translation>
-    </message>
-    <message>
         <source>Only its newest requests for this key are shown.</source>
         <translation>仅显示其中针对此键的最新请求。</translation>
     </message>
     <message>
         <source>It begins at entry %1.</source>
-        <translation>日志从条目 %1 开始。</translation>
+        <translation>WAL 从条目 %1 开始。</translation>
     </message>
     <message>
         <source>Some of its entries are missing or damaged.</source>
         <translation>其中部分条目缺失或已损坏。</translation>
+    </message>
+    <message>
+        <source>It is part of a transaction whose branch is not known.</source>
+        <translation>它位于一个事务中，无法得知该事务执行了哪个分支。</translation>
+    </message>
+    <message>
+        <source>Not applied: the transaction took its other branch.</source>
+        <translation>未应用：事务执行了另一个分支。</translation>
+    </message>
+    <message>
+        <source>Not applied: a later leader overwrote the entry.</source>
+        <translation>未应用：后来的 Leader 覆盖了该条目。</translation>
+    </message>
+    <message>
+        <source>No WAL entry is known to have written this version.</source>
+        <translation>无法确定哪个 WAL 条目写入了此版本。</translation>
+    </message>
+    <message>
+        <source>The entry is not known to be committed.</source>
+        <translation>无法得知该条目是否已提交。</translation>
+    </message>
+    <message>
+        <source>The entry was committed, but is missing from the database on disk.</source>
+        <translation>该条目已提交，但磁盘上的数据库中没有它。</translation>
+    </message>
+    <message>
+        <source>It is only in the WAL: the database was compacted since.</source>
+        <translation>它只存在于 WAL 中：数据库此后已被压缩。</translation>
+    </message>
+    <message>
+        <source>Reading the WAL…</source>
+        <translation>正在读取 WAL…</translation>
+    </message>
+    <message>
+        <source>There is no readable WAL.</source>
+        <translation>没有可读取的 WAL。</translation>
+    </message>
+    <message>
+        <source>No request for this key was found in the WAL.</source>
+        <translation>WAL 中未找到针对此键的请求。</translation>
+    </message>
+    <message>
+        <source>The WAL has no timestamps, and user names only while authentication is enabled.</source>
+        <translation>WAL 不含时间戳，且仅在启用认证时才含用户名。</translation>
+    </message>
+    <message>
+        <source>The WAL has no timestamps.</source>
+        <translation>WAL 没有时间戳。</translation>
     </message>
 </context>
 <context>
@@ -22848,10 +22961,6 @@ Not available: %2</source>
     <message>
         <source>Reading the logs</source>
         <translation>正在读取日志</translation>
-    </message>
-    <message>
-        <source>Log lines can have values, passwords and tokens.</source>
-        <translation>日志行可能包含值、密码和令牌。</translation>
     </message>
     <message>
         <source>Close</source>
@@ -22872,6 +22981,10 @@ Not available: %2</source>
     <message>
         <source>Lines: %1.</source>
         <translation>行数：%1。</translation>
+    </message>
+    <message>
+        <source>Log lines can contain values, passwords and tokens.</source>
+        <translation>日志行可能包含值、密码和令牌。</translation>
     </message>
 </context>
 <context>
@@ -22941,7 +23054,7 @@ Not available: %2</source>
         <translation>未选择请求。</translation>
     </message>
     <message>
-        <source>The log does not keep everything this command needs.</source>
+        <source>The log does not have all the data for this command.</source>
         <translation>日志未保留此命令所需的全部内容。</translation>
     </message>
 </context>
@@ -22997,10 +23110,6 @@ Not available: %2</source>
     <message>
         <source>&amp;Close Tab</source>
         <translation>关闭标签页(&amp;C)</translation>
-    </message>
-    <message>
-        <source>&amp;Restore Sessions at Start</source>
-        <translation>启动时恢复会话(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Quit</source>
@@ -23075,10 +23184,6 @@ Not available: %2</source>
         <translation>深色(&amp;D)</translation>
     </message>
     <message>
-        <source>&amp;System Colours</source>
-        <translation>系统配色(&amp;S)</translation>
-    </message>
-    <message>
         <source>Command &amp;Palette</source>
         <translation>命令面板(&amp;P)</translation>
     </message>
@@ -23110,10 +23215,6 @@ Not available: %2</source>
         <translation>%1 - Etcdscope</translation>
     </message>
     <message>
-        <source>Open a &amp;File…</source>
-        <translation>打开文件(&amp;F)…</translation>
-    </message>
-    <message>
         <source>Start</source>
         <comment>the tab of the start page</comment>
         <translation>开始</translation>
@@ -23122,16 +23223,24 @@ Not available: %2</source>
         <source>Signed out</source>
         <translation>已退出登录</translation>
     </message>
+    <message>
+        <source>Open &amp;File…</source>
+        <translation>打开文件(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>&amp;Restore Sessions on Startup</source>
+        <translation>启动时恢复会话(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;System Colors</source>
+        <translation>系统配色(&amp;S)</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::MaintenanceTools</name>
     <message>
         <source>Maintenance</source>
         <translation>维护</translation>
-    </message>
-    <message>
-        <source>&amp;Snapshot…</source>
-        <translation>快照(&amp;S)…</translation>
     </message>
     <message>
         <source>&amp;Compact…</source>
@@ -23148,14 +23257,6 @@ Not available: %2</source>
     <message>
         <source>&amp;Alarms</source>
         <translation>告警(&amp;A)</translation>
-    </message>
-    <message>
-        <source>E&amp;nd NOSPACE…</source>
-        <translation>处理 &amp;NOSPACE…</translation>
-    </message>
-    <message>
-        <source>&amp;Raise an Alarm…</source>
-        <translation>触发告警(&amp;R)…</translation>
     </message>
     <message>
         <source>D&amp;isarm…</source>
@@ -23186,28 +23287,12 @@ Not available: %2</source>
         <translation>还有其他维护在进行。</translation>
     </message>
     <message>
-        <source>Open the page Downgrade first.</source>
-        <translation>请先打开“降级”页面。</translation>
-    </message>
-    <message>
         <source>A snapshot is being saved.</source>
         <translation>正在保存快照。</translation>
     </message>
     <message>
-        <source>Select a member in the Cluster workspace first.</source>
-        <translation>请先在“集群”工作区中选择成员。</translation>
-    </message>
-    <message>
-        <source>The alarm NOSPACE is not raised.</source>
-        <translation>未触发 NOSPACE 告警。</translation>
-    </message>
-    <message>
         <source>This needs the role root. Sign in as a user who has it.</source>
         <translation>需要 root 角色。请以拥有该角色的用户登录。</translation>
-    </message>
-    <message>
-        <source>Select an alarm on the page Alarms first.</source>
-        <translation>请先在“告警”页面选择告警。</translation>
     </message>
     <message>
         <source>A downgrade needs etcd 3.5 or newer.</source>
@@ -23240,16 +23325,8 @@ Not available: %2</source>
         <translation>快照来自 %1。</translation>
     </message>
     <message>
-        <source>The alarm CORRUPT is raised, so its data may be wrong. The checksum only shows that the copy is exact. Take the snapshot from a member that the alarm does not name.</source>
-        <translation>已触发 CORRUPT 告警，其数据可能有误。校验和只能证明副本与源一致。请从告警未涉及的成员获取快照。</translation>
-    </message>
-    <message>
         <source>The alarms are in the snapshot too. Disarm them after a restore.</source>
         <translation>快照中也包含告警，恢复后请将其解除。</translation>
-    </message>
-    <message>
-        <source>No answer came, so it may have happened or not. %1</source>
-        <translation>未收到响应，可能已生效，也可能没有。%1</translation>
     </message>
     <message>
         <source>Nothing was changed. %1</source>
@@ -23272,22 +23349,6 @@ Not available: %2</source>
         <translation>成员(&amp;M)</translation>
     </message>
     <message>
-        <source>The alarm stays until somebody disarms it.</source>
-        <translation>告警会一直保留，直到有人解除。</translation>
-    </message>
-    <message>
-        <source>From then on: %1</source>
-        <translation>此后：%1</translation>
-    </message>
-    <message>
-        <source>The alarm is raised</source>
-        <translation>已触发告警</translation>
-    </message>
-    <message>
-        <source>Disarm the alarm %1 of %2 in %3?</source>
-        <translation>在 %3 中解除 %2 的 %1 告警？</translation>
-    </message>
-    <message>
         <source>Disarm</source>
         <translation>解除</translation>
     </message>
@@ -23304,10 +23365,6 @@ Not available: %2</source>
         <translation>如果此成员尚未替换，它会返回错误的数据。</translation>
     </message>
     <message>
-        <source>The alarm is disarmed</source>
-        <translation>已解除告警</translation>
-    </message>
-    <message>
         <source>Enable the downgrade of %1 to %2?</source>
         <translation>为 %1 启用降级到 %2？</translation>
     </message>
@@ -23316,24 +23373,8 @@ Not available: %2</source>
         <translation>启用降级</translation>
     </message>
     <message>
-        <source>Members that run the older version already have to be upgraded again.</source>
-        <translation>已在运行旧版本的成员必须重新升级。</translation>
-    </message>
-    <message>
-        <source>The cluster then accepts members of the older version. You replace the programs yourself.</source>
-        <translation>之后集群将接受旧版本的成员。程序需要你自行替换。</translation>
-    </message>
-    <message>
         <source>Newer features stop working, and members may convert their data. Save a snapshot first.</source>
         <translation>新功能将不再可用，成员可能会转换其数据。请先保存快照。</translation>
-    </message>
-    <message>
-        <source>The downgrade is enabled</source>
-        <translation>已启用降级</translation>
-    </message>
-    <message>
-        <source>No member has told its version.</source>
-        <translation>没有成员告知其版本。</translation>
     </message>
     <message>
         <source>Disable the downgrade of %1?</source>
@@ -23352,12 +23393,84 @@ Not available: %2</source>
         <translation>集群目前不接受降级。</translation>
     </message>
     <message>
-        <source>The downgrade is disabled</source>
-        <translation>降级已停用</translation>
-    </message>
-    <message>
         <source>Sho&amp;w Usage</source>
         <translation>显示用量(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Save &amp;Snapshot…</source>
+        <translation>保存快照(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Clear &amp;NOSPACE Alarm…</source>
+        <translation>清除 &amp;NOSPACE 告警…</translation>
+    </message>
+    <message>
+        <source>&amp;Raise Alarm…</source>
+        <translation>触发告警(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Open the Downgrade page first.</source>
+        <translation>请先打开“降级”页面。</translation>
+    </message>
+    <message>
+        <source>No member has reported its version.</source>
+        <translation>没有成员报告其版本。</translation>
+    </message>
+    <message>
+        <source>Select a member on the Cluster page first.</source>
+        <translation>请先在“集群”页面选择成员。</translation>
+    </message>
+    <message>
+        <source>There is no NOSPACE alarm.</source>
+        <translation>未触发 NOSPACE 告警。</translation>
+    </message>
+    <message>
+        <source>Select an alarm on the Alarms page first.</source>
+        <translation>请先在“告警”页面选择告警。</translation>
+    </message>
+    <message>
+        <source>A CORRUPT alarm is active, so its data may be wrong even if the checksum matches. Take the snapshot from a member without the alarm.</source>
+        <translation>已触发 CORRUPT 告警，其数据可能有误。校验和只能证明副本与源一致。请从告警未涉及的成员获取快照。</translation>
+    </message>
+    <message>
+        <source>Outcome unknown: the cluster did not respond. %1</source>
+        <translation>结果未知：集群未响应。%1</translation>
+    </message>
+    <message>
+        <source>The alarm stays active until disarmed.</source>
+        <translation>告警会一直保留，直到有人解除。</translation>
+    </message>
+    <message>
+        <source>Effect: %1</source>
+        <translation>影响：%1</translation>
+    </message>
+    <message>
+        <source>Alarm raised</source>
+        <translation>已触发告警</translation>
+    </message>
+    <message>
+        <source>Disarm the %1 alarm of %2 in %3?</source>
+        <translation>在 %3 中解除 %2 的 %1 告警？</translation>
+    </message>
+    <message>
+        <source>Alarm disarmed</source>
+        <translation>已解除告警</translation>
+    </message>
+    <message>
+        <source>Members that already run the older version must be upgraded again.</source>
+        <translation>已在运行旧版本的成员必须重新升级。</translation>
+    </message>
+    <message>
+        <source>The cluster then accepts members of the older version. You replace the binaries yourself.</source>
+        <translation>之后集群将接受旧版本的成员。二进制文件需要你自行替换。</translation>
+    </message>
+    <message>
+        <source>Downgrade enabled</source>
+        <translation>已启用降级</translation>
+    </message>
+    <message>
+        <source>Downgrade disabled</source>
+        <translation>降级已停用</translation>
     </message>
 </context>
 <context>
@@ -23369,18 +23482,6 @@ Not available: %2</source>
     <message>
         <source>As Stored</source>
         <translation>存储原样</translation>
-    </message>
-    <message>
-        <source>Select an object to see what its manifest leaves out.</source>
-        <translation>选择一个对象，查看其清单省略了什么。</translation>
-    </message>
-    <message>
-        <source>No object is selected</source>
-        <translation>未选择对象</translation>
-    </message>
-    <message>
-        <source>Open a kind, and select one of its objects.</source>
-        <translation>展开一个类型，并选择其中的一个对象。</translation>
     </message>
     <message>
         <source>not in the file</source>
@@ -23415,16 +23516,28 @@ Not available: %2</source>
         <translation>文件为空</translation>
     </message>
     <message>
-        <source>Tick the objects that you want to restore.</source>
+        <source>Select an object to see which fields its manifest omits.</source>
+        <translation>选择一个对象，查看其清单省略了什么。</translation>
+    </message>
+    <message>
+        <source>No object selected</source>
+        <translation>未选择对象</translation>
+    </message>
+    <message>
+        <source>Expand a kind and select an object.</source>
+        <translation>展开一个类型，并选择其中的一个对象。</translation>
+    </message>
+    <message>
+        <source>Check the objects to restore.</source>
         <translation>请勾选要恢复的对象。</translation>
     </message>
     <message>
-        <source>Choose a File…</source>
-        <translation>选择文件…</translation>
+        <source>Omitted: %1.</source>
+        <translation>已省略：%1。</translation>
     </message>
     <message>
-        <source>Left out: %1.</source>
-        <translation>已省略：%1。</translation>
+        <source>Choose File…</source>
+        <translation>选择文件…</translation>
     </message>
 </context>
 <context>
@@ -23452,10 +23565,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Nothing is written to a cluster. Save the file, then apply it twice. kubectl finds a newly defined kind only the second time:</source>
-        <translation>不会向集群写入任何内容。请保存文件，然后应用两次。kubectl 第二次才能找到新定义的类型：</translation>
-    </message>
-    <message>
         <source>Nothing is written to a cluster. Save the file, then apply it:</source>
         <translation>不会向集群写入任何内容。请保存文件，然后应用它：</translation>
     </message>
@@ -23464,10 +23573,6 @@ Not available: %2</source>
         <translation>
             <numerusform>任何拿到该文件的人都能读取其中的 %Ln 个 Secret。</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>No object is ticked.</source>
-        <translation>未勾选任何对象。</translation>
     </message>
     <message>
         <source>Save Manifests</source>
@@ -23504,6 +23609,14 @@ Not available: %2</source>
             <numerusform>已将 %Ln 个对象保存到 %1。%2</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Save the file, then apply it twice, because kubectl finds a new CRD only on the second run:</source>
+        <translation>请保存文件并应用两次，因为 kubectl 第二次才能找到新的 CRD：</translation>
+    </message>
+    <message>
+        <source>No object is checked.</source>
+        <translation>未勾选任何对象。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ManifestView</name>
@@ -23512,16 +23625,16 @@ Not available: %2</source>
         <translation>文件预览</translation>
     </message>
     <message>
-        <source>The dots are masks, not the values of the Secrets.</source>
-        <translation>这些圆点是掩码，不是 Secret 的值。</translation>
-    </message>
-    <message>
         <source>&amp;Copy</source>
         <translation>复制(&amp;C)</translation>
     </message>
     <message>
         <source>Select &amp;All</source>
         <translation>全选(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Secret values are masked.</source>
+        <translation>Secret 的值已遮盖。</translation>
     </message>
 </context>
 <context>
@@ -23558,19 +23671,19 @@ Not available: %2</source>
         <translation>成员 %1 将读取其整个数据库并以快照形式发送：%2。</translation>
     </message>
     <message>
-        <source>The member %1 reads its whole database and sends it as a snapshot. It does not say how large that is.</source>
+        <source>The member %1 reads its whole database and sends it as a snapshot of unknown size.</source>
         <translation>成员 %1 将读取其整个数据库并以快照形式发送，但未告知其大小。</translation>
     </message>
     <message>
-        <source>That loads its disk and the network, and its file can grow faster meanwhile. Where authentication is enabled, it needs the role root.</source>
+        <source>This loads its disk and the network, and its DB size can grow faster meanwhile. With authentication enabled, it requires the root role.</source>
         <translation>这会增加其磁盘和网络的负载，期间其文件可能增长得更快。启用认证时需要 root 角色。</translation>
     </message>
     <message>
-        <source>Looking for free space…</source>
+        <source>Checking free space…</source>
         <translation>正在检查可用空间…</translation>
     </message>
     <message>
-        <source>The snapshot is kept in %1, where %2 are free, in a file that has no name. It holds every value, secrets too. It is gone with the next estimate, or when this tab closes.</source>
+        <source>The snapshot is stored as an unnamed temporary file in %1 (%2 free). It contains every value, including secrets, and is deleted with the next estimate or when this tab closes.</source>
         <translation>快照以无名文件的形式保存在 %1（可用 %2）。其中包含所有值，也包括机密。下次估算或关闭此标签页时，它即消失。</translation>
     </message>
 </context>
@@ -23591,28 +23704,8 @@ Not available: %2</source>
         <translation>在内存中应用</translation>
     </message>
     <message>
-        <source>Chooses which requests of the log this tab shows on top of the database. The files do not change.</source>
-        <translation>选择此标签页在数据库之上显示日志中的哪些请求。文件不会改变。</translation>
-    </message>
-    <message>
         <source>%1: %2 at r %3</source>
         <translation>%1：r %3 时有 %2</translation>
-    </message>
-    <message>
-        <source>The database alone</source>
-        <translation>仅数据库</translation>
-    </message>
-    <message numerus="yes">
-        <source>With %Ln agreed request(s)</source>
-        <translation>
-            <numerusform>加上 %Ln 个已达成共识的请求</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Also with %Ln request(s) not known to be agreed</source>
-        <translation>
-            <numerusform>再加上 %Ln 个不确定是否达成共识的请求</numerusform>
-        </translation>
     </message>
     <message>
         <source>The entries after %1 cannot be applied</source>
@@ -23621,6 +23714,26 @@ Not available: %2</source>
     <message>
         <source>%1, counting uncertain keys</source>
         <translation>%1，含不确定的键</translation>
+    </message>
+    <message>
+        <source>Selects which WAL requests this tab applies on top of the database. The files do not change.</source>
+        <translation>选择此标签页在数据库之上应用哪些 WAL 请求。文件不会改变。</translation>
+    </message>
+    <message>
+        <source>Database only</source>
+        <translation>仅数据库</translation>
+    </message>
+    <message numerus="yes">
+        <source>With %Ln committed request(s)</source>
+        <translation>
+            <numerusform>加上 %Ln 个已提交的请求</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Also with %Ln possibly uncommitted request(s)</source>
+        <translation>
+            <numerusform>再加上 %Ln 个可能未提交的请求</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -23634,27 +23747,19 @@ Not available: %2</source>
         <translation>请求</translation>
     </message>
     <message>
-        <source>More about this data directory</source>
-        <translation>有关此数据目录的更多内容</translation>
+        <source>More data directory actions</source>
+        <translation>更多数据目录操作</translation>
     </message>
     <message>
-        <source>What to Do</source>
-        <translation>如何处理</translation>
+        <source>How to Fix</source>
+        <translation>如何修复</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::MemberPage</name>
     <message>
-        <source>Figure</source>
-        <translation>指标</translation>
-    </message>
-    <message>
         <source>Value</source>
         <translation>值</translation>
-    </message>
-    <message>
-        <source>Figures</source>
-        <translation>指标</translation>
     </message>
     <message>
         <source>Member</source>
@@ -23677,11 +23782,19 @@ Not available: %2</source>
         <translation>请用此命令和空的数据目录启动该成员，并加上与其他成员相同的 TLS 和配额选项。</translation>
     </message>
     <message>
-        <source>Copy the Command</source>
+        <source>Metric</source>
+        <translation>指标</translation>
+    </message>
+    <message>
+        <source>Metrics</source>
+        <translation>指标</translation>
+    </message>
+    <message>
+        <source>Copy Command</source>
         <translation>复制命令</translation>
     </message>
     <message>
-        <source>Statistics of the v2 API</source>
+        <source>v2 API statistics</source>
         <translation>v2 API 统计信息</translation>
     </message>
 </context>
@@ -23696,20 +23809,8 @@ Not available: %2</source>
         <translation>添加</translation>
     </message>
     <message>
-        <source>Promote %1 to a voter in %2?</source>
-        <translation>在 %2 中将 %1 提升为投票成员？</translation>
-    </message>
-    <message>
         <source>Promote</source>
         <translation>提升</translation>
-    </message>
-    <message>
-        <source>Change the peer addresses of %1 in %2</source>
-        <translation>修改 %2 中 %1 的对等地址</translation>
-    </message>
-    <message>
-        <source>Change</source>
-        <translation>修改</translation>
     </message>
     <message>
         <source>Remove %1 from %2?</source>
@@ -23740,40 +23841,12 @@ Not available: %2</source>
         <translation>etcd-4</translation>
     </message>
     <message>
-        <source>Client &amp;address</source>
-        <translation>客户端地址(&amp;A)</translation>
-    </message>
-    <message>
         <source>the same host, port 2379</source>
         <translation>同一主机，端口 2379</translation>
     </message>
     <message>
-        <source>As a &amp;learner first</source>
-        <translation>先作为 &amp;Learner 加入</translation>
-    </message>
-    <message>
         <source>&amp;New leader</source>
         <translation>新 Leader(&amp;N)</translation>
-    </message>
-    <message>
-        <source>A learner gets all data but does not vote, so a mistake does no harm. Start it, then promote it.</source>
-        <translation>Learner 会同步全部数据但不投票，因此出错也无妨。先启动它，再提升。</translation>
-    </message>
-    <message>
-        <source>The new member counts for the quorum at once, although it does not run yet.</source>
-        <translation>新成员虽然尚未运行，但会立即计入法定人数。</translation>
-    </message>
-    <message>
-        <source>It has %1 % of the leader&apos;s log. The cluster promotes it from 90 %.</source>
-        <translation>它已同步 Leader 日志的 %1%。达到 90% 后集群才允许提升。</translation>
-    </message>
-    <message>
-        <source>Its progress is not known here. The cluster promotes it if it has 90 % of the leader&apos;s log.</source>
-        <translation>此处无法得知其进度。它同步到 Leader 日志的 90% 后，集群才允许提升。</translation>
-    </message>
-    <message>
-        <source>The other members use the new addresses at once. The member itself has to listen there.</source>
-        <translation>其他成员会立即使用新地址。该成员自身必须监听这些地址。</translation>
     </message>
     <message>
         <source>The member stops and cannot come back with its data. It is the leader, so writes wait for an election. Better move the leader first.</source>
@@ -23784,14 +23857,6 @@ Not available: %2</source>
         <translation>该成员将停止，且无法带着原有数据重新加入。</translation>
     </message>
     <message>
-        <source>%1 hands over. Writes wait for a moment, and all leases get their full time again.</source>
-        <translation>%1 将交出 Leader 身份。写入会短暂等待，所有租约的剩余时间都会重置为完整时长。</translation>
-    </message>
-    <message>
-        <source>The request goes to the leader at %1, with the login of this tab if it has one.</source>
-        <translation>请求将发往位于 %1 的 Leader，并带上本标签页的登录信息（如有）。</translation>
-    </message>
-    <message>
         <source>This tab has no other endpoint, so it loses its connection.</source>
         <translation>本标签页没有其他端点，连接将会断开。</translation>
     </message>
@@ -23800,24 +23865,8 @@ Not available: %2</source>
         <translation>当前：%1</translation>
     </message>
     <message>
-        <source>If it cannot be reached there: %1</source>
-        <translation>如果新地址不可达：%1</translation>
-    </message>
-    <message>
         <source>Afterwards: %1</source>
         <translation>之后：%1</translation>
-    </message>
-    <message>
-        <source>The v2 API lists learners like voters, so these numbers may be wrong. Changing the address of a learner can make it a voter.</source>
-        <translation>v2 API 会把 Learner 列为投票成员，因此这些数字可能有误。修改 Learner 的地址可能使其变为投票成员。</translation>
-    </message>
-    <message>
-        <source>Enter a peer address.</source>
-        <translation>请输入对等地址。</translation>
-    </message>
-    <message>
-        <source>%1 already has the address %2.</source>
-        <translation>%1 已在使用地址 %2。</translation>
     </message>
     <message>
         <source>Another member has this name.</source>
@@ -23828,44 +23877,108 @@ Not available: %2</source>
         <translation>此成员已不在集群中。</translation>
     </message>
     <message>
-        <source>Before etcd 3.5.31 and 3.6.12, this would turn the learner into a voter. Remove the learner, and add it again with the new address.</source>
-        <translation>在 etcd 3.5.31 和 3.6.12 之前，这会把 Learner 变为投票成员。请移除该 Learner，再用新地址重新添加。</translation>
-    </message>
-    <message>
-        <source>The last voter cannot be removed.</source>
-        <translation>不能移除最后一个投票成员。</translation>
-    </message>
-    <message>
-        <source>%1 does not run.</source>
-        <translation>%1 未在运行。</translation>
-    </message>
-    <message>
-        <source>It is a voter already.</source>
-        <translation>它已经是投票成员。</translation>
-    </message>
-    <message>
         <source>It has not caught up yet.</source>
         <translation>它尚未追上进度。</translation>
     </message>
     <message>
-        <source>It is the leader already.</source>
-        <translation>它已经是 Leader。</translation>
+        <source>Promote %1 to a voting member of %2?</source>
+        <translation>在 %2 中将 %1 提升为投票成员？</translation>
     </message>
     <message>
-        <source>Only the leader can hand over, and it cannot be reached from here.</source>
-        <translation>只有 Leader 才能发起转移，但本机无法访问它。</translation>
+        <source>Update the peer URLs of %1 in %2</source>
+        <translation>更新 %2 中 %1 的 Peer URL</translation>
     </message>
     <message>
-        <source>&amp;Peer addresses</source>
-        <translation>Peer 地址(&amp;P)</translation>
+        <source>Update</source>
+        <translation>更新</translation>
     </message>
     <message>
-        <source>This can cost the cluster its quorum. Without a quorum, the change cannot be undone.</source>
+        <source>&amp;Peer URLs</source>
+        <translation>Peer URL(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Client URL</source>
+        <translation>客户端 URL(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Add as &amp;learner</source>
+        <translation>添加为 &amp;Learner</translation>
+    </message>
+    <message>
+        <source>A learner replicates all data but does not affect quorum. Start it, then promote it.</source>
+        <translation>Learner 会复制全部数据，但不影响法定人数。先启动它，再提升。</translation>
+    </message>
+    <message>
+        <source>The new member counts toward quorum immediately, before it has started.</source>
+        <translation>新成员虽然尚未运行，但会立即计入法定人数。</translation>
+    </message>
+    <message>
+        <source>It has replicated %1 % of the leader&apos;s Raft log. Promotion requires 90 %.</source>
+        <translation>它已同步 Leader 日志的 %1%。达到 90% 后集群才允许提升。</translation>
+    </message>
+    <message>
+        <source>Its progress is unknown. Promotion requires 90 % of the leader&apos;s Raft log.</source>
+        <translation>此处无法得知其进度。它同步到 Leader 日志的 90% 后，集群才允许提升。</translation>
+    </message>
+    <message>
+        <source>The other members use the new URLs immediately. The member must listen on them.</source>
+        <translation>其他成员会立即使用新地址。该成员自身必须监听这些地址。</translation>
+    </message>
+    <message>
+        <source>%1 transfers leadership. Writes pause briefly, and all leases are reset to their full TTL.</source>
+        <translation>%1 将交出 Leader 身份。写入会短暂等待，所有租约的剩余时间都会重置为完整时长。</translation>
+    </message>
+    <message>
+        <source>The request goes to the leader at %1, with this tab&apos;s credentials, if any.</source>
+        <translation>请求将发往位于 %1 的 Leader，并带上本标签页的登录信息（如有）。</translation>
+    </message>
+    <message>
+        <source>If it is unreachable there: %1</source>
+        <translation>如果新地址不可达：%1</translation>
+    </message>
+    <message>
+        <source>The v2 API lists learners as voting members, so these numbers may be wrong. Updating a learner&apos;s URL can promote it.</source>
+        <translation>v2 API 会把 Learner 列为投票成员，因此这些数字可能有误。修改 Learner 的地址可能使其变为投票成员。</translation>
+    </message>
+    <message>
+        <source>The cluster can lose quorum. Without quorum, the change cannot be undone.</source>
         <translation>这可能使集群失去法定人数。没有法定人数，此变更将无法撤销。</translation>
     </message>
     <message>
-        <source>An address has a scheme, a host and a port, and nothing else: https://10.0.0.6:2380. Separate several with commas.</source>
-        <translation>地址只包含协议、主机和端口：https://10.0.0.6:2380。多个地址用逗号分隔。</translation>
+        <source>Enter a peer URL.</source>
+        <translation>请输入 Peer URL。</translation>
+    </message>
+    <message>
+        <source>Enter URLs with only a scheme, host and port, separated by commas: https://10.0.0.6:2380</source>
+        <translation>请输入只含协议、主机和端口的 URL，用逗号分隔：https://10.0.0.6:2380</translation>
+    </message>
+    <message>
+        <source>%1 already uses %2.</source>
+        <translation>%1 已在使用地址 %2。</translation>
+    </message>
+    <message>
+        <source>Before etcd 3.5.31 and 3.6.12, this would promote the learner. Remove the learner, and add it again with the new URL.</source>
+        <translation>在 etcd 3.5.31 和 3.6.12 之前，这会把 Learner 变为投票成员。请移除该 Learner，再用新地址重新添加。</translation>
+    </message>
+    <message>
+        <source>The last voting member cannot be removed.</source>
+        <translation>不能移除最后一个投票成员。</translation>
+    </message>
+    <message>
+        <source>%1 is down.</source>
+        <translation>%1 未在运行。</translation>
+    </message>
+    <message>
+        <source>It is already a voting member.</source>
+        <translation>它已经是投票成员。</translation>
+    </message>
+    <message>
+        <source>It is already the leader.</source>
+        <translation>它已经是 Leader。</translation>
+    </message>
+    <message>
+        <source>Only the leader can transfer leadership, and it is unreachable from here.</source>
+        <translation>只有 Leader 才能发起转移，但本机无法访问它。</translation>
     </message>
 </context>
 <context>
@@ -23889,6 +24002,16 @@ Not available: %2</source>
     <message>
         <source>Information: %1</source>
         <translation>提示：%1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <translation>
+            <numerusform>还有 %Ln 项</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Show the next message</source>
+        <translation>显示下一条消息</translation>
     </message>
 </context>
 <context>
@@ -23927,24 +24050,8 @@ Not available: %2</source>
         <translation>当时集群处于 %1。</translation>
     </message>
     <message>
-        <source>The cluster was between %1 and %2 then. etcd keeps no times, so this is as exact as this tab has seen it.</source>
-        <translation>当时集群处于 %1 与 %2 之间。etcd 不保存时间，此标签页只能观察到这个精度。</translation>
-    </message>
-    <message>
         <source>No event is selected</source>
         <translation>未选择事件</translation>
-    </message>
-    <message>
-        <source>Select an event, or click a time in the charts. Drag to look closer, and press Esc to go back.</source>
-        <translation>请选择一个事件，或在图表中点击一个时间。拖动可放大，按 Esc 返回。</translation>
-    </message>
-    <message>
-        <source>With a log of etcd for this span, the clients that sent slow requests are ranked here.</source>
-        <translation>添加此时间范围的 etcd 日志后，这里会列出发送慢请求的客户端排名。</translation>
-    </message>
-    <message>
-        <source>Slow requests of the whole span</source>
-        <translation>整个时间范围的慢请求</translation>
     </message>
     <message>
         <source>began %1</source>
@@ -23963,8 +24070,24 @@ Not available: %2</source>
         <translation>结束于 %1</translation>
     </message>
     <message>
-        <source>Select an event to see more about it.</source>
+        <source>The cluster was between %1 and %2 then. etcd stores no timestamps, so this range is what this tab observed.</source>
+        <translation>当时集群处于 %1 与 %2 之间。etcd 不保存时间，此标签页只能观察到这个精度。</translation>
+    </message>
+    <message>
+        <source>Select an event, or click a time in the charts. Drag to zoom in, and press Esc to zoom out.</source>
+        <translation>请选择一个事件，或在图表中点击一个时间。拖动可放大，按 Esc 返回。</translation>
+    </message>
+    <message>
+        <source>Select an event to see its details.</source>
         <translation>选择一个事件以查看详情。</translation>
+    </message>
+    <message>
+        <source>Add an etcd log for this time range to see which clients sent slow requests.</source>
+        <translation>添加此时间范围的 etcd 日志后，这里会列出发送慢请求的客户端排名。</translation>
+    </message>
+    <message>
+        <source>Slow requests in this time range</source>
+        <translation>整个时间范围的慢请求</translation>
     </message>
 </context>
 <context>
@@ -24021,10 +24144,6 @@ Not available: %2</source>
         <translation>仍在 %1 中</translation>
     </message>
     <message>
-        <source>is being deleted in %1</source>
-        <translation>正在 %1 中被删除</translation>
-    </message>
-    <message>
         <source>no longer in %1</source>
         <translation>已不在 %1 中</translation>
     </message>
@@ -24040,32 +24159,16 @@ Not available: %2</source>
         <source>Enter the revision as a number or a time, or leave it empty for the latest.</source>
         <translation>请以数字或时间输入修订版本，或留空以使用最新版本。</translation>
     </message>
+    <message>
+        <source>terminating in %1</source>
+        <translation>正在 %1 中被删除</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NamespacePage</name>
     <message>
-        <source>The copy has masks in place of the values of Secrets. Save the file to get the values.</source>
-        <translation>复制的内容以掩码代替了 Secret 的值。保存文件才能得到这些值。</translation>
-    </message>
-    <message>
-        <source>%1 was already being deleted then, so some of its objects may be missing. An older revision or snapshot may have more.</source>
-        <translation>%1 当时已在删除中，因此可能缺少部分对象。更早的修订版本或快照中可能更全。</translation>
-    </message>
-    <message>
-        <source>Go Back Further</source>
-        <translation>再往前回溯</translation>
-    </message>
-    <message>
-        <source>It is not known which objects %1 still has. %2</source>
-        <translation>无法得知 %1 还有哪些对象。%2</translation>
-    </message>
-    <message>
         <source>Stop</source>
         <translation>停止</translation>
-    </message>
-    <message>
-        <source>Read Again</source>
-        <translation>重新读取</translation>
     </message>
     <message>
         <source>Open Snapshot…</source>
@@ -24094,14 +24197,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>You have stopped the reading</source>
-        <translation>你已停止读取</translation>
-    </message>
-    <message>
-        <source>There is no namespace %1 here</source>
-        <translation>此处没有命名空间 %1</translation>
-    </message>
-    <message>
         <source>Choose a revision or a snapshot from before its deletion.</source>
         <translation>请选择删除之前的修订版本或快照。</translation>
     </message>
@@ -24116,24 +24211,12 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Its objects become a file of manifests that kubectl applies.</source>
-        <translation>其中的对象会生成一个可由 kubectl 应用的清单文件。</translation>
-    </message>
-    <message>
         <source>Revision %1 does not exist yet</source>
         <translation>修订版本 %1 尚不存在</translation>
     </message>
     <message>
-        <source>The newest is %1.</source>
-        <translation>最新的是 %1。</translation>
-    </message>
-    <message>
         <source>Revision %1 has been compacted</source>
         <translation>修订版本 %1 已被压缩</translation>
-    </message>
-    <message>
-        <source>The oldest that is left is %1. Anything older needs a snapshot.</source>
-        <translation>现存最早的是 %1。更早的内容需要快照。</translation>
     </message>
     <message>
         <source>The history has been compacted</source>
@@ -24148,8 +24231,48 @@ Not available: %2</source>
         <translation>打开快照</translation>
     </message>
     <message>
-        <source>%1 is being deleted, so some of its objects may be missing. An older revision or snapshot may have more.</source>
-        <translation>%1 正在被删除，因此部分对象可能已缺失。更早的修订版本或快照中可能有更多对象。</translation>
+        <source>Secret values were copied masked. Save the file to get them.</source>
+        <translation>复制的内容中 Secret 的值已遮盖。保存文件才能得到这些值。</translation>
+    </message>
+    <message>
+        <source>%1 is being deleted, so objects may be missing. Try an older revision or snapshot.</source>
+        <translation>%1 正在被删除，可能缺少部分对象。请尝试更早的修订版本或快照。</translation>
+    </message>
+    <message>
+        <source>%1 was already being deleted, so objects may be missing. Try an older revision or snapshot.</source>
+        <translation>%1 当时已在删除中，可能缺少部分对象。请尝试更早的修订版本或快照。</translation>
+    </message>
+    <message>
+        <source>Use Older Revision</source>
+        <translation>使用更早的修订版本</translation>
+    </message>
+    <message>
+        <source>The current objects in %1 could not be checked. %2</source>
+        <translation>无法检查 %1 中的当前对象。%2</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>重新加载</translation>
+    </message>
+    <message>
+        <source>Loading stopped</source>
+        <translation>加载已停止</translation>
+    </message>
+    <message>
+        <source>Namespace %1 not found</source>
+        <translation>未找到命名空间 %1</translation>
+    </message>
+    <message>
+        <source>Its objects are saved as manifests for kubectl apply.</source>
+        <translation>其中的对象会保存为供 kubectl apply 使用的清单。</translation>
+    </message>
+    <message>
+        <source>The latest is %1.</source>
+        <translation>最新的是 %1。</translation>
+    </message>
+    <message>
+        <source>The oldest available revision is %1. Anything older needs a snapshot.</source>
+        <translation>现存最早的是 %1。更早的内容需要快照。</translation>
     </message>
 </context>
 <context>
@@ -24203,24 +24326,12 @@ Not available: %2</source>
         <translation>JSON 网关</translation>
     </message>
     <message>
-        <source>As in File &gt; Settings</source>
-        <translation>同“文件 &gt; 设置”</translation>
-    </message>
-    <message>
         <source>None</source>
         <translation>无</translation>
     </message>
     <message>
         <source>HTTP</source>
         <translation>HTTP</translation>
-    </message>
-    <message>
-        <source>SOCKS 5</source>
-        <translation>SOCKS 5</translation>
-    </message>
-    <message>
-        <source>Saved, or asked when needed</source>
-        <translation>已保存，或在需要时询问</translation>
     </message>
     <message>
         <source>&amp;Transport:</source>
@@ -24266,6 +24377,18 @@ Not available: %2</source>
         <source>Speeds up a slow link, but costs CPU time on the server.</source>
         <translation>可加快慢速链路，但会占用服务器的 CPU 时间。</translation>
     </message>
+    <message>
+        <source>Default (from Settings)</source>
+        <translation>默认（使用全局设置）</translation>
+    </message>
+    <message>
+        <source>SOCKS5</source>
+        <translation>SOCKS5</translation>
+    </message>
+    <message>
+        <source>Saved, or prompt when needed</source>
+        <translation>已保存，或在需要时询问</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NewKeyPage</name>
@@ -24310,10 +24433,6 @@ Not available: %2</source>
         <translation>租约</translation>
     </message>
     <message>
-        <source>instead of a TTL: the ID of an existing lease</source>
-        <translation>代替 TTL：现有租约的 ID</translation>
-    </message>
-    <message>
         <source>Lease ID as shown by etcdctl (hexadecimal). The key is deleted when the lease expires.</source>
         <translation>etcdctl 显示的租约 ID（十六进制）。租约过期时此键将被删除。</translation>
     </message>
@@ -24328,10 +24447,6 @@ Not available: %2</source>
     <message>
         <source>&amp;TTL:</source>
         <translation>&amp;TTL：</translation>
-    </message>
-    <message>
-        <source>&amp;Lease:</source>
-        <translation>租约(&amp;L)：</translation>
     </message>
     <message>
         <source>New directory</source>
@@ -24350,45 +24465,17 @@ Not available: %2</source>
         <translation>目录(&amp;D)：</translation>
     </message>
     <message>
-        <source>Use That Name</source>
-        <translation>使用该名称</translation>
-    </message>
-    <message>
-        <source>Enter a TTL or a lease, not both. A TTL makes a new lease.</source>
-        <translation>TTL 和租约只能填一个。填写 TTL 会创建新租约。</translation>
-    </message>
-    <message>
         <source>Key to create: %1</source>
         <comment>other bytes than what was typed</comment>
         <translation>将创建的键：%1</translation>
-    </message>
-    <message>
-        <source>A change of this key is staged already. Your text is kept.</source>
-        <translation>此键已有暂存的变更。你的文本仍保留。</translation>
-    </message>
-    <message>
-        <source>This key already exists, at %1. Nothing was written. Your text is kept.</source>
-        <translation>此键已存在（%1）。未写入任何内容，你的文本仍保留。</translation>
     </message>
     <message>
         <source>A key with this name already exists.</source>
         <translation>已存在同名的键。</translation>
     </message>
     <message>
-        <source>Somebody else created and deleted this key. Nothing was written. Your text is kept.</source>
-        <translation>他人创建又删除了此键。未写入任何内容，你的文本仍保留。</translation>
-    </message>
-    <message>
         <source>Open Existing Key</source>
         <translation>打开现有的键</translation>
-    </message>
-    <message>
-        <source>Nothing was written. The lease %1 does not exist. For a key that expires, enter a TTL instead.</source>
-        <translation>未写入任何内容。租约 %1 不存在。要创建会过期的键，请改填 TTL。</translation>
-    </message>
-    <message>
-        <source>Nothing was written. This user may not read the key, so its value cannot be checked first. Writing without checking overwrites any existing value.</source>
-        <translation>未写入任何内容。此用户无权读取该键，因此无法先检查其值。不经检查写入会覆盖已有的值。</translation>
     </message>
     <message>
         <source>Write Without Checking</source>
@@ -24397,18 +24484,6 @@ Not available: %2</source>
     <message>
         <source>The cluster did not answer, so the value may or may not be saved. This user may not read the key to check.</source>
         <translation>集群未响应，值可能已保存，也可能没有。此用户无权读取该键，无法核实。</translation>
-    </message>
-    <message>
-        <source>The cluster did not answer, so the key may exist now. Trying again is safe: an existing key is never overwritten.</source>
-        <translation>集群未响应，此键可能已经创建。重试是安全的：绝不会覆盖已有的键。</translation>
-    </message>
-    <message>
-        <source>The cluster did not answer. No key with this value exists yet, but trying again may create two.</source>
-        <translation>集群未响应。目前还没有含此值的键，但重试可能会创建出两个。</translation>
-    </message>
-    <message>
-        <source>The cluster did not answer, but “%1” now has this value and is probably yours. Trying again creates another key.</source>
-        <translation>集群未响应，但“%1”现在是这个值，很可能就是你创建的。重试会再创建一个键。</translation>
     </message>
     <message>
         <source>Open Key</source>
@@ -24423,10 +24498,6 @@ Not available: %2</source>
         <translation>新键“%1”尚未创建。</translation>
     </message>
     <message>
-        <source>You began this key earlier and have not created it. Name it “%1” instead?</source>
-        <translation>你之前开始编写此键，但尚未创建。要改名为“%1”吗？</translation>
-    </message>
-    <message>
         <source>You discarded the new key “%1”.</source>
         <translation>您已丢弃新键“%1”。</translation>
     </message>
@@ -24438,21 +24509,61 @@ Not available: %2</source>
         <source>Create Anyway</source>
         <translation>仍然创建</translation>
     </message>
+    <message>
+        <source>Lease ID</source>
+        <translation>租约 ID</translation>
+    </message>
+    <message>
+        <source>or &amp;lease:</source>
+        <translation>或租约(&amp;L)：</translation>
+    </message>
+    <message>
+        <source>You have an unfinished new key. Rename it to “%1”?</source>
+        <translation>你有一个未完成的新键。要改名为“%1”吗？</translation>
+    </message>
+    <message>
+        <source>Use This Name</source>
+        <translation>使用该名称</translation>
+    </message>
+    <message>
+        <source>Enter a TTL or a lease, not both. A TTL grants a new lease.</source>
+        <translation>TTL 和租约只能填一个。填写 TTL 会创建新租约。</translation>
+    </message>
+    <message>
+        <source>This key already has a staged change. Your text is kept.</source>
+        <translation>此键已有暂存的变更。你的文本仍保留。</translation>
+    </message>
+    <message>
+        <source>Nothing was written: this key already exists, at %1. Your text is kept.</source>
+        <translation>此键已存在（%1）。未写入任何内容，你的文本仍保留。</translation>
+    </message>
+    <message>
+        <source>Nothing was written: another client created and deleted this key. Your text is kept.</source>
+        <translation>未写入：其他客户端创建又删除了此键。你的文本仍保留。</translation>
+    </message>
+    <message>
+        <source>Nothing was written: lease %1 does not exist. Enter a TTL instead.</source>
+        <translation>未写入：租约 %1 不存在。请改填 TTL。</translation>
+    </message>
+    <message>
+        <source>Nothing was written: this user may not read the key. Writing without checking overwrites any existing value.</source>
+        <translation>未写入：此用户无权读取该键。不经检查写入会覆盖已有的值。</translation>
+    </message>
+    <message>
+        <source>The cluster did not answer, so the key may exist now. Retrying is safe: an existing key is never overwritten.</source>
+        <translation>集群未响应，此键可能已经创建。重试是安全的：绝不会覆盖已有的键。</translation>
+    </message>
+    <message>
+        <source>The cluster did not answer. No key with this value exists yet, but a retry may create two.</source>
+        <translation>集群未响应。目前还没有含此值的键，但重试可能会创建出两个。</translation>
+    </message>
+    <message>
+        <source>The cluster did not answer, but “%1” now has this value and is probably yours. A retry creates another key.</source>
+        <translation>集群未响应，但“%1”现在是这个值，很可能就是你创建的。重试会再创建一个键。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::NoKeysNotice</name>
-    <message>
-        <source>Loading the keys…</source>
-        <translation>正在加载键…</translation>
-    </message>
-    <message>
-        <source>The keys could not be loaded yet</source>
-        <translation>暂时无法加载键</translation>
-    </message>
-    <message>
-        <source>Try Again</source>
-        <translation>重试</translation>
-    </message>
     <message>
         <source>No keys loaded</source>
         <translation>未加载任何键</translation>
@@ -24476,10 +24587,6 @@ Not available: %2</source>
     <message>
         <source>Sign In…</source>
         <translation>登录…</translation>
-    </message>
-    <message>
-        <source>The keys cannot be loaded</source>
-        <translation>无法加载键</translation>
     </message>
     <message>
         <source>No keys</source>
@@ -24528,16 +24635,32 @@ Not available: %2</source>
         <translation>只搜索了 %1。</translation>
     </message>
     <message>
-        <source>Search the Server</source>
-        <translation>在服务器上搜索</translation>
-    </message>
-    <message>
         <source>Search in Values</source>
         <translation>在值中搜索</translation>
     </message>
     <message>
         <source>Clear Search</source>
         <translation>清除搜索</translation>
+    </message>
+    <message>
+        <source>Loading keys…</source>
+        <translation>正在加载键…</translation>
+    </message>
+    <message>
+        <source>Keys not loaded yet</source>
+        <translation>键尚未加载</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Cannot load keys</source>
+        <translation>无法加载键</translation>
+    </message>
+    <message>
+        <source>Search Server</source>
+        <translation>在服务器上搜索</translation>
     </message>
 </context>
 <context>
@@ -24548,7 +24671,7 @@ Not available: %2</source>
         <translation>%1：%2</translation>
     </message>
     <message numerus="yes">
-        <source>%1, and %Ln earlier event(s)</source>
+        <source>%1 and %Ln earlier event(s)</source>
         <translation>
             <numerusform>%1，此前还有 %Ln 个事件</numerusform>
         </translation>
@@ -24567,20 +24690,12 @@ Not available: %2</source>
         <translation>最多传输 %1。</translation>
     </message>
     <message>
-        <source>Nothing is changed, but the member has more to do meanwhile. Checking a snapshot spares it.</source>
-        <translation>不会修改任何内容，但期间成员的负载会增加。改为检查快照可以避免这一点。</translation>
-    </message>
-    <message>
         <source>Check Objects</source>
         <translation>检查对象</translation>
     </message>
     <message>
         <source>The check reads every object in the cluster</source>
         <translation>检查会读取集群中的每个对象</translation>
-    </message>
-    <message>
-        <source>Start the Check</source>
-        <translation>开始检查</translation>
     </message>
     <message>
         <source>Checking objects…</source>
@@ -24598,14 +24713,6 @@ Not available: %2</source>
         <source>Read %1 so far</source>
         <comment>37,412 keys</comment>
         <translation>目前已读取 %1</translation>
-    </message>
-    <message>
-        <source>The check has failed</source>
-        <translation>检查失败</translation>
-    </message>
-    <message>
-        <source>The check was stopped</source>
-        <translation>检查已停止</translation>
     </message>
     <message numerus="yes">
         <source>%1 problem(s) found</source>
@@ -24634,24 +24741,12 @@ Not available: %2</source>
         <translation>没有对象会破坏或阻塞 API 服务器，也没有对象被加密。</translation>
     </message>
     <message>
-        <source>Nothing is known about the objects that were not checked.</source>
-        <translation>未检查的对象情况未知。</translation>
-    </message>
-    <message>
         <source>Check Objects: %1</source>
         <translation>检查对象：%1</translation>
     </message>
     <message>
         <source>The connection was closed.</source>
         <translation>连接已关闭。</translation>
-    </message>
-    <message>
-        <source>The remaining objects were not checked, and the counts are too low.</source>
-        <translation>其余对象未被检查，计数偏低。</translation>
-    </message>
-    <message>
-        <source>Not checked: keys that this user may not read, or that the connection leaves out. They begin at %1.</source>
-        <translation>未检查：此用户无权读取或被连接排除的键。它们从 %1 开始。</translation>
     </message>
     <message>
         <source>Not checked without their EncryptionConfiguration: %1.</source>
@@ -24666,16 +24761,44 @@ Not available: %2</source>
         <translation>因过大或嵌套过深而未检查：%1。</translation>
     </message>
     <message>
-        <source>Choose a File…</source>
+        <source>Checked %1 at revision %2, below %3</source>
+        <translation>已在修订版本 %2 检查 %3 下的 %1</translation>
+    </message>
+    <message>
+        <source>Nothing is changed, but it adds load to the member. To avoid that, check a snapshot.</source>
+        <translation>不会修改任何内容，但期间成员的负载会增加。改为检查快照可以避免这一点。</translation>
+    </message>
+    <message>
+        <source>Start Check</source>
+        <translation>开始检查</translation>
+    </message>
+    <message>
+        <source>Check failed</source>
+        <translation>检查失败</translation>
+    </message>
+    <message>
+        <source>Check stopped</source>
+        <translation>检查已停止</translation>
+    </message>
+    <message>
+        <source>Unchecked objects may have problems.</source>
+        <translation>未检查的对象可能存在问题。</translation>
+    </message>
+    <message>
+        <source>The remaining objects were not checked, so the counts are incomplete.</source>
+        <translation>其余对象未被检查，因此计数不完整。</translation>
+    </message>
+    <message>
+        <source>Not checked: keys from %1 that this user cannot read or the connection excludes.</source>
+        <translation>未检查：从 %1 起此用户无权读取或被连接排除的键。</translation>
+    </message>
+    <message>
+        <source>Choose File…</source>
         <translation>选择文件…</translation>
     </message>
     <message>
-        <source>The Namespaces could not be read here, so objects in a namespace that is gone were not looked for.</source>
-        <translation>这里无法读取命名空间，因此没有查找位于已消失命名空间中的对象。</translation>
-    </message>
-    <message>
-        <source>Checked %1 at revision %2, below %3</source>
-        <translation>已在修订版本 %2 检查 %3 下的 %1</translation>
+        <source>Namespaces could not be read, so the check for missing namespaces was skipped.</source>
+        <translation>无法读取命名空间，因此跳过了对缺失命名空间的检查。</translation>
     </message>
 </context>
 <context>
@@ -24701,39 +24824,19 @@ Not available: %2</source>
         <translation>这里没有 Kubernetes 对象。</translation>
     </message>
     <message>
-        <source>There are Kubernetes objects here. A check finds those that break an API server, and shows how Secrets are encrypted.</source>
-        <translation>这里有 Kubernetes 对象。检查可以找出会破坏 API 服务器的对象，并显示 Secret 的加密方式。</translation>
-    </message>
-    <message>
         <source>Check Objects</source>
         <translation>检查对象</translation>
+    </message>
+    <message>
+        <source>Check the Kubernetes objects for problems that break an API server, and see how Secrets are encrypted.</source>
+        <translation>检查 Kubernetes 对象是否会破坏 API 服务器，并查看 Secret 的加密方式。</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::ObjectPanel</name>
     <message>
-        <source>Show What It Owns</source>
-        <translation>显示它拥有的对象</translation>
-    </message>
-    <message>
-        <source>Searches for the objects that name this one as their owner.</source>
-        <translation>搜索以此对象为所有者的对象。</translation>
-    </message>
-    <message>
         <source>%1 (its uid cannot be read)</source>
         <translation>%1（无法读取其 uid）</translation>
-    </message>
-    <message>
-        <source>%1, which is gone</source>
-        <translation>%1（已不存在）</translation>
-    </message>
-    <message>
-        <source>%1, which is gone; another one has its name now</source>
-        <translation>%1（已不存在；另一个对象现在使用此名称）</translation>
-    </message>
-    <message>
-        <source>%1, which cannot be looked up here</source>
-        <translation>%1（无法在此查找）</translation>
     </message>
     <message numerus="yes">
         <source>Owned by %Ln object(s)</source>
@@ -24741,15 +24844,35 @@ Not available: %2</source>
             <numerusform>属于 %Ln 个对象</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln of them gone</source>
-        <translation>
-            <numerusform>其中 %Ln 个已不存在</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Owned by %1</source>
         <translation>属于 %1</translation>
+    </message>
+    <message>
+        <source>Show Dependents</source>
+        <translation>显示从属对象</translation>
+    </message>
+    <message>
+        <source>Finds the objects with an ownerReference to this one.</source>
+        <translation>查找 ownerReference 指向此对象的对象。</translation>
+    </message>
+    <message>
+        <source>%1 (missing)</source>
+        <translation>%1（已不存在）</translation>
+    </message>
+    <message>
+        <source>%1 (missing; another object has its name)</source>
+        <translation>%1（已不存在；另一个对象现在使用此名称）</translation>
+    </message>
+    <message>
+        <source>%1 (cannot be looked up)</source>
+        <translation>%1（无法在此查找）</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln missing owner(s)</source>
+        <translation>
+            <numerusform>%Ln 个所有者已不存在</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -24767,10 +24890,6 @@ Not available: %2</source>
         <translation>显示历史</translation>
     </message>
     <message>
-        <source>Copy the Command</source>
-        <translation>复制命令</translation>
-    </message>
-    <message>
         <source>Findings</source>
         <translation>检查结果</translation>
     </message>
@@ -24783,12 +24902,16 @@ Not available: %2</source>
         <translation>加密</translation>
     </message>
     <message>
-        <source>Being deleted</source>
-        <translation>正在删除</translation>
-    </message>
-    <message>
         <source>Invalid configuration</source>
         <translation>配置无效</translation>
+    </message>
+    <message>
+        <source>Copy Command</source>
+        <translation>复制命令</translation>
+    </message>
+    <message>
+        <source>Terminating</source>
+        <translation>Terminating</translation>
     </message>
 </context>
 <context>
@@ -24801,14 +24924,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::PairList</name>
     <message>
-        <source>Key in the destination</source>
-        <translation>目标中的键</translation>
-    </message>
-    <message>
-        <source>What happens</source>
-        <translation>处理方式</translation>
-    </message>
-    <message>
         <source>Source</source>
         <translation>来源</translation>
     </message>
@@ -24819,10 +24934,6 @@ Not available: %2</source>
     <message>
         <source>Key</source>
         <translation>键</translation>
-    </message>
-    <message>
-        <source>Difference</source>
-        <translation>差异</translation>
     </message>
     <message>
         <source>Left</source>
@@ -24878,10 +24989,6 @@ Not available: %2</source>
         <translation>无 TTL</translation>
     </message>
     <message>
-        <source>lease has ended</source>
-        <translation>租约已结束</translation>
-    </message>
-    <message>
         <source>value differs</source>
         <translation>值不同</translation>
     </message>
@@ -24900,10 +25007,6 @@ Not available: %2</source>
     <message>
         <source>skipped: empty directory</source>
         <translation>跳过：空目录</translation>
-    </message>
-    <message>
-        <source>skipped: lease has ended</source>
-        <translation>跳过：租约已结束</translation>
     </message>
     <message>
         <source>skipped: has a TTL</source>
@@ -24936,6 +25039,26 @@ Not available: %2</source>
     <message>
         <source>%1 · − right, + left</source>
         <translation>%1 · − 右侧，+ 左侧</translation>
+    </message>
+    <message>
+        <source>Destination key</source>
+        <translation>目标键</translation>
+    </message>
+    <message>
+        <source>Action</source>
+        <translation>操作</translation>
+    </message>
+    <message>
+        <source>Diff</source>
+        <translation>差异</translation>
+    </message>
+    <message>
+        <source>lease expired</source>
+        <translation>租约已过期</translation>
+    </message>
+    <message>
+        <source>skipped: lease expired</source>
+        <translation>跳过：租约已过期</translation>
     </message>
 </context>
 <context>
@@ -24972,16 +25095,16 @@ Not available: %2</source>
         <translation>r %1 时的键</translation>
     </message>
     <message>
-        <source>Values in the &amp;List</source>
+        <source>No keys at this revision</source>
+        <translation>此修订版本没有键</translation>
+    </message>
+    <message>
+        <source>Show Values in &amp;List</source>
         <translation>在列表中显示值(&amp;L)</translation>
     </message>
     <message>
-        <source>Loading the keys…</source>
+        <source>Loading keys…</source>
         <translation>正在加载键…</translation>
-    </message>
-    <message>
-        <source>No keys at this revision</source>
-        <translation>此修订版本没有键</translation>
     </message>
 </context>
 <context>
@@ -25033,14 +25156,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::PermissionSheet</name>
     <message>
-        <source>&amp;May not</source>
-        <translation>禁止(&amp;M)</translation>
-    </message>
-    <message>
-        <source>&amp;May</source>
-        <translation>允许(&amp;M)</translation>
-    </message>
-    <message>
         <source>Read</source>
         <translation>读取</translation>
     </message>
@@ -25053,28 +25168,12 @@ Not available: %2</source>
         <translation>读取、写入和删除</translation>
     </message>
     <message>
-        <source>What may the role %1 do with %2 in %3?</source>
-        <translation>在 %3 中，角色 %1 对 %2 有何权限？</translation>
-    </message>
-    <message>
         <source>Change</source>
         <translation>修改</translation>
     </message>
     <message>
-        <source>Nothing: revoke the permission</source>
-        <translation>无：收回权限</translation>
-    </message>
-    <message>
-        <source>Give a role a permission in %1</source>
-        <translation>在 %1 中为角色授予权限</translation>
-    </message>
-    <message>
         <source>Grant</source>
         <translation>授予</translation>
-    </message>
-    <message>
-        <source>Deny a role some keys in %1</source>
-        <translation>在 %1 中禁止角色访问部分键</translation>
     </message>
     <message>
         <source>Change Permissions</source>
@@ -25083,30 +25182,6 @@ Not available: %2</source>
     <message>
         <source>Choose a role.</source>
         <translation>请选择角色。</translation>
-    </message>
-    <message>
-        <source>The role root may always do everything.</source>
-        <translation>root 角色始终拥有全部权限。</translation>
-    </message>
-    <message>
-        <source>Co&amp;vers</source>
-        <translation>覆盖范围(&amp;V)</translation>
-    </message>
-    <message>
-        <source>A prefix and all below it</source>
-        <translation>前缀及其下所有键</translation>
-    </message>
-    <message>
-        <source>One key</source>
-        <translation>单个键</translation>
-    </message>
-    <message>
-        <source>Every key</source>
-        <translation>所有键</translation>
-    </message>
-    <message>
-        <source>A range of keys</source>
-        <translation>键范围</translation>
     </message>
     <message>
         <source>Ke&amp;y</source>
@@ -25121,30 +25196,6 @@ Not available: %2</source>
         <translation>请输入键。</translation>
     </message>
     <message>
-        <source>A key of the v2 API begins with a slash.</source>
-        <translation>v2 API 的键以斜杠开头。</translation>
-    </message>
-    <message>
-        <source>Leave out the star, and choose a prefix instead.</source>
-        <translation>请去掉星号，改选前缀。</translation>
-    </message>
-    <message>
-        <source>No key is in this range. Its end has to come after its first key.</source>
-        <translation>此范围内没有键。终点必须在起始键之后。</translation>
-    </message>
-    <message>
-        <source>That is what the role has now.</source>
-        <translation>这与角色现有的权限相同。</translation>
-    </message>
-    <message>
-        <source>Keys in it: %1</source>
-        <translation>其中的键：%1</translation>
-    </message>
-    <message>
-        <source>etcd has no rules that deny. These permissions do the same:</source>
-        <translation>etcd 没有拒绝规则。以下权限可达到同样效果：</translation>
-    </message>
-    <message>
         <source>• %1: %2</source>
         <translation>• %1：%2</translation>
     </message>
@@ -25153,40 +25204,112 @@ Not available: %2</source>
         <translation>已收回</translation>
     </message>
     <message>
-        <source>etcd refuses a whole request that touches a denied key. A client that lists or watches the folder around them will fail.</source>
-        <translation>请求只要涉及被禁止的键，就会被 etcd 整体拒绝。客户端列出或监听其上级文件夹时将会失败。</translation>
-    </message>
-    <message>
         <source>Still allowed through another role: %1</source>
         <translation>仍可通过其他角色访问：%1</translation>
-    </message>
-    <message>
-        <source>none of those that are loaded</source>
-        <translation>无（就已加载的键而言）</translation>
-    </message>
-    <message>
-        <source>%1, at least</source>
-        <translation>至少有 %1</translation>
-    </message>
-    <message>
-        <source>&amp;End (excluded)</source>
-        <translation>终点，不含(&amp;E)</translation>
     </message>
     <message>
         <source>no end</source>
         <translation>无终点</translation>
     </message>
     <message>
-        <source>The role does not have this permission anyway.</source>
-        <translation>该角色本来就没有此权限。</translation>
+        <source>&amp;Deny</source>
+        <translation>禁止(&amp;D)</translation>
     </message>
     <message>
-        <source>Keys that are denied: %1</source>
+        <source>&amp;Allow</source>
+        <translation>允许(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Permission of the role %1 for %2 in %3</source>
+        <translation>角色 %1 在 %3 中对 %2 的权限</translation>
+    </message>
+    <message>
+        <source>None (revoke)</source>
+        <translation>无（收回）</translation>
+    </message>
+    <message>
+        <source>Grant a permission in %1</source>
+        <translation>在 %1 中授予权限</translation>
+    </message>
+    <message>
+        <source>Deny keys to a role in %1</source>
+        <translation>在 %1 中禁止角色访问部分键</translation>
+    </message>
+    <message>
+        <source>The root role always has full access.</source>
+        <translation>root 角色始终拥有全部权限。</translation>
+    </message>
+    <message>
+        <source>&amp;Scope</source>
+        <translation>范围(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Key prefix</source>
+        <translation>键前缀</translation>
+    </message>
+    <message>
+        <source>Single key</source>
+        <translation>单个键</translation>
+    </message>
+    <message>
+        <source>All keys</source>
+        <translation>所有键</translation>
+    </message>
+    <message>
+        <source>Key range</source>
+        <translation>键范围</translation>
+    </message>
+    <message>
+        <source>Range &amp;end (exclusive)</source>
+        <translation>范围终点，不含(&amp;E)</translation>
+    </message>
+    <message>
+        <source>A v2 key must start with a slash.</source>
+        <translation>v2 键必须以斜杠开头。</translation>
+    </message>
+    <message>
+        <source>Remove the asterisk and choose “Key prefix” instead.</source>
+        <translation>请去掉星号，改选“键前缀”。</translation>
+    </message>
+    <message>
+        <source>The range is empty: its end must sort after its first key.</source>
+        <translation>范围为空：终点必须在起始键之后。</translation>
+    </message>
+    <message>
+        <source>The role already has this permission.</source>
+        <translation>该角色已有此权限。</translation>
+    </message>
+    <message>
+        <source>Matching keys: %1</source>
+        <translation>匹配的键：%1</translation>
+    </message>
+    <message>
+        <source>The role does not have this permission.</source>
+        <translation>该角色没有此权限。</translation>
+    </message>
+    <message>
+        <source>etcd has no deny rules. These permissions have the same effect:</source>
+        <translation>etcd 没有拒绝规则。以下权限可达到同样效果：</translation>
+    </message>
+    <message>
+        <source>Denied keys: %1</source>
         <translation>被禁止的键：%1</translation>
     </message>
     <message>
-        <source>Keys that stay allowed: %1</source>
+        <source>Keys still allowed: %1</source>
         <translation>仍然允许的键：%1</translation>
+    </message>
+    <message>
+        <source>etcd rejects any request that includes a denied key, so listing or watching the parent folder will fail.</source>
+        <translation>请求只要涉及被禁止的键，就会被 etcd 整体拒绝。客户端列出或监听其上级文件夹时将会失败。</translation>
+    </message>
+    <message>
+        <source>none among the loaded keys</source>
+        <translation>无（就已加载的键而言）</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>至少有 %1</translation>
     </message>
 </context>
 <context>
@@ -25240,10 +25363,6 @@ Not available: %2</source>
         <translation>最新</translation>
     </message>
     <message>
-        <source>Use the Whole Prefix</source>
-        <translation>使用整个前缀</translation>
-    </message>
-    <message>
         <source>F&amp;older</source>
         <translation>文件夹(&amp;O)</translation>
     </message>
@@ -25264,12 +25383,16 @@ Not available: %2</source>
         <translation>请选择文件夹。</translation>
     </message>
     <message>
-        <source>Only the keys that you have selected or filtered.</source>
+        <source>Enter the revision as a number or a time, or leave it empty for the latest.</source>
+        <translation>请以数字或时间输入修订版本，或留空以使用最新版本。</translation>
+    </message>
+    <message>
+        <source>Limited to selected or filtered keys.</source>
         <translation>仅限你选中或筛选出的键。</translation>
     </message>
     <message>
-        <source>Enter the revision as a number or a time, or leave it empty for the latest.</source>
-        <translation>请以数字或时间输入修订版本，或留空以使用最新版本。</translation>
+        <source>Use Whole Prefix</source>
+        <translation>使用整个前缀</translation>
     </message>
 </context>
 <context>
@@ -25279,16 +25402,8 @@ Not available: %2</source>
         <translation>要恢复的</translation>
     </message>
     <message>
-        <source>in the order they are applied</source>
-        <translation>按应用顺序排列</translation>
-    </message>
-    <message>
         <source>Not needed</source>
         <translation>不需要的</translation>
-    </message>
-    <message>
-        <source>Events, and what controllers own</source>
-        <translation>Event 以及控制器拥有的对象</translation>
     </message>
     <message>
         <source>Still in %1</source>
@@ -25306,10 +25421,6 @@ Not available: %2</source>
         <source>Objects</source>
         <translation>对象</translation>
     </message>
-    <message>
-        <source>Good to know</source>
-        <translation>说明</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln object(s): %1</source>
         <translation>
@@ -25323,6 +25434,18 @@ Not available: %2</source>
     <message>
         <source>An older CRD can remove fields from objects in every namespace.</source>
         <translation>较旧的 CRD 可能移除所有命名空间中对象的字段。</translation>
+    </message>
+    <message>
+        <source>in apply order</source>
+        <translation>按应用顺序排列</translation>
+    </message>
+    <message>
+        <source>Events and objects owned by controllers</source>
+        <translation>Event 以及控制器拥有的对象</translation>
+    </message>
+    <message>
+        <source>Notes</source>
+        <translation>说明</translation>
     </message>
 </context>
 <context>
@@ -25338,18 +25461,6 @@ Not available: %2</source>
     <message>
         <source>Kee&amp;p</source>
         <translation>保留(&amp;P)</translation>
-    </message>
-    <message>
-        <source>The last revisions</source>
-        <translation>最近若干个修订版本</translation>
-    </message>
-    <message>
-        <source>Make room in %1, and end the alarm NOSPACE?</source>
-        <translation>在 %1 中腾出空间并解除 NOSPACE 告警？</translation>
-    </message>
-    <message>
-        <source>Make Room</source>
-        <translation>腾出空间</translation>
     </message>
     <message>
         <source>&amp;Revisions to keep</source>
@@ -25368,10 +25479,6 @@ Not available: %2</source>
         <translation>复制为命令</translation>
     </message>
     <message>
-        <source>Requests also go to %1, with the login of this tab if it has one.</source>
-        <translation>请求也会发往 %1，并带上本标签页的登录信息（如有）。</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>、</translation>
     </message>
@@ -25384,60 +25491,16 @@ Not available: %2</source>
         <translation>集群当前修订版本为 %1。请输入 1 到 %1 的数字。</translation>
     </message>
     <message>
-        <source>The cluster is at revision %1. Every key keeps its present value.</source>
-        <translation>集群当前修订版本为 %1。所有键的当前值都会保留。</translation>
-    </message>
-    <message>
-        <source>The history before revision %1 is lost for good. Clients that watch from there have to read everything again.</source>
-        <translation>修订版本 %1 之前的历史将永久丢失。从这些修订版本开始监听的客户端必须重新读取全部数据。</translation>
-    </message>
-    <message>
-        <source>A member serves nothing while it is defragmented. With fewer than three voters, expect the whole cluster to stand still meanwhile.</source>
-        <translation>成员在碎片整理期间不提供服务。投票成员少于三个时，预计整个集群会在此期间停顿。</translation>
-    </message>
-    <message>
-        <source>A member serves nothing while it is defragmented. So one works at a time, the leader last, and each has to be healthy again before the next.</source>
-        <translation>成员在碎片整理期间不提供服务。因此逐个整理，Leader 放在最后，前一个恢复健康后才整理下一个。</translation>
-    </message>
-    <message>
-        <source>%1 is left out, because a learner cannot be defragmented.</source>
-        <translation>Learner 无法做碎片整理，已跳过 %1。</translation>
-    </message>
-    <message>
-        <source>%1 cannot be reached from here. It is left out, and only its peers say that it runs.</source>
-        <translation>本机无法访问 %1，已跳过。仅从其对等成员得知它在运行。</translation>
-    </message>
-    <message>
-        <source>%1 does not answer here. All voters have to be healthy first.</source>
-        <translation>%1 对本机无响应。必须先让所有投票成员恢复健康。</translation>
-    </message>
-    <message>
         <source>There is no member to defragment.</source>
         <translation>没有可做碎片整理的成员。</translation>
-    </message>
-    <message>
-        <source>&amp;Wait until it is physically removed</source>
-        <translation>等待物理删除完成(&amp;W)</translation>
     </message>
     <message>
         <source>Only defragmenting makes the files smaller.</source>
         <translation>只有碎片整理才能缩小文件。</translation>
     </message>
     <message>
-        <source>What fills the database is not known.</source>
-        <translation>数据库的占用情况未知。</translation>
-    </message>
-    <message>
-        <source>Finding out what fills the database…</source>
-        <translation>正在查明数据库的占用情况…</translation>
-    </message>
-    <message>
         <source>Show Usage</source>
         <translation>显示用量</translation>
-    </message>
-    <message>
-        <source>That was counted at revision %1.</source>
-        <translation>这是在修订版本 %1 时统计的。</translation>
     </message>
     <message>
         <source>Everything since a revision or time</source>
@@ -25452,7 +25515,67 @@ Not available: %2</source>
         <translation>历史已从修订版本 %1 开始，因此压缩到 %2 不会移除任何内容。</translation>
     </message>
     <message>
-        <source>The quorum needs every running voter, so the whole cluster can stall during each defragmentation.</source>
+        <source>Latest revisions</source>
+        <translation>最近若干个修订版本</translation>
+    </message>
+    <message>
+        <source>&amp;Wait for physical compaction</source>
+        <translation>等待物理压缩完成(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Free space in %1 and clear the NOSPACE alarm?</source>
+        <translation>释放 %1 的空间并清除 NOSPACE 告警？</translation>
+    </message>
+    <message>
+        <source>Free Space</source>
+        <translation>释放空间</translation>
+    </message>
+    <message>
+        <source>Database usage is unknown.</source>
+        <translation>数据库的占用情况未知。</translation>
+    </message>
+    <message>
+        <source>Analyzing database usage…</source>
+        <translation>正在分析数据库用量…</translation>
+    </message>
+    <message>
+        <source>Counted at revision %1.</source>
+        <translation>这是在修订版本 %1 时统计的。</translation>
+    </message>
+    <message>
+        <source>Requests also go to %1, with this tab&apos;s credentials, if any.</source>
+        <translation>请求也会发往 %1，并带上本标签页的登录信息（如有）。</translation>
+    </message>
+    <message>
+        <source>The cluster is at revision %1. Every key keeps its current value.</source>
+        <translation>集群当前修订版本为 %1。所有键的当前值都会保留。</translation>
+    </message>
+    <message>
+        <source>The history before revision %1 is permanently lost. Clients that watch from there must reload their keys.</source>
+        <translation>修订版本 %1 之前的历史将永久丢失。从这些修订版本开始监听的客户端必须重新读取全部数据。</translation>
+    </message>
+    <message>
+        <source>Defragmentation blocks a member. With fewer than three voting members, expect it to block the whole cluster.</source>
+        <translation>成员在碎片整理期间不提供服务。投票成员少于三个时，预计整个集群会在此期间停顿。</translation>
+    </message>
+    <message>
+        <source>Defragmentation blocks a member, so it runs on one at a time, the leader last. Each must be healthy again before the next starts.</source>
+        <translation>成员在碎片整理期间不提供服务。因此逐个整理，Leader 放在最后，前一个恢复健康后才整理下一个。</translation>
+    </message>
+    <message>
+        <source>%1 is skipped, because a learner cannot be defragmented.</source>
+        <translation>Learner 无法做碎片整理，已跳过 %1。</translation>
+    </message>
+    <message>
+        <source>%1 is skipped: it is unreachable from here, though its peers report it as up.</source>
+        <translation>本机无法访问 %1，已跳过。仅从其对等成员得知它在运行。</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable. All voting members must be healthy first.</source>
+        <translation>无法访问 %1。必须先让所有投票成员恢复健康。</translation>
+    </message>
+    <message>
+        <source>Quorum needs every voting member that is up, so the whole cluster can stall during each defragmentation.</source>
         <translation>法定人数需要每个运行中的投票成员，因此每次碎片整理期间整个集群都可能暂停。</translation>
     </message>
 </context>
@@ -25490,24 +25613,32 @@ Not available: %2</source>
         <comment>how to get etcd</comment>
         <translation>这是示例数据的只读快照。%1</translation>
     </message>
+    <message>
+        <source>%1 suggests things to try.</source>
+        <translation>%1 列出了可以尝试的操作。</translation>
+    </message>
+    <message>
+        <source>Open Tour</source>
+        <translation>打开导览</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PrefixRow</name>
     <message>
-        <source>Look Under Another Prefix…</source>
-        <translation>在其他前缀下查找…</translation>
-    </message>
-    <message>
-        <source>Also look under</source>
-        <translation>同时查找以下前缀</translation>
-    </message>
-    <message>
-        <source>Not here?</source>
-        <translation>没找到？</translation>
-    </message>
-    <message>
         <source>Prefixes, separated by spaces</source>
         <translation>前缀，以空格分隔</translation>
+    </message>
+    <message>
+        <source>Add Prefix…</source>
+        <translation>添加前缀…</translation>
+    </message>
+    <message>
+        <source>Extra prefixes</source>
+        <translation>其他前缀</translation>
+    </message>
+    <message>
+        <source>Missing a lock?</source>
+        <translation>缺少某个锁？</translation>
     </message>
 </context>
 <context>
@@ -25548,10 +25679,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::ProductionOffer</name>
     <message>
-        <source>This cluster holds Kubernetes objects. As production, it opens read-only and asks more before it writes. Its undo history is then deleted from disk, and lasts only while a tab is open.</source>
-        <translation>此集群包含 Kubernetes 对象。设为生产环境后，它会以只读方式打开，并在写入前进行更多确认。其撤销历史会从磁盘删除，此后仅在标签页打开期间保留。</translation>
-    </message>
-    <message>
         <source>The address is saved as a connection.</source>
         <translation>该地址将保存为连接。</translation>
     </message>
@@ -25560,7 +25687,11 @@ Not available: %2</source>
         <translation>视为生产环境</translation>
     </message>
     <message>
-        <source>It Is Not Production</source>
+        <source>This cluster holds Kubernetes objects. As production, it opens read-only and confirms more writes. Its change history is then deleted from disk and lasts only while a tab is open.</source>
+        <translation>此集群包含 Kubernetes 对象。设为生产环境后，它会以只读方式打开，并在写入前进行更多确认。其变更历史会从磁盘删除，此后仅在标签页打开期间保留。</translation>
+    </message>
+    <message>
+        <source>Not Production</source>
         <translation>不是生产环境</translation>
     </message>
 </context>
@@ -25671,10 +25802,6 @@ Not available: %2</source>
         <translation>，</translation>
     </message>
     <message>
-        <source>Opened by address</source>
-        <translation>按地址打开</translation>
-    </message>
-    <message>
         <source>Recent files</source>
         <translation>最近的文件</translation>
     </message>
@@ -25687,13 +25814,17 @@ Not available: %2</source>
         <translation>最近已知的健康状况</translation>
     </message>
     <message>
-        <source>Seen</source>
-        <comment>when the health was last known</comment>
-        <translation>收到时间</translation>
-    </message>
-    <message>
         <source>Unsaved work</source>
         <translation>未保存的工作</translation>
+    </message>
+    <message>
+        <source>Recent addresses</source>
+        <translation>最近的地址</translation>
+    </message>
+    <message>
+        <source>Last seen</source>
+        <comment>when the health was last known</comment>
+        <translation>上次响应</translation>
     </message>
 </context>
 <context>
@@ -25711,31 +25842,31 @@ Not available: %2</source>
         <translation>报告问题(&amp;R)…</translation>
     </message>
     <message>
-        <source>The settings could not be saved in %1. They last until you quit Etcdscope. Check the permissions and the free space there, then save again.</source>
+        <source>The settings could not be saved in %1, and last until you quit. Check permissions and free space, then save again.</source>
         <translation>无法将设置保存到 %1。这些设置在退出 Etcdscope 之前有效。请检查该位置的权限和剩余空间，然后重新保存。</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::PutBackSheet</name>
     <message>
-        <source>Create %1 again in %2?</source>
-        <translation>在 %2 中重新创建 %1？</translation>
-    </message>
-    <message>
-        <source>Create Again</source>
-        <translation>重新创建</translation>
-    </message>
-    <message>
         <source>&amp;TTL</source>
         <translation>&amp;TTL</translation>
     </message>
     <message>
-        <source>The keys get a new lease, which nobody keeps alive. A key that exists is left alone.</source>
-        <translation>这些键将绑定新租约，没有人会为它保活。已存在的键不会改动。</translation>
+        <source>Recreate %1 in %2?</source>
+        <translation>在 %2 中重新创建 %1？</translation>
     </message>
     <message>
-        <source>The keys will not expire. A key that exists is left alone.</source>
-        <translation>这些键不会过期。已存在的键不会改动。</translation>
+        <source>Recreate</source>
+        <translation>重新创建</translation>
+    </message>
+    <message>
+        <source>The keys get a new lease that is not kept alive. Existing keys are skipped.</source>
+        <translation>这些键将绑定不保活的新租约。已存在的键会被跳过。</translation>
+    </message>
+    <message>
+        <source>The keys will not expire. Existing keys are skipped.</source>
+        <translation>这些键不会过期。已存在的键会被跳过。</translation>
     </message>
 </context>
 <context>
@@ -25793,10 +25924,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::QueryRows</name>
     <message>
-        <source>Only keys that match</source>
-        <translation>仅限匹配的键</translation>
-    </message>
-    <message>
         <source>text, or a condition such as status = active</source>
         <translation>文本，或 status = active 这样的条件</translation>
     </message>
@@ -25829,16 +25956,8 @@ Not available: %2</source>
         <translation>此文本是模糊匹配模式。</translation>
     </message>
     <message>
-        <source>Case matters.</source>
-        <translation>区分大小写。</translation>
-    </message>
-    <message>
         <source>Search Only Names</source>
         <translation>仅搜索名称</translation>
-    </message>
-    <message>
-        <source>Reset the Options</source>
-        <translation>重置选项</translation>
     </message>
     <message>
         <source>Search Values Too</source>
@@ -25852,25 +25971,25 @@ Not available: %2</source>
         <source>Search for this text</source>
         <translation>按文本搜索</translation>
     </message>
+    <message>
+        <source>Key filter</source>
+        <translation>键筛选</translation>
+    </message>
+    <message>
+        <source>The search is case-sensitive.</source>
+        <translation>区分大小写。</translation>
+    </message>
+    <message>
+        <source>Reset Options</source>
+        <translation>重置选项</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::QueryStar</name>
     <message>
-        <source>Kept queries</source>
-        <translation>已保存的查询</translation>
-    </message>
-    <message>
-        <source>Kept as “%1”</source>
-        <translation>已保存为“%1”</translation>
-    </message>
-    <message>
         <source>%1 (%2)</source>
         <comment>a button, and its shortcut</comment>
         <translation>%1（%2）</translation>
-    </message>
-    <message>
-        <source>&amp;Keep This Query…</source>
-        <translation>保存此查询(&amp;K)…</translation>
     </message>
     <message>
         <source>Type a complete query first.</source>
@@ -25889,10 +26008,6 @@ Not available: %2</source>
         <translation>撤销移除“%1”(&amp;U)</translation>
     </message>
     <message>
-        <source>Keep Query</source>
-        <translation>保存查询</translation>
-    </message>
-    <message>
         <source>Rename Query</source>
         <translation>重命名查询</translation>
     </message>
@@ -25909,10 +26024,6 @@ Not available: %2</source>
         <translation>替换</translation>
     </message>
     <message>
-        <source>Keep</source>
-        <translation>保存</translation>
-    </message>
-    <message>
         <source>Rename</source>
         <translation>重命名</translation>
     </message>
@@ -25923,6 +26034,26 @@ Not available: %2</source>
     <message>
         <source>The query is saved on this computer, for this connection.</source>
         <translation>查询保存在本机，仅用于此连接。</translation>
+    </message>
+    <message>
+        <source>Saved queries</source>
+        <translation>已保存的查询</translation>
+    </message>
+    <message>
+        <source>Saved as “%1”</source>
+        <translation>已保存为“%1”</translation>
+    </message>
+    <message>
+        <source>&amp;Save Query…</source>
+        <translation>保存查询(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Save Query</source>
+        <translation>保存查询</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
     </message>
 </context>
 <context>
@@ -25962,20 +26093,8 @@ Not available: %2</source>
         <translation>下面的键包含此文本。</translation>
     </message>
     <message>
-        <source>The grey rows are from the search before.</source>
-        <translation>灰色的行来自上一次搜索。</translation>
-    </message>
-    <message>
         <source>Searched %1 at %2.</source>
         <translation>已在%2 搜索 %1。</translation>
-    </message>
-    <message>
-        <source>%1 of %2 read.</source>
-        <translation>已读取 %1 / %2。</translation>
-    </message>
-    <message>
-        <source>%1 read.</source>
-        <translation>已读取 %1。</translation>
     </message>
     <message>
         <source>Stopped.</source>
@@ -26018,6 +26137,18 @@ Not available: %2</source>
         <source>This user may only read some of the keys. The others were not searched.</source>
         <translation>此用户只能读取部分键，其余的键未被搜索。</translation>
     </message>
+    <message>
+        <source>Gray rows are from the previous search.</source>
+        <translation>灰色的行来自上一次搜索。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 loaded.</source>
+        <translation>已加载 %1 / %2。</translation>
+    </message>
+    <message>
+        <source>%1 loaded.</source>
+        <translation>已加载 %1。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::QuorumGuide</name>
@@ -26030,48 +26161,12 @@ Not available: %2</source>
         <translation>关闭</translation>
     </message>
     <message>
-        <source>The safe way: bring the lost members back</source>
-        <translation>稳妥的办法：让丢失的成员恢复运行</translation>
-    </message>
-    <message>
-        <source>That loses nothing. When a majority runs with its data directories and reaches each other, the cluster recovers by itself. Look for a full disk, an expired certificate or a broken network. A data directory can also be moved to a new host with the same peer address.</source>
-        <translation>这样不会丢失任何数据。只要多数成员带着各自的数据目录运行并能互相访问，集群就会自行恢复。请检查磁盘是否已满、证书是否过期、网络是否中断。也可以把数据目录迁到使用相同对等地址的新主机上。</translation>
-    </message>
-    <message>
-        <source>If they are gone for good: go on from one survivor</source>
-        <translation>如果它们再也回不来：从一个幸存成员继续</translation>
-    </message>
-    <message>
-        <source>What the comparison needs</source>
-        <translation>比较需要什么</translation>
-    </message>
-    <message>
-        <source>It takes members that still answer, data directories, and archives of them. A member that was restarted without a quorum may not answer, and signing in needs a quorum: use the data directory then. This guide only reads, and runs no command.</source>
-        <translation>可以比较仍在响应的成员、数据目录及其归档。在没有法定人数时重启过的成员可能不响应，而登录也需要法定人数：这时请使用数据目录。本向导只读取，不运行任何命令。</translation>
-    </message>
-    <message>
-        <source>Go on from %1</source>
-        <translation>从 %1 继续</translation>
-    </message>
-    <message>
-        <source>&amp;Compare the Survivors</source>
-        <translation>比较幸存成员(&amp;C)</translation>
-    </message>
-    <message>
-        <source>Show the &amp;Commands</source>
-        <translation>显示命令(&amp;C)</translation>
-    </message>
-    <message>
         <source>The cluster has a leader, so it has a quorum. Do not force a new cluster now. A lost member can be removed and added again.</source>
         <translation>集群有 Leader，因此具备法定人数。现在不要强制建立新集群。丢失的成员可以先移除再重新添加。</translation>
     </message>
     <message>
         <source>Recover from Lost Quorum: %1</source>
         <translation>从法定人数丢失中恢复：%1</translation>
-    </message>
-    <message>
-        <source>The cluster is rebuilt from one member&apos;s data. Whatever that member lacks is lost, even if clients were told of success. So compare the survivors first.</source>
-        <translation>集群将用一个成员的数据重建。该成员缺少的内容都会丢失，即使客户端已收到成功响应。因此请先比较幸存成员。</translation>
     </message>
     <message>
         <source>&amp;Save as Snapshot…</source>
@@ -26104,6 +26199,42 @@ Not available: %2</source>
     <message>
         <source>Continue Without v2 Keys</source>
         <translation>不保留 v2 键并继续</translation>
+    </message>
+    <message>
+        <source>Safest: bring the lost members back</source>
+        <translation>最稳妥：让丢失的成员恢复运行</translation>
+    </message>
+    <message>
+        <source>No data is lost. The cluster recovers by itself once a majority of members run with their data directories and can reach each other. Check for a full disk, an expired certificate or a network failure. A data directory can also be moved to a new host with the same peer address.</source>
+        <translation>这样不会丢失任何数据。只要多数成员带着各自的数据目录运行并能互相访问，集群就会自行恢复。请检查磁盘是否已满、证书是否过期、网络是否中断。也可以把数据目录迁到使用相同对等地址的新主机上。</translation>
+    </message>
+    <message>
+        <source>If they are permanently lost: recover from one survivor</source>
+        <translation>如果它们永久丢失：从一个幸存成员恢复</translation>
+    </message>
+    <message>
+        <source>The cluster is rebuilt from one member&apos;s data. Writes that this member lacks are lost, even if they were acknowledged to clients, so compare the survivors first.</source>
+        <translation>集群将用一个成员的数据重建。该成员缺少的内容都会丢失，即使客户端已收到成功响应。因此请先比较幸存成员。</translation>
+    </message>
+    <message>
+        <source>Requirements</source>
+        <translation>前提条件</translation>
+    </message>
+    <message>
+        <source>You can compare reachable members, data directories and their archives. Use the data directory if a member does not answer after a restart or requires signing in, which needs a quorum. This guide only reads, and runs no commands.</source>
+        <translation>可以比较仍在响应的成员、数据目录及其归档。在没有法定人数时重启过的成员可能不响应，而登录也需要法定人数：这时请使用数据目录。本向导只读取，不运行任何命令。</translation>
+    </message>
+    <message>
+        <source>Recover from %1</source>
+        <translation>从 %1 恢复</translation>
+    </message>
+    <message>
+        <source>&amp;Compare Survivors</source>
+        <translation>比较幸存成员(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Show &amp;Commands</source>
+        <translation>显示命令(&amp;C)</translation>
     </message>
 </context>
 <context>
@@ -26223,10 +26354,6 @@ Not available: %2</source>
         <translation>%1 有所有这些键。</translation>
     </message>
     <message>
-        <source>%1 lacks %2 of these keys.</source>
-        <translation>%1 缺少其中 %2 个键。</translation>
-    </message>
-    <message>
         <source>Export Keys</source>
         <translation>导出键</translation>
     </message>
@@ -26248,12 +26375,6 @@ Not available: %2</source>
         <source>%Ln value(s) are uncertain. Check them before you use them.</source>
         <translation>
             <numerusform>%Ln 个值不确定。请在使用前检查。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) had a lease, which does not come back.</source>
-        <translation>
-            <numerusform>%Ln 个键曾有租约，租约不会恢复。</numerusform>
         </translation>
     </message>
     <message>
@@ -26281,20 +26402,30 @@ Not available: %2</source>
         <source>Nothing was staged. %1</source>
         <translation>未暂存任何内容。%1</translation>
     </message>
-    <message>
-        <source>Nothing was staged, because %1 has the same already.</source>
-        <translation>未暂存任何内容，因为 %1 已有相同的内容。</translation>
-    </message>
     <message numerus="yes">
         <source>Staged %Ln key(s).</source>
         <translation>
             <numerusform>已暂存 %Ln 个键。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>%1 is missing %2 of these keys.</source>
+        <translation>%1 缺少其中 %2 个键。</translation>
+    </message>
     <message numerus="yes">
-        <source>Left out %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <source>%Ln key(s) had a lease, which is not restored.</source>
         <translation>
-            <numerusform>已排除 %Ln 个已有暂存变更的键。请先应用或丢弃暂存的内容。</numerusform>
+            <numerusform>%Ln 个键曾有租约，租约不会恢复。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing was staged, because %1 already has the same values.</source>
+        <translation>未暂存任何内容，因为 %1 已有相同的值。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <translation>
+            <numerusform>已跳过 %Ln 个已有暂存变更的键。请先应用或丢弃暂存的内容。</numerusform>
         </translation>
     </message>
 </context>
@@ -26309,10 +26440,6 @@ Not available: %2</source>
         <translation>数据库已损坏</translation>
     </message>
     <message>
-        <source>Read Again</source>
-        <translation>重新读取</translation>
-    </message>
-    <message>
         <source>Show Certain Keys</source>
         <translation>显示确定的键</translation>
     </message>
@@ -26325,26 +26452,8 @@ Not available: %2</source>
         <translation>搜索未使用的页</translation>
     </message>
     <message>
-        <source>Leave Out Unused Pages</source>
-        <translation>排除未使用的页</translation>
-    </message>
-    <message>
-        <source>Show the Database Alone</source>
-        <translation>仅显示数据库</translation>
-    </message>
-    <message numerus="yes">
-        <source>The write-ahead log has %Ln agreed request(s) that the database lacks.</source>
-        <translation>
-            <numerusform>预写日志中有 %Ln 个已达成共识但数据库中缺少的请求。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Apply in Memory</source>
         <translation>在内存中应用</translation>
-    </message>
-    <message>
-        <source>Reading the files again…</source>
-        <translation>正在重新读取文件…</translation>
     </message>
     <message>
         <source>Cancel</source>
@@ -26359,16 +26468,38 @@ Not available: %2</source>
         <translation>未验证</translation>
     </message>
     <message>
-        <source>Open the Data Directory</source>
+        <source>Reload</source>
+        <translation>重新加载</translation>
+    </message>
+    <message>
+        <source>Open Data Directory</source>
         <translation>打开数据目录</translation>
     </message>
     <message>
-        <source>Rebuild from the Log</source>
-        <translation>从日志重建</translation>
+        <source>Exclude Unused Pages</source>
+        <translation>排除未使用的页</translation>
     </message>
     <message>
-        <source>The write-ahead log begins with the first entry, so the keys can be rebuilt from it, as far as it can be applied.</source>
-        <translation>预写日志从第一个条目开始，因此可以在其能够应用的范围内重建键。</translation>
+        <source>The WAL starts at its first entry, so the keys can be rebuilt from it as far as it can be replayed.</source>
+        <translation>WAL 从第一个条目开始，因此可以在其能够重放的范围内重建键。</translation>
+    </message>
+    <message>
+        <source>Rebuild from WAL</source>
+        <translation>从 WAL 重建</translation>
+    </message>
+    <message>
+        <source>Show Database Only</source>
+        <translation>仅显示数据库</translation>
+    </message>
+    <message numerus="yes">
+        <source>The WAL has %Ln committed request(s) that the database lacks.</source>
+        <translation>
+            <numerusform>WAL 中有 %Ln 个数据库缺少的已提交请求。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reloading the files…</source>
+        <translation>正在重新加载文件…</translation>
     </message>
 </context>
 <context>
@@ -26404,14 +26535,6 @@ Not available: %2</source>
     <message>
         <source>The keys could not be loaded. %1</source>
         <translation>无法加载键。%1</translation>
-    </message>
-    <message>
-        <source>Try Again</source>
-        <translation>重试</translation>
-    </message>
-    <message>
-        <source>This is already its name.</source>
-        <translation>与现有名称相同。</translation>
     </message>
     <message>
         <source>They are already in this folder.</source>
@@ -26460,10 +26583,6 @@ Not available: %2</source>
     <message>
         <source>This cannot be undone or staged: the values are too large to keep.</source>
         <translation>值太大，无法保留，因此不能撤销或暂存。</translation>
-    </message>
-    <message>
-        <source>All keys are written in one step.</source>
-        <translation>所有键一步写入。</translation>
     </message>
     <message>
         <source>Checking the new names…</source>
@@ -26546,6 +26665,18 @@ Not available: %2</source>
     <message>
         <source>Move %1</source>
         <translation>移动 %1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>The name is unchanged.</source>
+        <translation>与现有名称相同。</translation>
+    </message>
+    <message>
+        <source>Applied in one transaction.</source>
+        <translation>在一个事务中应用。</translation>
     </message>
 </context>
 <context>
@@ -26639,10 +26770,6 @@ Not available: %2</source>
         <translation>先移除旧成员，新成员随后从 Leader 复制全部数据。每项更改发送前都需要确认。</translation>
     </message>
     <message>
-        <source>Stop the etcd service of %1 if its host still runs. Then add the new member, with the same or another peer address.</source>
-        <translation>如果 %1 的主机仍在运行，请停止其 etcd 服务。然后使用相同或不同的对等地址添加新成员。</translation>
-    </message>
-    <message>
         <source>On the host of the new member:</source>
         <translation>在新成员的主机上：</translation>
     </message>
@@ -26714,6 +26841,10 @@ Not available: %2</source>
         <source>Compare Hashes</source>
         <translation>比较哈希</translation>
     </message>
+    <message>
+        <source>Stop the etcd service of %1 if its host is still up. Then add the new member, with the same or another peer URL.</source>
+        <translation>如果 %1 的主机仍在运行，请停止其 etcd 服务。然后使用相同或不同的 Peer URL 添加新成员。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReplaceModel</name>
@@ -26740,10 +26871,6 @@ Not available: %2</source>
     <message>
         <source>binary format (%1)</source>
         <translation>二进制格式（%1）</translation>
-    </message>
-    <message>
-        <source>the match is written with escapes</source>
-        <translation>匹配内容含转义序列</translation>
     </message>
     <message>
         <source>too many matches, or result too large</source>
@@ -26783,6 +26910,10 @@ Not available: %2</source>
         <source>Line %1: %2 becomes %3</source>
         <translation>第 %1 行：%2 变为 %3</translation>
     </message>
+    <message>
+        <source>match contains escape sequences</source>
+        <translation>匹配内容含转义序列</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReplacePage</name>
@@ -26801,14 +26932,6 @@ Not available: %2</source>
     <message>
         <source>Only search results</source>
         <translation>仅搜索结果</translation>
-    </message>
-    <message>
-        <source>The search was stopped. Press Enter in a field to search again.</source>
-        <translation>搜索已停止。在输入框中按 Enter 可重新搜索。</translation>
-    </message>
-    <message>
-        <source>The regular expression is too slow, and was stopped.</source>
-        <translation>正则表达式太慢，已停止。</translation>
     </message>
     <message>
         <source>There are too many matches for one preview. Choose a smaller folder.</source>
@@ -26899,8 +27022,16 @@ Not available: %2</source>
         <translation>只搜索了 %1 下的键。清空该字段即可搜索所有键。</translation>
     </message>
     <message>
-        <source>Searching takes long on this connection. Press Enter in a field to search.</source>
-        <translation>在此连接上搜索耗时较长。请在任一输入框中按 Enter 开始搜索。</translation>
+        <source>This connection is slow. Press Enter to search.</source>
+        <translation>此连接较慢。按 Enter 开始搜索。</translation>
+    </message>
+    <message>
+        <source>The search was stopped. Press Enter to search again.</source>
+        <translation>搜索已停止。按 Enter 可重新搜索。</translation>
+    </message>
+    <message>
+        <source>The regular expression timed out.</source>
+        <translation>正则表达式超时。</translation>
     </message>
 </context>
 <context>
@@ -26916,10 +27047,6 @@ Not available: %2</source>
     <message>
         <source>Stage in This Cluster</source>
         <translation>暂存到此集群</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. At most %1 and 64 MiB can be staged at once.</source>
-        <translation>未暂存任何内容。一次最多暂存 %1、64 MiB。</translation>
     </message>
     <message>
         <source>Nothing was staged. %1</source>
@@ -26942,16 +27069,20 @@ Not available: %2</source>
         <translation>暂存目前已播放事件的结果。此时不会写入任何内容。</translation>
     </message>
     <message>
-        <source>Play Again</source>
-        <translation>重新播放</translation>
-    </message>
-    <message>
         <source>Staged %1. Unchanged keys, lock keys and empty directories were skipped.</source>
         <translation>已暂存 %1。未变化的键、锁的键和空目录已跳过。</translation>
     </message>
     <message>
         <source>Skipped %1 with a change already staged.</source>
         <translation>已跳过 %1，因为已有暂存的更改。</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>重新播放</translation>
+    </message>
+    <message>
+        <source>Nothing was staged: the limit is %1 and 64 MiB at a time.</source>
+        <translation>未暂存任何内容：一次最多暂存 %1、64 MiB。</translation>
     </message>
 </context>
 <context>
@@ -27011,40 +27142,12 @@ Not available: %2</source>
         <translation>复制(&amp;C)</translation>
     </message>
     <message>
-        <source>Requests in the log</source>
-        <translation>日志中的请求</translation>
-    </message>
-    <message>
-        <source>in order; etcd keeps no times</source>
-        <translation>按顺序排列；etcd 不记录时间</translation>
-    </message>
-    <message>
         <source>Find a key or user</source>
         <translation>查找键或用户</translation>
     </message>
     <message>
-        <source>Kind of request</source>
-        <translation>请求类型</translation>
-    </message>
-    <message>
-        <source>Progress of the search</source>
-        <translation>搜索进度</translation>
-    </message>
-    <message>
         <source>No requests</source>
         <translation>没有请求</translation>
-    </message>
-    <message>
-        <source>These files have no entries of a write-ahead log.</source>
-        <translation>这些文件中没有预写日志的条目。</translation>
-    </message>
-    <message>
-        <source>no times, and no users without authentication</source>
-        <translation>没有时间；未启用身份验证时也没有用户</translation>
-    </message>
-    <message>
-        <source>etcd keeps no times in its log. It keeps the names of users only while authentication is on, and no request here has one.</source>
-        <translation>etcd 的日志不记录时间。它只在启用身份验证时记录用户名，而这里的请求都没有用户名。</translation>
     </message>
     <message>
         <source>Find a key</source>
@@ -27066,10 +27169,6 @@ Not available: %2</source>
         <source>The search was stopped, so the list shows all requests. Press Enter in the field to search again.</source>
         <translation>搜索已停止，因此列表显示所有请求。在输入框中按 Enter 可重新搜索。</translation>
     </message>
-    <message>
-        <source>What is damaged or missing could not be searched.</source>
-        <translation>损坏或缺失的部分无法搜索。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln request(s)</source>
         <translation>
@@ -27088,6 +27187,38 @@ Not available: %2</source>
         <source>Only the first %1 rows were copied. “etcdscope wal” prints all.</source>
         <translation>只复制了前 %1 行。“etcdscope wal”可输出全部。</translation>
     </message>
+    <message>
+        <source>WAL requests</source>
+        <translation>WAL 请求</translation>
+    </message>
+    <message>
+        <source>in order; no timestamps</source>
+        <translation>按顺序排列；没有时间戳</translation>
+    </message>
+    <message>
+        <source>Request type</source>
+        <translation>请求类型</translation>
+    </message>
+    <message>
+        <source>Search progress</source>
+        <translation>搜索进度</translation>
+    </message>
+    <message>
+        <source>These files contain no WAL entries.</source>
+        <translation>这些文件中没有 WAL 条目。</translation>
+    </message>
+    <message>
+        <source>no timestamps, and no users without authentication</source>
+        <translation>没有时间戳；未启用认证时也没有用户</translation>
+    </message>
+    <message>
+        <source>The WAL has no timestamps. It records user names only while authentication is enabled, and no request here has one.</source>
+        <translation>WAL 没有时间戳。它只在启用认证时记录用户名，而这里的请求都没有用户名。</translation>
+    </message>
+    <message>
+        <source>Damaged or missing entries were not searched.</source>
+        <translation>未搜索损坏或缺失的条目。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RequestModel</name>
@@ -27102,10 +27233,6 @@ Not available: %2</source>
     <message>
         <source>overwritten</source>
         <translation>已覆盖</translation>
-    </message>
-    <message>
-        <source>A later leader overwrote this request, so it never happened.</source>
-        <translation>后来的领导者覆盖了此请求，因此它从未执行。</translation>
     </message>
     <message>
         <source>refused</source>
@@ -27148,27 +27275,19 @@ Not available: %2</source>
         <translation>大小</translation>
     </message>
     <message>
-        <source>The size is not shown, because it could tell the length of a password.</source>
+        <source>A later leader overwrote this request, so it was never applied.</source>
+        <translation>后来的 Leader 覆盖了此请求，因此它从未被应用。</translation>
+    </message>
+    <message>
+        <source>The size is hidden, because it could reveal the length of a password.</source>
         <translation>不显示大小，因为它可能泄露密码的长度。</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::RequestPane</name>
     <message>
-        <source>&amp;History of the Key</source>
-        <translation>键的历史(&amp;H)</translation>
-    </message>
-    <message>
         <source>Requests</source>
         <translation>请求</translation>
-    </message>
-    <message>
-        <source>Tick &amp;All Keys</source>
-        <translation>勾选所有键(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Tick &amp;No Key</source>
-        <translation>不勾选任何键(&amp;N)</translation>
     </message>
     <message>
         <source>Back</source>
@@ -27187,20 +27306,12 @@ Not available: %2</source>
         <translation>写入的值</translation>
     </message>
     <message>
-        <source>Former Value</source>
-        <translation>原值</translation>
-    </message>
-    <message>
         <source>There is no list of keys.</source>
         <translation>没有键的列表。</translation>
     </message>
     <message>
         <source>No request selected</source>
         <translation>未选择请求</translation>
-    </message>
-    <message>
-        <source>What to Do</source>
-        <translation>如何处理</translation>
     </message>
     <message>
         <source>This entry cannot be read any more</source>
@@ -27211,30 +27322,12 @@ Not available: %2</source>
         <translation>它的文件在打开后已改变。</translation>
     </message>
     <message>
-        <source>Reading the log and the database…</source>
-        <translation>正在读取日志和数据库…</translation>
-    </message>
-    <message>
         <source>Only the first %1 keys are listed.</source>
         <translation>仅列出前 %1 个键。</translation>
     </message>
     <message>
-        <source>It may have deleted more keys, which neither the log nor the database knows any more.</source>
-        <translation>它可能还删除了日志和数据库都已不再记录的其他键。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln value(s) not read and not ticked, to save memory. Select a key to read its value.</source>
-        <translation>
-            <numerusform>为节省内存，有 %Ln 个值未读取也未勾选。选中某个键即可读取它的值。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>No keys</source>
         <translation>没有键</translation>
-    </message>
-    <message>
-        <source>These files know no key that this request writes or deletes.</source>
-        <translation>这些文件中没有此请求写入或删除的键。</translation>
     </message>
     <message>
         <source>No value</source>
@@ -27252,12 +27345,50 @@ Not available: %2</source>
         <source>No details</source>
         <translation>没有详细信息</translation>
     </message>
+    <message>
+        <source>Key &amp;History</source>
+        <translation>键的历史(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Select &amp;All Keys</source>
+        <translation>选择所有键(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Select &amp;None</source>
+        <translation>全不选(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Previous Value</source>
+        <translation>旧值</translation>
+    </message>
+    <message>
+        <source>How to Fix</source>
+        <translation>如何修复</translation>
+    </message>
+    <message>
+        <source>Reading the WAL and the database…</source>
+        <translation>正在读取 WAL 和数据库…</translation>
+    </message>
+    <message>
+        <source>It may have deleted more keys that are no longer in the WAL or the database.</source>
+        <translation>它可能还删除了 WAL 和数据库中都已没有的其他键。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) not loaded and left unchecked, to save memory. Select a key to load its value.</source>
+        <translation>
+            <numerusform>为节省内存，有 %Ln 个值未加载也未勾选。选中某个键即可加载它的值。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>These files contain no key that this request writes or deletes.</source>
+        <translation>这些文件中没有此请求写入或删除的键。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RequestTable</name>
     <message>
-        <source>Requests in the log</source>
-        <translation>日志中的请求</translation>
+        <source>WAL requests</source>
+        <translation>WAL 请求</translation>
     </message>
 </context>
 <context>
@@ -27318,10 +27449,6 @@ Not available: %2</source>
         <source>Resolve Conflicts</source>
         <translation>解决冲突</translation>
     </message>
-    <message>
-        <source>Somebody changed this key again. Finish here, and that change is merged next.</source>
-        <translation>有人再次修改了此键。请先在此完成，随后再合并该修改。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln change(s) merged automatically</source>
         <translation>
@@ -27361,6 +27488,10 @@ Not available: %2</source>
     <message>
         <source>This value contains secrets</source>
         <translation>此值包含机密信息</translation>
+    </message>
+    <message>
+        <source>This key changed again. That change is merged after you finish here.</source>
+        <translation>此键再次被修改。在此完成后将合并该修改。</translation>
     </message>
 </context>
 <context>
@@ -27450,7 +27581,7 @@ Not available: %2</source>
         <translation>~ 将失去租约</translation>
     </message>
     <message>
-        <source>~ would get its former lease</source>
+        <source>~ would get its previous lease</source>
         <translation>~ 将恢复原租约</translation>
     </message>
 </context>
@@ -27461,36 +27592,16 @@ Not available: %2</source>
         <translation>全部</translation>
     </message>
     <message>
-        <source>Tick Only the Selection</source>
-        <translation>仅勾选所选项</translation>
-    </message>
-    <message>
         <source>The keys and folders that are selected in the tree</source>
         <translation>树中选中的键和文件夹</translation>
-    </message>
-    <message>
-        <source>What restoring changes</source>
-        <translation>恢复带来的变更</translation>
-    </message>
-    <message>
-        <source>Comparing with now…</source>
-        <translation>正在与当前比较…</translation>
     </message>
     <message>
         <source>Not compared</source>
         <translation>未比较</translation>
     </message>
     <message>
-        <source>The keys could not be compared with now. %1</source>
-        <translation>无法将这些键与当前比较。%1</translation>
-    </message>
-    <message>
         <source>Changed since: %1</source>
         <translation>此后有变化的：%1</translation>
-    </message>
-    <message>
-        <source>%1 · what restoring changes</source>
-        <translation>%1 · 恢复带来的变更</translation>
     </message>
     <message>
         <source>No key selected</source>
@@ -27544,6 +27655,26 @@ Not available: %2</source>
         <source>Staged %1. Skipped %2 with another staged change.</source>
         <translation>已暂存 %1。跳过了已有其他暂存更改的 %2。</translation>
     </message>
+    <message>
+        <source>Check Only Selected</source>
+        <translation>仅勾选所选项</translation>
+    </message>
+    <message>
+        <source>Restore preview</source>
+        <translation>恢复预览</translation>
+    </message>
+    <message>
+        <source>Comparing with the current revision…</source>
+        <translation>正在与当前比较…</translation>
+    </message>
+    <message>
+        <source>The keys could not be compared with the current revision. %1</source>
+        <translation>无法将这些键与当前比较。%1</translation>
+    </message>
+    <message>
+        <source>%1 · restore preview</source>
+        <translation>%1 · 恢复预览</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestoredPage</name>
@@ -27569,10 +27700,6 @@ Not available: %2</source>
     <message>
         <source>More actions for the results</source>
         <translation>针对结果的更多操作</translation>
-    </message>
-    <message>
-        <source>Nothing changes in a snapshot.</source>
-        <translation>快照中的内容不会变化。</translation>
     </message>
     <message>
         <source>Too many keys are selected for one watch.</source>
@@ -27608,10 +27735,6 @@ Not available: %2</source>
         <translation>比较…</translation>
     </message>
     <message>
-        <source>Restore from a Snapshot…</source>
-        <translation>从快照恢复…</translation>
-    </message>
-    <message>
         <source>Copy Names</source>
         <translation>复制名称</translation>
     </message>
@@ -27634,6 +27757,14 @@ Not available: %2</source>
     <message>
         <source>All %1 results:</source>
         <translation>全部 %1 个结果：</translation>
+    </message>
+    <message>
+        <source>A snapshot cannot be watched.</source>
+        <translation>无法监听快照。</translation>
+    </message>
+    <message>
+        <source>Restore from Snapshot…</source>
+        <translation>从快照恢复…</translation>
     </message>
 </context>
 <context>
@@ -27662,10 +27793,6 @@ Not available: %2</source>
         <translation>没有 %1</translation>
     </message>
     <message>
-        <source>Empty text</source>
-        <translation>空文本</translation>
-    </message>
-    <message>
         <source>Collapsed group</source>
         <translation>已折叠的分组</translation>
     </message>
@@ -27684,6 +27811,10 @@ Not available: %2</source>
     <message>
         <source>Not known</source>
         <translation>未知</translation>
+    </message>
+    <message>
+        <source>Empty string</source>
+        <translation>空字符串</translation>
     </message>
 </context>
 <context>
@@ -27742,16 +27873,16 @@ Not available: %2</source>
 <context>
     <name>etcdscope::ReviewSection</name>
     <message>
-        <source>Difference</source>
+        <source>Diff</source>
         <translation>差异</translation>
     </message>
     <message>
-        <source>%1 Their change does not touch yours.</source>
-        <translation>%1对方的修改与你的不重叠。</translation>
+        <source>%1 Their change does not conflict with yours.</source>
+        <translation>%1对方的修改与你的不冲突。</translation>
     </message>
     <message>
-        <source>Take Both</source>
-        <translation>两者都采用</translation>
+        <source>Merge Both</source>
+        <translation>合并两者</translation>
     </message>
 </context>
 <context>
@@ -27780,10 +27911,6 @@ Not available: %2</source>
         <translation>在 %2 中吊销租约 %1？</translation>
     </message>
     <message>
-        <source>Reading its keys…</source>
-        <translation>正在读取其键…</translation>
-    </message>
-    <message>
         <source>Revoke</source>
         <translation>吊销</translation>
     </message>
@@ -27791,27 +27918,11 @@ Not available: %2</source>
         <source>Its keys could not be read. %1</source>
         <translation>无法读取其键。%1</translation>
     </message>
-    <message>
-        <source>It has no keys.</source>
-        <translation>它没有绑定任何键。</translation>
-    </message>
-    <message>
-        <source>This deletes %1, at once and for every client.</source>
-        <translation>这将立即删除 %1，对所有客户端生效。</translation>
-    </message>
-    <message>
-        <source>That includes %1 outside of what this tab shows.</source>
-        <translation>其中有 %1不在本标签页的显示范围内。</translation>
-    </message>
     <message numerus="yes">
         <source>Revoke and Delete %Ln Key(s)</source>
         <translation>
             <numerusform>吊销并删除 %Ln 个键</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Its owner is alive and may write the keys again. To take a server out of service, stop its program.</source>
-        <translation>租约所有者仍在运行，可能会再次写入这些键。要让某个服务器下线，请停止其程序。</translation>
     </message>
     <message>
         <source>The cluster did not answer, so the lease %1 may or may not be revoked. %2</source>
@@ -27830,12 +27941,32 @@ Not available: %2</source>
         <translation>已吊销租约 %1，并删除了 %2。</translation>
     </message>
     <message>
-        <source>Not revoked, as you chose.</source>
-        <translation>已按你的选择，未吊销。</translation>
+        <source>Loading attached keys…</source>
+        <translation>正在加载绑定的键…</translation>
     </message>
     <message>
-        <source>Nothing was deleted: the lease has more keys now. Look at them first.</source>
-        <translation>未删除任何内容：该租约现在有了更多的键。请先查看。</translation>
+        <source>No keys are attached.</source>
+        <translation>未绑定任何键。</translation>
+    </message>
+    <message>
+        <source>This deletes %1 immediately.</source>
+        <translation>这将立即删除 %1。</translation>
+    </message>
+    <message>
+        <source>That includes %1 not shown in this tab.</source>
+        <translation>其中有 %1不在本标签页的显示范围内。</translation>
+    </message>
+    <message>
+        <source>Its owner is still running and may write the keys again. To take a server out of service, stop its process.</source>
+        <translation>租约所有者仍在运行，可能会再次写入这些键。要让某个服务器下线，请停止其进程。</translation>
+    </message>
+    <message>
+        <source>Not revoked: the write was canceled.</source>
+        <translation>未吊销：写入已取消。</translation>
+    </message>
+    <message>
+        <source>Nothing was deleted: more keys were attached in the meantime, so review them first.</source>
+        <translation>未删除任何内容：期间又绑定了更多的键，请先查看。</translation>
     </message>
 </context>
 <context>
@@ -27888,8 +28019,8 @@ Not available: %2</source>
         <translation>请输入 %1 类型的键。</translation>
     </message>
     <message>
-        <source>You have begun a new row.</source>
-        <translation>你有一个尚未填完的新行。</translation>
+        <source>The new row is not staged yet.</source>
+        <translation>新行尚未暂存。</translation>
     </message>
 </context>
 <context>
@@ -27926,30 +28057,6 @@ Not available: %2</source>
         <translation>维护未完成</translation>
     </message>
     <message>
-        <source>NOSPACE was ended, and a write succeeded</source>
-        <translation>NOSPACE 已解除，写入测试成功</translation>
-    </message>
-    <message>
-        <source>Maintenance is done</source>
-        <translation>维护已完成</translation>
-    </message>
-    <message>
-        <source>Waiting until %1 answers and has caught up.</source>
-        <translation>正在等待 %1 响应并追上进度。</translation>
-    </message>
-    <message>
-        <source>No step has a time limit. The work goes on if you leave this page.</source>
-        <translation>各步骤均不限时。离开此页面后仍会继续。</translation>
-    </message>
-    <message>
-        <source>%1 is still too full, so the alarm stays. Delete keys that are not needed, or keep fewer revisions, and make room again. Or restart the members with a larger --quota-backend-bytes.</source>
-        <translation>%1 仍然太满，告警未解除。请删除不需要的键或少保留一些修订版本，然后再次腾出空间；或者用更大的 --quota-backend-bytes 重启成员。</translation>
-    </message>
-    <message>
-        <source>“%1” got no answer. The member may have done it, or may still be at it. %2</source>
-        <translation>“%1”未收到响应。该成员可能已完成，也可能仍在执行。%2</translation>
-    </message>
-    <message>
         <source>“%1” failed. %2</source>
         <translation>“%1”失败。%2</translation>
     </message>
@@ -27965,6 +28072,30 @@ Not available: %2</source>
         <source>Only defragmenting makes the files smaller.</source>
         <translation>只有碎片整理才能缩小文件。</translation>
     </message>
+    <message>
+        <source>NOSPACE cleared, and a test write succeeded</source>
+        <translation>NOSPACE 已解除，写入测试成功</translation>
+    </message>
+    <message>
+        <source>Maintenance finished</source>
+        <translation>维护已完成</translation>
+    </message>
+    <message>
+        <source>Waiting for %1 to respond and catch up.</source>
+        <translation>正在等待 %1 响应并追上进度。</translation>
+    </message>
+    <message>
+        <source>Steps have no timeout, and continue if you leave this page.</source>
+        <translation>各步骤均不限时。离开此页面后仍会继续。</translation>
+    </message>
+    <message>
+        <source>%1 is still too full, so the alarm stays. Delete keys or keep fewer revisions and retry, or restart the members with a larger --quota-backend-bytes.</source>
+        <translation>%1 仍然太满，告警未解除。请删除键或少保留一些修订版本后重试，或用更大的 --quota-backend-bytes 重启成员。</translation>
+    </message>
+    <message>
+        <source>“%1” got no response. It may have finished, or may still be running. %2</source>
+        <translation>“%1”未收到响应。该成员可能已完成，也可能仍在执行。%2</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RunSheet</name>
@@ -27977,32 +28108,32 @@ Not available: %2</source>
         <translation>执行</translation>
     </message>
     <message>
-        <source>In words</source>
-        <translation>文字描述</translation>
-    </message>
-    <message>
         <source>It may delete %1. They could not be counted. %2</source>
         <translation>可能删除：%1。无法统计数量。%2</translation>
-    </message>
-    <message>
-        <source>Up to 64 MiB of former values are kept for Undo.</source>
-        <translation>最多保留 64 MiB 的旧值用于撤销。</translation>
-    </message>
-    <message>
-        <source>This cannot be undone: the former values are not kept.</source>
-        <translation>不会保留旧值，因此无法撤销。</translation>
     </message>
     <message>
         <source>Counting the keys…</source>
         <translation>正在统计键…</translation>
     </message>
     <message>
-        <source>It may delete %1. At present that is %2.</source>
-        <translation>它可能删除%1。目前涉及 %2。</translation>
-    </message>
-    <message>
         <source>Run Anyway</source>
         <translation>仍然执行</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
+        <source>It may delete %1 (currently %2).</source>
+        <translation>它可能删除%1（目前为 %2）。</translation>
+    </message>
+    <message>
+        <source>Up to 64 MiB of previous values are kept for Undo.</source>
+        <translation>最多保留 64 MiB 的旧值用于撤销。</translation>
+    </message>
+    <message>
+        <source>This cannot be undone: previous values are not kept.</source>
+        <translation>不会保留旧值，因此无法撤销。</translation>
     </message>
 </context>
 <context>
@@ -28016,10 +28147,6 @@ Not available: %2</source>
         <translation>保存(&amp;S)…</translation>
     </message>
     <message>
-        <source>A report has no values, passwords or tokens. It has the names and addresses of members, and the addresses of slow clients.</source>
-        <translation>报告不含值、密码或令牌，但包含成员的名称和地址，以及慢客户端的地址。</translation>
-    </message>
-    <message>
         <source>None</source>
         <comment>names of keys</comment>
         <translation>无</translation>
@@ -28029,28 +28156,8 @@ Not available: %2</source>
         <translation>到第 %1 层</translation>
     </message>
     <message>
-        <source>Whole names</source>
-        <translation>完整名称</translation>
-    </message>
-    <message>
         <source>&amp;Format</source>
         <translation>格式(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Names of &amp;keys</source>
-        <translation>键名(&amp;K)</translation>
-    </message>
-    <message>
-        <source>The keys are being read for the usage…</source>
-        <translation>正在读取键以统计用量…</translation>
-    </message>
-    <message>
-        <source>The usage in this report is old. Finding it out again reads all keys.</source>
-        <translation>此报告中的用量已过时。重新统计需要读取所有键。</translation>
-    </message>
-    <message>
-        <source>The report has no usage yet. Finding it out reads all keys.</source>
-        <translation>报告中还没有用量。统计用量需要读取所有键。</translation>
     </message>
     <message>
         <source>&amp;Read All Keys</source>
@@ -28059,6 +28166,30 @@ Not available: %2</source>
     <message>
         <source>%1 cannot be written: %2</source>
         <translation>无法写入 %1：%2</translation>
+    </message>
+    <message>
+        <source>A report contains no values, passwords or tokens. It contains the names and addresses of members, and the addresses of slow clients.</source>
+        <translation>报告不含值、密码或令牌，但包含成员的名称和地址，以及慢客户端的地址。</translation>
+    </message>
+    <message>
+        <source>Full names</source>
+        <translation>完整名称</translation>
+    </message>
+    <message>
+        <source>&amp;Key names</source>
+        <translation>键名(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Reading keys for the usage section…</source>
+        <translation>正在读取键以统计用量…</translation>
+    </message>
+    <message>
+        <source>The usage in this report is stale. Updating it reads all keys.</source>
+        <translation>此报告中的用量已过时。重新统计需要读取所有键。</translation>
+    </message>
+    <message>
+        <source>The report has no usage yet. Adding it reads all keys.</source>
+        <translation>报告中还没有用量。统计用量需要读取所有键。</translation>
     </message>
 </context>
 <context>
@@ -28088,16 +28219,16 @@ Not available: %2</source>
         <translation>你的编辑</translation>
     </message>
     <message>
-        <source>The difference is still being calculated.</source>
-        <translation>仍在计算差异。</translation>
-    </message>
-    <message>
         <source>Back</source>
         <translation>返回</translation>
     </message>
     <message>
         <source>Save Anyway</source>
         <translation>仍然保存</translation>
+    </message>
+    <message>
+        <source>The diff is not ready yet.</source>
+        <translation>仍在计算差异。</translation>
     </message>
 </context>
 <context>
@@ -28109,26 +28240,6 @@ Not available: %2</source>
     <message>
         <source>&amp;Save…</source>
         <translation>保存(&amp;S)…</translation>
-    </message>
-    <message>
-        <source>This writes a new file from which etcd can restore a cluster, with leases, users and roles. It has all values and the hashes of passwords, so only you can read it.</source>
-        <translation>将写入一个新文件，etcd 可从中恢复集群，包括租约、用户和角色。文件含有所有值和密码的哈希，因此只有你可以读取。</translation>
-    </message>
-    <message>
-        <source>Keys: %1. Revision: %2. Entries from the log: %3.</source>
-        <translation>键：%1。修订版本：%2。来自日志的条目：%3。</translation>
-    </message>
-    <message>
-        <source>The &amp;database alone</source>
-        <translation>仅数据库(&amp;D)</translation>
-    </message>
-    <message>
-        <source>With the &amp;agreed requests that it lacks</source>
-        <translation>加上数据库缺少的已达成共识的请求(&amp;A)</translation>
-    </message>
-    <message>
-        <source>Also with the requests that are &amp;not known to be agreed</source>
-        <translation>再加上不知是否已达成共识的请求(&amp;N)</translation>
     </message>
     <message>
         <source>Keys may be missing from the snapshot, and it has no history.</source>
@@ -28143,28 +28254,8 @@ Not available: %2</source>
         <translation>快照只包含确定的键（%1）。</translation>
     </message>
     <message>
-        <source>This file does not fit its checksum, so any value in it may be wrong. The new snapshot gets a new checksum, which hides that.</source>
-        <translation>此文件与其校验和不符，因此其中任何值都可能有误。新快照会得到新的校验和，从而掩盖这一点。</translation>
-    </message>
-    <message>
-        <source>The requests that are left out may have been acknowledged to clients.</source>
-        <translation>被略去的请求可能已向客户端确认成功。</translation>
-    </message>
-    <message>
-        <source>The cluster may have dropped the requests that are not known to be agreed.</source>
-        <translation>集群可能已丢弃不知是否已达成共识的请求。</translation>
-    </message>
-    <message>
         <source>Entries after %1 cannot be applied, so later changes are missing.</source>
         <translation>%1 之后的条目无法应用，因此缺少之后的更改。</translation>
-    </message>
-    <message>
-        <source>Comparing the file with its checksum…</source>
-        <translation>正在将文件与其校验和比较…</translation>
-    </message>
-    <message>
-        <source>That is the file which is open. Choose a new name.</source>
-        <translation>这是当前打开的文件。请选择新的名称。</translation>
     </message>
     <message>
         <source>Reading the files…</source>
@@ -28207,14 +28298,6 @@ Not available: %2</source>
         <translation>它来自损坏的数据库，因此可能缺少键。</translation>
     </message>
     <message>
-        <source>Authentication is off in it, because root could not sign in. Set the password of root, and turn authentication on before clients can reach the cluster.</source>
-        <translation>其中的身份验证已关闭，因为 root 将无法登录。请在客户端能访问集群之前设置 root 的密码并开启身份验证。</translation>
-    </message>
-    <message>
-        <source>Authentication is off in it. Whether the member had it on is not known.</source>
-        <translation>其中的身份验证已关闭。不知道该成员原来是否开启了身份验证。</translation>
-    </message>
-    <message>
         <source>Users and roles may be missing.</source>
         <translation>可能缺少用户和角色。</translation>
     </message>
@@ -28227,16 +28310,8 @@ Not available: %2</source>
         <translation>租约已丢失的键不会过期（%1）。</translation>
     </message>
     <message>
-        <source>The alarms are left out, so that the restored cluster takes requests.</source>
-        <translation>已略去告警，以便恢复后的集群接受请求。</translation>
-    </message>
-    <message>
         <source>Close</source>
         <translation>关闭</translation>
-    </message>
-    <message>
-        <source>Keys, with any uncertain ones: %1. Revision: %2. Entries from the log: %3.</source>
-        <translation>键（含不确定的键）：%1。修订版本：%2。来自日志的条目：%3。</translation>
     </message>
     <message>
         <source>No key is certain. Without the uncertain keys, there is nothing to save.</source>
@@ -28245,14 +28320,6 @@ Not available: %2</source>
     <message>
         <source>No key could be read, so there is nothing to save.</source>
         <translation>未能读取任何键，因此没有可保存的内容。</translation>
-    </message>
-    <message>
-        <source>The checksum of this file is cut short, so its values could not be verified. The new snapshot gets a new checksum, which hides that.</source>
-        <translation>此文件的校验和被截断，因此无法验证其中的值。新快照会得到新的校验和，从而掩盖这一点。</translation>
-    </message>
-    <message>
-        <source>What the &amp;agreed requests of the log give</source>
-        <translation>日志中已达成共识的请求的结果(&amp;A)</translation>
     </message>
     <message>
         <source>Keys to save</source>
@@ -28281,6 +28348,70 @@ Not available: %2</source>
     <message>
         <source>This member may have v2 keys. They are not saved in a snapshot, so keep the data directory.</source>
         <translation>此成员可能有 v2 键。快照不会保存它们，因此请保留数据目录。</translation>
+    </message>
+    <message>
+        <source>Writes a snapshot from which etcd can restore a cluster, including leases, users and roles. It contains all values and password hashes, so the file is readable only by you.</source>
+        <translation>将写入一个新文件，etcd 可从中恢复集群，包括租约、用户和角色。文件含有所有值和密码的哈希，因此只有你可以读取。</translation>
+    </message>
+    <message>
+        <source>Keys, with any uncertain ones: %1. Revision: %2. Entries from the WAL: %3.</source>
+        <translation>键（含不确定的键）：%1。修订版本：%2。来自 WAL 的条目：%3。</translation>
+    </message>
+    <message>
+        <source>Keys: %1. Revision: %2. Entries from the WAL: %3.</source>
+        <translation>键：%1。修订版本：%2。来自 WAL 的条目：%3。</translation>
+    </message>
+    <message>
+        <source>&amp;Database only</source>
+        <translation>仅数据库(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Rebuilt from the co&amp;mmitted WAL requests</source>
+        <translation>由已提交的 WAL 请求重建(&amp;M)</translation>
+    </message>
+    <message>
+        <source>With the missing co&amp;mmitted requests</source>
+        <translation>加上缺少的已提交请求(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Also with possibly u&amp;ncommitted requests</source>
+        <translation>再加上可能未提交的请求(&amp;N)</translation>
+    </message>
+    <message>
+        <source>The checksum of this file is truncated, so its values could not be verified. The new snapshot gets a new checksum, which hides that.</source>
+        <translation>此文件的校验和被截断，因此无法验证其中的值。新快照会得到新的校验和，从而掩盖这一点。</translation>
+    </message>
+    <message>
+        <source>Checksum mismatch: any value in this file may be wrong. The new snapshot gets a new checksum, which hides that.</source>
+        <translation>校验和不匹配：此文件中的任何值都可能有误。新快照会得到新的校验和，从而掩盖这一点。</translation>
+    </message>
+    <message>
+        <source>The omitted requests may have been acknowledged to clients.</source>
+        <translation>被略去的请求可能已向客户端确认成功。</translation>
+    </message>
+    <message>
+        <source>The cluster may have dropped the possibly uncommitted requests.</source>
+        <translation>集群可能已丢弃那些可能未提交的请求。</translation>
+    </message>
+    <message>
+        <source>Verifying the checksum…</source>
+        <translation>正在验证校验和…</translation>
+    </message>
+    <message>
+        <source>That file is currently open, so choose another name.</source>
+        <translation>该文件当前已打开，请选择其他名称。</translation>
+    </message>
+    <message>
+        <source>Authentication is disabled in it, because root could not sign in. Set the root password and enable authentication before clients can reach the cluster.</source>
+        <translation>其中的身份验证已关闭，因为 root 将无法登录。请在客户端能访问集群之前设置 root 的密码并开启身份验证。</translation>
+    </message>
+    <message>
+        <source>Authentication is disabled in it. Whether it was enabled on the member is not known.</source>
+        <translation>其中的身份验证已关闭。不知道该成员原来是否开启了身份验证。</translation>
+    </message>
+    <message>
+        <source>Alarms are omitted, so that the restored cluster accepts requests.</source>
+        <translation>已略去告警，以便恢复后的集群接受请求。</translation>
     </message>
 </context>
 <context>
@@ -28346,10 +28477,6 @@ Not available: %2</source>
         <translation>搜索选项</translation>
     </message>
     <message>
-        <source>Case, expressions and values</source>
-        <translation>大小写、表达式和值</translation>
-    </message>
-    <message>
         <source>Clear Search</source>
         <translation>清除搜索</translation>
     </message>
@@ -28361,10 +28488,6 @@ Not available: %2</source>
         <source>%1: %2</source>
         <comment>name of a mode, what it does</comment>
         <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Not a regular expression: %1 (at character %2)</source>
-        <translation>不是有效的正则表达式：%1（第 %2 个字符处）</translation>
     </message>
     <message>
         <source>values as of %1, F5 reloads · %2</source>
@@ -28379,12 +28502,20 @@ Not available: %2</source>
         <translation>重新加载</translation>
     </message>
     <message>
-        <source>Search the Server for “%1…”</source>
-        <translation>在服务器上搜索“%1…”</translation>
-    </message>
-    <message>
         <source>Loads up to %1 keys that start with exactly this text</source>
         <translation>加载恰好以此文本开头的键，最多 %1 个</translation>
+    </message>
+    <message>
+        <source>Match case, regex, search in values</source>
+        <translation>区分大小写、正则表达式、搜索值</translation>
+    </message>
+    <message>
+        <source>Invalid regular expression: %1 (at character %2)</source>
+        <translation>不是有效的正则表达式：%1（第 %2 个字符处）</translation>
+    </message>
+    <message>
+        <source>Search Server for “%1…”</source>
+        <translation>在服务器上搜索“%1…”</translation>
     </message>
 </context>
 <context>
@@ -28467,8 +28598,8 @@ Not available: %2</source>
 <context>
     <name>etcdscope::SecretCover</name>
     <message>
-        <source>Secret without its values</source>
-        <translation>不含值的 Secret</translation>
+        <source>Secret with masked values</source>
+        <translation>值已遮盖的 Secret</translation>
     </message>
 </context>
 <context>
@@ -28647,38 +28778,13 @@ Not available: %2</source>
         <translation>客户端证书 %1 已无法使用。%2请替换该文件，之后 Etcdscope 会重新连接。</translation>
     </message>
     <message>
-        <source>The tunnel is down, and Etcdscope starts it again. %1</source>
-        <comment>why</comment>
-        <translation>隧道已断开，Etcdscope 正在重新建立。%1</translation>
-    </message>
-    <message>
         <source>The tunnel is down. %1</source>
         <comment>why</comment>
         <translation>隧道已断开。%1</translation>
     </message>
     <message>
-        <source>Try Again</source>
-        <translation>重试</translation>
-    </message>
-    <message>
         <source>The member at %1 rejects every sign-in, so this session uses the other members. Compare its clock and --auth-token with theirs.</source>
         <translation>位于 %1 的成员拒绝所有登录，因此本会话改用其他成员。请核对它的时钟和 --auth-token 是否与其他成员一致。</translation>
-    </message>
-    <message>
-        <source>This snapshot is damaged: its SHA-256 checksum does not fit. Keys and values may be wrong, and etcd will refuse to restore it.</source>
-        <translation>此快照已损坏：SHA-256 校验和不匹配。键和值可能有误，etcd 也会拒绝用它恢复。</translation>
-    </message>
-    <message>
-        <source>The checksum of this snapshot is unchecked, because the file has changed or cannot be read to its end.</source>
-        <translation>此快照的校验和未经验证，因为文件已变化或无法读完。</translation>
-    </message>
-    <message>
-        <source>The connection “%1” was changed. Open it again to use the new settings.</source>
-        <translation>连接“%1”已修改。重新打开后新设置才会生效。</translation>
-    </message>
-    <message>
-        <source>Open Again</source>
-        <translation>重新打开</translation>
     </message>
     <message>
         <source>The v2 API only keeps the last 1,000 changes, so those from index %1 to %2 were missed. The keys were reloaded.</source>
@@ -28687,14 +28793,6 @@ Not available: %2</source>
     <message>
         <source>The history from revision %1 to %2 was compacted while this session was disconnected. The keys were reloaded, but changes in between cannot be shown.</source>
         <translation>本会话断开期间，修订版本 %1 到 %2 的历史已被压缩。已重新加载键，但无法显示其间的变更。</translation>
-    </message>
-    <message>
-        <source>Loading all %1 keys needs more than %2 of memory, and keeps the server busy. You can load only the folders that you open.</source>
-        <translation>加载全部 %1 个键需要超过 %2 内存，还会加重服务器负担。可以只加载你打开的文件夹。</translation>
-    </message>
-    <message>
-        <source>Load Folders When Opened</source>
-        <translation>打开文件夹时加载</translation>
     </message>
     <message>
         <source>This endpoint now has different data, for example because the cluster was restored from a backup. The keys were reloaded. Compare your unsaved edits before you save them.</source>
@@ -28725,10 +28823,6 @@ Not available: %2</source>
         <translation>会话</translation>
     </message>
     <message>
-        <source>Log &amp;Below</source>
-        <translation>在下方显示日志(&amp;B)</translation>
-    </message>
-    <message>
         <source>Save This &amp;Connection…</source>
         <translation>保存此连接(&amp;C)…</translation>
     </message>
@@ -28745,28 +28839,8 @@ Not available: %2</source>
         <translation>集群因 %1 告警而拒绝写入。</translation>
     </message>
     <message>
-        <source>Show the Way Out</source>
-        <translation>显示解决办法</translation>
-    </message>
-    <message>
-        <source>A leap of this size can come from a backup that was restored with --bump-revision.</source>
-        <translation>如此大的跳跃可能来自使用 --bump-revision 恢复的备份。</translation>
-    </message>
-    <message>
         <source>A snapshot cannot be saved as a connection.</source>
         <translation>快照不能保存为连接。</translation>
-    </message>
-    <message>
-        <source>The playground ends with its tab.</source>
-        <translation>演练场会随标签页一起结束。</translation>
-    </message>
-    <message>
-        <source>Saved as “%1”. This tab keeps its settings until you open it again.</source>
-        <translation>已保存为“%1”。重新打开之前，此标签页保持原有设置。</translation>
-    </message>
-    <message>
-        <source>The v2 API takes no token. Sign in with a user name and password.</source>
-        <translation>v2 API 不接受令牌。请使用用户名和密码登录。</translation>
     </message>
     <message>
         <source>%1 Sign in with a new one.</source>
@@ -28786,12 +28860,69 @@ Not available: %2</source>
         <translation>它的集群 ID 为 %1。此标签页打开的是 %2。</translation>
     </message>
     <message>
-        <source>Switch to It, Read-Only</source>
+        <source>It has the same cluster ID, but other members or data.</source>
+        <translation>它的集群 ID 相同，但成员或数据不同。</translation>
+    </message>
+    <message>
+        <source>The v2 API does not accept tokens. Sign in with a user name and password.</source>
+        <translation>v2 API 不接受令牌。请使用用户名和密码登录。</translation>
+    </message>
+    <message>
+        <source>Switch as Read-Only</source>
         <translation>以只读方式切换</translation>
     </message>
     <message>
-        <source>It has the same cluster ID, but other members or data.</source>
-        <translation>它的集群 ID 相同，但成员或数据不同。</translation>
+        <source>The tunnel is down and is being restarted. %1</source>
+        <comment>why</comment>
+        <translation>隧道已断开，正在重启。%1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>How to Fix</source>
+        <translation>如何修复</translation>
+    </message>
+    <message>
+        <source>This snapshot is damaged (SHA-256 checksum mismatch): keys and values may be wrong, and etcd will refuse to restore it.</source>
+        <translation>此快照已损坏：SHA-256 校验和不匹配。键和值可能有误，etcd 也会拒绝用它恢复。</translation>
+    </message>
+    <message>
+        <source>The checksum of this snapshot was not verified, because the file has changed or cannot be read to its end.</source>
+        <translation>此快照的校验和未经验证，因为文件已变化或无法读完。</translation>
+    </message>
+    <message>
+        <source>The connection “%1” was changed. Reopen it to use the new settings.</source>
+        <translation>连接“%1”已修改。重新打开后新设置才会生效。</translation>
+    </message>
+    <message>
+        <source>Saved as “%1”. This tab keeps its settings until you reopen it.</source>
+        <translation>已保存为“%1”。重新打开之前，此标签页保持原有设置。</translation>
+    </message>
+    <message>
+        <source>Reopen</source>
+        <translation>重新打开</translation>
+    </message>
+    <message>
+        <source>A jump of this size can come from a backup that was restored with --bump-revision.</source>
+        <translation>如此大的跳跃可能来自使用 --bump-revision 恢复的备份。</translation>
+    </message>
+    <message>
+        <source>Loading all %1 keys needs more than %2 of memory and keeps the server busy.</source>
+        <translation>加载全部 %1 个键需要超过 %2 内存，还会加重服务器负担。</translation>
+    </message>
+    <message>
+        <source>Load Folders on Demand</source>
+        <translation>按需加载文件夹</translation>
+    </message>
+    <message>
+        <source>The playground is deleted when its tab is closed.</source>
+        <translation>关闭标签页时演练场即被删除。</translation>
+    </message>
+    <message>
+        <source>Show Log &amp;Below</source>
+        <translation>在下方显示日志(&amp;B)</translation>
     </message>
 </context>
 <context>
@@ -28803,14 +28934,6 @@ Not available: %2</source>
     <message>
         <source>Theme</source>
         <translation>主题</translation>
-    </message>
-    <message>
-        <source>Size of everything</source>
-        <translation>界面缩放</translation>
-    </message>
-    <message>
-        <source>Font of keys and values</source>
-        <translation>键和值的字体</translation>
     </message>
     <message>
         <source>Font size</source>
@@ -28833,18 +28956,6 @@ Not available: %2</source>
         <translation>端口</translation>
     </message>
     <message>
-        <source>&amp;Restore sessions at start</source>
-        <translation>启动时恢复会话(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Keep edits, undo and key names</source>
-        <translation>保留编辑、撤销记录和键名(&amp;K)</translation>
-    </message>
-    <message>
-        <source>&amp;Delete What Is Kept…</source>
-        <translation>删除保留的数据(&amp;D)…</translation>
-    </message>
-    <message>
         <source>Settings</source>
         <translation>设置</translation>
     </message>
@@ -28855,10 +28966,6 @@ Not available: %2</source>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-    <message>
-        <source>As on the desktop</source>
-        <translation>跟随系统</translation>
     </message>
     <message>
         <source>%1 %</source>
@@ -28882,14 +28989,6 @@ Not available: %2</source>
         <translation>主题(&amp;T)：</translation>
     </message>
     <message>
-        <source>Size of &amp;everything:</source>
-        <translation>界面缩放(&amp;E)：</translation>
-    </message>
-    <message>
-        <source>&amp;Font of keys and values:</source>
-        <translation>键和值的字体(&amp;F)：</translation>
-    </message>
-    <message>
         <source>System settings</source>
         <translation>系统设置</translation>
     </message>
@@ -28903,10 +29002,6 @@ Not available: %2</source>
         <translation>HTTP</translation>
     </message>
     <message>
-        <source>SOCKS 5</source>
-        <translation>SOCKS 5</translation>
-    </message>
-    <message>
         <source>Connections</source>
         <translation>连接</translation>
     </message>
@@ -28917,14 +29012,6 @@ Not available: %2</source>
     <message>
         <source>&amp;Proxy:</source>
         <translation>代理(&amp;P)：</translation>
-    </message>
-    <message>
-        <source>On disk</source>
-        <translation>磁盘数据</translation>
-    </message>
-    <message>
-        <source>Language, size and font change when you next start Etcdscope.</source>
-        <translation>语言、缩放和字体在下次启动 Etcdscope 时生效。</translation>
     </message>
     <message>
         <source>Separates folders in keys. A saved connection has its own separator.</source>
@@ -28943,33 +29030,8 @@ Not available: %2</source>
         <translation>请输入代理的主机和端口。</translation>
     </message>
     <message>
-        <source>For connections without a proxy of their own. Addresses of this computer are reached directly.</source>
-        <translation>用于未单独设置代理的连接。本机地址直接访问。</translation>
-    </message>
-    <message>
-        <source>Delete What Is Kept</source>
-        <translation>删除保留的数据</translation>
-    </message>
-    <message>
-        <source>Delete the unsaved edits, the undo history and the key names on this computer?</source>
-        <translation>删除本机上未保存的编辑、撤销记录和键名？</translation>
-    </message>
-    <message>
-        <source>This cannot be undone. Tabs that are open keep theirs. Saved connections, favourites and the clusters do not change.</source>
-        <translation>此操作无法撤销。已打开的标签页会保留各自的数据。已保存的连接、收藏和集群不受影响。</translation>
-    </message>
-    <message>
         <source>Delete</source>
         <translation>删除</translation>
-    </message>
-    <message>
-        <source>Uses %1 in %2. The work of open tabs cannot be deleted.</source>
-        <comment>a size, a folder</comment>
-        <translation>在 %2 中占用 %1。无法删除已打开标签页的工作。</translation>
-    </message>
-    <message>
-        <source>No unsaved work and no lists of keys are on disk.</source>
-        <translation>磁盘上没有未保存的工作，也没有键列表。</translation>
     </message>
     <message>
         <source>Shell for copied commands</source>
@@ -28992,20 +29054,81 @@ Not available: %2</source>
         <translation>外部编辑器(&amp;X)：</translation>
     </message>
     <message>
-        <source>You can also turn this off for a single connection. Open tabs stop saving at once.</source>
+        <source>UI scale</source>
+        <translation>界面缩放</translation>
+    </message>
+    <message>
+        <source>Editor font</source>
+        <translation>编辑器字体</translation>
+    </message>
+    <message>
+        <source>&amp;Restore tabs at startup</source>
+        <translation>启动时恢复标签页(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Keep edits, change history and key cache</source>
+        <translation>保留编辑、变更历史和键缓存(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Clear Local &amp;Data…</source>
+        <translation>清除本地数据(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>System default</source>
+        <translation>跟随系统</translation>
+    </message>
+    <message>
+        <source>UI scal&amp;e:</source>
+        <translation>界面缩放(&amp;E)：</translation>
+    </message>
+    <message>
+        <source>Editor &amp;font:</source>
+        <translation>编辑器字体(&amp;F)：</translation>
+    </message>
+    <message>
+        <source>SOCKS5</source>
+        <translation>SOCKS5</translation>
+    </message>
+    <message>
+        <source>Can also be turned off per connection. Open tabs stop saving immediately.</source>
         <translation>也可以只为单个连接关闭此项。已打开的标签页会立即停止保存。</translation>
+    </message>
+    <message>
+        <source>Local data</source>
+        <translation>本地数据</translation>
+    </message>
+    <message>
+        <source>Uses %1 in %2. Data of open tabs is not cleared.</source>
+        <comment>a size, a folder</comment>
+        <translation>在 %2 中占用 %1。不会清除已打开标签页的数据。</translation>
+    </message>
+    <message>
+        <source>No local data.</source>
+        <translation>没有本地数据。</translation>
+    </message>
+    <message>
+        <source>Language, scale and font apply after a restart.</source>
+        <translation>语言、缩放和字体在重启后生效。</translation>
+    </message>
+    <message>
+        <source>Default for connections without their own proxy. Local addresses bypass it.</source>
+        <translation>用于未单独设置代理的连接。本机地址直接访问。</translation>
+    </message>
+    <message>
+        <source>Clear Local Data</source>
+        <translation>清除本地数据</translation>
+    </message>
+    <message>
+        <source>Delete unsaved edits, the change history and the key cache from this computer?</source>
+        <translation>从本机删除未保存的编辑、变更历史和键缓存？</translation>
+    </message>
+    <message>
+        <source>This cannot be undone. Open tabs, saved connections, favorites and clusters are not affected.</source>
+        <translation>此操作无法撤销。已打开的标签页、已保存的连接、收藏和集群不受影响。</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::SettleSheet</name>
-    <message>
-        <source>Take Both</source>
-        <translation>两者都采用</translation>
-    </message>
-    <message>
-        <source>Take Theirs</source>
-        <translation>采用对方的</translation>
-    </message>
     <message>
         <source>Delete Theirs</source>
         <translation>删除对方的</translation>
@@ -29015,20 +29138,28 @@ Not available: %2</source>
         <translation>保留我的</translation>
     </message>
     <message>
-        <source>Create Again</source>
-        <translation>重新创建</translation>
-    </message>
-    <message>
-        <source>Settle the conflict in %1</source>
-        <translation>解决 %1 的冲突</translation>
-    </message>
-    <message>
         <source>%1 Your choice is staged, not written.</source>
         <translation>%1你的选择会被暂存，而不会写入。</translation>
     </message>
     <message>
         <source>Resolve Conflicts</source>
         <translation>解决冲突</translation>
+    </message>
+    <message>
+        <source>Merge Both</source>
+        <translation>合并两者</translation>
+    </message>
+    <message>
+        <source>Accept Theirs</source>
+        <translation>采用对方的</translation>
+    </message>
+    <message>
+        <source>Resolve the conflict in %1</source>
+        <translation>解决 %1 的冲突</translation>
+    </message>
+    <message>
+        <source>Recreate</source>
+        <translation>重新创建</translation>
     </message>
 </context>
 <context>
@@ -29042,8 +29173,8 @@ Not available: %2</source>
         <translation>暂存</translation>
     </message>
     <message>
-        <source>Collects this in Changes. Nothing is written yet.</source>
-        <translation>放入“变更”，暂不写入。</translation>
+        <source>Stages this in Changes. Nothing is written yet.</source>
+        <translation>暂存到“变更”，暂不写入。</translation>
     </message>
 </context>
 <context>
@@ -29099,21 +29230,8 @@ Not available: %2</source>
 <context>
     <name>etcdscope::SlowRequestView</name>
     <message>
-        <source>Unknown call</source>
-        <translation>未知调用</translation>
-    </message>
-    <message>
-        <source>Client, call and folder</source>
-        <translation>客户端、调用和文件夹</translation>
-    </message>
-    <message>
         <source>Requests</source>
         <translation>请求</translation>
-    </message>
-    <message>
-        <source>In all</source>
-        <comment>the time of some requests</comment>
-        <translation>合计</translation>
     </message>
     <message>
         <source>Slowest</source>
@@ -29126,10 +29244,6 @@ Not available: %2</source>
     <message>
         <source>Slow requests</source>
         <translation>慢请求</translation>
-    </message>
-    <message>
-        <source>By default, etcd names clients only for requests over 300 ms.</source>
-        <translation>默认情况下，etcd 只为超过 300 ms 的请求记录客户端。</translation>
     </message>
     <message>
         <source>Reading the logs…</source>
@@ -29148,18 +29262,6 @@ Not available: %2</source>
         <translation>日志中的慢请求非常多，因此这里缺少耗时不超过 %1 的请求。</translation>
     </message>
     <message>
-        <source>Read This Time Again</source>
-        <translation>重新读取这段时间</translation>
-    </message>
-    <message>
-        <source>The logs tell of no slow request at this time.</source>
-        <translation>日志中没有这段时间的慢请求。</translation>
-    </message>
-    <message>
-        <source>%1 took the most time: %2, in %3 of %4 slow requests. etcd did not name the client.</source>
-        <translation>%1 耗时最多：%2，占 %4 个慢请求中的 %3 个。etcd 未记录客户端。</translation>
-    </message>
-    <message>
         <source>%1 from %2 took the most time: %3, in %4 of %5 slow requests.</source>
         <translation>来自 %2 的 %1 耗时最多：%3，占 %5 个慢请求中的 %4 个。</translation>
     </message>
@@ -29168,8 +29270,37 @@ Not available: %2</source>
         <translation>其他全部</translation>
     </message>
     <message>
-        <source>Client not named</source>
-        <translation>未记录客户端</translation>
+        <source>Unknown method</source>
+        <translation>未知方法</translation>
+    </message>
+    <message>
+        <source>Client, method and folder</source>
+        <translation>客户端、方法和文件夹</translation>
+    </message>
+    <message>
+        <source>Total</source>
+        <comment>the time of some requests</comment>
+        <translation>合计</translation>
+    </message>
+    <message>
+        <source>By default, etcd logs the client only for requests over 300 ms.</source>
+        <translation>默认情况下，etcd 只为超过 300 ms 的请求记录客户端。</translation>
+    </message>
+    <message>
+        <source>Reload This Range</source>
+        <translation>重新加载此范围</translation>
+    </message>
+    <message>
+        <source>No slow requests were logged at this time.</source>
+        <translation>日志中没有这段时间的慢请求。</translation>
+    </message>
+    <message>
+        <source>%1 took the most time: %2, in %3 of %4 slow requests. etcd did not log the client.</source>
+        <translation>%1 耗时最多：%2，占 %4 个慢请求中的 %3 个。etcd 未记录客户端。</translation>
+    </message>
+    <message>
+        <source>Unknown client</source>
+        <translation>未知客户端</translation>
     </message>
 </context>
 <context>
@@ -29177,18 +29308,6 @@ Not available: %2</source>
     <message>
         <source>Cancel</source>
         <translation>取消</translation>
-    </message>
-    <message>
-        <source>Open the Snapshot</source>
-        <translation>打开快照</translation>
-    </message>
-    <message>
-        <source>A snapshot is being saved</source>
-        <translation>正在保存快照</translation>
-    </message>
-    <message>
-        <source>The snapshot is saved</source>
-        <translation>快照已保存</translation>
     </message>
     <message>
         <source>No snapshot was saved</source>
@@ -29203,24 +29322,12 @@ Not available: %2</source>
         <translation>%1 / %2，%3/s</translation>
     </message>
     <message>
-        <source>You cancelled it.</source>
-        <translation>你已取消。</translation>
-    </message>
-    <message>
-        <source>It broke off after %1 of %2. %3</source>
-        <translation>传输到 %1 时中断，共 %2。%3</translation>
-    </message>
-    <message>
         <source>The file cannot be written: %1</source>
         <translation>无法写入文件：%1</translation>
     </message>
     <message>
         <source>Nothing was written to %1.</source>
         <translation>未向 %1 写入任何内容。</translation>
-    </message>
-    <message>
-        <source>The checksum matches. Waiting for the disk…</source>
-        <translation>校验和匹配。正在等待磁盘…</translation>
     </message>
     <message>
         <source>It arrived damaged: its SHA-256 checksum is missing or does not match.</source>
@@ -29246,6 +29353,30 @@ These steps restore it:</source>
 
 恢复步骤如下：</translation>
     </message>
+    <message>
+        <source>Open Snapshot</source>
+        <translation>打开快照</translation>
+    </message>
+    <message>
+        <source>Saving snapshot</source>
+        <translation>正在保存快照</translation>
+    </message>
+    <message>
+        <source>Snapshot saved</source>
+        <translation>快照已保存</translation>
+    </message>
+    <message>
+        <source>The checksum matches. Syncing to disk…</source>
+        <translation>校验和匹配。正在同步到磁盘…</translation>
+    </message>
+    <message>
+        <source>Canceled.</source>
+        <translation>已取消。</translation>
+    </message>
+    <message>
+        <source>The transfer failed after %1 of %2. %3</source>
+        <translation>传输到 %1 时中断，共 %2。%3</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SnapshotWorkspace</name>
@@ -29254,24 +29385,12 @@ These steps restore it:</source>
         <translation>快照</translation>
     </message>
     <message>
-        <source>Members, as the file lists them. Etcdscope does not contact them.</source>
-        <translation>以下是文件中记录的成员。Etcdscope 不会连接它们。</translation>
-    </message>
-    <message>
         <source>Member</source>
         <translation>成员</translation>
     </message>
     <message>
         <source>Role</source>
         <translation>角色</translation>
-    </message>
-    <message>
-        <source>Client addresses</source>
-        <translation>客户端地址</translation>
-    </message>
-    <message>
-        <source>Peer addresses</source>
-        <translation>对等地址</translation>
     </message>
     <message>
         <source>Members</source>
@@ -29308,10 +29427,6 @@ These steps restore it:</source>
     <message>
         <source>Cluster version</source>
         <translation>集群版本</translation>
-    </message>
-    <message>
-        <source>Applied raft index</source>
-        <translation>已应用的 Raft 索引</translation>
     </message>
     <message>
         <source>%1 of the member %2</source>
@@ -29370,15 +29485,6 @@ These steps restore it:</source>
         <translation>SHA-256 不匹配。文件已损坏。</translation>
     </message>
     <message>
-        <source>Packed as</source>
-        <translation>打包方式</translation>
-    </message>
-    <message>
-        <source>%1, %2 when unpacked. Unpack it before you restore it with etcdutl.</source>
-        <comment>gzip, a size</comment>
-        <translation>%1，解压后为 %2。用 etcdutl 恢复之前请先解压。</translation>
-    </message>
-    <message>
         <source>File in the archive</source>
         <translation>归档中的文件</translation>
     </message>
@@ -29415,20 +29521,12 @@ These steps restore it:</source>
         <translation>如何处理(&amp;D)</translation>
     </message>
     <message>
-        <source>&amp;Facts and Members</source>
-        <translation>概况和成员(&amp;F)</translation>
-    </message>
-    <message>
         <source>Recover from Lost &amp;Quorum…</source>
         <translation>从法定人数丢失中恢复(&amp;Q)…</translation>
     </message>
     <message>
         <source>These files name no other member.</source>
         <translation>这些文件中没有其他成员。</translation>
-    </message>
-    <message>
-        <source>What to Do</source>
-        <translation>如何处理</translation>
     </message>
     <message>
         <source>etcd will not restore this file.</source>
@@ -29439,20 +29537,12 @@ These steps restore it:</source>
         <translation>新快照将包含此处所示的键，其中一些可能有误。</translation>
     </message>
     <message>
-        <source>This is a database, not a snapshot.</source>
-        <translation>这是数据库，不是快照。</translation>
-    </message>
-    <message>
         <source>Save it as a snapshot to get a file with a checksum.</source>
         <translation>将其另存为快照即可得到带校验和的文件。</translation>
     </message>
     <message>
         <source>This file is damaged. Save it as a new snapshot first.</source>
         <translation>此文件已损坏。请先将其另存为新快照。</translation>
-    </message>
-    <message>
-        <source>The SHA-256 is cut short, so it could not be checked.</source>
-        <translation>SHA-256 被截断，因此无法检查。</translation>
     </message>
     <message>
         <source>The newest that could be read is %1. The history may be incomplete.</source>
@@ -29462,17 +29552,50 @@ These steps restore it:</source>
         <source>None could be read.</source>
         <translation>均无法读取。</translation>
     </message>
+    <message>
+        <source>&amp;Metadata and Members</source>
+        <translation>元数据和成员(&amp;M)</translation>
+    </message>
+    <message>
+        <source>How to Fix</source>
+        <translation>如何修复</translation>
+    </message>
+    <message>
+        <source>This is a database file, not a snapshot.</source>
+        <translation>这是数据库文件，不是快照。</translation>
+    </message>
+    <message>
+        <source>Members listed in the file. Etcdscope does not contact them.</source>
+        <translation>以下是文件中记录的成员。Etcdscope 不会连接它们。</translation>
+    </message>
+    <message>
+        <source>Client URLs</source>
+        <translation>客户端 URL</translation>
+    </message>
+    <message>
+        <source>Peer URLs</source>
+        <translation>Peer URL</translation>
+    </message>
+    <message>
+        <source>Compression</source>
+        <translation>压缩格式</translation>
+    </message>
+    <message>
+        <source>%1, %2 uncompressed. Extract it before restoring it with etcdutl.</source>
+        <comment>gzip, a size</comment>
+        <translation>%1，解压后为 %2。用 etcdutl 恢复之前请先解压。</translation>
+    </message>
+    <message>
+        <source>Raft applied index</source>
+        <translation>已应用的 Raft 索引</translation>
+    </message>
+    <message>
+        <source>The SHA-256 is truncated, so it could not be checked.</source>
+        <translation>SHA-256 被截断，因此无法检查。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SpanChooser</name>
-    <message>
-        <source>The time span. Drag in the charts to choose a part of it.</source>
-        <translation>时间范围。在图表中拖动可选择其中一段。</translation>
-    </message>
-    <message>
-        <source>All times</source>
-        <translation>全部时间</translation>
-    </message>
     <message>
         <source>Last %1 minutes</source>
         <translation>最近 %1 分钟</translation>
@@ -29486,7 +29609,15 @@ These steps restore it:</source>
         <translation>最近 %1 天</translation>
     </message>
     <message>
-        <source>Time of the logs</source>
+        <source>Time range. Drag in the charts to zoom in.</source>
+        <translation>时间范围。在图表中拖动可放大。</translation>
+    </message>
+    <message>
+        <source>All time</source>
+        <translation>全部时间</translation>
+    </message>
+    <message>
+        <source>Time range of the logs</source>
         <translation>日志的时间范围</translation>
     </message>
 </context>
@@ -29529,10 +29660,6 @@ These steps restore it:</source>
         <translation>问题</translation>
     </message>
     <message>
-        <source>The host key of %1 is not known yet. Its fingerprint is:</source>
-        <translation>%1 的主机密钥尚属未知，其指纹为：</translation>
-    </message>
-    <message>
         <source>Fingerprint</source>
         <translation>指纹</translation>
     </message>
@@ -29568,16 +29695,20 @@ These steps restore it:</source>
         <source>&amp;Keep in memory until you quit</source>
         <translation>存于内存，退出即清除(&amp;K)</translation>
     </message>
+    <message>
+        <source>The host key of %1 is unknown. Its fingerprint is:</source>
+        <translation>%1 的主机密钥未知，其指纹为：</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SshInquiry</name>
     <message>
-        <source>The saved answer was refused.</source>
-        <translation>已保存的回答被拒绝。</translation>
+        <source>The saved credentials were rejected.</source>
+        <translation>已保存的凭据被拒绝。</translation>
     </message>
     <message>
-        <source>That answer was refused. Try again.</source>
-        <translation>该回答被拒绝，请重试。</translation>
+        <source>Authentication failed. Try again.</source>
+        <translation>认证失败，请重试。</translation>
     </message>
 </context>
 <context>
@@ -29594,15 +29725,6 @@ These steps restore it:</source>
         <source>Staged changes</source>
         <translation>暂存的变更</translation>
     </message>
-    <message>
-        <source>Use Stage instead of Save… to collect changes here.</source>
-        <translation>用“暂存”代替“保存…”，即可将变更汇集到这里。</translation>
-    </message>
-    <message>
-        <source>Stage</source>
-        <comment>noun: the changes that wait</comment>
-        <translation>暂存区</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln staged change(s)</source>
         <translation>
@@ -29618,18 +29740,6 @@ These steps restore it:</source>
         <translation>冲突</translation>
     </message>
     <message>
-        <source>lease ended</source>
-        <translation>租约已结束</translation>
-    </message>
-    <message>
-        <source>no permission</source>
-        <translation>无权限</translation>
-    </message>
-    <message>
-        <source>The lease of this key has ended, or is of another cluster.</source>
-        <translation>此键的租约已结束，或属于其他集群。</translation>
-    </message>
-    <message>
         <source>Choose TTL…</source>
         <translation>选择 TTL…</translation>
     </message>
@@ -29642,20 +29752,12 @@ These steps restore it:</source>
         <translation>比较…</translation>
     </message>
     <message>
-        <source>The lease of %1 has ended. What shall take its place?</source>
-        <translation>%1 的租约已结束。用什么代替？</translation>
-    </message>
-    <message>
         <source>Stage</source>
         <translation>暂存</translation>
     </message>
     <message>
         <source>&amp;Lease</source>
         <translation>租约(&amp;L)</translation>
-    </message>
-    <message>
-        <source>A new lease</source>
-        <translation>新租约</translation>
     </message>
     <message>
         <source>No lease</source>
@@ -29674,20 +29776,8 @@ These steps restore it:</source>
         <translation>请输入时长，如“90 s”或“2 h”。</translation>
     </message>
     <message>
-        <source>Here you review staged edits, new keys, deletions and renamings, and apply them together.</source>
-        <translation>在这里检查暂存的编辑、新键、删除和重命名，并一起应用。</translation>
-    </message>
-    <message>
         <source>outcome unknown</source>
         <translation>结果未知</translation>
-    </message>
-    <message>
-        <source>What will change in %1</source>
-        <translation>%1 中将发生的变更</translation>
-    </message>
-    <message>
-        <source>The keys share one new lease, which ends %1 after you apply. Nobody renews it.</source>
-        <translation>这些键共用一个新租约，它在应用后 %1 结束。没有人为它续约。</translation>
     </message>
     <message numerus="yes">
         <source>Unstaged %Ln change(s).</source>
@@ -29722,13 +29812,45 @@ These steps restore it:</source>
         <comment>a staged change</comment>
         <translation>未保存到磁盘 · %1</translation>
     </message>
+    <message>
+        <source>Choose Stage instead of Save to collect changes here.</source>
+        <translation>用“暂存”代替“保存”，即可将变更汇集到这里。</translation>
+    </message>
+    <message>
+        <source>Changes to %1</source>
+        <translation>对 %1 的变更</translation>
+    </message>
+    <message>
+        <source>Review staged edits, new keys, deletions and renames here, then apply them together.</source>
+        <translation>在这里检查暂存的编辑、新键、删除和重命名，并一起应用。</translation>
+    </message>
+    <message>
+        <source>lease expired</source>
+        <translation>租约已过期</translation>
+    </message>
+    <message>
+        <source>permission denied</source>
+        <translation>权限不足</translation>
+    </message>
+    <message>
+        <source>The lease of this key has expired or belongs to another cluster.</source>
+        <translation>此键的租约已过期，或属于其他集群。</translation>
+    </message>
+    <message>
+        <source>Replace the expired lease of %1</source>
+        <translation>替换 %1 已过期的租约</translation>
+    </message>
+    <message>
+        <source>New lease</source>
+        <translation>新租约</translation>
+    </message>
+    <message>
+        <source>The keys share one new lease, which expires %1 after you apply and is not kept alive.</source>
+        <translation>这些键共用一个新租约，它在应用后 %1 过期，且不会续约。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::StartList</name>
-    <message>
-        <source>Stays here while work is waiting</source>
-        <translation>有未保存的工作时会保留在此</translation>
-    </message>
     <message>
         <source>Checking…</source>
         <translation>正在检查…</translation>
@@ -29747,8 +29869,12 @@ These steps restore it:</source>
         <translation>无法放弃该工作：%1</translation>
     </message>
     <message>
-        <source>Saved work cannot be read</source>
-        <translation>无法读取已保存的工作</translation>
+        <source>Listed while it has unsaved work</source>
+        <translation>有未保存的工作时会保留在此</translation>
+    </message>
+    <message>
+        <source>Local data cannot be read</source>
+        <translation>无法读取本地数据</translation>
     </message>
 </context>
 <context>
@@ -29772,10 +29898,6 @@ These steps restore it:</source>
     <message>
         <source>See what is in your etcd, and change it safely.</source>
         <translation>查看 etcd 中的内容，并安全地修改。</translation>
-    </message>
-    <message>
-        <source>Open a File</source>
-        <translation>打开文件</translation>
     </message>
     <message>
         <source>Choose File…</source>
@@ -29814,7 +29936,11 @@ These steps restore it:</source>
         <translation>正在解压 %1…</translation>
     </message>
     <message>
-        <source>A snapshot, a data directory, keys to import, a recording or logs of etcd. You can also drop it on this window.</source>
+        <source>Open File</source>
+        <translation>打开文件</translation>
+    </message>
+    <message>
+        <source>A snapshot, a data directory, keys to import, a recording or etcd logs. You can also drop it on this window.</source>
         <translation>快照、数据目录、要导入的键、录制文件或 etcd 日志。也可以拖放到此窗口。</translation>
     </message>
 </context>
@@ -29871,10 +29997,24 @@ These steps restore it:</source>
             <numerusform>已暂存 %Ln 个键。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>r %1</source>
+        <translation>r %1</translation>
+    </message>
+    <message>
+        <source>filtered</source>
+        <translation>已筛选</translation>
+    </message>
     <message numerus="yes">
-        <source>Left out %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <source>%Ln file(s) skipped</source>
         <translation>
-            <numerusform>已排除 %Ln 个已有暂存变更的键。请先应用或丢弃暂存的内容。</numerusform>
+            <numerusform>已跳过 %Ln 个文件</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <translation>
+            <numerusform>已跳过 %Ln 个已有暂存变更的键。请先应用或丢弃暂存的内容。</numerusform>
         </translation>
     </message>
 </context>
@@ -29969,24 +30109,8 @@ These steps restore it:</source>
         <translation>正在比较成员…</translation>
     </message>
     <message>
-        <source>Going on from %1 loses no write that these survivors show.</source>
-        <translation>从 %1 继续不会丢失这些幸存成员所显示的任何写入。</translation>
-    </message>
-    <message>
-        <source>Going on from %1 loses:</source>
-        <translation>从 %1 继续会丢失：</translation>
-    </message>
-    <message>
         <source>Finding the keys reads all keys and values of each running member once.</source>
         <translation>查找这些键需要把每个运行中成员的全部键和值读取一遍。</translation>
-    </message>
-    <message>
-        <source>Find the Keys</source>
-        <translation>查找这些键</translation>
-    </message>
-    <message>
-        <source>As it last answered</source>
-        <translation>根据它最后一次的响应</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -29995,6 +30119,22 @@ These steps restore it:</source>
     <message>
         <source>keeps %1</source>
         <translation>保留到 %1</translation>
+    </message>
+    <message>
+        <source>Recovering from %1 loses no write that these survivors show.</source>
+        <translation>从 %1 恢复不会丢失这些幸存成员所显示的任何写入。</translation>
+    </message>
+    <message>
+        <source>Recovering from %1 loses:</source>
+        <translation>从 %1 恢复会丢失：</translation>
+    </message>
+    <message>
+        <source>Find Keys</source>
+        <translation>查找这些键</translation>
+    </message>
+    <message>
+        <source>As of its last response</source>
+        <translation>根据它最后一次的响应</translation>
     </message>
 </context>
 <context>
@@ -30022,10 +30162,6 @@ These steps restore it:</source>
     <message>
         <source>&amp;Undo Staging</source>
         <translation>撤销暂存(&amp;U)</translation>
-    </message>
-    <message>
-        <source>The last staging was undone</source>
-        <translation>已撤销上次暂存</translation>
     </message>
     <message>
         <source>&amp;Redo Staging</source>
@@ -30090,14 +30226,6 @@ These steps restore it:</source>
         <translation>未暂存任何内容。一次最多修改 %1 行。</translation>
     </message>
     <message>
-        <source>The time left is only known for the rows on screen, so it cannot be sorted</source>
-        <translation>只知道屏幕上各行的剩余时间，因此无法排序</translation>
-    </message>
-    <message>
-        <source>Nothing was copied. The rows have more than 64 MiB.</source>
-        <translation>未复制。这些行超过 64 MiB。</translation>
-    </message>
-    <message>
         <source>Nothing was copied. Only the rows of keys can be copied.</source>
         <translation>未复制。只能复制键所在的行。</translation>
     </message>
@@ -30118,16 +30246,8 @@ These steps restore it:</source>
         <translation>未暂存任何内容。%1</translation>
     </message>
     <message>
-        <source>Nothing was staged. A renaming of %1 is staged. Apply it first.</source>
-        <translation>未暂存任何内容。已暂存对 %1 的重命名，请先应用。</translation>
-    </message>
-    <message>
         <source>Nothing was staged. “%1” is not a number. Write numbers like 1500 or 1.5.</source>
         <translation>未暂存任何内容。“%1”不是数字。数字应写作 1500 或 1.5 这样。</translation>
-    </message>
-    <message>
-        <source>Nothing was staged. This field of %1 is not a text (%2). To make it one, use quotation marks.</source>
-        <translation>未暂存任何内容。%1 的此字段不是文本（%2）。要改为文本，请加上引号。</translation>
     </message>
     <message>
         <source>Nothing was staged. In row %1: %2.</source>
@@ -30166,10 +30286,6 @@ These steps restore it:</source>
         <translation>筛选仍在进行。</translation>
     </message>
     <message>
-        <source>The filter has a mistake. %1</source>
-        <translation>筛选条件有误。%1</translation>
-    </message>
-    <message>
         <source>Nothing was copied. %1</source>
         <translation>未复制任何内容。%1</translation>
     </message>
@@ -30177,13 +30293,33 @@ These steps restore it:</source>
         <source>Nothing was staged for row %1. %2</source>
         <translation>未暂存行 %1 的任何更改。%2</translation>
     </message>
+    <message>
+        <source>Undid the last staging step</source>
+        <translation>已撤销上次暂存</translation>
+    </message>
+    <message>
+        <source>The filter is invalid. %1</source>
+        <translation>筛选条件有误。%1</translation>
+    </message>
+    <message>
+        <source>TTLs are only loaded for visible rows, so they cannot be sorted</source>
+        <translation>只加载可见行的 TTL，因此无法排序</translation>
+    </message>
+    <message>
+        <source>Nothing was copied. The rows exceed 64 MiB.</source>
+        <translation>未复制。这些行超过 64 MiB。</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. Apply the staged rename of %1 first.</source>
+        <translation>未暂存任何内容。已暂存对 %1 的重命名，请先应用。</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. This field of %1 is not a string (%2). To make it one, use quotation marks.</source>
+        <translation>未暂存任何内容。%1 的此字段不是字符串（%2）。要改为字符串，请加上引号。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TableModel</name>
-    <message>
-        <source>schema not usable</source>
-        <translation>Schema 不可用</translation>
-    </message>
     <message>
         <source>too large for a table</source>
         <translation>太大，无法在表格中显示</translation>
@@ -30250,10 +30386,6 @@ These steps restore it:</source>
         <translation>数字</translation>
     </message>
     <message>
-        <source>text</source>
-        <translation>文本</translation>
-    </message>
-    <message>
         <source>bytes</source>
         <translation>字节</translation>
     </message>
@@ -30268,6 +30400,14 @@ These steps restore it:</source>
     <message>
         <source>tagged</source>
         <translation>带标签的值</translation>
+    </message>
+    <message>
+        <source>invalid schema</source>
+        <translation>Schema 无效</translation>
+    </message>
+    <message>
+        <source>string</source>
+        <translation>字符串</translation>
     </message>
 </context>
 <context>
@@ -30291,28 +30431,12 @@ These steps restore it:</source>
         <translation>检查并应用</translation>
     </message>
     <message>
-        <source>%1 of %2 read.</source>
-        <translation>已读取 %1 / %2。</translation>
-    </message>
-    <message>
-        <source>%1 read.</source>
-        <translation>已读取 %1。</translation>
-    </message>
-    <message>
-        <source>Try Again</source>
-        <translation>重试</translation>
-    </message>
-    <message>
         <source>Stop</source>
         <translation>停止</translation>
     </message>
     <message>
         <source>%1 Search and sorting cover only these rows.</source>
         <translation>%1搜索和排序仅针对这些行。</translation>
-    </message>
-    <message>
-        <source>Read All</source>
-        <translation>全部读取</translation>
     </message>
     <message>
         <source>%1 A table holds at most %2 rows and %3. Search and sorting cover only these rows.</source>
@@ -30359,10 +30483,6 @@ These steps restore it:</source>
         <translation>部分行可能已过时或缺失。%1</translation>
     </message>
     <message>
-        <source>Go to the Row</source>
-        <translation>转到该行</translation>
-    </message>
-    <message>
         <source>Nothing was exported. %1</source>
         <translation>未导出任何内容。%1</translation>
     </message>
@@ -30370,13 +30490,29 @@ These steps restore it:</source>
         <source>No row matches.</source>
         <translation>没有匹配的行。</translation>
     </message>
+    <message>
+        <source>%1 of %2 loaded.</source>
+        <translation>已加载 %1 / %2。</translation>
+    </message>
+    <message>
+        <source>%1 loaded.</source>
+        <translation>已加载 %1。</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Load All</source>
+        <translation>全部加载</translation>
+    </message>
+    <message>
+        <source>Go to Row</source>
+        <translation>转到该行</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TableQueryLine</name>
-    <message>
-        <source>Read All</source>
-        <translation>全部读取</translation>
-    </message>
     <message>
         <source>Search All Keys</source>
         <translation>搜索所有键</translation>
@@ -30411,6 +30547,10 @@ These steps restore it:</source>
         <source>@key is the whole name as it is stored, and begins with “%1”.</source>
         <translation>@key 是存储的完整名称，以“%1”开头。</translation>
     </message>
+    <message>
+        <source>Load All</source>
+        <translation>全部加载</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TableTools</name>
@@ -30427,16 +30567,8 @@ These steps restore it:</source>
         <translation>键：%1</translation>
     </message>
     <message>
-        <source>Values: as detected</source>
-        <translation>值：自动检测</translation>
-    </message>
-    <message>
         <source>Values: %1</source>
         <translation>值：%1</translation>
-    </message>
-    <message>
-        <source>Detect</source>
-        <translation>自动检测</translation>
     </message>
     <message>
         <source>Pairs</source>
@@ -30461,6 +30593,14 @@ These steps restore it:</source>
     <message>
         <source>Searches names and decoded values. Conditions work as in Keys.</source>
         <translation>搜索名称和解码后的值。条件的用法与“键”中相同。</translation>
+    </message>
+    <message>
+        <source>Values: auto-detect</source>
+        <translation>值：自动检测</translation>
+    </message>
+    <message>
+        <source>Auto-Detect</source>
+        <translation>自动检测</translation>
     </message>
 </context>
 <context>
@@ -30488,22 +30628,6 @@ These steps restore it:</source>
         <translation>删除模板(&amp;D)</translation>
     </message>
     <message>
-        <source>&amp;Update Only If It Is Still…</source>
-        <translation>仅当值未变时更新(&amp;U)…</translation>
-    </message>
-    <message>
-        <source>Update Only at Revisio&amp;n…</source>
-        <translation>仅在指定修订版本时更新(&amp;N)…</translation>
-    </message>
-    <message>
-        <source>&amp;Create Only If Missing</source>
-        <translation>仅当不存在时创建(&amp;C)</translation>
-    </message>
-    <message>
-        <source>De&amp;lete Only If It Is Still…</source>
-        <translation>仅当值未变时删除(&amp;L)…</translation>
-    </message>
-    <message>
         <source>&amp;Empty</source>
         <translation>空白(&amp;E)</translation>
     </message>
@@ -30512,20 +30636,8 @@ These steps restore it:</source>
         <translation>已删除模板“%1”。</translation>
     </message>
     <message>
-        <source>&amp;Keep as Template…</source>
-        <translation>存为模板(&amp;K)…</translation>
-    </message>
-    <message>
-        <source>Keep as Template</source>
-        <translation>存为模板</translation>
-    </message>
-    <message>
         <source>&amp;Name:</source>
         <translation>名称(&amp;N)：</translation>
-    </message>
-    <message>
-        <source>Keep</source>
-        <translation>保存</translation>
     </message>
     <message>
         <source>Template %1</source>
@@ -30536,20 +30648,48 @@ These steps restore it:</source>
         <translation>替换</translation>
     </message>
     <message>
-        <source>Nothing was kept: a template needs a name.</source>
-        <translation>未保存：模板需要名称。</translation>
-    </message>
-    <message>
-        <source>“%1” is kept with this connection.</source>
-        <translation>“%1”已随此连接保存。</translation>
-    </message>
-    <message>
         <source>“%1” is kept until you close this tab.</source>
         <translation>“%1”将保留到本标签页关闭。</translation>
     </message>
     <message>
-        <source>Nothing was kept: remove the command around the transaction first.</source>
+        <source>&amp;Update If Value Matches…</source>
+        <translation>值匹配时更新(&amp;U)…</translation>
+    </message>
+    <message>
+        <source>Update If Revisio&amp;n Matches…</source>
+        <translation>修订版本匹配时更新(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>&amp;Create If Missing</source>
+        <translation>不存在时创建(&amp;C)</translation>
+    </message>
+    <message>
+        <source>De&amp;lete If Value Matches…</source>
+        <translation>值匹配时删除(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>&amp;Save as Template…</source>
+        <translation>存为模板(&amp;S)…</translation>
+    </message>
+    <message>
+        <source>Save as Template</source>
+        <translation>存为模板</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Not saved: a template needs a name.</source>
+        <translation>未保存：模板需要名称。</translation>
+    </message>
+    <message>
+        <source>Not saved: remove the command around the transaction first.</source>
         <translation>未保存任何内容：请先去掉事务外面的命令。</translation>
+    </message>
+    <message>
+        <source>“%1” is saved with this connection.</source>
+        <translation>“%1”已随此连接保存。</translation>
     </message>
 </context>
 <context>
@@ -30575,14 +30715,6 @@ These steps restore it:</source>
         <source>Test %1</source>
         <comment>a connection</comment>
         <translation>测试 %1</translation>
-    </message>
-    <message>
-        <source>Stages</source>
-        <translation>各阶段</translation>
-    </message>
-    <message>
-        <source>Stage</source>
-        <translation>阶段</translation>
     </message>
     <message>
         <source>Result</source>
@@ -30633,12 +30765,6 @@ These steps restore it:</source>
         <source>%n endpoint(s) working.</source>
         <translation>
             <numerusform>%n 个端点可用。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>All is well: %n endpoint(s) working.</source>
-        <translation>
-            <numerusform>一切正常：%n 个端点可用。</numerusform>
         </translation>
     </message>
     <message>
@@ -30697,6 +30823,20 @@ The certificate claims, without proof: %3</source>
         <source>&amp;Do Not Accept</source>
         <translation>不接受(&amp;D)</translation>
     </message>
+    <message>
+        <source>Steps</source>
+        <translation>步骤</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>步骤</translation>
+    </message>
+    <message numerus="yes">
+        <source>Test passed: %n endpoint(s) working.</source>
+        <translation>
+            <numerusform>测试通过：%n 个端点可用。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ThreeSides</name>
@@ -30739,10 +30879,6 @@ The certificate claims, without proof: %3</source>
         <translation>TTL</translation>
     </message>
     <message>
-        <source>For example 90 s, 10 min, 1 h 30 min or 7 d. Or when it ends: 14:30, 2030-01-31 18:00</source>
-        <translation>例如 90 s、10 min、1 h 30 min 或 7 d。也可以填结束时间：14:30、2030-01-31 18:00</translation>
-    </message>
-    <message>
         <source>1 min</source>
         <translation>1 min</translation>
     </message>
@@ -30771,24 +30907,24 @@ The certificate claims, without proof: %3</source>
         <translation> s</translation>
     </message>
     <message>
-        <source>This TTL ends in %1, at %2, unless it is renewed.</source>
-        <translation>如不续期，此 TTL 将在 %1 后（%2）结束。</translation>
+        <source>For example 90 s, 10 min, 1 h 30 min or 7 d, or an expiry time: 14:30, 2030-01-31 18:00</source>
+        <translation>例如 90 s、10 min、1 h 30 min 或 7 d，或过期时间：14:30、2030-01-31 18:00</translation>
     </message>
     <message>
-        <source>This TTL ends in %1, on %2 at %3, unless it is renewed.</source>
-        <translation>如不续期，此 TTL 将在 %1 后（%2 %3）结束。</translation>
+        <source>If set now, it expires in %1, at %2, unless renewed.</source>
+        <translation>若现在设置且不续约，将在 %1 后（%2）过期。</translation>
     </message>
     <message>
-        <source>A TTL has at most %1 seconds.</source>
+        <source>If set now, it expires in %1, on %2 at %3, unless renewed.</source>
+        <translation>若现在设置且不续约，将在 %1 后（%2 %3）过期。</translation>
+    </message>
+    <message>
+        <source>The maximum TTL is %1 seconds.</source>
         <translation>TTL 最多为 %1 秒。</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::TimeToLivePanel</name>
-    <message>
-        <source>Refreshing stopped. %1</source>
-        <translation>刷新已停止。%1</translation>
-    </message>
     <message>
         <source>Expires in %1</source>
         <translation>%1 后过期</translation>
@@ -30796,10 +30932,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Overdue</source>
         <translation>已到期</translation>
-    </message>
-    <message>
-        <source>Does not expire</source>
-        <translation>永不过期</translation>
     </message>
     <message>
         <source>Staged</source>
@@ -30822,10 +30954,6 @@ The certificate claims, without proof: %3</source>
         <translation>已在%1 刷新</translation>
     </message>
     <message>
-        <source>Nothing was written because somebody else changed it first.</source>
-        <translation>他人已抢先修改，未写入任何内容。</translation>
-    </message>
-    <message>
         <source>Nothing was written because it expired or was deleted.</source>
         <translation>它已过期或被删除，未写入任何内容。</translation>
     </message>
@@ -30834,36 +30962,44 @@ The certificate claims, without proof: %3</source>
         <translation>集群未响应，TTL 可能已修改，也可能没有。正在重新加载…</translation>
     </message>
     <message>
-        <source>Refreshing stopped</source>
-        <translation>刷新已停止</translation>
+        <source>Keep-alive stopped. %1</source>
+        <translation>保活已停止。%1</translation>
     </message>
     <message>
-        <source>Refreshing, TTL %1</source>
-        <translation>持续刷新中，TTL %1</translation>
-    </message>
-    <message>
-        <source>Refreshing stopped: it expired or was deleted.</source>
-        <translation>刷新已停止：它已过期或被删除。</translation>
-    </message>
-    <message>
-        <source>Refreshing stopped: somebody else replaced it.</source>
-        <translation>刷新已停止：它已被他人替换。</translation>
-    </message>
-    <message>
-        <source>Refreshing stopped: somebody else removed the TTL.</source>
-        <translation>刷新已停止：TTL 已被他人移除。</translation>
-    </message>
-    <message>
-        <source>Refreshing stopped: the cluster did not answer. It may expire.</source>
-        <translation>刷新已停止：集群未响应。它可能会过期。</translation>
-    </message>
-    <message>
-        <source>Refreshing stopped, so it will expire. %1</source>
-        <translation>刷新已停止，它将会过期。%1</translation>
-    </message>
-    <message>
-        <source>Not staged: its deletion is staged already</source>
+        <source>Not staged: already staged for deletion</source>
         <translation>未暂存：已暂存对它的删除</translation>
+    </message>
+    <message>
+        <source>Nothing was written: another client changed it first.</source>
+        <translation>未写入：其他客户端已抢先修改。</translation>
+    </message>
+    <message>
+        <source>Keep-alive stopped</source>
+        <translation>保活已停止</translation>
+    </message>
+    <message>
+        <source>Keeping alive, TTL %1</source>
+        <translation>保活中，TTL %1</translation>
+    </message>
+    <message>
+        <source>Keep-alive stopped: it expired or was deleted.</source>
+        <translation>保活已停止：它已过期或被删除。</translation>
+    </message>
+    <message>
+        <source>Keep-alive stopped: another client replaced it.</source>
+        <translation>保活已停止：它已被其他客户端替换。</translation>
+    </message>
+    <message>
+        <source>Keep-alive stopped: another client removed the TTL.</source>
+        <translation>保活已停止：TTL 已被其他客户端移除。</translation>
+    </message>
+    <message>
+        <source>Keep-alive stopped: the cluster did not answer. It may expire.</source>
+        <translation>保活已停止：集群未响应。它可能会过期。</translation>
+    </message>
+    <message>
+        <source>Keep-alive stopped, so it will expire. %1</source>
+        <translation>保活已停止，它将会过期。%1</translation>
     </message>
 </context>
 <context>
@@ -30887,14 +31023,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Back to Now</source>
         <translation>回到当前</translation>
-    </message>
-    <message>
-        <source>Revision %1 has been compacted. This is %2, the oldest that is left.</source>
-        <translation>修订版本 %1 已被压缩。现在显示的是现存最早的 %2。</translation>
-    </message>
-    <message>
-        <source>Revision %1 does not exist yet. This is %2, the newest.</source>
-        <translation>修订版本 %1 尚不存在。现在显示的是最新的 %2。</translation>
     </message>
     <message>
         <source>All keys as they were at r %1</source>
@@ -30921,6 +31049,14 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Enter a revision from %1 to %2, or a time such as “14:00”.</source>
         <translation>请输入 %1 到 %2 之间的修订版本，或“14:00”这样的时间。</translation>
+    </message>
+    <message>
+        <source>Revision %1 has been compacted. Showing %2, the oldest available.</source>
+        <translation>修订版本 %1 已被压缩。现在显示的是现存最早的 %2。</translation>
+    </message>
+    <message>
+        <source>Revision %1 does not exist yet. Showing %2, the latest.</source>
+        <translation>修订版本 %1 尚不存在。现在显示的是最新的 %2。</translation>
     </message>
 </context>
 <context>
@@ -30983,17 +31119,17 @@ The certificate claims, without proof: %3</source>
         <translation>现在</translation>
     </message>
     <message>
-        <source>Only logs tell of the time from %1 to %2</source>
-        <translation>%1 至 %2 仅有日志</translation>
-    </message>
-    <message>
-        <source>only logs tell of this time</source>
-        <translation>这段时间仅有日志</translation>
-    </message>
-    <message>
         <source>at %1</source>
         <comment>a time</comment>
         <translation>于 %1</translation>
+    </message>
+    <message>
+        <source>Logs only from %1 to %2</source>
+        <translation>%1 至 %2 仅有日志</translation>
+    </message>
+    <message>
+        <source>logs only</source>
+        <translation>仅有日志</translation>
     </message>
 </context>
 <context>
@@ -31023,14 +31159,6 @@ The certificate claims, without proof: %3</source>
         <translation>时间线中没有显示日志。</translation>
     </message>
     <message>
-        <source>&amp;Back to the Span Before</source>
-        <translation>返回上一个时间范围(&amp;B)</translation>
-    </message>
-    <message>
-        <source>Drag in the charts to choose a span first.</source>
-        <translation>请先在图表中拖动以选择时间范围。</translation>
-    </message>
-    <message>
         <source>Save &amp;Report…</source>
         <translation>保存报告(&amp;R)…</translation>
     </message>
@@ -31043,24 +31171,8 @@ The certificate claims, without proof: %3</source>
         <translation>自 %1 起记录</translation>
     </message>
     <message>
-        <source>Recorded while this tab is connected, and kept for the next start.</source>
-        <translation>在此标签页连接期间记录，并保留到下次启动。</translation>
-    </message>
-    <message>
-        <source>Recorded while this tab is connected, and forgotten when it closes.</source>
-        <translation>在此标签页连接期间记录，关闭后不保留。</translation>
-    </message>
-    <message>
-        <source>A log of etcd fills in the past: elections, starts, panics and slow requests.</source>
-        <translation>etcd 的日志可以补全过去：选举、启动、panic 和慢请求。</translation>
-    </message>
-    <message>
         <source>Reading the logs…</source>
         <translation>正在读取日志…</translation>
-    </message>
-    <message>
-        <source>No events are known in this span</source>
-        <translation>此时间范围内没有已知事件</translation>
     </message>
     <message>
         <source>Nothing has happened since %1.</source>
@@ -31075,12 +31187,36 @@ The certificate claims, without proof: %3</source>
         <translation>此前的键(&amp;K)</translation>
     </message>
     <message>
-        <source>The log of this event may be of another cluster.</source>
-        <translation>此事件的日志可能来自另一个集群。</translation>
-    </message>
-    <message>
         <source>Restore &amp;Namespace…</source>
         <translation>恢复命名空间(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>&amp;Zoom Out</source>
+        <translation>缩小(&amp;Z)</translation>
+    </message>
+    <message>
+        <source>Drag in the charts to zoom in first.</source>
+        <translation>请先在图表中拖动以选择时间范围。</translation>
+    </message>
+    <message>
+        <source>Recorded while this tab is connected, and saved as local data.</source>
+        <translation>在此标签页连接期间记录，并保存为本地数据。</translation>
+    </message>
+    <message>
+        <source>Recorded while this tab is connected, and discarded when it closes.</source>
+        <translation>在此标签页连接期间记录，关闭后不保留。</translation>
+    </message>
+    <message>
+        <source>An etcd log adds past elections, starts, panics and slow requests.</source>
+        <translation>etcd 的日志可以补全过去：选举、启动、panic 和慢请求。</translation>
+    </message>
+    <message>
+        <source>No events in this time range</source>
+        <translation>此时间范围内没有已知事件</translation>
+    </message>
+    <message>
+        <source>This event&apos;s log may be from another cluster.</source>
+        <translation>此事件的日志可能来自另一个集群。</translation>
     </message>
 </context>
 <context>
@@ -31092,10 +31228,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Use These Files</source>
         <translation>使用这些文件</translation>
-    </message>
-    <message>
-        <source>Certificate authority</source>
-        <translation>CA 证书</translation>
     </message>
     <message>
         <source>Client certificate</source>
@@ -31138,20 +31270,12 @@ The certificate claims, without proof: %3</source>
         <translation>无</translation>
     </message>
     <message>
-        <source>Saved, or asked when needed</source>
-        <translation>已保存，或在需要时询问</translation>
-    </message>
-    <message>
         <source>Same as the endpoint&apos;s host</source>
         <translation>与端点的主机名相同</translation>
     </message>
     <message>
         <source>TLS settings only apply to https:// endpoints.</source>
         <translation>TLS 设置仅对 https:// 端点生效。</translation>
-    </message>
-    <message>
-        <source>Certificate &amp;authority:</source>
-        <translation>CA 证书(&amp;A)：</translation>
     </message>
     <message>
         <source>Client c&amp;ertificate:</source>
@@ -31191,11 +31315,6 @@ The certificate claims, without proof: %3</source>
         <translation>%1 的证书位于 %2。</translation>
     </message>
     <message>
-        <source>%1 keeps its certificates in %2, but you may not read them. Copy that folder as root, and choose %3 in the copy as the authority.</source>
-        <comment>an installer, a folder, a file</comment>
-        <translation>%1 的证书位于 %2，但你没有读取权限。请以 root 身份复制该文件夹，并选择副本中的 %3 作为 CA 证书。</translation>
-    </message>
-    <message>
         <source>&amp;Files are on the SSH server</source>
         <translation>文件位于 SSH 服务器上(&amp;F)</translation>
     </message>
@@ -31204,17 +31323,9 @@ The certificate claims, without proof: %3</source>
         <translation>用 sudo 读取(&amp;D)</translation>
     </message>
     <message>
-        <source>Usual paths</source>
-        <translation>常用路径</translation>
-    </message>
-    <message>
         <source>Custom</source>
         <comment>paths</comment>
         <translation>自定义</translation>
-    </message>
-    <message>
-        <source>&amp;Usual paths:</source>
-        <translation>常用路径(&amp;U)：</translation>
     </message>
     <message>
         <source>Files on the SSH server need an SSH tunnel. Choose one under Tunnel.</source>
@@ -31227,6 +31338,31 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Runs “sudo -n cat” there for each file that your user may not read.</source>
         <translation>对你的用户无权读取的每个文件，在该服务器上运行“sudo -n cat”。</translation>
+    </message>
+    <message>
+        <source>Default paths</source>
+        <translation>默认路径</translation>
+    </message>
+    <message>
+        <source>CA certificate</source>
+        <translation>CA 证书</translation>
+    </message>
+    <message>
+        <source>Saved, or prompt when needed</source>
+        <translation>已保存，或在需要时询问</translation>
+    </message>
+    <message>
+        <source>Defa&amp;ult paths:</source>
+        <translation>默认路径(&amp;U)：</translation>
+    </message>
+    <message>
+        <source>C&amp;A certificate:</source>
+        <translation>CA 证书(&amp;A)：</translation>
+    </message>
+    <message>
+        <source>%1 keeps its certificates in %2, which you cannot read. Copy that folder as root, and choose %3 in the copy as the CA certificate.</source>
+        <comment>an installer, a folder, a file</comment>
+        <translation>%1 的证书位于 %2，但你没有读取权限。请以 root 身份复制该文件夹，并选择副本中的 %3 作为 CA 证书。</translation>
     </message>
 </context>
 <context>
@@ -31247,10 +31383,6 @@ The certificate claims, without proof: %3</source>
 <context>
     <name>etcdscope::TransactionPage</name>
     <message>
-        <source>Keep former values</source>
-        <translation>保留旧值</translation>
-    </message>
-    <message>
         <source>Transaction on %1</source>
         <translation>%1 上的事务</translation>
     </message>
@@ -31269,18 +31401,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Back to Changes</source>
         <translation>返回“变更”</translation>
-    </message>
-    <message>
-        <source>In words</source>
-        <translation>文字描述</translation>
-    </message>
-    <message>
-        <source>Responses of the last run</source>
-        <translation>上次执行的响应</translation>
-    </message>
-    <message>
-        <source>Undo needs them. This user must be allowed to read the keys.</source>
-        <translation>撤销需要旧值。此用户必须有权读取这些键。</translation>
     </message>
     <message>
         <source>Nothing was copied. %1</source>
@@ -31311,10 +31431,6 @@ The certificate claims, without proof: %3</source>
         <translation>python-etcd3 不能比较或保留租约、保留值，也不支持带选项的 get。</translation>
     </message>
     <message>
-        <source>The template has replaced what you typed.</source>
-        <translation>模板已替换你输入的内容。</translation>
-    </message>
-    <message>
         <source>Waiting for the cluster…</source>
         <translation>正在等待集群…</translation>
     </message>
@@ -31331,10 +31447,6 @@ The certificate claims, without proof: %3</source>
         <translation>Ctrl+Enter</translation>
     </message>
     <message>
-        <source>It is not known whether it ran. Look at the keys before you run it again. %1</source>
-        <translation>不知道是否已执行。再次执行前请先检查这些键。%1</translation>
-    </message>
-    <message>
         <source>Nothing was written. %1</source>
         <translation>未写入任何内容。%1</translation>
     </message>
@@ -31345,10 +31457,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>It ran at %1.</source>
         <translation>已在%1 执行。</translation>
-    </message>
-    <message>
-        <source>All comparisons held. “Then” ran at %1.</source>
-        <translation>比较全部成立。已在%1 执行“则”分支。</translation>
     </message>
     <message>
         <source>A comparison failed. “Else” ran at %1.</source>
@@ -31362,12 +31470,44 @@ The certificate claims, without proof: %3</source>
         <source>Undo</source>
         <translation>撤销</translation>
     </message>
+    <message>
+        <source>Keep previous values</source>
+        <translation>保留旧值</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
+        <source>Responses</source>
+        <translation>响应</translation>
+    </message>
+    <message>
+        <source>Required for Undo. Needs read permission for the keys.</source>
+        <translation>撤销所必需。需要这些键的读取权限。</translation>
+    </message>
+    <message>
+        <source>The template replaced your input.</source>
+        <translation>模板已替换你输入的内容。</translation>
+    </message>
+    <message>
+        <source>It is not known whether it ran. Check the keys before you run it again. %1</source>
+        <translation>不知道是否已执行。再次执行前请先检查这些键。%1</translation>
+    </message>
+    <message>
+        <source>All comparisons succeeded. “Then” ran at %1.</source>
+        <translation>比较全部成立。已在%1 执行“则”分支。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TransferPage</name>
     <message>
         <source>Stop</source>
         <translation>停止</translation>
+    </message>
+    <message>
+        <source>Edit</source>
+        <translation>编辑</translation>
     </message>
 </context>
 <context>
@@ -31379,10 +31519,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Import and Copy</source>
         <translation>导入和复制</translation>
-    </message>
-    <message>
-        <source>Differences</source>
-        <translation>差异</translation>
     </message>
     <message>
         <source>A copy is not finished. See Transfer.</source>
@@ -31405,51 +31541,19 @@ The certificate claims, without proof: %3</source>
         <translation>请先在另一个标签页中打开目标集群。</translation>
     </message>
     <message>
-        <source>Restore a Namespace</source>
+        <source>Compare</source>
+        <translation>比较</translation>
+    </message>
+    <message>
+        <source>Restore Namespace</source>
         <translation>恢复命名空间</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::TroubleMenu</name>
     <message>
-        <source>Cause Trouble</source>
-        <translation>制造故障</translation>
-    </message>
-    <message>
-        <source>Stop the &amp;Leader</source>
-        <translation>停止 Leader(&amp;L)</translation>
-    </message>
-    <message>
         <source>&amp;Start Stopped Members</source>
         <translation>启动已停止的成员(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Fill the &amp;Quota</source>
-        <translation>写满配额(&amp;Q)</translation>
-    </message>
-    <message>
-        <source>Breaks the playground, so that you can practise the recovery</source>
-        <translation>让演练场出故障，以便练习恢复</translation>
-    </message>
-    <message>
-        <source>No member was stopped: none says that it leads.</source>
-        <translation>未停止任何成员：没有成员报告自己是 Leader。</translation>
-    </message>
-    <message>
-        <source>%1 has ended by itself.</source>
-        <translation>%1 已自行退出。</translation>
-    </message>
-    <message>
-        <source>You have stopped the leader, %1.</source>
-        <translation>你已停止 Leader %1。</translation>
-    </message>
-    <message>
-        <source>These members are stopped: %1.</source>
-        <translation>以下成员已停止：%1。</translation>
-    </message>
-    <message>
-        <source>Start Again</source>
-        <translation>重新启动</translation>
     </message>
     <message>
         <source>Filling the database…</source>
@@ -31458,10 +31562,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Old versions of %1 have filled the quota.</source>
         <translation>%1 的旧版本已写满配额。</translation>
-    </message>
-    <message>
-        <source>Show What Helps</source>
-        <translation>查看解决办法</translation>
     </message>
     <message>
         <source>The quota was not reached. Try again.</source>
@@ -31488,40 +31588,8 @@ The certificate claims, without proof: %3</source>
         <translation>所有成员都在运行。</translation>
     </message>
     <message>
-        <source>The quota is full already.</source>
-        <translation>配额已经写满。</translation>
-    </message>
-    <message>
-        <source>Start a &amp;Runaway Writer</source>
-        <translation>启动失控的写入方(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Stop the Runaway &amp;Writer</source>
-        <translation>停止失控的写入方(&amp;W)</translation>
-    </message>
-    <message>
-        <source>You have stopped the runaway writer.</source>
-        <translation>你已停止失控的写入方。</translation>
-    </message>
-    <message>
         <source>A client rewrites one key four times a second, for five minutes.</source>
         <translation>一个客户端每秒重写同一个键四次，持续五分钟。</translation>
-    </message>
-    <message>
-        <source>Find It in Usage</source>
-        <translation>在“用量”中查找</translation>
-    </message>
-    <message>
-        <source>Stop the Writer</source>
-        <translation>停止写入方</translation>
-    </message>
-    <message>
-        <source>The runaway writer has ended after five minutes.</source>
-        <translation>失控的写入方已在五分钟后结束。</translation>
-    </message>
-    <message>
-        <source>The runaway writer has ended, because the quota is full.</source>
-        <translation>配额已满，失控的写入方已结束。</translation>
     </message>
     <message>
         <source>%1 Its old revisions stay until you compact and defragment.</source>
@@ -31536,10 +31604,6 @@ The certificate claims, without proof: %3</source>
         <translation>没有失控的写入方在运行。</translation>
     </message>
     <message>
-        <source>Open the Stopped Member&apos;s &amp;Data Directory</source>
-        <translation>打开已停止成员的数据目录(&amp;D)</translation>
-    </message>
-    <message>
         <source>Open Data Directory</source>
         <translation>打开数据目录</translation>
     </message>
@@ -31548,36 +31612,120 @@ The certificate claims, without proof: %3</source>
         <translation>请先停止 Leader。</translation>
     </message>
     <message>
-        <source>S&amp;plit the Cluster</source>
-        <translation>制造脑裂(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;Undo the Split</source>
-        <translation>撤销脑裂(&amp;U)</translation>
-    </message>
-    <message>
-        <source>You have restarted %1 alone, with an empty data directory.</source>
-        <translation>已用空的数据目录单独重启 %1。</translation>
-    </message>
-    <message>
         <source>Show Health</source>
         <translation>显示健康状况</translation>
-    </message>
-    <message>
-        <source>Undo the Split</source>
-        <translation>撤销脑裂</translation>
     </message>
     <message>
         <source>This needs three members.</source>
         <translation>这需要三个成员。</translation>
     </message>
     <message>
-        <source>The cluster is split already.</source>
+        <source>The cluster is not split.</source>
+        <translation>集群未处于脑裂状态。</translation>
+    </message>
+    <message>
+        <source>Scenarios</source>
+        <translation>演练场景</translation>
+    </message>
+    <message>
+        <source>Stop &amp;Leader</source>
+        <translation>停止 Leader(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Open Stopped Member&apos;s &amp;Data Directory</source>
+        <translation>打开已停止成员的数据目录(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Cause S&amp;plit Brain</source>
+        <translation>制造脑裂(&amp;P)</translation>
+    </message>
+    <message>
+        <source>&amp;Undo Split Brain</source>
+        <translation>撤销脑裂(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Fill &amp;Quota</source>
+        <translation>写满配额(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>Start &amp;Runaway Writer</source>
+        <translation>启动失控的写入方(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Stop Runaway &amp;Writer</source>
+        <translation>停止失控的写入方(&amp;W)</translation>
+    </message>
+    <message>
+        <source>The runaway writer was stopped.</source>
+        <translation>失控的写入方已停止。</translation>
+    </message>
+    <message>
+        <source>Add Sample &amp;Typed Table</source>
+        <translation>添加示例类型化表(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Simulate failures and practice the recovery</source>
+        <translation>模拟故障并练习恢复</translation>
+    </message>
+    <message>
+        <source>No member was stopped: there is no leader.</source>
+        <translation>未停止任何成员：当前没有 Leader。</translation>
+    </message>
+    <message>
+        <source>%1 exited unexpectedly.</source>
+        <translation>%1 意外退出。</translation>
+    </message>
+    <message>
+        <source>Stopped the leader, %1.</source>
+        <translation>已停止 Leader %1。</translation>
+    </message>
+    <message>
+        <source>Stopped members: %1.</source>
+        <translation>以下成员已停止：%1。</translation>
+    </message>
+    <message>
+        <source>Restart Members</source>
+        <translation>重启成员</translation>
+    </message>
+    <message>
+        <source>Restarted %1 as its own cluster, with an empty data directory.</source>
+        <translation>已用空的数据目录将 %1 重启为独立集群。</translation>
+    </message>
+    <message>
+        <source>Undo Split Brain</source>
+        <translation>撤销脑裂</translation>
+    </message>
+    <message>
+        <source>How to Fix</source>
+        <translation>如何修复</translation>
+    </message>
+    <message>
+        <source>Show Usage</source>
+        <translation>显示用量</translation>
+    </message>
+    <message>
+        <source>Stop Writer</source>
+        <translation>停止写入方</translation>
+    </message>
+    <message>
+        <source>The runaway writer stopped after five minutes.</source>
+        <translation>失控的写入方已在五分钟后结束。</translation>
+    </message>
+    <message>
+        <source>The runaway writer stopped because the quota is full.</source>
+        <translation>配额已满，失控的写入方已结束。</translation>
+    </message>
+    <message>
+        <source>Added a typed table and its index at the top of the key tree.</source>
+        <translation>已在键树顶部添加一张类型化表及其索引。</translation>
+    </message>
+    <message>
+        <source>The cluster is already split.</source>
         <translation>集群已处于脑裂状态。</translation>
     </message>
     <message>
-        <source>The cluster is not split.</source>
-        <translation>集群未处于脑裂状态。</translation>
+        <source>The quota is already full.</source>
+        <translation>配额已经写满。</translation>
     </message>
 </context>
 <context>
@@ -31617,10 +31765,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Optional, separated by commas</source>
         <translation>可选，以逗号分隔</translation>
-    </message>
-    <message>
-        <source>The agent, or as in ~/.ssh/config</source>
-        <translation>使用 ssh-agent，或按 ~/.ssh/config</translation>
     </message>
     <message>
         <source>T&amp;unnel:</source>
@@ -31663,11 +31807,6 @@ The certificate claims, without proof: %3</source>
         <translation>Pod 或服务</translation>
     </message>
     <message>
-        <source>There are no proposals. %1</source>
-        <comment>why</comment>
-        <translation>没有可选项。%1</translation>
-    </message>
-    <message>
         <source>Enter the SSH server as host, user@host or user@host:port.</source>
         <translation>请按 host、user@host 或 user@host:port 的格式输入 SSH 服务器。</translation>
     </message>
@@ -31696,18 +31835,6 @@ The certificate claims, without proof: %3</source>
         <translation>端点请按 SSH 服务器看到的地址填写：127.0.0.1 指该服务器。“网络”中的代理不会生效。</translation>
     </message>
     <message>
-        <source>The first endpoint stands for the pod or service. Give it the port of etcd, and a host that is in the certificate, such as 127.0.0.1:2379. Other members cannot be reached. Other users of this computer can use the tunnel too.</source>
-        <translation>第一个端点代表该 Pod 或服务。请填写 etcd 的端口和证书中包含的主机，例如 127.0.0.1:2379。无法连接其他成员。本机的其他用户也能使用此隧道。</translation>
-    </message>
-    <message>
-        <source>A tunnel reaches a cluster through the installed ssh or kubectl.</source>
-        <translation>隧道通过已安装的 ssh 或 kubectl 访问集群。</translation>
-    </message>
-    <message>
-        <source>Asking kubectl…</source>
-        <translation>正在查询 kubectl…</translation>
-    </message>
-    <message>
         <source>kubectl found none.</source>
         <translation>kubectl 未找到任何结果。</translation>
     </message>
@@ -31728,12 +31855,33 @@ The certificate claims, without proof: %3</source>
         <translation>仅登录一次</translation>
     </message>
     <message>
-        <source>ssh listens on a port. Other users of this computer can use it too, and reach all that the SSH server reaches.</source>
+        <source>ssh logs in for each connection, so that no other user of this computer can use the tunnel. Log in only once if the server wants a one-time code or limits logins.</source>
+        <translation>ssh 会为每个连接单独登录，因此本机的其他用户无法使用此隧道。如果服务器要求一次性验证码或限制登录次数，请选择仅登录一次。</translation>
+    </message>
+    <message>
+        <source>From ssh-agent or ~/.ssh/config</source>
+        <translation>使用 ssh-agent，或按 ~/.ssh/config</translation>
+    </message>
+    <message>
+        <source>No suggestions. %1</source>
+        <comment>why</comment>
+        <translation>没有可选项。%1</translation>
+    </message>
+    <message>
+        <source>ssh opens a local port. Other users of this computer can use it to reach everything that the SSH server reaches.</source>
         <translation>ssh 会监听一个端口。本机的其他用户也能使用该端口，并访问 SSH 服务器能访问的一切。</translation>
     </message>
     <message>
-        <source>ssh logs in for each connection, so that no other user of this computer can use the tunnel. Log in only once if the server wants a one-time code or limits logins.</source>
-        <translation>ssh 会为每个连接单独登录，因此本机的其他用户无法使用此隧道。如果服务器要求一次性验证码或限制登录次数，请选择仅登录一次。</translation>
+        <source>The first endpoint is forwarded to the pod or service. Use etcd&apos;s port and a host named in the certificate, such as 127.0.0.1:2379. Other members are unreachable. Other users of this computer can use the tunnel too.</source>
+        <translation>第一个端点会转发到该 Pod 或服务。请填写 etcd 的端口和证书中包含的主机，例如 127.0.0.1:2379。其他成员无法访问。本机的其他用户也能使用此隧道。</translation>
+    </message>
+    <message>
+        <source>Tunnels use the installed ssh or kubectl.</source>
+        <translation>隧道使用已安装的 ssh 或 kubectl。</translation>
+    </message>
+    <message>
+        <source>Running kubectl…</source>
+        <translation>正在运行 kubectl…</translation>
     </message>
 </context>
 <context>
@@ -31821,14 +31969,6 @@ The certificate claims, without proof: %3</source>
         <translation>键</translation>
     </message>
     <message>
-        <source>End of the range</source>
-        <translation>范围终点</translation>
-    </message>
-    <message>
-        <source>Relation</source>
-        <translation>关系</translation>
-    </message>
-    <message>
         <source>Value</source>
         <translation>值</translation>
     </message>
@@ -31913,29 +32053,37 @@ The certificate claims, without proof: %3</source>
         <translation>数字</translation>
     </message>
     <message>
-        <source>The end of a range must come after its first key.</source>
-        <translation>范围的终点必须在起始键之后。</translation>
-    </message>
-    <message>
         <source>Enter a number to compare the %1 with.</source>
         <translation>请输入要与%1比较的数字。</translation>
+    </message>
+    <message>
+        <source>Range end</source>
+        <translation>范围终点</translation>
+    </message>
+    <message>
+        <source>Operator</source>
+        <translation>运算符</translation>
+    </message>
+    <message>
+        <source>The range end must sort after the first key.</source>
+        <translation>范围的终点必须在起始键之后。</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::UndoNote</name>
     <message>
-        <source>The former values cannot be kept on disk (%1). You can go on, but undo is lost when this tab is closed.</source>
-        <translation>无法将旧值保留到磁盘（%1）。可以继续，但关闭本标签页后将无法撤销。</translation>
+        <source>The previous values cannot be saved to disk (%1). You can continue, but undo is lost when this tab is closed.</source>
+        <translation>无法将旧值保存到磁盘（%1）。可以继续，但关闭本标签页后将无法撤销。</translation>
     </message>
     <message numerus="yes">
-        <source>To make room for this change, “What I changed” forgets its oldest %Ln change(s).</source>
+        <source>To make room for this change, Change History drops its oldest %Ln change(s).</source>
         <translation>
-            <numerusform>为给这次修改腾出空间，“我的修改”将丢弃最早的 %Ln 条修改。</numerusform>
+            <numerusform>为给这次修改腾出空间，变更历史将丢弃最早的 %Ln 条变更。</numerusform>
         </translation>
     </message>
     <message>
-        <source>If the deleted keys take more than %1, “What I changed” forgets its oldest changes.</source>
-        <translation>如果被删除的键超过 %1，“我的修改”将丢弃最早的修改。</translation>
+        <source>If the deleted keys take more than %1, Change History drops its oldest changes.</source>
+        <translation>如果被删除的键超过 %1，变更历史将丢弃最早的变更。</translation>
     </message>
 </context>
 <context>
@@ -31949,24 +32097,8 @@ The certificate claims, without proof: %3</source>
         <translation>还有键正在写入。</translation>
     </message>
     <message>
-        <source>This cannot be undone: the former values are not known.</source>
-        <translation>旧值未知，无法撤销。</translation>
-    </message>
-    <message>
-        <source>No answer came, so it is not known whether it was undone. The undo is staged. Applying it is safe.</source>
-        <translation>未收到响应，不知道是否已撤销。撤销操作已暂存，应用它是安全的。</translation>
-    </message>
-    <message>
         <source>Nothing was written, and the undo is staged. %1</source>
         <translation>未写入任何内容，撤销操作已暂存。%1</translation>
-    </message>
-    <message>
-        <source>The lease of the key has ended.</source>
-        <translation>该键的租约已结束。</translation>
-    </message>
-    <message>
-        <source>The key has changed meanwhile.</source>
-        <translation>该键在此期间已被修改。</translation>
     </message>
     <message numerus="yes">
         <source>The undo is staged: %Ln change(s). Nothing is written until you apply.</source>
@@ -31983,27 +32115,43 @@ The certificate claims, without proof: %3</source>
         <translation>应用时也会写入之前暂存的变更。</translation>
     </message>
     <message>
-        <source>The keys are being read, to find out what was written.</source>
-        <translation>正在读取这些键，以确定写入了哪些内容。</translation>
+        <source>Lock keys are not recreated, because no client would release them.</source>
+        <translation>锁的键不会重新创建，因为没有客户端会释放它们。</translation>
     </message>
     <message>
-        <source>The lease that this change gave its keys is not known. Keys that exist keep the lease they have.</source>
-        <translation>这次修改为键设置的租约未知。现有的键保留其当前租约。</translation>
+        <source>Checking what was written…</source>
+        <translation>正在检查已写入的内容…</translation>
     </message>
     <message>
-        <source>Keys of locks are not created again, because nobody would release them.</source>
-        <translation>锁的键不会重新创建，因为没有人会释放它们。</translation>
+        <source>This cannot be undone: the previous values are unknown.</source>
+        <translation>旧值未知，无法撤销。</translation>
+    </message>
+    <message>
+        <source>No response, so the outcome is unknown. The undo is staged and safe to apply.</source>
+        <translation>未收到响应，不知道是否已撤销。撤销操作已暂存，应用它是安全的。</translation>
+    </message>
+    <message>
+        <source>The key&apos;s lease has expired.</source>
+        <translation>该键的租约已过期。</translation>
+    </message>
+    <message>
+        <source>The key was modified concurrently.</source>
+        <translation>该键在此期间已被修改。</translation>
     </message>
     <message numerus="yes">
-        <source>Left out %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
+        <source>Skipped %Ln key(s) with a staged change. Apply or discard what is staged first.</source>
         <translation>
-            <numerusform>已排除 %Ln 个已有暂存变更的键。请先应用或丢弃暂存的内容。</numerusform>
+            <numerusform>已跳过 %Ln 个已有暂存变更的键。请先应用或丢弃暂存的内容。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The lease set by this change is not known, so existing keys keep their current lease.</source>
+        <translation>这次修改为键设置的租约未知。现有的键保留其当前租约。</translation>
+    </message>
     <message numerus="yes">
-        <source>Left out %Ln key(s) whose former value is not known.</source>
+        <source>Skipped %Ln key(s) whose previous value is unknown.</source>
         <translation>
-            <numerusform>已排除 %Ln 个原值未知的键。</numerusform>
+            <numerusform>已跳过 %Ln 个旧值未知的键。</numerusform>
         </translation>
     </message>
 </context>
@@ -32051,20 +32199,12 @@ The certificate claims, without proof: %3</source>
 <context>
     <name>etcdscope::UsageBar</name>
     <message>
-        <source>Parts of the database file</source>
-        <translation>数据库文件的组成</translation>
-    </message>
-    <message>
         <source>not known</source>
         <translation>未知</translation>
     </message>
     <message>
         <source>Quota %1</source>
         <translation>配额 %1</translation>
-    </message>
-    <message>
-        <source>Quota not known</source>
-        <translation>配额未知</translation>
     </message>
     <message>
         <source>, </source>
@@ -32077,6 +32217,14 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>%1 left</source>
         <translation>剩余 %1</translation>
+    </message>
+    <message>
+        <source>DB size breakdown</source>
+        <translation>数据库文件的组成</translation>
+    </message>
+    <message>
+        <source>Quota unknown</source>
+        <translation>配额未知</translation>
     </message>
 </context>
 <context>
@@ -32098,20 +32246,20 @@ The certificate claims, without proof: %3</source>
         <translation>按 Enter 键筛选。</translation>
     </message>
     <message>
-        <source>The rows change when all keys are read.</source>
+        <source>There are no keys, and no old revisions.</source>
+        <translation>没有键，也没有旧修订版本。</translation>
+    </message>
+    <message>
+        <source>The rows update once all keys are read.</source>
         <translation>读取完所有键后，各行才会更新。</translation>
     </message>
     <message>
-        <source>The rows are still those of the choice before.</source>
+        <source>The rows still show the previous filter and grouping.</source>
         <translation>各行仍对应之前的选择。</translation>
     </message>
     <message>
-        <source>Try Again</source>
+        <source>Retry</source>
         <translation>重试</translation>
-    </message>
-    <message>
-        <source>There are no keys, and no old revisions.</source>
-        <translation>没有键，也没有旧修订版本。</translation>
     </message>
 </context>
 <context>
@@ -32133,15 +32281,15 @@ The certificate claims, without proof: %3</source>
         <translation>至修订版本</translation>
     </message>
     <message>
-        <source>Stop the writer first, or it is full again in about %1.</source>
-        <translation>请先停止写入方，否则约 %1后会再次写满。</translation>
-    </message>
-    <message>
         <source>Enter a revision from %1 to %2.</source>
         <translation>请输入 %1 到 %2 之间的修订版本。</translation>
     </message>
     <message>
-        <source>What another compaction frees is not known.</source>
+        <source>Stop the writer first, or the database is full again in about %1.</source>
+        <translation>请先停止写入方，否则约 %1后会再次写满。</translation>
+    </message>
+    <message>
+        <source>What another compaction frees is unknown.</source>
         <translation>再次压缩能释放多少空间尚不清楚。</translation>
     </message>
 </context>
@@ -32152,16 +32300,8 @@ The certificate claims, without proof: %3</source>
         <translation>分组依据</translation>
     </message>
     <message>
-        <source>Field or fact to group by</source>
-        <translation>用于分组的字段或属性</translation>
-    </message>
-    <message>
         <source>The newest manager in the managedFields of an object</source>
         <translation>对象的 managedFields 中最新的 manager</translation>
-    </message>
-    <message>
-        <source>etcd does not say who writes, and no object here has managedFields.</source>
-        <translation>etcd 不会说明写入者是谁，且此处没有对象带有 managedFields。</translation>
     </message>
     <message>
         <source>Other</source>
@@ -32172,12 +32312,20 @@ The certificate claims, without proof: %3</source>
         <translation>第 %1 级，例如“%2”</translation>
     </message>
     <message>
-        <source>Field or Fact…</source>
-        <translation>字段或属性…</translation>
+        <source>Field or metadata to group by</source>
+        <translation>用于分组的字段或元数据</translation>
     </message>
     <message>
-        <source>Type a field such as metadata.name, or a fact such as @lease.</source>
-        <translation>请输入字段（如 metadata.name）或属性（如 @lease）。</translation>
+        <source>etcd does not record writers, and no object here has managedFields.</source>
+        <translation>etcd 不会说明写入者是谁，且此处没有对象带有 managedFields。</translation>
+    </message>
+    <message>
+        <source>Field or Metadata…</source>
+        <translation>字段或元数据…</translation>
+    </message>
+    <message>
+        <source>Type a field such as metadata.name, or key metadata such as @lease.</source>
+        <translation>请输入字段（如 metadata.name）或键的元数据（如 @lease）。</translation>
     </message>
 </context>
 <context>
@@ -32191,24 +32339,8 @@ The certificate claims, without proof: %3</source>
         <translation>r %1 时的精确值</translation>
     </message>
     <message>
-        <source>Sizes are estimated</source>
-        <translation>大小为估算值</translation>
-    </message>
-    <message>
         <source>Read at %1.</source>
         <translation>读取于 %1。</translation>
-    </message>
-    <message>
-        <source>Estimated at %1, from the number of versions and the present size of each key.</source>
-        <translation>估算于 %1，依据是每个键的版本数和当前大小。</translation>
-    </message>
-    <message>
-        <source>Finding out what fills the database…</source>
-        <translation>正在查明数据库的占用情况…</translation>
-    </message>
-    <message>
-        <source>What fills the database is not known.</source>
-        <translation>数据库的占用情况未知。</translation>
     </message>
     <message>
         <source>Estimating, keys read: %1</source>
@@ -32221,6 +32353,22 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Reading the snapshot…</source>
         <translation>正在读取快照…</translation>
+    </message>
+    <message>
+        <source>Estimated</source>
+        <translation>估算值</translation>
+    </message>
+    <message>
+        <source>Estimated at %1, from each key&apos;s version count and current size.</source>
+        <translation>估算于 %1，依据是每个键的版本数和当前大小。</translation>
+    </message>
+    <message>
+        <source>Analyzing database usage…</source>
+        <translation>正在分析数据库用量…</translation>
+    </message>
+    <message>
+        <source>Database usage is unknown.</source>
+        <translation>数据库的占用情况未知。</translation>
     </message>
 </context>
 <context>
@@ -32250,7 +32398,7 @@ The certificate claims, without proof: %3</source>
         <translation>%1 中的空间</translation>
     </message>
     <message>
-        <source>Space of all rows</source>
+        <source>Space in all rows</source>
         <translation>所有行的空间</translation>
     </message>
 </context>
@@ -32289,28 +32437,16 @@ The certificate claims, without proof: %3</source>
         <translation>没有查询能恰好找到此分组。请展开分组并选择其中一个键。</translation>
     </message>
     <message>
-        <source>Nothing changes in a snapshot.</source>
-        <translation>快照中的内容不会变化。</translation>
-    </message>
-    <message>
         <source>This row has no name.</source>
         <translation>此行没有名称。</translation>
+    </message>
+    <message>
+        <source>A snapshot cannot be watched.</source>
+        <translation>无法监听快照。</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::UsageSummary</name>
-    <message>
-        <source>No member tells the size of its database file.</source>
-        <translation>没有成员告知其数据库文件的大小。</translation>
-    </message>
-    <message>
-        <source>Database file %1</source>
-        <translation>数据库文件 %1</translation>
-    </message>
-    <message>
-        <source>on %1, which has the largest</source>
-        <translation>位于 %1（各成员中最大）</translation>
-    </message>
     <message>
         <source>on %1</source>
         <translation>位于 %1</translation>
@@ -32320,24 +32456,12 @@ The certificate claims, without proof: %3</source>
         <translation>按 %2/s 计，约 %1后写满</translation>
     </message>
     <message>
-        <source>Reading was stopped. These are the figures from before.</source>
-        <translation>读取已停止。这些是之前的数据。</translation>
-    </message>
-    <message>
         <source>Reading was stopped.</source>
         <translation>读取已停止。</translation>
     </message>
     <message>
-        <source>These figures are from %1. The history was compacted since.</source>
-        <translation>这些数据来自 %1。此后历史已被压缩。</translation>
-    </message>
-    <message>
         <source>Refresh</source>
         <translation>刷新</translation>
-    </message>
-    <message>
-        <source>These figures are from %1. The file has %2 now, of which %3 are in use.</source>
-        <translation>这些数据来自 %1。文件现在为 %2，其中 %3 在使用。</translation>
     </message>
     <message>
         <source>Reading all values may take %1 on this connection.</source>
@@ -32346,6 +32470,38 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Read All Values</source>
         <translation>读取所有值</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+    <message>
+        <source>DB size breakdown, compaction and defragmentation</source>
+        <translation>数据库大小的组成、压缩和碎片整理</translation>
+    </message>
+    <message>
+        <source>No member reports its DB size.</source>
+        <translation>没有成员报告其数据库大小。</translation>
+    </message>
+    <message>
+        <source>DB size %1</source>
+        <translation>数据库大小 %1</translation>
+    </message>
+    <message>
+        <source>on %1 (largest)</source>
+        <translation>位于 %1（最大）</translation>
+    </message>
+    <message>
+        <source>Reading was stopped. These are the previous results.</source>
+        <translation>读取已停止。这些是之前的数据。</translation>
+    </message>
+    <message>
+        <source>These results are from %1. DB size is now %2, with %3 in use.</source>
+        <translation>这些数据来自 %1。数据库大小现为 %2，已用 %3。</translation>
+    </message>
+    <message>
+        <source>These results are from %1, before the last compaction.</source>
+        <translation>这些数据来自 %1。此后历史已被压缩。</translation>
     </message>
 </context>
 <context>
@@ -32366,8 +32522,8 @@ The certificate claims, without proof: %3</source>
 <context>
     <name>etcdscope::UsageTreemap</name>
     <message>
-        <source>Map of the space</source>
-        <translation>空间分布图</translation>
+        <source>Treemap</source>
+        <translation>矩形树图</translation>
     </message>
 </context>
 <context>
@@ -32385,20 +32541,12 @@ The certificate claims, without proof: %3</source>
         <translation>停止(&amp;S)</translation>
     </message>
     <message>
-        <source>Select the &amp;Largest</source>
-        <translation>选中最大项(&amp;L)</translation>
-    </message>
-    <message>
         <source>The tab is not connected.</source>
         <translation>此标签页未连接。</translation>
     </message>
     <message>
         <source>The database is being measured.</source>
         <translation>正在测量数据库。</translation>
-    </message>
-    <message>
-        <source>The figures of a snapshot are exact.</source>
-        <translation>快照的数据是精确的。</translation>
     </message>
     <message>
         <source>This needs the role root. Sign in as a user who has it.</source>
@@ -32413,10 +32561,6 @@ The certificate claims, without proof: %3</source>
         <translation>没有已知占用文件三分之一的键或文件夹。</translation>
     </message>
     <message>
-        <source>Try Again</source>
-        <translation>重试</translation>
-    </message>
-    <message>
         <source>Usage</source>
         <translation>用量</translation>
     </message>
@@ -32428,24 +32572,32 @@ The certificate claims, without proof: %3</source>
         <source>The database was not measured. %1</source>
         <translation>未能测量数据库。%1</translation>
     </message>
+    <message>
+        <source>Select &amp;Largest</source>
+        <translation>选中最大项(&amp;L)</translation>
+    </message>
+    <message>
+        <source>The sizes of a snapshot are already exact.</source>
+        <translation>快照的数据是精确的。</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ValueBar</name>
     <message>
-        <source>Reads the value in another format. No byte is changed.</source>
-        <translation>以其他格式读取该值，不会改动任何字节。</translation>
-    </message>
-    <message>
         <source>More actions for the value</source>
         <translation>更多值操作</translation>
+    </message>
+    <message>
+        <source>Shows the value in another format without changing it.</source>
+        <translation>以其他格式显示该值，不会改动它。</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::ValueChangeView</name>
-    <message>
-        <source>Difference</source>
-        <translation>差异</translation>
-    </message>
     <message>
         <source>Value</source>
         <translation>值</translation>
@@ -32453,6 +32605,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>No value</source>
         <translation>没有值</translation>
+    </message>
+    <message>
+        <source>Diff</source>
+        <translation>差异</translation>
     </message>
 </context>
 <context>
@@ -32525,10 +32681,6 @@ The certificate claims, without proof: %3</source>
         <translation>未加载：无法读取 %1。%2</translation>
     </message>
     <message>
-        <source>Nothing was loaded: the value is being saved. Try again in a moment.</source>
-        <translation>未加载：正在保存该值。请稍后重试。</translation>
-    </message>
-    <message>
         <source>%1 is identical to the current value.</source>
         <translation>%1 与当前值完全相同。</translation>
     </message>
@@ -32567,6 +32719,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Nothing was loaded: %1 is too large. %2</source>
         <translation>未加载：%1 太大。%2</translation>
+    </message>
+    <message>
+        <source>Nothing was loaded: the value is being saved. Retry in a moment.</source>
+        <translation>未加载：正在保存该值。请稍后重试。</translation>
     </message>
 </context>
 <context>
@@ -32608,16 +32764,16 @@ The certificate claims, without proof: %3</source>
         <translation>此文本为只读。</translation>
     </message>
     <message>
-        <source>The regular expression is too slow, and was stopped.</source>
-        <translation>正则表达式太慢，已停止。</translation>
-    </message>
-    <message>
         <source>Nothing was replaced: there are too many matches, or the result is too large.</source>
         <translation>未替换任何内容：匹配项过多或结果过大。</translation>
     </message>
     <message>
         <source>%1 replaced</source>
         <translation>已替换 %1 处</translation>
+    </message>
+    <message>
+        <source>The regular expression timed out.</source>
+        <translation>正则表达式超时。</translation>
     </message>
 </context>
 <context>
@@ -32629,10 +32785,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Edit Anyway</source>
         <translation>仍然编辑</translation>
-    </message>
-    <message>
-        <source>Without a schema, the types of the fields are guessed, and they cannot be edited.</source>
-        <translation>没有 Schema 时，字段类型只能推测，且无法编辑。</translation>
     </message>
     <message>
         <source>Edit as Hex</source>
@@ -32659,16 +32811,8 @@ The certificate claims, without proof: %3</source>
         <translation>字节 %1 处是特殊字符，因此该值无法作为文本编辑。</translation>
     </message>
     <message>
-        <source>The value is still loading. You can edit it once everything is here.</source>
-        <translation>值仍在加载，加载完才能编辑。</translation>
-    </message>
-    <message>
         <source>The line endings of the pasted text were changed to match the value.</source>
         <translation>已将粘贴文本的换行符改为与该值一致。</translation>
-    </message>
-    <message>
-        <source>This value mixes line endings. Each line keeps its own, and Enter repeats that of the current line.</source>
-        <translation>此值混用了多种换行符。每行保留原有的换行符，按 Enter 时沿用当前行的换行符。</translation>
     </message>
     <message>
         <source>This value is not UTF-8. It may be text in %1.</source>
@@ -32677,10 +32821,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Read as %1</source>
         <translation>按 %1 读取</translation>
-    </message>
-    <message>
-        <source>Other Set…</source>
-        <translation>其他字符集…</translation>
     </message>
     <message>
         <source>Character Set…</source>
@@ -32703,8 +32843,24 @@ The certificate claims, without proof: %3</source>
         <translation>未粘贴：加上这段文本后，值太大，无法编辑。%1</translation>
     </message>
     <message>
-        <source>%1 What can be read is shown.</source>
+        <source>Without a schema, field types are guessed and fields cannot be edited.</source>
+        <translation>没有 Schema 时，字段类型只能推测，且无法编辑。</translation>
+    </message>
+    <message>
+        <source>This value mixes line endings. Each line keeps its own.</source>
+        <translation>此值混用了多种换行符，每行保留原有的换行符。</translation>
+    </message>
+    <message>
+        <source>Other Character Set…</source>
+        <translation>其他字符集…</translation>
+    </message>
+    <message>
+        <source>%1 The readable part is shown.</source>
         <translation>%1 现显示可以读取的部分。</translation>
+    </message>
+    <message>
+        <source>The value cannot be edited until it has loaded.</source>
+        <translation>值仍在加载，加载完才能编辑。</translation>
     </message>
 </context>
 <context>
@@ -32748,10 +32904,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>The v2 API does not list names that begin with “_”.</source>
         <translation>v2 API 不会列出以“_”开头的名称。</translation>
-    </message>
-    <message>
-        <source>Give its authority with --cacert.</source>
-        <translation>请用 --cacert 指定其证书颁发机构。</translation>
     </message>
     <message>
         <source>Give one with --cert and --key.</source>
@@ -32802,10 +32954,6 @@ The certificate claims, without proof: %3</source>
         <translation>要读取剩余的内容，请添加 --salvage。</translation>
     </message>
     <message>
-        <source>--apply needs a data directory. %1 has no write-ahead log.</source>
-        <translation>--apply 需要数据目录。%1 没有预写日志。</translation>
-    </message>
-    <message>
         <source>The database is intact, so it has no uncertain keys.</source>
         <translation>数据库完好，因此没有不确定的键。</translation>
     </message>
@@ -32813,57 +32961,65 @@ The certificate claims, without proof: %3</source>
         <source>To read the uncertain keys instead, use --salvage=uncertain.</source>
         <translation>要改为读取不确定的键，请使用 --salvage=uncertain。</translation>
     </message>
-    <message numerus="yes">
-        <source>The write-ahead log has %Ln agreed request(s) that the database lacks.</source>
-        <translation>
-            <numerusform>预写日志中有 %Ln 个已达成共识但数据库中缺少的请求。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>To apply them in memory, add --apply agreed.</source>
         <translation>要在内存中应用它们，请添加 --apply agreed。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more request(s) may have been agreed. To apply them too, use --apply all.</source>
-        <translation>
-            <numerusform>另有 %Ln 个请求可能已达成共识。要同时应用它们，请使用 --apply all。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Requests after entry %1 of the log cannot be applied, so newer changes may be missing.</source>
-        <translation>无法应用日志条目 %1 之后的请求，因此可能缺少较新的更改。</translation>
-    </message>
-    <message>
-        <source>It cannot be salvaged while it is packed. If another program unpacks a part of it, give that part.</source>
-        <translation>处于打包状态时无法抢救。如果其他程序能解出其中一部分，请指定该部分。</translation>
     </message>
     <message>
         <source>To read it too, give the data directory: %1</source>
         <translation>要同时读取它，请指定数据目录：%1</translation>
     </message>
     <message>
-        <source>To make the keys from the write-ahead log, add --apply agreed.</source>
-        <translation>要根据预写日志生成键，请加上 --apply agreed。</translation>
-    </message>
-    <message>
-        <source>etcdscope wal prints the requests in the write-ahead log.</source>
-        <translation>etcdscope wal 可输出预写日志中的请求。</translation>
-    </message>
-    <message>
-        <source>Pages that nothing points to may have more keys. To search them, use --salvage=uncertain --unused-pages.</source>
-        <translation>没有被引用的页中可能还有键。要搜索它们，请使用 --salvage=uncertain --unused-pages。</translation>
-    </message>
-    <message>
         <source>Details: %1.</source>
         <translation>详情：%1。</translation>
     </message>
     <message>
-        <source>%1 is a segment of a write-ahead log. Give the data directory instead: %2</source>
-        <translation>%1 是预写日志的一个段。请改为指定数据目录：%2</translation>
+        <source>It cannot be salvaged while it is compressed. If another program extracts a part of it, give that part.</source>
+        <translation>处于打包状态时无法抢救。如果其他程序能解出其中一部分，请指定该部分。</translation>
     </message>
     <message>
-        <source>%1 is a segment of a write-ahead log. Give the data directory instead, which has all segments in member/wal.</source>
-        <translation>%1 是预写日志的一个段。请改为指定数据目录，其 member/wal 中有所有的段。</translation>
+        <source>--apply needs a data directory. %1 has no WAL.</source>
+        <translation>--apply 需要数据目录。%1 没有 WAL。</translation>
+    </message>
+    <message>
+        <source>To rebuild the keys from the WAL, add --apply agreed.</source>
+        <translation>要从 WAL 重建键，请加上 --apply agreed。</translation>
+    </message>
+    <message>
+        <source>etcdscope wal prints the requests in the WAL.</source>
+        <translation>etcdscope wal 可输出 WAL 中的请求。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The WAL has %Ln committed request(s) that the database lacks.</source>
+        <translation>
+            <numerusform>WAL 中有 %Ln 个数据库缺少的已提交请求。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more request(s) may have been committed. To apply them too, use --apply all.</source>
+        <translation>
+            <numerusform>另有 %Ln 个请求可能已提交。要一并应用，请使用 --apply all。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Requests after WAL entry %1 cannot be applied, so newer changes may be missing.</source>
+        <translation>WAL 条目 %1 之后的请求无法应用，因此可能缺少较新的更改。</translation>
+    </message>
+    <message>
+        <source>Unreferenced pages may have more keys. To search them, use --salvage=uncertain --unused-pages.</source>
+        <translation>没有被引用的页中可能还有键。要搜索它们，请使用 --salvage=uncertain --unused-pages。</translation>
+    </message>
+    <message>
+        <source>Give its CA certificate with --cacert.</source>
+        <translation>请用 --cacert 指定其 CA 证书。</translation>
+    </message>
+    <message>
+        <source>%1 is a WAL segment. Give the data directory instead: %2</source>
+        <translation>%1 是 WAL 段文件。请改为指定数据目录：%2</translation>
+    </message>
+    <message>
+        <source>%1 is a WAL segment. Give the data directory instead, which has all segments in member/wal.</source>
+        <translation>%1 是 WAL 段文件。请改为指定数据目录，所有段文件都在其 member/wal 中。</translation>
     </message>
 </context>
 <context>
@@ -32873,16 +33029,8 @@ The certificate claims, without proof: %3</source>
         <translation>版本</translation>
     </message>
     <message>
-        <source>%1 gone</source>
-        <translation>%1 个已不存在</translation>
-    </message>
-    <message>
         <source>deleted</source>
         <translation>已删除</translation>
-    </message>
-    <message>
-        <source>kept here</source>
-        <translation>本机保留</translation>
     </message>
     <message>
         <source>value</source>
@@ -32921,8 +33069,16 @@ The certificate claims, without proof: %3</source>
         <translation>已写入？</translation>
     </message>
     <message>
-        <source>in the log</source>
-        <translation>在日志中</translation>
+        <source>%1 unavailable</source>
+        <translation>%1 个不可用</translation>
+    </message>
+    <message>
+        <source>in the WAL</source>
+        <translation>在 WAL 中</translation>
+    </message>
+    <message>
+        <source>local copy</source>
+        <translation>本地副本</translation>
     </message>
 </context>
 <context>
@@ -32937,11 +33093,7 @@ The certificate claims, without proof: %3</source>
     </message>
     <message>
         <source>&amp;Watch</source>
-        <translation>监听范围(&amp;W)</translation>
-    </message>
-    <message>
-        <source>A range from this key</source>
-        <translation>从此键开始的范围</translation>
+        <translation>监听(&amp;W)</translation>
     </message>
     <message>
         <source>empty = no end</source>
@@ -32956,22 +33108,6 @@ The certificate claims, without proof: %3</source>
         <translation>写入和删除</translation>
     </message>
     <message>
-        <source>Only puts</source>
-        <translation>仅写入</translation>
-    </message>
-    <message>
-        <source>Only deletes</source>
-        <translation>仅删除</translation>
-    </message>
-    <message>
-        <source>&amp;Time-out</source>
-        <translation>超时(&amp;T)</translation>
-    </message>
-    <message>
-        <source>&amp;Notify me on the desktop</source>
-        <translation>发送桌面通知(&amp;N)</translation>
-    </message>
-    <message>
         <source>New watch</source>
         <translation>新建监听</translation>
     </message>
@@ -32982,18 +33118,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Enter a key.</source>
         <translation>请输入键。</translation>
-    </message>
-    <message>
-        <source>The end of a range must come after its first key.</source>
-        <translation>范围的终点必须在起始键之后。</translation>
-    </message>
-    <message>
-        <source>Enter a time-out such as “30 s” or “2 h”, of at most 24 days.</source>
-        <translation>请输入超时时间，如“30 s”或“2 h”，最长 24 天。</translation>
-    </message>
-    <message>
-        <source>It is not known yet how far back the history goes.</source>
-        <translation>尚不知道历史能追溯到多早。</translation>
     </message>
     <message>
         <source>The cluster no longer has the changes before %1.</source>
@@ -33012,24 +33136,8 @@ The certificate claims, without proof: %3</source>
         <translation>你只能读取其中一部分键。每个可读范围各有一个监听。</translation>
     </message>
     <message>
-        <source>All keys with this prefix</source>
-        <translation>具有此前缀的所有键</translation>
-    </message>
-    <message>
-        <source>Only this key</source>
-        <translation>仅此键</translation>
-    </message>
-    <message>
-        <source>En&amp;d (excluded)</source>
-        <translation>终点，不含(&amp;D)</translation>
-    </message>
-    <message>
         <source>Sta&amp;rt at</source>
         <translation>起点(&amp;R)</translation>
-    </message>
-    <message>
-        <source>none, or such as 30 s</source>
-        <translation>无，或如 30 s</translation>
     </message>
     <message>
         <source>St&amp;op after the first change</source>
@@ -33048,16 +33156,8 @@ The certificate claims, without proof: %3</source>
         <translation>起点须不小于 1；留空则从现在开始。</translation>
     </message>
     <message>
-        <source>The server has to read all %1 revisions since then. That can hold up other clients&apos; writes for seconds. For one key, use History instead.</source>
-        <translation>服务器必须读取此后的全部 %1 个修订版本，这可能使其他客户端的写入停顿数秒。只看单个键时请改用“历史”。</translation>
-    </message>
-    <message>
         <source>Query</source>
         <translation>查询</translation>
-    </message>
-    <message>
-        <source>none, or such as status = down</source>
-        <translation>无，或如 status = down</translation>
     </message>
     <message>
         <source>&amp;Query</source>
@@ -33074,6 +33174,62 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>The watch reports all changes after it.</source>
         <translation>监听会报告此后的所有更改。</translation>
+    </message>
+    <message>
+        <source>Key prefix</source>
+        <translation>键前缀</translation>
+    </message>
+    <message>
+        <source>Single key</source>
+        <translation>单个键</translation>
+    </message>
+    <message>
+        <source>Key range</source>
+        <translation>键范围</translation>
+    </message>
+    <message>
+        <source>Range en&amp;d (exclusive)</source>
+        <translation>范围终点，不含(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Puts only</source>
+        <translation>仅写入</translation>
+    </message>
+    <message>
+        <source>Deletes only</source>
+        <translation>仅删除</translation>
+    </message>
+    <message>
+        <source>&amp;Timeout</source>
+        <translation>超时(&amp;T)</translation>
+    </message>
+    <message>
+        <source>none, or e.g. 30 s</source>
+        <translation>无，或如 30 s</translation>
+    </message>
+    <message>
+        <source>Show desktop &amp;notifications</source>
+        <translation>发送桌面通知(&amp;N)</translation>
+    </message>
+    <message>
+        <source>none, or e.g. status = down</source>
+        <translation>无，或如 status = down</translation>
+    </message>
+    <message>
+        <source>The range end must sort after the first key.</source>
+        <translation>范围的终点必须在起始键之后。</translation>
+    </message>
+    <message>
+        <source>Enter a timeout of up to 24 days, such as “30 s” or “2 h”.</source>
+        <translation>请输入超时时间，如“30 s”或“2 h”，最长 24 天。</translation>
+    </message>
+    <message>
+        <source>The oldest available revision is not known yet.</source>
+        <translation>最早可用的修订版本尚未知。</translation>
+    </message>
+    <message>
+        <source>The server must read all %1 revisions since then, which can block other clients&apos; writes for seconds. For a single key, use History instead.</source>
+        <translation>服务器必须读取此后的全部 %1 个修订版本，这可能使其他客户端的写入停顿数秒。只看单个键时请改用“历史”。</translation>
     </message>
 </context>
 <context>
@@ -33139,10 +33295,6 @@ The certificate claims, without proof: %3</source>
         <translation>更多事件操作</translation>
     </message>
     <message>
-        <source>Record Events, with Their Values</source>
-        <translation>录制事件（含值）</translation>
-    </message>
-    <message>
         <source>Open Recording</source>
         <translation>打开录制文件</translation>
     </message>
@@ -33155,10 +33307,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>The recording has stopped: %1. %2</source>
         <translation>录制已停止：%1。%2</translation>
-    </message>
-    <message>
-        <source>Nothing is watched</source>
-        <translation>没有监听</translation>
     </message>
     <message>
         <source>No events</source>
@@ -33191,79 +33339,87 @@ The certificate claims, without proof: %3</source>
         <translation>目录没有历史。</translation>
     </message>
     <message>
-        <source>A recording may be of another cluster.</source>
-        <translation>录制内容可能来自其他集群。</translation>
-    </message>
-    <message>
-        <source>The v2 API keeps no old values.</source>
-        <translation>v2 API 不保留旧值。</translation>
-    </message>
-    <message>
         <source>Watch</source>
         <translation>监听</translation>
-    </message>
-    <message>
-        <source>Nothing changes in a snapshot. History and Time Travel show its past.</source>
-        <translation>快照中的内容不会变化。可通过“历史”和“时间回溯”查看过去的状态。</translation>
     </message>
     <message>
         <source>Keys &amp;at This Revision</source>
         <translation>此修订版本的键(&amp;A)</translation>
     </message>
     <message>
-        <source>This tab was reopened at %1. Changes made while it was closed were not watched.</source>
-        <translation>此标签页于 %1 重新打开。关闭期间发生的变更未被监听。</translation>
-    </message>
-    <message>
         <source>Click New Watch…, or select a key or folder in Keys and choose Watch This.</source>
         <translation>请点击“新建监听…”，或在“键”中选中键或文件夹后选择“监听此项”。</translation>
+    </message>
+    <message>
+        <source>Record Events and Values</source>
+        <translation>录制事件（含值）</translation>
+    </message>
+    <message>
+        <source>Changes made before this tab was reopened at %1 were not watched.</source>
+        <translation>此标签页于 %1 重新打开之前的变更未被监听。</translation>
+    </message>
+    <message>
+        <source>No watches</source>
+        <translation>没有监听</translation>
+    </message>
+    <message>
+        <source>A recording may come from another cluster.</source>
+        <translation>录制内容可能来自其他集群。</translation>
+    </message>
+    <message>
+        <source>The v2 API has no history.</source>
+        <translation>v2 API 没有历史记录。</translation>
+    </message>
+    <message>
+        <source>A snapshot cannot be watched. Use History or Time Travel to see past changes.</source>
+        <translation>快照无法监听。可通过“历史”和“时间回溯”查看过去的变更。</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::WorkOffer</name>
     <message>
-        <source>Work from another connection is kept for a cluster with this id.</source>
-        <translation>具有此 ID 的集群保留有来自另一个连接的工作。</translation>
-    </message>
-    <message>
-        <source>Work from “%1” is kept for a cluster with this id.</source>
-        <translation>具有此 ID 的集群保留有来自“%1”的工作。</translation>
-    </message>
-    <message>
-        <source>Unsaved edits: %1, staged changes: %2, entries in “What I changed”: %3. Take it over if this is the same cluster. That writes nothing.</source>
-        <translation>未保存的编辑：%1，暂存的变更：%2，“我的修改”中的条目：%3。如果是同一个集群，请接管。这不会写入任何内容。</translation>
-    </message>
-    <message>
-        <source>“What I changed” has no room for both, and would forget its oldest changes.</source>
-        <translation>“我的修改”无法同时容纳两者，将丢弃最早的修改。</translation>
-    </message>
-    <message>
-        <source>Take It Over</source>
-        <translation>接管</translation>
-    </message>
-    <message>
-        <source>It Is Another Cluster</source>
-        <translation>这是另一个集群</translation>
-    </message>
-    <message>
-        <source>That work is open in another tab or window now.</source>
-        <translation>这些工作现已在另一个标签页或窗口中打开。</translation>
-    </message>
-    <message>
-        <source>A part of the work was taken over. The rest stays on disk, because this tab has other edits of the same keys, or no room for the former values.</source>
-        <translation>已接管部分工作。其余部分保留在磁盘上，因为此标签页对相同的键有其他编辑，或没有空间保存旧值。</translation>
-    </message>
-    <message>
-        <source>The work was taken over. Nothing was written to the cluster.</source>
-        <translation>已接管这些工作。未向集群写入任何内容。</translation>
-    </message>
-    <message>
         <source>Other local data for a cluster with this ID cannot be decrypted, because its key is not available.</source>
         <translation>具有此 ID 的集群还有其他本地数据，但其密钥不可用，无法解密。</translation>
     </message>
     <message>
-        <source>Try Again</source>
+        <source>Retry</source>
         <translation>重试</translation>
+    </message>
+    <message>
+        <source>Another connection has local data for this cluster ID.</source>
+        <translation>另一个连接有此集群 ID 的本地数据。</translation>
+    </message>
+    <message>
+        <source>“%1” has local data for this cluster ID.</source>
+        <translation>“%1”有此集群 ID 的本地数据。</translation>
+    </message>
+    <message>
+        <source>Restore it if this is the same cluster; nothing is written. Unsaved edits: %1, staged changes: %2, change history entries: %3.</source>
+        <translation>如果是同一个集群，请恢复；不会写入任何内容。未保存的编辑：%1，暂存的变更：%2，变更历史条目：%3。</translation>
+    </message>
+    <message>
+        <source>The change history would exceed its limit and drop its oldest entries.</source>
+        <translation>变更历史将超出上限，最早的条目会被丢弃。</translation>
+    </message>
+    <message>
+        <source>Restore Edits</source>
+        <translation>恢复编辑</translation>
+    </message>
+    <message>
+        <source>Ignore</source>
+        <translation>忽略</translation>
+    </message>
+    <message>
+        <source>Those edits are now open in another tab or window.</source>
+        <translation>这些编辑现已在另一个标签页或窗口中打开。</translation>
+    </message>
+    <message>
+        <source>Some edits were restored. The rest stay on disk, because this tab has other edits of the same keys or no space for the previous values.</source>
+        <translation>已恢复部分编辑。其余部分保留在磁盘上，因为此标签页对相同的键有其他编辑，或没有空间保存旧值。</translation>
+    </message>
+    <message>
+        <source>Edits restored. Nothing was written to the cluster.</source>
+        <translation>已恢复编辑。未向集群写入任何内容。</translation>
     </message>
 </context>
 <context>
@@ -33295,18 +33451,6 @@ The certificate claims, without proof: %3</source>
         <translation>你的选择无法保存到磁盘，仅在此标签页关闭前有效。</translation>
     </message>
     <message>
-        <source>A change was interrupted last time. For some keys it is not known whether they were written. Their former values are in “What I changed”.</source>
-        <translation>上次有一项修改被中断。部分键是否已写入无法确定。它们的旧值在“我的修改”中。</translation>
-    </message>
-    <message>
-        <source>A change was interrupted last time. A check of its keys found nothing to undo.</source>
-        <translation>上次有一项更改被中断。检查其键后，没有发现需要撤销的内容。</translation>
-    </message>
-    <message>
-        <source>A change was interrupted last time. What it wrote can be undone in “What I changed”.</source>
-        <translation>上次有一项更改被中断。它已写入的内容可在“我的修改”中撤销。</translation>
-    </message>
-    <message>
         <source>%1
 
 This session does not keep edits on disk. Continue editing to save them to the cluster, or discard them.</source>
@@ -33333,16 +33477,8 @@ This session does not keep edits on disk. Continue editing to save them to the c
         <translation>无法在磁盘上保留或读取未保存的编辑。请在关闭此窗口前将其保存到集群。</translation>
     </message>
     <message>
-        <source>The old values could not be kept on disk. The change went ahead, but Undo may only work until you close this tab.</source>
-        <translation>旧值无法保留在磁盘上。更改已继续执行，但可能只能在关闭此标签页之前撤销。</translation>
-    </message>
-    <message>
         <source>Remove from Disk</source>
         <translation>从磁盘移除</translation>
-    </message>
-    <message>
-        <source>The values of unencrypted Secrets are not kept on disk. Their staged changes and their undo last until this tab is closed. Encrypted Secrets are kept as cipher text.</source>
-        <translation>未加密 Secret 的值不会保留在磁盘上。它们的暂存变更和撤销仅保留到本标签页关闭。已加密的 Secret 以密文形式保留。</translation>
     </message>
     <message>
         <source>Local data cannot be decrypted, because the Credential Manager does not provide its key. The file stays unchanged, and opens once the key is back.</source>
@@ -33351,14 +33487,6 @@ This session does not keep edits on disk. Continue editing to save them to the c
     <message>
         <source>Local data cannot be decrypted, because the keychain is locked or does not have its key. The file stays unchanged, and opens once the key is back.</source>
         <translation>无法解密本地数据，因为密钥环已锁定或其中没有对应的密钥。文件保持不变，密钥恢复后即可打开。</translation>
-    </message>
-    <message>
-        <source>If the key is lost for good, delete the local data in Settings. The file is %1</source>
-        <translation>如果密钥已永久丢失，请在设置中删除本地数据。文件为 %1</translation>
-    </message>
-    <message>
-        <source>Try Again</source>
-        <translation>重试</translation>
     </message>
     <message>
         <source>Until then, edits and undo in this tab are not kept on disk.</source>
@@ -33377,16 +33505,40 @@ This session does not keep edits on disk. Continue editing to save them to the c
         <translation>没有已解锁的密钥环时，含机密的值不会保留在磁盘上。它们的暂存变更和撤销仅保留到本标签页关闭。可在已保存连接的选项中允许存储它们。</translation>
     </message>
     <message>
-        <source>Earlier work on disk has values with secrets. If you remove them, those edits and their undo last until this tab is closed.</source>
-        <translation>磁盘上先前的工作包含带机密的值。如果将其移除，这些编辑及其撤销仅保留到本标签页关闭。</translation>
+        <source>A change was interrupted last time, and left nothing to undo.</source>
+        <translation>上次有一项更改被中断，没有需要撤销的内容。</translation>
+    </message>
+    <message>
+        <source>A change was interrupted last time, and some keys may have been written. Their previous values are in Change History.</source>
+        <translation>上次有一项更改被中断，部分键可能已写入。它们的旧值在“变更历史”中。</translation>
+    </message>
+    <message>
+        <source>A change was interrupted last time. You can undo what it wrote in Change History.</source>
+        <translation>上次有一项更改被中断。已写入的内容可在“变更历史”中撤销。</translation>
+    </message>
+    <message>
+        <source>The change went ahead, but its previous values could not be saved to disk. Undo may only work until you close this tab.</source>
+        <translation>旧值无法保留在磁盘上。更改已继续执行，但可能只能在关闭此标签页之前撤销。</translation>
+    </message>
+    <message>
+        <source>If the key is lost, use Clear Local Data in Settings. The file is %1</source>
+        <translation>如果密钥已丢失，请在设置中使用“清除本地数据”。文件为 %1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Unencrypted Secrets are not kept on disk, so their staged changes and undo last until this tab is closed. Encrypted Secrets are kept as ciphertext.</source>
+        <translation>未加密 Secret 的值不会保留在磁盘上。它们的暂存变更和撤销仅保留到本标签页关闭。已加密的 Secret 以密文形式保留。</translation>
+    </message>
+    <message>
+        <source>Local data contains secret values. If you remove them, those edits and their undo last until this tab is closed.</source>
+        <translation>本地数据包含机密值。如果将其移除，这些编辑及其撤销仅保留到本标签页关闭。</translation>
     </message>
 </context>
 <context>
     <name>etcdscope::WorkspaceRail</name>
-    <message>
-        <source>Workspaces</source>
-        <translation>工作区</translation>
-    </message>
     <message>
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
@@ -33396,6 +33548,10 @@ This session does not keep edits on disk. Continue editing to save them to the c
 Not available: %2</source>
         <translation>%1
 不可用：%2</translation>
+    </message>
+    <message>
+        <source>Pages</source>
+        <translation>页面</translation>
     </message>
 </context>
 <context>
