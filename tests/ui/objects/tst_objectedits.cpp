@@ -92,7 +92,7 @@ private slots:
             Write::save(entry(podKey), QByteArray(pod).replace(pod.indexOf("1Gi"), 3, "1GB")));
         QVERIFY(tells("kubernetesQuestion", "“1GB” is not a quantity") && w->click("kubernetesConfirm"));
         QVERIFY(tells("objectDefect", "emptyDir.sizeLimit") && w->click("valueAsDecoded"));
-        QVERIFY(retype("1GB", "1Gi") && w->trigger("keys.save") && tells("saveApiServer", "mends"));
+        QVERIFY(retype("1GB", "1Gi") && w->trigger("keys.save") && tells("saveApiServer", "repairs"));
         QVERIFY(w->click("saveConfirm") && isSaved());
         QCOMPARE(entry(podKey).value, pod);
         ETCDSCOPE_SOON(!w->part("objectDefect"));
