@@ -94,13 +94,13 @@ void MainWindow::addFileActions()
     };
     QAction *open = add("file.open", tr("&Open Connection…"), MenuSection::Open, Qt::CTRL | Qt::Key_O);
     QAction *file =
-        add("file.openFile", tr("Open a &File…"), MenuSection::Open, Qt::CTRL | Qt::SHIFT | Qt::Key_O);
+        add("file.openFile", tr("Open &File…"), MenuSection::Open, Qt::CTRL | Qt::SHIFT | Qt::Key_O);
     QAction *playground = add("file.playground", tr("Open &Playground"), MenuSection::Open);
     QAction *closeTab = add("file.closeTab", tr("&Close Tab"), MenuSection::Tabs, Qt::CTRL | Qt::Key_W);
 #ifdef Q_OS_WIN
     closeTab->setShortcuts({closeTab->shortcut(), Qt::CTRL | Qt::Key_F4});
 #endif
-    m_restores = add("file.restoreSessions", tr("&Restore Sessions at Start"), MenuSection::Tabs);
+    m_restores = add("file.restoreSessions", tr("&Restore Sessions on Startup"), MenuSection::Tabs);
     m_restores->setCheckable(true);
     m_restores->setChecked(m_settings.value(restoreSetting, true).toBool());
     connect(m_restores, &QAction::toggled, this,
@@ -200,7 +200,7 @@ void MainWindow::addViewActions()
         {"view.theme.automatic", tr("&Automatic"), ThemeChoice::Automatic},
         {"view.theme.light", tr("&Light"), ThemeChoice::Light},
         {"view.theme.dark", tr("&Dark"), ThemeChoice::Dark},
-        {"view.theme.system", tr("&System Colours"), ThemeChoice::System},
+        {"view.theme.system", tr("&System Colors"), ThemeChoice::System},
     }};
     for (const auto &[id, text, theme] : choices) {
         QAction *action = addWindowAction(id, text, tr("View"), MenuSection::Theme, {});

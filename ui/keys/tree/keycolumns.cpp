@@ -75,7 +75,7 @@ KeyColumns::KeyColumns(KeyTreeView &tree, const StoreFeatures &features, QAction
     , m_tree(tree)
     , m_header(*tree.header())
     , m_values(values)
-    , m_fitNames(fitNames ? *fitNames : *new QAction(tr("Fit the Key Column"), this))
+    , m_fitNames(fitNames ? *fitNames : *new QAction(tr("Fit Key Column"), this))
     , m_hasVersions(features.history && features.versions)
     , m_hasLeases(features.leases)
     , m_hasTimes(features.changes)
