@@ -164,8 +164,7 @@ QString AccessQuestion::explanation(const AccessVerdict &verdict) const
     if (!verdict.refused.isEmpty())
         return tr("Through %1, but only for %2")
             .arg(AccessText::names(roles), AccessText::ranges(verdict.allowed, 3));
-    return tr("Through %1, with the permission for %2")
-        .arg(AccessText::names(roles), AccessText::ranges(KeyRanges(ranges), 3));
+    return tr("Through %1: %2").arg(AccessText::names(roles), AccessText::ranges(KeyRanges(ranges), 3));
 }
 
 } // namespace etcdscope

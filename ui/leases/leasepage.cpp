@@ -110,8 +110,9 @@ void LeasePage::showFacts(const KnownLease &lease)
     const ListCell remaining = LeaseText::remaining(lease, board);
     QList<Fact> all{remaining.share ? Fact{tr("remaining %1"), remaining.text}
                                     : Fact{LeaseText::left(lease, board), {}}};
-    if (const QString keeper = LeaseText::keeper(lease, board).text; !keeper.isEmpty())
-        all += lease.hasEnded() ? Fact{keeper, {}} : Fact{tr("kept alive by: %1"), keeper};
+    if (const ListCell keeper = LeaseText::keeper(lease, board); !keeper.text.isEmpty())
+        all += lease.hasEnded() || keeper.tone == Tone::Muted ? Fact{keeper.text, {}}
+                                                              : Fact{tr("kept alive by: %1"), keeper.text};
     if (!lease.hasEnded() && contents().id == lease.id && !board.timeError())
         all += Fact{keysText(qint64(contents().keys.size())), {}};
     facts().setFacts(all);

@@ -145,7 +145,7 @@ ListCell LeaseText::keeper(const KnownLease &lease, const LeaseBoard &board)
         // etcd does not say whether the time began with the grant or with a renewal.
         if (clock.isRunningOut())
             return {.text = tr("nobody for %1").arg(since)};
-        return {.text = tr("unknown"), .second = tr("no renewal seen yet"), .tone = Tone::Muted};
+        return {.text = tr("no renewal seen yet"), .tone = Tone::Muted};
     case LeaseClock::Renewer::ThisSession:
         return {.text = tr("nobody for %1").arg(since), .second = tr("last by this window")};
     case LeaseClock::Renewer::NewLeader:

@@ -121,8 +121,7 @@ LogPanel::LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistr
                                                           : QStringLiteral("log.sideSplitter"));
     m_splitter->addWidget(m_table);
     m_splitter->addWidget(m_details);
-    m_splitter->setStretchFactor(0, 1);
-    m_splitter->setSizes(arrangement == Qt::Vertical ? QList<int>{400, 150} : QList<int>{700, 350});
+    m_splitter->setSizes(arrangement == Qt::Vertical ? QList<int>{7'500, 2'500} : QList<int>{7'000, 3'500});
     m_splitter->setChildrenCollapsible(false);
 
     auto *head = new FrameRow(FrameRow::Kind::Head, this);
