@@ -159,11 +159,14 @@ void ClusterBoard::buildLayout(const ClusterActions &actions)
         column->addWidget(part);
     column->addWidget(m_chartPanel, 1);
     auto *const scrolled = inScrollArea(content, this);
-    connect(qApp, &QApplication::focusChanged, scrolled,
-            [scrolled, members = m_members](QWidget *, QWidget *now) {
-                if (now == members && members->visibleRegion().isEmpty())
-                    scrolled->ensureWidgetVisible(now);
-            });
+    // Queued, because a new page gets the focus before it is laid out.
+    connect(
+        qApp, &QApplication::focusChanged, scrolled,
+        [scrolled, members = m_members](QWidget *, QWidget *now) {
+            if (now == members && members->visibleRegion().isEmpty())
+                scrolled->ensureWidgetVisible(now);
+        },
+        Qt::QueuedConnection);
 
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);

@@ -343,7 +343,7 @@ QString EventText::titleOf(TimelineChart::Kind kind)
     case DatabaseSize:
         return MemberText::title(Figure::DatabaseSize);
     case WrittenBytes:
-        return tr("Write throughput");
+        return tr("Bytes written/s");
     case Writes:
         return tr("Revisions per second");
     case SlowestRequest:
