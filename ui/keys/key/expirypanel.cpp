@@ -89,6 +89,7 @@ ExpiryPanel::ExpiryPanel(WriteTarget &target, QWidget *parent)
     });
     connect(m_field->lineEdit(), &QLineEdit::returnPressed, this, &ExpiryPanel::explainField);
     connect(m_field->lineEdit(), &QLineEdit::returnPressed, m_set, &QPushButton::click);
+    connect(m_field->lineEdit(), &QLineEdit::textEdited, this, [this] { say({}); });
     connect(m_set, &QPushButton::clicked, this, [this] { write(Act::Set); });
     new FormKeys(*m_popover, [this] { m_set->click(); });
     connect(m_remove, &QPushButton::clicked, this, [this] { write(Act::Remove); });
@@ -136,6 +137,8 @@ void ExpiryPanel::addTo(KeyHeader &header)
 
 void ExpiryPanel::open()
 {
+    if (!situation().isRefreshing)
+        say({});
     m_popover->open();
     check();
     if (m_field->isEnabled()) {
@@ -154,7 +157,8 @@ void ExpiryPanel::reset()
 /// A typed "01:30" is a time of day, but can be meant as a duration.
 void ExpiryPanel::showNewExpiry()
 {
-    const std::optional<qint64> seconds = m_field->isEnabled() ? m_field->seconds() : std::nullopt;
+    const bool isPending = m_field->isEnabled() && m_note->isHidden(); // or it has just been set
+    const std::optional<qint64> seconds = isPending ? m_field->seconds() : std::nullopt;
     const QString text =
         seconds ? tr("New expiry: %1").arg(formatExactTime(QDateTime::currentDateTime().addSecs(*seconds)))
                 : QString();
@@ -174,6 +178,7 @@ void ExpiryPanel::say(const QString &text)
 {
     m_note->setText(text);
     m_note->setVisible(!text.isEmpty());
+    showNewExpiry();
 }
 
 void ExpiryPanel::addRow(QLayout *row)

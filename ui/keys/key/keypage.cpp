@@ -30,6 +30,7 @@
 #include "ui/values/valuefiles.h"
 #include "ui/values/valueproblems.h"
 #include "ui/widgets/announce.h"
+#include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/messagebar.h"
@@ -542,6 +543,8 @@ void KeyPage::updateFooter()
     const bool editing = m_body->currentIndex() == EditorPage;
     updateActions();
     m_footer->setVisible(editing);
+    // The diff names the revision and the sizes itself, and needs the room.
+    m_header->findChild<FactsLabel *>()->parentWidget()->setVisible(m_body->currentIndex() != SavePage);
     m_footer->updateNote();
     QString reason;
     if (!m_key.features().changes)

@@ -129,7 +129,7 @@ NewKeyPage::NewKeyPage(KeySpace &keys, WriteTarget &target, const StoreFeatures 
     m_make->setVisible(m_make->count() > 1);
     m_lease->setVisible(features.leases);
     setButtonRole(*m_create, ButtonRole::Main);
-    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
+    auto *const head = new FrameRow(FrameRow::Kind::Section, this);
     head->parts().addWidget(m_title, 1);
     auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
     buttons->parts().addStretch(1);
@@ -138,7 +138,7 @@ NewKeyPage::NewKeyPage(KeySpace &keys, WriteTarget &target, const StoreFeatures 
     buttons->parts().addWidget(m_create);
     placeCancel(*m_cancel);
     auto *const above = new QVBoxLayout;
-    above->setContentsMargins(16, 8, 16, 4);
+    above->setContentsMargins(16, 8, 16, 0);
     above->setSpacing(8);
     above->addWidget(new TargetHeader(target, this));
     above->addLayout(form);
