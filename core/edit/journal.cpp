@@ -24,7 +24,8 @@ void narrowPrefix(QByteArray &prefix, const QByteArray &key, bool isFirst)
 
 std::optional<JournalEntry> JournalEntry::of(const Write &write)
 {
-    if (write.quiet || write.onlyCompares())
+    // A refresh has nothing to undo, unless the user has typed another TTL for it.
+    if ((write.quiet && !write.isTyped) || write.onlyCompares())
         return std::nullopt;
     return JournalEntry{.key = write.key,
                         .before = write.expected,

@@ -42,8 +42,10 @@ void TimeToLivePanel::setEntry(const QByteArray &key, const std::optional<Entry>
     m_key = key;
     m_entry = entry;
     m_expires = entry && entry->timeToLive ? readAt + *entry->timeToLive * 1'000 : 0;
-    if (isFirst && entry)
+    if (isFirst && entry) {
         field().setSeconds(entry->timeToLive.value_or(60));
+        m_usualSeconds = field().seconds();
+    }
     m_wasOverdue = false;
     tick();
     check();
@@ -79,8 +81,9 @@ void TimeToLivePanel::write(Act act)
         return say(leftOut > 0 ? tr("Not staged: already staged for deletion") : tr("Staged"));
     }
     KeyWriter &writer = m_keys.writer();
-    m_writing =
-        writer.outcomeOf(writer.start(Write::setTimeToLive(*m_entry, timeToLive, act == Act::Refresh)));
+    Write change = Write::setTimeToLive(*m_entry, timeToLive, act == Act::Refresh);
+    change.isTyped = std::exchange(m_usualSeconds, seconds) != seconds && change.quiet;
+    m_writing = writer.outcomeOf(writer.start(change));
     m_writing.then(this, [this, act](const Result<WriteOutcome> &outcome) {
         if (outcome)
             ended(act, *outcome);

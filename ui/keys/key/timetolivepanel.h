@@ -42,6 +42,7 @@ private:
     std::optional<Entry> m_entry;
     qint64 m_expires = 0; // as steadyNow(); 0 = never
     bool m_wasOverdue = false;
+    std::optional<qint64> m_usualSeconds; // as proposed, or as last written
     Call<WriteOutcome> m_writing;
 };
 
