@@ -13752,8 +13752,8 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <translation>Das gilt, sobald die Authentifizierung aktiviert ist.</translation>
     </message>
     <message>
-        <source>Through %1, with the permission for %2</source>
-        <translation>Über %1, durch das Recht für %2</translation>
+        <source>Through %1: %2</source>
+        <translation>Über %1: %2</translation>
     </message>
 </context>
 <context>
@@ -18392,8 +18392,8 @@ Nicht verfügbar: %2</translation>
         <translation>Langsamste Anfrage</translation>
     </message>
     <message>
-        <source>Write throughput</source>
-        <translation>Schreibdurchsatz</translation>
+        <source>Bytes written/s</source>
+        <translation>Geschriebene Bytes/s</translation>
     </message>
 </context>
 <context>
@@ -20424,10 +20424,6 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Manifest</translation>
     </message>
     <message>
-        <source>Open in &amp;External Editor</source>
-        <translation>In externem Editor öff&amp;nen</translation>
-    </message>
-    <message>
         <source>&amp;Watch</source>
         <translation>&amp;Beobachten</translation>
     </message>
@@ -20478,6 +20474,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The v2 API cannot do this atomically. Create a new key and delete this one.</source>
         <translation>Die v2-API kann das nicht atomar. Legen Sie einen neuen Schlüssel an und löschen Sie diesen.</translation>
+    </message>
+    <message>
+        <source>Open in Externa&amp;l Editor</source>
+        <translation>In externem Editor ö&amp;ffnen</translation>
     </message>
 </context>
 <context>
@@ -22766,7 +22766,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Filter by lock, election or holder</source>
-        <translation>Nach Sperre, Wahl oder Inhaber filtern</translation>
+        <translation>Sperren, Inhaber filtern</translation>
     </message>
     <message>
         <source>Select a lock to see its holder and waiters.</source>

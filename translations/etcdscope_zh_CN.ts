@@ -13630,8 +13630,8 @@ TLS：%3
         <translation>启用认证后才会生效。</translation>
     </message>
     <message>
-        <source>Through %1, with the permission for %2</source>
-        <translation>来自角色 %1 的权限：%2</translation>
+        <source>Through %1: %2</source>
+        <translation>通过 %1：%2</translation>
     </message>
 </context>
 <context>
@@ -18229,8 +18229,8 @@ Not available: %2</source>
         <translation>最慢的请求</translation>
     </message>
     <message>
-        <source>Write throughput</source>
-        <translation>写入吞吐量</translation>
+        <source>Bytes written/s</source>
+        <translation>每秒写入量</translation>
     </message>
 </context>
 <context>
@@ -20247,10 +20247,6 @@ Not available: %2</source>
         <translation>清单(&amp;M)</translation>
     </message>
     <message>
-        <source>Open in &amp;External Editor</source>
-        <translation>在外部编辑器中打开(&amp;E)</translation>
-    </message>
-    <message>
         <source>&amp;Watch</source>
         <translation>监听(&amp;W)</translation>
     </message>
@@ -20301,6 +20297,10 @@ Not available: %2</source>
     <message>
         <source>The v2 API cannot do this atomically. Create a new key and delete this one.</source>
         <translation>v2 API 无法原子地完成此操作。请新建一个键，再删除此键。</translation>
+    </message>
+    <message>
+        <source>Open in Externa&amp;l Editor</source>
+        <translation>在外部编辑器中打开(&amp;L)</translation>
     </message>
 </context>
 <context>

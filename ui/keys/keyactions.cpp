@@ -47,6 +47,8 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
     setTimeToLive = add(workspace, "keys.setTimeToLive", tr("Set &TTL…"), Effect::Writes);
     remove = add(lists, "keys.delete", tr("&Delete…"), Effect::Writes, {QKeySequence(Qt::Key_Delete)});
 
+    openExternally = add(workspace, "keys.openExternally", tr("Open in Externa&l Editor"), Effect::Local,
+                         {Qt::CTRL | Qt::SHIFT | Qt::Key_E});
     section = MenuSection::Time;
     history = add(workspace, "keys.history", tr("History"), Effect::Reads, {ctrl(Qt::Key_H)});
     history->setIcon(glyphIcon(Glyph::History));
@@ -76,8 +78,6 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
         add(lists, "keys.copyRevision", m_features.history ? tr("&Revision") : tr("&Index"), Effect::Reads);
 
     section = MenuSection::ValueFile;
-    openExternally = add(workspace, "keys.openExternally", tr("Open in &External Editor"), Effect::Local,
-                         {Qt::CTRL | Qt::SHIFT | Qt::Key_E});
     loadFile = add(workspace, "keys.loadFile", tr("&Load Value from File…"), Effect::Local);
     saveFile = add(workspace, "keys.saveFile", tr("Save Value to &File…"), Effect::Local);
 

@@ -413,7 +413,7 @@ void TimelinePage::hideEvent(QHideEvent *)
 void TimelinePage::resizeEvent(QResizeEvent *)
 {
     constexpr int linesForTwoCharts = 28;
-    constexpr int linesForFourCharts = 40;
+    constexpr int linesForFourCharts = 50;
     constexpr int digitsForWords = 135;
     const int lines = height() / fontMetrics().height();
     m_charts->setMaxCharts(lines < linesForTwoCharts ? 1 : lines < linesForFourCharts ? 2 : 4);
