@@ -21462,10 +21462,6 @@ Nicht verfügbar: %2</translation>
         <translation>vorgemerkt</translation>
     </message>
     <message>
-        <source>%1 · staged changes</source>
-        <translation>%1 · vorgemerkte Änderungen</translation>
-    </message>
-    <message>
         <source>%1 · %2</source>
         <translation>%1 · %2</translation>
     </message>
@@ -21536,6 +21532,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>lease unknown</source>
         <translation>Lease unbekannt</translation>
+    </message>
+    <message>
+        <source>%1 · has staged changes</source>
+        <translation>%1 · mit vorgemerkten Änderungen</translation>
     </message>
 </context>
 <context>
@@ -25889,20 +25889,20 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::ProductionOffer</name>
     <message>
-        <source>The address is saved as a connection.</source>
-        <translation>Die Adresse wird als Verbindung gespeichert.</translation>
-    </message>
-    <message>
         <source>Treat as Production</source>
         <translation>Als Produktion behandeln</translation>
     </message>
     <message>
-        <source>This cluster holds Kubernetes objects. As production, it opens read-only and confirms more writes. Its change history is then deleted from disk and lasts only while a tab is open.</source>
+        <source>Not Production</source>
+        <translation>Keine Produktion</translation>
+    </message>
+    <message>
+        <source>This cluster holds Kubernetes objects. If you mark it as production, it opens read-only and asks before more writes. Its change history is then deleted from disk and lasts only while a tab is open.</source>
         <translation>Dieser Cluster enthält Kubernetes-Objekte. Als Produktion öffnet er schreibgeschützt und fragt vor dem Schreiben öfter nach. Sein Änderungsverlauf wird dann von der Festplatte gelöscht und bleibt nur, solange ein Tab offen ist.</translation>
     </message>
     <message>
-        <source>Not Production</source>
-        <translation>Keine Produktion</translation>
+        <source>The address will be saved as a connection.</source>
+        <translation>Die Adresse wird dann als Verbindung gespeichert.</translation>
     </message>
 </context>
 <context>

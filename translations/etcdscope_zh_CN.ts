@@ -21275,10 +21275,6 @@ Not available: %2</source>
         <translation>已暂存</translation>
     </message>
     <message>
-        <source>%1 · staged changes</source>
-        <translation>%1 · 有暂存的变更</translation>
-    </message>
-    <message>
         <source>%1 · %2</source>
         <translation>%1 · %2</translation>
     </message>
@@ -21349,6 +21345,10 @@ Not available: %2</source>
     <message>
         <source>lease unknown</source>
         <translation>租约未知</translation>
+    </message>
+    <message>
+        <source>%1 · has staged changes</source>
+        <translation>%1 · 有暂存的变更</translation>
     </message>
 </context>
 <context>
@@ -25679,20 +25679,20 @@ Not available: %2</source>
 <context>
     <name>etcdscope::ProductionOffer</name>
     <message>
-        <source>The address is saved as a connection.</source>
-        <translation>该地址将保存为连接。</translation>
-    </message>
-    <message>
         <source>Treat as Production</source>
         <translation>视为生产环境</translation>
     </message>
     <message>
-        <source>This cluster holds Kubernetes objects. As production, it opens read-only and confirms more writes. Its change history is then deleted from disk and lasts only while a tab is open.</source>
+        <source>Not Production</source>
+        <translation>不是生产环境</translation>
+    </message>
+    <message>
+        <source>This cluster holds Kubernetes objects. If you mark it as production, it opens read-only and asks before more writes. Its change history is then deleted from disk and lasts only while a tab is open.</source>
         <translation>此集群包含 Kubernetes 对象。设为生产环境后，它会以只读方式打开，并在写入前进行更多确认。其变更历史会从磁盘删除，此后仅在标签页打开期间保留。</translation>
     </message>
     <message>
-        <source>Not Production</source>
-        <translation>不是生产环境</translation>
+        <source>The address will be saved as a connection.</source>
+        <translation>该地址届时将保存为连接。</translation>
     </message>
 </context>
 <context>

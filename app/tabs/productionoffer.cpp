@@ -54,11 +54,11 @@ void ProductionOffer::offer()
     };
     if (declined().contains(connection))
         return;
-    QString text =
-        tr("This cluster holds Kubernetes objects. As production, it opens read-only and confirms more "
-           "writes. Its change history is then deleted from disk and lasts only while a tab is open.");
+    QString text = tr("This cluster holds Kubernetes objects. If you mark it as production, it opens "
+                      "read-only and asks before more writes. Its change history is then deleted from disk "
+                      "and lasts only while a tab is open.");
     if (opened.profile.isNull())
-        text += u' ' + tr("The address is saved as a connection.");
+        text += u' ' + tr("The address will be saved as a connection.");
     const auto accept = [this] {
         m_view.messages().dismiss(productionTopic);
         emit accepted();

@@ -163,6 +163,7 @@ QWidget *ProblemList::makeRow(qsizetype index)
         more->setAccessibleName(tr("Ignore This Problem"));
         more->setText(tr("Ignore"));
         more->setAutoRaise(true);
+        more->setMinimumWidth(more->sizeHint().width() + 16); // for the arrow
         more->setPopupMode(QToolButton::InstantPopup);
         auto *const menu = new QMenu(more);
         more->setMenu(menu);

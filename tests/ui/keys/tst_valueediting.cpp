@@ -118,6 +118,10 @@ private slots:
         QVERIFY(f->text()->hasFocus());
         QCOMPARE(f->text()->textCursor().blockNumber(), 2);
 
+        QTest::mouseClick(f->find<QWidget>("keyTextStatus"), Qt::LeftButton);
+        QVERIFY(qobject_cast<QLineEdit *>(editor().window()->focusWidget())); // Go to Line
+        f->press(Qt::Key_Escape);
+
         const QByteArray invalid = editor().value();
         editor().run(EditorCommand::FormatJson);
         QCOMPARE(editor().value(), invalid);

@@ -18,6 +18,7 @@
 
 #include <QAction>
 #include <QHBoxLayout>
+#include <QMouseEvent>
 #include <QPainter>
 #include <QPushButton>
 #include <QStyle>
@@ -64,6 +65,7 @@ KeyFooter::KeyFooter(const OpenKey &key, ValueEditor &editor, const KeyActions &
         line->setForegroundRole(QPalette::PlaceholderText);
         status->addWidget(line);
     }
+    m_status->setCursor(Qt::PointingHandCursor);
     auto *const revert = new QPushButton(tr("Discard"), this);
     revert->setObjectName(QStringLiteral("revertButton"));
     auto *const save = new QPushButton(tr("Save…"), this);
@@ -230,6 +232,14 @@ void KeyFooter::countLines(const Draft &draft)
         m_changed = changed;
         updateNote();
     });
+}
+
+/// A click on the cursor position asks for a line, as in other editors.
+void KeyFooter::mousePressEvent(QMouseEvent *event)
+{
+    if (event->button() == Qt::LeftButton && m_editor->textEditor() &&
+        m_status->geometry().contains(event->pos()))
+        m_editor->run(EditorCommand::GoToLine);
 }
 
 } // namespace etcdscope

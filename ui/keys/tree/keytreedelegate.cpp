@@ -187,7 +187,7 @@ QString KeyTreeDelegate::textBehindName(const QModelIndex &index)
     if (count.isValid() && !slotOf(index.data(KeyTreeModel::KeyBytesRole).toByteArray()).isEmpty())
         behind = keysText(count.toLongLong());
     if (staged != KeyTreeModel::NotStaged)
-        behind = behind.isEmpty() ? tr("staged") : tr("%1 · staged changes").arg(behind);
+        behind = behind.isEmpty() ? tr("staged") : tr("%1 · has staged changes").arg(behind);
     if (const QString mark = index.data(KeyTreeModel::MarkRole).toString(); !mark.isEmpty())
         behind = behind.isEmpty() ? mark : tr("%1 · %2").arg(behind, mark);
     return behind;
