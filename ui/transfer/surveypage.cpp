@@ -90,8 +90,11 @@ void SurveyPage::startSurvey(Survey::Extent extent, Position unchangedSince)
     if (extent == Survey::Extent::Source)
         m_survey->validateValues(originOf(source));
     const auto takeRules = [this, from = QPointer<KeySpace>(from), to = QPointer<KeySpace>(to)] {
-        m_list->setFormats(from ? from->preferences().rules() : FormatRules(),
-                           to ? to->preferences().rules() : FormatRules());
+        FormatRules ofFile; // masked like the cluster on the other side
+        if (from || to)
+            ofFile.setSecrets((from ? from : to)->preferences().rules().secrets());
+        m_list->setFormats(from ? from->preferences().rules() : ofFile,
+                           to ? to->preferences().rules() : ofFile);
     };
     takeRules();
     m_extent = extent;

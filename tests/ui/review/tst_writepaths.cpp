@@ -196,6 +196,22 @@ private slots:
         ETCDSCOPE_SOON(problems("copyProblems").startsWith("/rows/last.json: Not valid JSON"));
     }
 
+    void anImportMasksPasswords()
+    {
+        writeFile(path("logins.csv"), "key,value\n/login/password,hunter2\n");
+        QVERIFY(previewImport("logins.csv"));
+        const auto cells = [this] {
+            QString all;
+            const auto *const view = w->part<QAbstractItemView>("copyRows");
+            for (int column = 0;
+                 view && view->model()->rowCount() > 0 && column < view->model()->columnCount(); ++column)
+                all += view->model()->index(0, column).data().toString();
+            return all;
+        };
+        ETCDSCOPE_SOON(cells().contains(u"••••"));
+        QVERIFY(!cells().contains(u"ter2"));
+    }
+
     void bothFilesOfTheGitFolderAreNamed()
     {
         for (const char *dump : {"apps/coredns.json", "apps/invented-config.json"}) {
