@@ -33804,6 +33804,13 @@ Diese Sitzung speichert Änderungen nicht auf der Festplatte. Bearbeiten Sie sie
         <source>Local data contains secret values. If you remove them, those edits and their undo last until this tab is closed.</source>
         <translation>Die lokalen Daten enthalten Secrets. Wenn Sie sie entfernen, bleiben diese Änderungen und „Rückgängig“ nur, bis Sie diesen Tab schließen.</translation>
     </message>
+    <message numerus="yes">
+        <source>%n staged change(s) with secrets could not be restored. Review the rest before you apply it.</source>
+        <translation>
+            <numerusform>%Ln vorgemerkte Änderung mit Secrets ließ sich nicht wiederherstellen. Prüfen Sie den Rest vor dem Anwenden.</numerusform>
+            <numerusform>%Ln vorgemerkte Änderungen mit Secrets ließen sich nicht wiederherstellen. Prüfen Sie den Rest vor dem Anwenden.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::WorkspaceRail</name>

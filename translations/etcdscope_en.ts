@@ -2169,5 +2169,12 @@
             <numerusform>%n unsaved edits from last time: %1</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n staged change(s) with secrets could not be restored. Review the rest before you apply it.</source>
+        <translation>
+            <numerusform>%Ln staged change with a secret could not be restored. Review the rest before you apply it.</numerusform>
+            <numerusform>%Ln staged changes with secrets could not be restored. Review the rest before you apply it.</numerusform>
+        </translation>
+    </message>
 </context>
 </TS>

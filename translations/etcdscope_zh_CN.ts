@@ -33536,6 +33536,12 @@ This session does not keep edits on disk. Continue editing to save them to the c
         <source>Local data contains secret values. If you remove them, those edits and their undo last until this tab is closed.</source>
         <translation>本地数据包含机密值。如果将其移除，这些编辑及其撤销仅保留到本标签页关闭。</translation>
     </message>
+    <message numerus="yes">
+        <source>%n staged change(s) with secrets could not be restored. Review the rest before you apply it.</source>
+        <translation>
+            <numerusform>%Ln 项含机密的暂存变更无法恢复。应用前请检查其余变更。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::WorkspaceRail</name>

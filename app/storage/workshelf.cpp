@@ -231,6 +231,14 @@ void WorkShelf::keep(KeySpace &space, const QString &path)
                     m_view.messages().withdraw(text);
             });
         });
+    connect(&keeper, &WorkKeeper::restored, this, [this, &stage = space.stage()] {
+        if (const qint64 lost = lostChangesOf(stage); lost > 0)
+            m_view.messages().show("lost changes",
+                                   {.severity = Severity::Warning,
+                                    .text = tr("%n staged change(s) with secrets could not be restored. "
+                                               "Review the rest before you apply it.",
+                                               nullptr, int(lost))});
+    });
     connect(&keeper, &WorkKeeper::failed, this, [this](const QString &detail) {
         m_view.showProblem(tr("Unsaved edits cannot be kept on disk or read from there. Save them to the "
                               "cluster before you close this window."),

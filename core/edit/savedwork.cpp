@@ -8,6 +8,7 @@
 #include <QDataStream>
 #include <QIODevice>
 #include <QSet>
+#include <QVariant>
 
 #include <algorithm>
 #include <functional>
@@ -254,7 +255,7 @@ QByteArray SavedWork::toBytes() const
     SavedWork work = *this;
     WorkFields(stream, formatVersion)
         .all(work.drafts, work.runs, work.staged, work.templates, work.origin, work.lastIntent,
-             work.openIntents, work.newKey);
+             work.openIntents, work.newKey, work.withheldChanges);
     return magic + QCryptographicHash::hash(body, checksum) + body;
 }
 
@@ -286,6 +287,8 @@ Result<SavedWork> SavedWork::fromBytes(const QByteArray &bytes)
         fields.all(work.origin, work.lastIntent, work.openIntents);
     if (version > 5)
         fields.all(work.newKey);
+    if (version > 6)
+        fields.all(work.withheldChanges);
     if (stream.status() != QDataStream::Ok || !stream.atEnd())
         return unreadable("the file is damaged");
     work.staged = inOrder(std::move(work.staged));
@@ -367,7 +370,8 @@ bool SavedWork::withhold(const SecretFilter &filter)
     }
     const qsizetype changes = staged.size();
     staged = filter.passed(staged);
-    bool hasWithheld = staged.size() < changes;
+    withheldChanges = changes - staged.size();
+    bool hasWithheld = withheldChanges > 0;
     for (JournalRun &run : runs) {
         const qsizetype entries = run.size();
         run = filter.passed(run);
@@ -376,9 +380,15 @@ bool SavedWork::withhold(const SecretFilter &filter)
     return hasWithheld;
 }
 
+qint64 lostChangesOf(const Stage &stage)
+{
+    return stage.property("lostChanges").toLongLong();
+}
+
 bool restoreWork(const SavedWork &work, DraftStore &drafts, Journal &journal, Stage &stage,
                  TemplateStore &templates)
 {
+    stage.setProperty("lostChanges", work.withheldChanges);
     bool isWhole = work.staged.isEmpty() || stage.restore(work.staged) == 0;
     for (const Draft &draft : work.drafts)
         isWhole = (drafts.restore(draft) || drafts.find(draft.key)->value == draft.value) && isWhole;

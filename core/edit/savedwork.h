@@ -46,6 +46,7 @@ struct SavedWork
     QList<quint64> openIntents;
     bool isOfOlderFormat = false;      ///< the file was written before files had an origin
     qsizetype draftsLeftOut = 0;       ///< drafts that did not fit; this number is not saved
+    qint64 withheldChanges = 0;        ///< staged changes that withhold() has left out
     QSet<QByteArray> secrets;          ///< after findSecrets(), for SecretFilter::stored
     bool hasKubernetesSecrets = false; ///< among `secrets`
     std::optional<WorkKey> key = {};   ///< of the file that was read, if that is encrypted
@@ -84,5 +85,9 @@ struct SavedWork
 /// Adds the work to the stores. What they have already stays. Returns whether all of the work was taken.
 bool restoreWork(const SavedWork &work, DraftStore &drafts, Journal &journal, Stage &stage,
                  TemplateStore &templates);
+
+/// How many staged changes were missing in the work that restoreWork() has last put into `stage`. The user
+/// must learn that the rest is not the whole.
+[[nodiscard]] qint64 lostChangesOf(const Stage &stage);
 
 } // namespace etcdscope

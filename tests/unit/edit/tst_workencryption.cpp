@@ -258,6 +258,18 @@ private slots:
         QVERIFY(!isOnDisk("hunter2") && !isOnDisk("4711"));
     }
 
+    void aStageThatLacksItsSecretsSaysSo()
+    {
+        SavedWork work;
+        work.staged = {sharedChange({Write::create("/db/host", "a")}),
+                       sharedChange({Write::create("/db/password", "hunter2")})};
+        QVERIFY(work.withhold({}));
+        const Result<SavedWork> read = SavedWork::fromBytes(work.toBytes());
+        QVERIFY(read);
+        QCOMPARE(read->staged.size(), 1);
+        QCOMPARE(read->withheldChanges, 1);
+    }
+
 private:
     [[nodiscard]] QString path() const { return m_folder->filePath(u"a.work"_s); }
     [[nodiscard]] WorkKeys onlyKey() const
@@ -361,6 +373,8 @@ private:
             out << u"lab"_s << none << none << quint64(0) << none;
         if (version > 5)
             out << QString() << QByteArray() << QString() << QString() << qint32(0);
+        if (version > 6)
+            out << qint64(0);
         return "etcdscope work\n" + QCryptographicHash::hash(body, QCryptographicHash::Sha256) + body;
     }
 
