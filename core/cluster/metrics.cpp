@@ -24,7 +24,11 @@ void takeCalls(Metrics &metrics, bool isHandled, QByteArrayView labels, double v
         metrics.streams += isHandled ? -value : value;
     } else if (isHandled) {
         metrics.calls += value;
-        metrics.failedCalls += faults.contains(labelOf(labels, "grpc_code=\"")) ? value : 0;
+        const QByteArrayView code = labelOf(labels, "grpc_code=\"");
+        // This only says that authentication is off. The Access page finds that out by signing in.
+        const bool isAuthProbe =
+            code == "FailedPrecondition" && labelOf(labels, "grpc_method=\"") == "Authenticate";
+        metrics.failedCalls += faults.contains(code) && !isAuthProbe ? value : 0;
         constexpr size_t mostMethods = 100;
         constexpr qsizetype longestMethod = 64;
         const QByteArrayView method = labelOf(labels, "grpc_method=\"");

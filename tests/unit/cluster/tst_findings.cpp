@@ -169,7 +169,10 @@ private slots:
                 "# HELP x y\netcd_server_has_leader 1\netcd_server_quota_backend_bytes 2e+09 1700000000\n";
             for (const auto &[line, count] :
                  {std::pair{"grpc_server_handled_total{grpc_code='OK',grpc_type='unary'}", 80},
-                  {"grpc_server_handled_total{grpc_code='NotFound',grpc_type='unary'}", 10},
+                  {"grpc_server_handled_total{grpc_code='NotFound',grpc_type='unary'}", 5},
+                  {"grpc_server_handled_total{grpc_code='FailedPrecondition',grpc_method='Authenticate',"
+                   "grpc_type='unary'}",
+                   5},
                   {"grpc_server_handled_total{grpc_code='Internal',grpc_type='unary'}", 10},
                   {"grpc_server_handled_total{grpc_code='Unavailable',grpc_type='bidi_stream'}", 4},
                   {"grpc_server_started_total{grpc_type='bidi_stream'}", 5},
