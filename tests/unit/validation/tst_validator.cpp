@@ -59,6 +59,7 @@ const EditCase slips[] = {
     {"/k.yaml", nullptr, "b: &nothing2 1\na: *nothing\n", "syntax: invalid YAML in line 2"},
     {"/k", "[db]\nhost = 'a'\n", "[db]\nhost = 'a\n", "syntax: invalid TOML in line 2"},
     {"/k", "<a><b>1</b></a>", "<a>\n<b>1</c></a>", "syntax: invalid XML in line 2"},
+    {"/k.toml", nullptr, "a = 1 é\n", "syntax: invalid TOML in line 1"},
     {"/k.ini", nullptr, "[db\nport = 1\n", "syntax: invalid INI in line 1"},
     {"/k.ini", nullptr, "[db]\nport 1\n", "syntax: invalid INI in line 2"},
     {"/k.properties", nullptr, "a=1\nb=c:\\users\n", "syntax: invalid Properties in line 2"},
