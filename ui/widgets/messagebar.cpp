@@ -272,6 +272,8 @@ void MessageBar::showEvent(QShowEvent *)
 void MessageBar::hideEvent(QHideEvent *)
 {
     if (Queue *const queue = std::exchange(m_queue, nullptr)) {
+        setMaximumHeight(QWIDGETSIZE_MAX);
+        m_more->hide();
         queue->remove(this);
         queue->arrange();
     }
