@@ -264,7 +264,9 @@ void TestDirectories::refreshingTellsNobody()
     QVERIFY(entriesOf(f->keys->journal()).empty());
     QTRY_VERIFY(text("timeToLiveNote").startsWith(QLatin1String("Refreshed at index")));
 
-    f->find<QComboBox>("timeToLiveField")->setEditText(QStringLiteral("2 h"));
+    if (!f->isShown("timeToLiveField"))
+        f->click("timeToLiveOpen");
+    type("timeToLiveField", QStringLiteral("2 h"));
     QTRY_VERIFY(f->find<QAbstractButton>("timeToLiveRefresh")->isEnabled());
     f->click("timeToLiveRefresh");
     QTRY_COMPARE(entriesOf(f->keys->journal()).size(), size_t(1)); // another TTL is a change

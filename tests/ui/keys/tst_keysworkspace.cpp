@@ -371,7 +371,7 @@ void TestKeysWorkspace::anUnansweredSaveIsNotCalledDone()
     f->store->failNextCommit({.kind = ErrorKind::Network, .fate = RequestFate::MaybeSent}, false);
     f->saveByKeyboard();
     QTRY_VERIFY(f->message()->isVisible());
-    QVERIFY(f->message()->text().contains(QLatin1String("did not respond")));
+    QVERIFY(f->message()->text().contains(QLatin1String("did not answer")));
     QVERIFY(f->message()->text().contains(QLatin1String("has not changed so far")));
     QVERIFY(f->keys->drafts().contains("/app/a"));
 

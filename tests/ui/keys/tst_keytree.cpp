@@ -636,7 +636,7 @@ void TestKeyTree::valuesAreOneLine_data()
     row("a mark that turns text round",
         "a\xe2\x80\xae"
         "b",
-        u"a\\xe2\\x80\\xaeb", u"5 B");
+        u"a‹U+202E›b", u"5 B");
     const QByteArray umlauts = QByteArray("x") + QByteArray("\xc3\xa4").repeated(300);
     const QString shown = u'x' + QString(127, QChar(0xe4)) + u'…';
     QTest::newRow("cut in a character") << umlauts << shown << QStringLiteral("601 B");

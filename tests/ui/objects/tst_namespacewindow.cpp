@@ -269,7 +269,7 @@ private slots:
         QVERIFY(restoreAt("/registry/namespaces/shop"));
         QVERIFY(textOfRow(rowOf("Job", "done")).startsWith("[ ]"));
         QVERIFY(textOfRow(rowOf("Job", "running")).startsWith("[x]"));
-        QVERIFY(textOfRow(rowOf("Secret", "generated")).startsWith("[x] generated||Its Widget"));
+        QVERIFY(textOfRow(rowOf("Secret", "generated")).startsWith("[x] generated||Recreated by its Widget"));
         QVERIFY(tells("namespaceCommand", "kubectl apply --server-side --field-manager=helm -f shop.yaml"));
         tick("Job", "running");
         QVERIFY(tells("namespaceCommand", "kubectl apply -f shop.yaml"));

@@ -207,7 +207,7 @@ private slots:
                            ownedBy({"example.com/v1 Cactus big u2", "example.com/v1 Cactus small u4",
                                     "metrics.example/v1 Sample s u5"})));
         open();
-        QVERIFY(goTo(widgetKey) && tells("objectOwner", "1 owner is missing"));
+        QVERIFY(goTo(widgetKey) && tells("objectOwner", "1 missing owner"));
         ETCDSCOPE_SOON(w->says("objectOwnerLink", "Owned by 3"));
         QVERIFY(w->click("objectOwnerLink"));
         QStringList entries;

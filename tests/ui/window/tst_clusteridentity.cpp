@@ -92,7 +92,7 @@ private slots:
                            : QStringList{u"--data-dir="_s + empty.path(),
                                          u"--initial-cluster=m2=http://127.0.0.1:%1"_s.arg(lone.peerPort())});
         QVERIFY(lone.restart());
-        ETCDSCOPE_SOON(tabWord() == u"Split" && state().leaderId != 0 &&
+        ETCDSCOPE_SOON(tabWord() == u"Split brain" && state().leaderId != 0 &&
                        state().leaderId != state().members[1].member.id);
         QVERIFY(w->trigger("view.cluster") && w->says("clusterVerdict", "Unhealthy"));
         ETCDSCOPE_SOON(w->says("findings", "m2 belongs to a different cluster. One more failure"));
@@ -129,7 +129,7 @@ private slots:
         settings.endpoints.add(second.url());
         settings.endpoints.add(third.url());
         open(settings);
-        ETCDSCOPE_SOON(state().strays.size() == 2 && tabWord() == u"Split");
+        ETCDSCOPE_SOON(state().strays.size() == 2 && tabWord() == u"Split brain");
         own.kill();
         ETCDSCOPE_SOON(w->says("session.messages", "A different cluster answers") &&
                        !state().members[0].answers());

@@ -171,7 +171,8 @@ private slots:
         QVERIFY(previewOf("a.json", R"({"t":{"a":1,"b":2}})") && tells("copyStatus", "2 new"));
         QVERIFY(w->choose("fromJoiner", ".") && !w->part("copyStart"));
         QVERIFY(w->click("copyPreview") && w->select("copyRows", "t.b"));
-        QVERIFY(w->choose("fromNesting", "One key") && !w->part("copyStart") && !w->part("fromJoiner"));
+        QVERIFY(w->choose("fromNesting", "One key per top") && !w->part("copyStart") &&
+                !w->part("fromJoiner"));
         QVERIFY(w->type("toPrefix", "/new/") && w->click("copyPreview") && copyAll());
         QCOMPARE(stored(), R"(/new/t={"a":1,"b":2})");
     }

@@ -32,7 +32,7 @@ class TestKubernetesGuard : public QObject, TransferFixture
     /// The bar tells of a choice, not of a failure.
     [[nodiscard]] bool saysDeclined(const char *bar) const
     {
-        return tells(bar, "write was canceled") && !w->says(bar, "Nothing was written") &&
+        return tells(bar, " canceled") && !w->says(bar, "Nothing was written") &&
                w->part<MessageBar>(bar)->severity() == Severity::Note;
     }
     [[nodiscard]] qint64 revision() const { return field("/", "Revision"); }
@@ -136,7 +136,7 @@ private slots:
         put({{"/many/0/shop/a", testing::storedWidget("a")}, {"/many/z/shop/b", testing::storedWidget("c")}});
         QVERIFY(preview("source", "/many/", "/new/") && startCopy() && asks("/new/0/shop/a") && goOn());
         QVERIFY(asks("The name inside") && decline() && saysDeclined("copyMessage"));
-        QVERIFY(!w->says("copyMessage", "has failed") && !exists("/new/z/shop/b"));
+        QVERIFY(!w->says("copyMessage", "could not") && !exists("/new/z/shop/b"));
     }
 
     void enterNeverConfirms()
@@ -167,9 +167,9 @@ private slots:
         store("/k/saved/shop/db", "k8s:enc:aesgcm:v1:key2:\xff\x01");
         open();
         QVERIFY(rename("keys.rename", "/k/saved/shop/db", "/k/saved/shop/other"));
-        QVERIFY(asks("other (encrypted with aesgcm)\nThis is not where") &&
-                asks("prefix.\nThis value can be decrypted only") &&
-                asks("prefix.\nIf the API server can decrypt"));
+        QVERIFY(asks("other (encrypted with aesgcm)\nThis is not the usual") &&
+                asks("uses it.\nThis value can be decrypted only") &&
+                asks("uses it.\nIf the API server can decrypt"));
         QVERIFY(decline() && saysDeclined("bulkRunMessage") && exists("/k/saved/shop/db"));
     }
 

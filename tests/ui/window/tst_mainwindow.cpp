@@ -289,8 +289,7 @@ void TestMainWindow::paletteHasEachActionOnce()
     for (int row = 0; row < model->rowCount(); ++row)
         texts += model->index(row, 1).data().toString() + u'/' + model->index(row, 0).data().toString();
     QVERIFY(texts.size() > 10);
-    QCOMPARE(texts.filter(QStringLiteral(" (on)")).size(),
-             1); // restoring at start; the log is pinned in the other tab
+    QVERIFY(texts.contains(QStringLiteral("File/Restore Sessions on Startup (on)")));
     QVERIFY(!texts.filter(QStringLiteral("Read-Only (off)")).isEmpty());
     QCOMPARE(texts.removeDuplicates(), 0);
 }

@@ -191,7 +191,7 @@ private slots:
         open();
         QVERIFY(edit("/app/a", "2") && w->trigger("keys.stage") && edit("/other", "2") &&
                 w->trigger("keys.stage") && apply("Nothing was written"));
-        QVERIFY(w->select("stageList", "/other|no permission") && w->trigger("changes.drop") && apply());
+        QVERIFY(w->select("stageList", "/other|permission denied") && w->trigger("changes.drop") && apply());
         QCOMPARE(entry("/app/a").value, "2");
         QVERIFY(w->click("status.offer"));
         ETCDSCOPE_SOON(entry("/app/a").value == "1");

@@ -249,7 +249,7 @@ private slots:
     void clusterSplitsAndRejoins()
     {
         action("playground.split")->trigger();
-        QTRY_COMPARE_WITH_TIMEOUT(m_view->summary().alert.word, u"Split"_s, patience);
+        QTRY_COMPARE_WITH_TIMEOUT(m_view->summary().alert.word, u"Split brain"_s, patience);
         QVERIFY(click("playground.undoSplit"));
         QTRY_VERIFY_WITH_TIMEOUT(m_view->summary().alert.word.isEmpty() && answering() == 3, patience);
     }

@@ -100,7 +100,7 @@ private slots:
         ETCDSCOPE_SOON(textOf("valueCredential").contains("\"id\": 9007199254740993,"));
         QVERIFY(textOf("valueCredential").contains("expired 3 day") &&
                 textOf("valueCredential").contains("HS256"));
-        QVERIFY(w->says("valueNote", "The token has expired. The signature is not checked"));
+        QVERIFY(w->says("valueNote", "The token has expired. The signature is not verified"));
         QTest::keyClicks(w->part("valueCredential"), u"x"_s);
         QVERIFY(!keys().drafts().contains("/token"));
 
