@@ -33,12 +33,12 @@ def walk_with_the_keyboard(me):
     me.selects("a")
     me.presses("Down", "Return")
     me.sees_value("2")
-    me.replaces_all("two")
+    me.replaces_all("22")
     me.presses("ctrl+s")
     me.sees("Save to *")
     me.presses("Return")
     me.is_saved()
-    me.expects("b", "two")
+    me.expects("b", "22")
 
 
 def change_a_byte(me):

@@ -32,7 +32,7 @@ class Keyboard:
             self.desk.press("alt+" + name[0].lower())
         elif self.reaches(name, role).role in PRESSED | {"table"}:  # a table selects its current row
             # Space does not press a Save button that has got the focus by itself, and never overwrites.
-            writes = name.startswith(("Save to", "Save Anyway", "Overwrite Theirs", "Click Again to Overwrite"))
+            writes = name.startswith(("Save to", "Overwrite Theirs", "Click Again to Overwrite"))
             self.desk.press("Return" if writes else "space")
 
     def reaches(self, name, role=None):

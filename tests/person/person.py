@@ -275,7 +275,11 @@ class Person:
         """Opens the tree of this API."""
         button = f"{api} API", "check box"
         if not self.sees(*button).checked:
-            self.clicks(*button)
+            if self.desk.has_mouse:
+                self.clicks(*button)
+            else:  # only the chosen button of a group takes the focus
+                Keyboard(self.desk, self.window).reaches("v3 API" if api == "v2" else "v2 API", "check box")
+                self.presses("Right" if api == "v2" else "Left", "space")
             wait_until(lambda: self.sees(*button).checked, f"the tree of {api} does not open")
         self.api = api
 
@@ -316,15 +320,15 @@ class Person:
                           lambda: f"there is no row {wanted} among {[row.key for row in self.rows()]}")
 
     def saves(self, anyway=False):
-        """Ctrl+S, a look at what changes, and yes. With `anyway`, yes again if the edit breaks JSON or YAML."""
+        """Ctrl+S, a look at what changes, and yes. With `anyway`, also if the edit has a problem."""
         self.presses("ctrl+s")
         if not anyway:
             return self.confirms_save()
-        self.clicks("Save to *", "button")
-        wait_until(lambda: self.window.is_saved() or self.window.find("Save Anyway", "button"),
-                   "the edit is neither saved nor asked about")
-        if not self.window.is_saved():
-            self.clicks("Save Anyway", "button")
+
+        # Until the diff is there, the button is disabled and may still change its name.
+        def button():
+            return next((name for name in ("Save Anyway", "Save to *") if self.window.control(name, "button")), None)
+        self.clicks(wait_until(button, "the edit cannot be saved"), "button")
         self.is_saved()
 
     def confirms_save(self):

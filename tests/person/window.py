@@ -14,6 +14,7 @@ from desk import wait_until  # noqa: E402
 
 # What is not looked into: it has rows or lines inside.
 LEAVES = {"tree", "table", "text", "label", "button", "menu item"}
+FIELDS_WITH_SWITCHES = {"Search, or type a full key", "Find in value"}
 
 
 class Thing:
@@ -192,7 +193,7 @@ class Window:
                 return
             thing = Thing(object, role_of(object), object.get_name() or "", states)
             yield thing
-            if thing.role not in LEAVES or thing.name == "Search, or type a full key":  # its modes are inside
+            if thing.role not in LEAVES or thing.name in FIELDS_WITH_SWITCHES:
                 for child in self._children_of(object):
                     yield from self._walk(child)
         except GLib.Error:

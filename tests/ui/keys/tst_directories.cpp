@@ -264,6 +264,7 @@ void TestDirectories::refreshingTellsNobody()
     QVERIFY(entriesOf(f->keys->journal()).empty());
     QTRY_VERIFY(text("timeToLiveNote").startsWith(QLatin1String("Refreshed at index")));
 
+    QTRY_COMPARE(f->workspace->current().current()->modRevision, f->store->entry("/app/a")->modRevision);
     if (!f->isShown("timeToLiveField"))
         f->click("timeToLiveOpen");
     type("timeToLiveField", QStringLiteral("2 h"));

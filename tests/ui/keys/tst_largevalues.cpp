@@ -87,7 +87,9 @@ private slots:
         QTRY_VERIFY(fileMessage().contains(QStringLiteral("Saved to")));
         QCOMPARE(m_suggested, QStringLiteral("large.txt"));
         QCOMPARE(content(out), bytes);
-        m_keys->saveByKeyboard();
+        m_keys->press(Qt::Key_S, Qt::ControlModifier);
+        QTRY_VERIFY(m_keys->isShown("saveConfirm") && m_keys->find<QPushButton>("saveConfirm")->isEnabled());
+        m_keys->click("saveConfirm"); // an invisible character needs Save Anyway
         QTRY_VERIFY(!m_keys->keys->drafts().contains(key));
         QCOMPARE(stored(), bytes);
     }

@@ -32,7 +32,7 @@ class TestKubernetesGuard : public QObject, TransferFixture
     /// The bar tells of a choice, not of a failure.
     [[nodiscard]] bool saysDeclined(const char *bar) const
     {
-        return tells(bar, " canceled") && !w->says(bar, "Nothing was written") &&
+        return tells(bar, "anceled") && !w->says(bar, "Nothing was written") &&
                w->part<MessageBar>(bar)->severity() == Severity::Note;
     }
     [[nodiscard]] qint64 revision() const { return field("/", "Revision"); }

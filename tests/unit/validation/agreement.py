@@ -35,10 +35,14 @@ def parse_json(text):
 PARSERS = {"json": parse_json, "yaml": lambda text: list(yaml.compose_all(text)), "toml": tomllib.loads,
            "xml": lambda text: xml.etree.ElementTree.fromstring(text.encode()), "ini": parse_ini}
 SEEDS = {
-    "json": '{\n  "host": "db.test",\n  "ports": [1, 2.5e3, -3],\n  "tls": {"on": true, "ca": null},\n  "t": "é\\n\\u00e9"\n}\n',
-    "yaml": 'base: &b\n  host: db.test\n  ports: [1, 2]\nuse: *b\nlist:\n  - name: "a"\n    text: |\n      é\n---\nk: {x: \'y\'}\n',
-    "toml": 'title = "é"\n[db]\nports = [1, 2]\nat = 2026-01-31T12:00:00Z\ntls = {on = true}\n[[route]]\na.b = \'x\' # c\nn = 1.5\n',
-    "xml": '<config mode="é" n=\'1\'>\n  <!-- c -->\n  <db host="a">5432</db>\n  <t><![CDATA[<x>]]> &amp; y</t>\n  <e/>\n</config>\n',
+    "json": '{\n  "host": "db.test",\n  "ports": [1, 2.5e3, -3],\n'
+            '  "tls": {"on": true, "ca": null},\n  "t": "é\\n\\u00e9"\n}\n',
+    "yaml": 'base: &b\n  host: db.test\n  ports: [1, 2]\nuse: *b\n'
+            'list:\n  - name: "a"\n    text: |\n      é\n---\nk: {x: \'y\'}\n',
+    "toml": 'title = "é"\n[db]\nports = [1, 2]\nat = 2026-01-31T12:00:00Z\n'
+            'tls = {on = true}\n[[route]]\na.b = \'x\' # c\nn = 1.5\n',
+    "xml": '<config mode="é" n=\'1\'>\n  <!-- c -->\n  <db host="a">5432</db>\n'
+           '  <t><![CDATA[<x>]]> &amp; y</t>\n  <e/>\n</config>\n',
     "ini": '; c\n[db]\nhost = db.test\nport: 5432\nswitch\n[log]\nlevels =\n  info\n  warn\n',
 }
 
@@ -86,7 +90,7 @@ def check_syntax(program):
         texts = [mutate(seed, rng) for _ in range(int(os.environ.get("ETCDSCOPE_FUZZ_RUNS", 1000)))]
         counts = collections.Counter()
         for text, problems in zip(texts, validate(program, [("/k." + kind, seed, text) for text in texts])):
-            errors = [problem for problem in problems if problem.startswith("!syntax") or kind == "toml" and "duplicate" in problem]
+            errors = [one for one in problems if one.startswith("!syntax") or kind == "toml" and "duplicate" in one]
             if accepts(kind, text) != bool(errors):
                 counts["invalid for both" if errors else "valid for both"] += 1
             elif reason := explanation(kind, text, errors):
@@ -106,9 +110,11 @@ def debian_files():
     for listing in sorted(glob.glob("/var/lib/dpkg/info/*.list")):
         taken = collections.Counter()
         for path in open(listing).read().splitlines():
-            match = re.search(r"\.(json|ya?ml|toml|xml|ini|cnf|cfg|conf|properties|env|service|desktop|j2|tmpl|template|in)$", path)
+            match = re.search(r"\.(json|ya?ml|toml|xml|ini|cnf|cfg|conf|properties|env|service|desktop|j2|tmpl|template|in)$",
+                              path)
             kind = match[1].replace("yml", "yaml") if match else "etc" if path.startswith("/etc/") else None
-            if not kind or taken[kind] > 200 or os.path.islink(path) or not os.path.isfile(path) or os.path.getsize(path) > 1e6:
+            is_file = kind and os.path.isfile(path) and not os.path.islink(path)
+            if not is_file or taken[kind] > 200 or os.path.getsize(path) > 1e6:
                 continue
             try:
                 text = open(path, encoding="utf-8", newline="").read()
