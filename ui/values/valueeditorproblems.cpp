@@ -4,7 +4,7 @@
 
 #include "core/base/utf8.h"
 #include "core/edit/keyspace.h"
-#include "core/values/encryption.h"
+#include "core/kubernetes/valuemarks.h"
 #include "core/values/textsearch.h"
 #include "ui/text/decodingtext.h"
 #include "ui/values/valueproblems.h"

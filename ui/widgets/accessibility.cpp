@@ -8,6 +8,7 @@
 #include <QAccessibleWidget>
 #include <QApplication>
 #include <QLabel>
+#include <QMenu>
 #include <QPainter>
 #include <QStackedWidget>
 
@@ -90,6 +91,29 @@ private:
     void paintEvent(QPaintEvent *) override { QPainter(this).fillRect(rect(), flat::focusColour(palette())); }
 };
 
+/// Qt describes an action once, as an item of the first menu that showed it. When that menu is deleted, as a
+/// context menu is, the description is invalid in all later menus. This drops it, so that Qt makes a new one.
+class MenuItemRenewal final : public QObject
+{
+public:
+    using QObject::QObject;
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        const auto *const menu = event->type() == QEvent::Show ? qobject_cast<QMenu *>(watched) : nullptr;
+        if (!menu || !QAccessible::isActive())
+            return false;
+        const QList<QAction *> actions = menu->actions();
+        for (QAction *const action : actions) {
+            QAccessibleInterface *const item = QAccessible::queryAccessibleInterface(action);
+            if (item && !item->isValid())
+                QAccessible::deleteAccessibleInterface(QAccessible::uniqueId(item));
+        }
+        return false;
+    }
+};
+
 } // namespace
 
 void installAccessibility()
@@ -98,6 +122,7 @@ void installAccessibility()
     if (std::exchange(isInstalled, true))
         return;
     QAccessible::installFactory(createWithRole);
+    qApp->installEventFilter(new MenuItemRenewal(qApp));
     QObject::connect(qApp, &QApplication::focusChanged, qApp, [](QWidget *, QWidget *now) {
         auto *const view = qobject_cast<QAbstractItemView *>(now);
         if (qobject_cast<QAbstractScrollArea *>(now) && now->window()->windowType() != Qt::Popup) {

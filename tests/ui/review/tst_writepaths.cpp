@@ -155,7 +155,9 @@ private slots:
         QVERIFY(writesToValidate(SavedWork::fromBytes(work.toBytes())->staged).empty());
         appliesWithoutAsking("/copied/a", broken);
 
-        for (const auto &[action, name] : {std::pair{"keys.duplicate", "/twin"}, {"keys.rename", "/moved"}}) {
+        for (const auto &way : {std::pair{"keys.duplicate", "/twin"}, {"keys.rename", "/moved"}}) {
+            const char *const action = way.first;
+            const char *const name = way.second;
             QVERIFY(goTo("/copied/a") && w->trigger(action) && w->type("renameName", name) &&
                     w->click("renameStage"));
             ETCDSCOPE_SOON(keys().stage().find(name));
