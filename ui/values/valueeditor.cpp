@@ -321,6 +321,8 @@ void ValueEditor::commit()
         m_detection = detectValue(m_value);
     m_content = richContentOf(m_value);
     analyse();
+    if (m_value.size() > atOnce) // typing has paused already
+        m_problems->checkNow();
     emit edited(m_value);
 }
 
