@@ -48,15 +48,6 @@ void TimeToLiveField::setSeconds(std::optional<qint64> seconds)
         const bool isExact = readDuration(text) == seconds; // it has two units at most
         setEditText(isExact ? text : QString::number(*seconds) + tr(" s"));
     }
-    m_isInUse = hasFocus();
-    emit useChanged();
-}
-
-void TimeToLiveField::focusInEvent(QFocusEvent *event)
-{
-    QComboBox::focusInEvent(event);
-    m_isInUse = true;
-    emit useChanged();
 }
 
 QString TimeToLiveField::endText() const
@@ -74,7 +65,7 @@ QString TimeToLiveField::endText() const
                      .arg(left, end.date().toString(Qt::ISODate), clock);
 }
 
-QWidget *TimeToLiveField::makeEndNote(Shown shown)
+QWidget *TimeToLiveField::makeEndNote()
 {
     auto *const note = new FieldNote(this);
     // A card would take the height of two lines for the least, and scroll although it has room.
@@ -83,14 +74,13 @@ QWidget *TimeToLiveField::makeEndNote(Shown shown)
     note->setSizePolicy(policy);
     auto *const clock = new QTimer(note);
     clock->setSingleShot(true);
-    const auto say = [this, note, clock, shown] {
-        const QString text = shown == Shown::Always || m_isInUse ? endText() : QString();
+    const auto say = [this, note, clock] {
+        const QString text = endText();
         if (text != note->text())
             note->explain(text);
         text.isEmpty() ? clock->stop() : clock->start(1'000);
     };
     connect(this, &QComboBox::editTextChanged, note, say);
-    connect(this, &TimeToLiveField::useChanged, note, say);
     connect(clock, &QTimer::timeout, this, say);
     say();
     return note;

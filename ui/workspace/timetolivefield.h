@@ -24,24 +24,13 @@ public:
     /// What is wrong with what was typed; empty when nothing is.
     [[nodiscard]] QString problem() const;
 
-    enum class Shown {
-        Always,
-        OnceInUse, ///< from the focus on; for a field beside the time that a key has left
-    };
     /// A line that says when the time to live would end. Every form puts it below the field, because "01:30"
     /// can be meant as a duration. Give the field its object name first.
-    [[nodiscard]] QWidget *makeEndNote(Shown shown = Shown::Always);
-
-signals:
-    void useChanged();
-
-protected:
-    void focusInEvent(QFocusEvent *event) override;
+    [[nodiscard]] QWidget *makeEndNote();
 
 private:
     [[nodiscard]] QString endText() const;
 
-    bool m_isInUse = false; // it outlasts the focus, or a button would move away under the click
     const bool m_mayBeEmpty;
 };
 
