@@ -11955,6 +11955,12 @@ Eine CSV-Datei liegt zum Import bereit: „Vorschau“ klicken.</translation>
   /odd        ungewöhnliche Namen
 </translation>
     </message>
+    <message>
+        <source>Put quotes around a number there to see a problem and its fix.
+Lists mask the password in /config/mail/smtp.ini.</source>
+        <translation>Eine Zahl in Anführungszeichen zeigt dort ein Problem samt Korrektur.
+Listen maskieren das Passwort in /config/mail/smtp.ini.</translation>
+    </message>
 </context>
 <context>
     <name>TransferText</name>

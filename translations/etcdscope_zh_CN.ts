@@ -11864,6 +11864,12 @@ A sample CSV file is ready to import: click Preview.</source>
   /odd        不寻常的名称
 </translation>
     </message>
+    <message>
+        <source>Put quotes around a number there to see a problem and its fix.
+Lists mask the password in /config/mail/smtp.ini.</source>
+        <translation>给其中的数字加上引号，即可看到问题及其修复方法。
+列表会遮盖 /config/mail/smtp.ini 中的密码。</translation>
+    </message>
 </context>
 <context>
     <name>TransferText</name>

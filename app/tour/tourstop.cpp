@@ -47,6 +47,9 @@ TourStop keysStop(const QString &folder)
             .title = Tour::tr("Keys"),
             .hint = Tour::tr("Open /config/payments/limits.json. Change a number and\n"
                              "press Ctrl+S. Ctrl+H shows the older versions.") +
+                    u'\n' +
+                    Tour::tr("Put quotes around a number there to see a problem and its fix.\nLists mask the "
+                             "password in /config/mail/smtp.ini.") +
                     u'\n' + Tour::tr("Ctrl+P finds a key. Ctrl+Shift+F replaces text in a folder.") + u'\n' +
                     Tour::tr("Under /registry, follow a Pod in shop to its owners.") + u'\n' +
                     Tour::tr("Type this into the search field, and press Enter:\n%1")
