@@ -22,6 +22,7 @@ etcdscope_room(
   bulk/rangereader.h
   draft.cpp
   draft.h
+  guard/appchecker.h
   guard/writecheck.cpp
   guard/writecheck.h
   guard/writeguard.cpp

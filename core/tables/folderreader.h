@@ -70,6 +70,11 @@ public:
     void setPaused(bool paused);
 
     [[nodiscard]] bool isReading() const { return !m_hasRested; } ///< not while it only follows changes
+    /// Whether every change that the index has told of was read.
+    [[nodiscard]] bool isSettled() const
+    {
+        return !m_isInPass && !m_isBusy && !m_needsPass && m_changed.empty();
+    }
     [[nodiscard]] bool isComplete() const { return m_isComplete; }
     [[nodiscard]] const std::optional<Error> &error() const { return m_error; }
 

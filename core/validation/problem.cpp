@@ -13,6 +13,30 @@ QString problemTypeName(Problem::Type type)
     return QString::fromLatin1(names[size_t(type)]);
 }
 
+QString appFacts(const AppFinding &app)
+{
+    switch (app.cause) {
+    case AppFinding::Cause::WrongType:
+        return QLatin1String("expected ") + app.detail + QLatin1String(" for");
+    case AppFinding::Cause::MissingField:
+        return QStringLiteral("missing field");
+    case AppFinding::Cause::UnknownField:
+        return QStringLiteral("unknown field");
+    case AppFinding::Cause::TooSmall:
+    case AppFinding::Cause::TooLarge:
+        return QStringLiteral("value out of range");
+    case AppFinding::Cause::Rule:
+    case AppFinding::Cause::Warning:
+        return app.detail;
+    case AppFinding::Cause::MissingTarget:
+        return QStringLiteral("%1 %2 does not exist").arg(app.noun, app.name);
+    case AppFinding::Cause::InUse:
+        return QStringLiteral("%1 %2 is in use").arg(app.noun, app.name);
+    default:
+        return QStringLiteral("invalid value");
+    }
+}
+
 QString problemFacts(const Problem &problem)
 {
     switch (problem.kind) {
@@ -32,9 +56,14 @@ QString problemFacts(const Problem &problem)
                QString::number(problem.character, 16).toUpper().rightJustified(4, u'0');
     case Problem::Kind::SmartQuotes:
         return QStringLiteral("smart quotes");
+    case Problem::Kind::AppRule:
+    case Problem::Kind::AppReference:
+        return appFacts(problem.app);
     case Problem::Kind::NotChecked:
         break;
     }
+    if (problem.app.cause == AppFinding::Cause::Unread)
+        return QStringLiteral("keys not read");
     return QLatin1String(problem.isTemplate                                    ? "template"
                          : problem.error.problem == DecodingProblem::Encrypted ? "encrypted"
                          : problem.error.problem == DecodingProblem::TooDeep   ? "nested too deeply"
@@ -43,18 +72,39 @@ QString problemFacts(const Problem &problem)
 
 } // namespace
 
+Problems withAppProblems(const Problems &general, Problems app)
+{
+    const Problems found = app;
+    for (const Problem &problem : general) {
+        const auto repeats = [&problem](const Problem &other) {
+            const bool isSamePlace =
+                other.line > 0 && other.begin <= problem.begin && problem.begin < other.end;
+            const bool isSameFault = other.kind == Problem::Kind::Syntax || isSamePlace;
+            return isSameFault && other.kind != Problem::Kind::NotChecked && (other.isNew || !problem.isNew);
+        };
+        const auto same = std::ranges::find_if(found, repeats);
+        if (same == found.cend() && !problem.isFromSiblings)
+            app += problem;
+        else if (same != found.cend() && !same->fix)
+            app[same - found.cbegin()].fix = problem.fix;
+    }
+    return app;
+}
+
 std::span<const Problem::Kind> allChecks()
 {
     using enum Problem::Kind;
-    static constexpr std::array checks{Syntax,     DuplicateKey,       ChangedType, NearMissName,
-                                       Whitespace, InvisibleCharacter, SmartQuotes};
+    static constexpr std::array checks{Syntax,       DuplicateKey, ChangedType,
+                                       NearMissName, Whitespace,   InvisibleCharacter,
+                                       SmartQuotes,  AppRule,      AppReference};
     return checks;
 }
 
 QByteArray checkId(Problem::Kind kind)
 {
-    static constexpr std::array ids{"syntax",     "duplicate-key",       "changed-type", "near-miss-name",
-                                    "whitespace", "invisible-character", "smart-quotes", "not-checked"};
+    static constexpr std::array ids{"syntax",        "duplicate-key",       "changed-type", "near-miss-name",
+                                    "whitespace",    "invisible-character", "smart-quotes", "app-rule",
+                                    "app-reference", "not-checked"};
     return ids[size_t(kind)];
 }
 
@@ -62,7 +112,9 @@ QString problemSummary(const Problem &problem)
 {
     QString summary =
         QString::fromLatin1(checkId(problem.kind)) + QLatin1String(": ") + problemFacts(problem);
-    if (!problem.field.isEmpty())
+    const bool isSentence =
+        problem.kind == Problem::Kind::AppReference || problem.app.cause == AppFinding::Cause::Rule;
+    if (!problem.field.isEmpty() && !isSentence)
         summary += u' ' + problem.field;
     return problem.line > 0 ? summary + QStringLiteral(" in line %1").arg(problem.line) : summary;
 }

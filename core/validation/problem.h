@@ -6,6 +6,9 @@
 
 #include <QList>
 
+#include <QStringList>
+
+#include <map>
 #include <optional>
 #include <span>
 
@@ -37,7 +40,42 @@ struct ProblemFix
     bool operator==(const ProblemFix &) const = default;
 };
 
-/// Something that is probably wrong with a value. It names fields, but never quotes their values.
+/// What an app definition says about a problem. Its texts are as the definition has them, not translated.
+struct AppFinding
+{
+    enum class Cause {
+        None, ///< Problem::kind says what is wrong
+        // Of AppRule.
+        WrongType,    ///< `detail` has the names of the allowed types, joined by commas
+        MissingField, ///< Problem::field
+        UnknownField, ///< Problem::field; it may be a typo of Problem::expectedName
+        NotAllowed,   ///< `detail` has the allowed values
+        TooSmall,     ///< `detail` is the minimum
+        TooLarge,     ///< `detail` is the maximum
+        BadForm,      ///< the value does not match the field's pattern; `detail` may say why
+        Rule,         ///< `detail` is the message
+        Warning,      ///< the same for a write that is risky, whatever the value is
+        // Of AppReference. `noun` and `name` are those of the target.
+        MissingTarget, ///< the name may be a typo of Problem::expectedName
+        InUse,         ///< a write removes the target, which `users` refer to
+        // Of NotChecked.
+        Unread, ///< some of the app's keys were not read
+    };
+    static constexpr qsizetype maxUsers = 5;
+
+    Cause cause = Cause::None;
+    QString app = {};    ///< empty = the problem does not come from a definition
+    QString effect = {}; ///< a sentence, such as "This router returns 404."
+    QString detail = {};
+    QString noun = {}; ///< "Service"
+    QString name = {};
+    QStringList users = {}; ///< the first ones, by their keys below the app's folder
+    qint64 userCount = 0;
+
+    bool operator==(const AppFinding &) const = default;
+};
+
+/// Something that is probably wrong with a value. It names fields and other keys, but never quotes values.
 struct Problem
 {
     enum class Kind {
@@ -48,8 +86,10 @@ struct Problem
         Whitespace,         ///< `character` is at the start or the end of a string
         InvisibleCharacter, ///< `character`
         SmartQuotes,
-        NotChecked, ///< no problem, but no verdict either: `error` is a limit or Encrypted, unless
-                    ///< `isTemplate`
+        AppRule,      ///< see `app`
+        AppReference, ///< see `app`
+        NotChecked,   ///< no problem, but no verdict either: `error` is a limit or Encrypted, unless
+                      ///< `isTemplate` or `app` says why
     };
     enum class Type { Unknown, String, Number, Boolean, List, Object };
 
@@ -71,12 +111,21 @@ struct Problem
     bool isFromSiblings = false; ///< the expectation comes from other keys, not from the previous value
     bool isNew = true;           ///< the previous value does not have it
     std::optional<ProblemFix> fix = {};
+    AppFinding app = {};
 
     /// Whether a write with this problem needs the user's confirmation.
     [[nodiscard]] bool interrupts() const { return isNew && kind != Kind::NotChecked; }
 };
 
 using Problems = QList<Problem>;
+
+/// The problems that app definitions find, by key. A key with an empty list is one that a definition
+/// describes.
+using AppProblems = std::map<QByteArray, Problems>;
+
+/// Returns the problems of a key that a definition describes: those of `app`, and the `general` ones that do
+/// not repeat them. What siblings suggest is left out, because the definition knows better.
+[[nodiscard]] Problems withAppProblems(const Problems &general, Problems app);
 
 /// The kinds that the user can turn off.
 [[nodiscard]] std::span<const Problem::Kind> allChecks();

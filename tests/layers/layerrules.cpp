@@ -52,6 +52,8 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/edit"), rooms("base kubernetes values validation preferences store keys")},
         {QStringLiteral("core/tables"),
          rooms("base text values validation preferences store keys query edit")},
+        {QStringLiteral("core/apps"),
+         rooms("base text values validation preferences store keys query edit tables")},
         {QStringLiteral("core/replace"),
          rooms("base text kubernetes values validation preferences store keys query edit")},
         {QStringLiteral("core/transfer"),
@@ -104,6 +106,7 @@ const Rooms &knownToUi()
         QStringLiteral("core/objects"),      QStringLiteral("core/logs"),
         QStringLiteral("core/timeline"),     QStringLiteral("core/datadir"),
         QStringLiteral("core/replace"),      QStringLiteral("core/validation"),
+        QStringLiteral("core/apps"),
     };
     return rooms;
 }

@@ -6,6 +6,8 @@
 #include "ui/text/format.h"
 #include "ui/text/formatname.h"
 
+#include <QHash>
+
 namespace etcdscope {
 
 QString ProblemText::typeName(Problem::Type type)
@@ -64,7 +66,80 @@ QString ProblemText::notChecked(const Problem &problem)
     }
 }
 
+QString ProblemText::appText(const QString &text)
+{
+    return text.isEmpty() ? text : QCoreApplication::translate("AppText", text.toUtf8().constData());
+}
+
+QString ProblemText::appTypes(const QString &names)
+{
+    const QHash<QString, QString> words = {
+        {QStringLiteral("integer"), tr("an integer")},
+        {QStringLiteral("number"), typeName(Problem::Type::Number)},
+        {QStringLiteral("boolean"), tr("true or false")},
+        {QStringLiteral("list"), typeName(Problem::Type::List)},
+        {QStringLiteral("object"), typeName(Problem::Type::Object)},
+    };
+    QString all;
+    for (const QString &name : names.split(u',')) {
+        const QString word = words.value(name, typeName(Problem::Type::String));
+        all = all.isEmpty() ? word : tr("%1 or %2").arg(all, word);
+    }
+    return all;
+}
+
+QString ProblemText::appCause(const Problem &problem)
+{
+    using Cause = AppFinding::Cause;
+    const AppFinding &app = problem.app;
+    const QString field = problem.field.isEmpty() ? tr("The value") : tr("“%1”").arg(problem.field);
+    const auto withHint = [&problem](const QString &sentence) {
+        return problem.expectedName.isEmpty()
+                   ? sentence
+                   : tr("%1 Did you mean “%2”?").arg(sentence, problem.expectedName);
+    };
+    switch (app.cause) {
+    case Cause::WrongType:
+        return tr("%1 must be %2.").arg(field, appTypes(app.detail));
+    case Cause::MissingField:
+        return tr("%1 is missing.").arg(field);
+    case Cause::UnknownField:
+        return withHint(problem.field.isEmpty() ? tr("Unknown field.")
+                                                : tr("Unknown field “%1”.").arg(problem.field));
+    case Cause::NotAllowed:
+        return tr("%1 must be one of: %2.").arg(field, app.detail);
+    case Cause::TooSmall:
+        return tr("%1 must be at least %2.").arg(field, app.detail);
+    case Cause::TooLarge:
+        return tr("%1 must be at most %2.").arg(field, app.detail);
+    case Cause::BadForm:
+        return app.detail.isEmpty() ? tr("%1 does not have the required form.").arg(field)
+                                    : appText(app.detail);
+    case Cause::MissingTarget:
+        return withHint(tr("%1 “%2” does not exist.").arg(appText(app.noun), app.name));
+    case Cause::InUse: {
+        const QString users = app.users.join(QLatin1String(", "));
+        const qint64 others = app.userCount - app.users.size();
+        return tr("%1 “%2” is used by %3.")
+            .arg(appText(app.noun), app.name,
+                 others > 0 ? tr("%1 and %n more", nullptr, int(others)).arg(users) : users);
+    }
+    case Cause::Unread:
+        return app.name.isEmpty()
+                   ? tr("Not checked: some keys of %1 could not be read.").arg(app.app)
+                   : tr("Not checked: %1 “%2” could not be read.").arg(appText(app.noun), app.name);
+    default:
+        return appText(app.detail);
+    }
+}
+
 QString ProblemText::sentence(const Problem &problem)
+{
+    const QString effect = appText(problem.app.effect);
+    return effect.isEmpty() ? cause(problem) : cause(problem) + u' ' + effect;
+}
+
+QString ProblemText::cause(const Problem &problem)
 {
     switch (problem.kind) {
     case Problem::Kind::Syntax:
@@ -93,8 +168,11 @@ QString ProblemText::sentence(const Problem &problem)
             .arg(QString::number(problem.character, 16).toUpper().rightJustified(4, u'0'));
     case Problem::Kind::SmartQuotes:
         return tr("Smart quotes in place of straight quotes.");
+    case Problem::Kind::AppRule:
+    case Problem::Kind::AppReference:
+        return appCause(problem);
     case Problem::Kind::NotChecked:
-        return notChecked(problem);
+        return problem.app.cause == AppFinding::Cause::Unread ? appCause(problem) : notChecked(problem);
     }
     return {};
 }
@@ -148,6 +226,10 @@ QString ProblemText::checkName(Problem::Kind kind)
         return tr("Invisible characters");
     case Problem::Kind::SmartQuotes:
         return tr("Smart quotes");
+    case Problem::Kind::AppRule:
+        return tr("App rules");
+    case Problem::Kind::AppReference:
+        return tr("App references");
     case Problem::Kind::NotChecked:
         break;
     }

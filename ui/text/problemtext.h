@@ -13,7 +13,7 @@ struct ProblemText
     Q_DECLARE_TR_FUNCTIONS(ProblemText)
 
 public:
-    /// "“port” was a number and is now a string."
+    /// "“port” was a number and is now a string." An app's problem is followed by its effect.
     [[nodiscard]] static QString sentence(const Problem &problem);
     /// "line 218"; empty for a problem without a line.
     [[nodiscard]] static QString place(const Problem &problem);
@@ -24,7 +24,13 @@ public:
     /// "3 keys have new problems. 1 key was not checked." Empty for an empty report.
     [[nodiscard]] static QString summary(const ProblemReport &report);
 
+    /// A text of a definition in the UI language, if it is one of the built-in texts.
+    [[nodiscard]] static QString appText(const QString &text);
+
 private:
+    [[nodiscard]] static QString cause(const Problem &problem);
+    [[nodiscard]] static QString appCause(const Problem &problem);
+    [[nodiscard]] static QString appTypes(const QString &names);
     [[nodiscard]] static QString typeName(Problem::Type type);
     [[nodiscard]] static QString changedType(const Problem &problem);
     [[nodiscard]] static QString whitespace(const Problem &problem);

@@ -1,0 +1,273 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/apps/appanalysis.h"
+
+#include "core/apps/appfieldchecks.h"
+#include "core/apps/appvalues.h"
+#include "core/query/querymatcher.h"
+#include "core/validation/shape.h"
+
+#include <QCoreApplication>
+#include <QThread>
+#include <QThreadPool>
+
+#include <algorithm>
+#include <deque>
+
+namespace etcdscope {
+
+namespace {
+
+/// Looking for a similar name reads all names, so it is only done for the first missing targets.
+constexpr int maxSuggestions = 20;
+
+/// Unlike isNearMiss(), this also takes "api-v3" for "api-v2": the name is known to be wrong.
+bool isSimilarName(const QByteArray &typed, const QByteArray &known)
+{
+    const qsizetype shorter = std::min(typed.size(), known.size());
+    const qsizetype head = std::ranges::mismatch(typed, known).in1 - typed.begin();
+    const qsizetype tail =
+        std::mismatch(typed.rbegin(), typed.rend(), known.rbegin(), known.rend()).first - typed.rbegin();
+    return (shorter >= 3 && std::min(head + tail, shorter) + 1 >= std::max(typed.size(), known.size())) ||
+           isNearMiss(typed.toStdString(), known.toStdString());
+}
+
+class Analyzer final
+{
+public:
+    Analyzer(AppAnalysis &analysis, const FormatRules &rules, const std::atomic<bool> *isCancelled)
+        : m_analysis(analysis)
+        , m_definition(*analysis.installation.definition)
+        , m_rules(rules)
+        , m_isCancelled(isCancelled)
+    {
+    }
+
+    void run()
+    {
+        collectObjects();
+        forEachObject([this](AppObject &object) { readAppObject(object, m_analysis, m_rules); });
+        forEachObject([this](AppObject &object) {
+            for (AppReference &reference : object.references)
+                resolve(object, reference);
+        });
+        forEachObject([this](AppObject &object) {
+            compute(object);
+            applyRules(object);
+            std::erase_if(object.problems, [this](const AppProblem &one) {
+                return m_rules.ruleOf(one.spot.key)
+                    .encoding.ignoredChecks.contains(checkId(one.problem.kind));
+            });
+        });
+    }
+
+private:
+    using Names = std::multimap<QByteArray, quint32>;
+
+    template<class Visit> void forEachObject(Visit visit)
+    {
+        for (size_t i = 0; i < m_analysis.objects.size() && !(m_isCancelled && *m_isCancelled); ++i)
+            visit(m_analysis.objects[i]);
+    }
+
+    void collectObjects()
+    {
+        std::vector<AppObject> &objects = m_analysis.objects;
+        QHash<QByteArray, quint32> folders;
+        for (quint32 i = 0; i < m_analysis.keys.entries.size(); ++i) {
+            const auto place = m_analysis.installation.placeOf(m_analysis.keys.entries[i].key);
+            if (!place)
+                continue;
+            const auto next = quint32(objects.size());
+            const quint32 at = place->type->path.isFolder ? folders.value(place->path, next) : next;
+            if (at == next) {
+                objects.push_back({place->type, place->path, place->id});
+                m_names[place->type].emplace(place->id, at);
+                if (place->type->path.isFolder)
+                    folders.insert(place->path, at);
+            }
+            objects[at].entries.push_back(i);
+        }
+    }
+
+    void resolve(AppObject &user, AppReference &reference)
+    {
+        const AppObjectType &type = *m_definition.type(reference.field->reference->target);
+        const Names &names = m_names[&type];
+        const QByteArray id = type.hasDnsNames ? pathOfDnsName(reference.name) : reference.name;
+        const auto link = [&](Names::const_iterator begin, Names::const_iterator end) {
+            constexpr size_t maxTargets = 100;
+            const auto userIndex = quint32(&user - m_analysis.objects.data());
+            for (; begin != end && reference.targets.size() < maxTargets; ++begin) {
+                reference.targets.push_back(begin->second);
+                std::vector<quint32> &users = m_analysis.objects[begin->second].users;
+                if (users.empty() || users.back() != userIndex)
+                    users.push_back(userIndex);
+            }
+        };
+        link(names.lower_bound(id), names.upper_bound(id));
+        if (type.hasDnsNames)
+            link(names.lower_bound(id + '/'), names.lower_bound(prefixSuccessor(QByteArray(id + '/'))));
+
+        const KeyRange place = KeyRange::prefix(m_analysis.installation.root + type.path.head() + id);
+        reference.state = !reference.targets.empty()                       ? AppReference::State::Found
+                          : m_analysis.keys.unread.within(place).isEmpty() ? AppReference::State::Missing
+                                                                           : AppReference::State::Unread;
+        if (reference.state != AppReference::State::Found &&
+            reference.field->reference->missing == AppField::Reference::Missing::Report)
+            user.problems.push_back({reference.spot, problemOf(reference, names)});
+    }
+
+    Problem problemOf(const AppReference &reference, const Names &names)
+    {
+        Problem problem = missingTarget(m_definition, reference);
+        if (reference.state == AppReference::State::Unread)
+            return problem;
+        const Entry *const entry = m_analysis.keys.find(reference.spot.key);
+        if (names.contains(reference.name.trimmed()) &&
+            explainByWhitespace(problem, entry->value, reference.name))
+            return problem;
+        if (m_suggestions++ < maxSuggestions) {
+            const auto similar = std::ranges::find_if(
+                names, [&](const auto &one) { return isSimilarName(reference.name, one.first); });
+            problem.expectedName = similar == names.end() ? QString() : QString::fromUtf8(similar->first);
+        }
+        return problem;
+    }
+
+    void compute(AppObject &object)
+    {
+        Datum &fields = object.value.datum;
+        for (const auto &[name, expression] : object.type->computed) {
+            const std::vector<AppValue> values = evaluate(expression, m_analysis, object);
+            if (fields.kind != Datum::Kind::Map) {
+                Datum whole = std::exchange(fields, {Datum::Kind::Map});
+                fields.add(Datum::ofText("value"), std::move(whole));
+            }
+            if (!values.empty())
+                fields.add(Datum::ofText(name), Datum::ofText(values.front().text));
+        }
+    }
+
+    void applyRules(AppObject &object)
+    {
+        std::deque<QueryMatcher> &matchers = m_matchers[object.type];
+        for (size_t i = 0; i < object.type->rules.size() && object.isReadable; ++i) {
+            const AppRule &rule = object.type->rules[i];
+            if (i == matchers.size())
+                matchers.emplace_back(rule.when, FormatRules());
+            if (!m_analysis.holds(matchers[i], object))
+                continue;
+            AppProblem found = placeOfField(object, m_analysis, rule.field);
+            found.problem.kind = Problem::Kind::AppRule;
+            found.problem.app = {AppFinding::Cause::Rule, m_definition.name, rule.effect, rule.message};
+            object.problems.push_back(std::move(found));
+        }
+    }
+
+    AppAnalysis &m_analysis;
+    const AppDefinition &m_definition;
+    const FormatRules &m_rules;
+    const std::atomic<bool> *m_isCancelled;
+    std::map<const AppObjectType *, Names> m_names;
+    std::map<const AppObjectType *, std::deque<QueryMatcher>> m_matchers;
+    int m_suggestions = 0;
+};
+
+/// Freeing the trees of a large app would stall the window.
+void releaseAnalysis(const AppAnalysis *analysis)
+{
+    const QCoreApplication *const application = QCoreApplication::instance();
+    const bool isSlow =
+        analysis->objects.size() > 500 && application && application->thread() == QThread::currentThread();
+    if (QThreadPool *const pool = isSlow ? QThreadPool::globalInstance() : nullptr)
+        pool->start([analysis] { delete analysis; });
+    else
+        delete analysis;
+}
+
+} // namespace
+
+std::span<const Entry> AppKeys::below(const QByteArray &prefix) const
+{
+    const auto begin = std::ranges::lower_bound(entries, prefix, std::less(), &Entry::key);
+    return {begin, std::partition_point(begin, entries.end(), [&prefix](const Entry &entry) {
+                return entry.key.startsWith(prefix);
+            })};
+}
+
+const Entry *AppKeys::find(const QByteArray &key) const
+{
+    const auto found = std::ranges::lower_bound(entries, key, std::less(), &Entry::key);
+    return found != entries.end() && found->key == key ? &*found : nullptr;
+}
+
+SharedAnalysis AppAnalysis::of(AppInstallation installation, AppKeys keys, const FormatRules &rules,
+                               const std::atomic<bool> *isCancelled)
+{
+    const std::shared_ptr<AppAnalysis> analysis(new AppAnalysis{std::move(installation), std::move(keys)},
+                                                releaseAnalysis);
+    Analyzer(*analysis, rules, isCancelled).run();
+    return analysis;
+}
+
+const AppObject *AppAnalysis::objectOf(const QByteArray &key) const
+{
+    const auto place = installation.placeOf(key);
+    if (!place)
+        return nullptr;
+    // Objects are in the order of their first keys, which begin with their paths.
+    const auto firstKey = [this](const AppObject &object) {
+        return keys.entries[object.entries.front()].key;
+    };
+    for (auto at = std::ranges::lower_bound(objects, place->path, std::less(), firstKey);
+         at != objects.end() && at->path.startsWith(place->path); ++at) {
+        if (at->path == place->path)
+            return &*at;
+    }
+    return nullptr;
+}
+
+QByteArray AppAnalysis::targetOf(const AppReference &reference) const
+{
+    if (reference.targets.empty())
+        return {};
+    const AppObject &first = objects[reference.targets.front()];
+    if (!first.type->hasDnsNames)
+        return first.path;
+    const QByteArray key = installation.root + first.type->path.head() + pathOfDnsName(reference.name);
+    return first.path == key ? key : key + '/';
+}
+
+bool AppAnalysis::holds(QueryMatcher &condition, const AppObject &object) const
+{
+    QueriedKey key = QueriedKey::of(keys.entries[object.entries.front()]);
+    key.key = QByteArrayView(object.path).sliced(installation.root.size());
+    key.decoded = &object.value;
+    return condition.peek(key) == QueryVerdict::Yes;
+}
+
+AppProblems AppAnalysis::problems() const
+{
+    AppProblems all;
+    for (const AppObject &object : objects) {
+        for (const AppProblem &one : object.problems)
+            all[one.spot.key] += one.problem;
+    }
+    return all;
+}
+
+Problem missingTarget(const AppDefinition &definition, const AppReference &reference)
+{
+    constexpr qsizetype maxNameSize = 100;
+    const bool isUnread = reference.state == AppReference::State::Unread;
+    Problem problem = reference.place;
+    problem.kind = isUnread ? Problem::Kind::NotChecked : Problem::Kind::AppReference;
+    problem.app = {.cause = isUnread ? AppFinding::Cause::Unread : AppFinding::Cause::MissingTarget,
+                   .app = definition.name,
+                   .effect = isUnread ? QString() : reference.field->effect,
+                   .noun = definition.type(reference.field->reference->target)->noun,
+                   .name = QString::fromUtf8(reference.name).left(maxNameSize)};
+    return problem;
+}
+
+} // namespace etcdscope

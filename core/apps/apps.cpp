@@ -1,0 +1,369 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/apps/apps.h"
+
+#include "core/apps/appchanges.h"
+#include "core/apps/definitionfiles.h"
+#include "core/base/chained.h"
+#include "core/base/onworker.h"
+#include "core/edit/keyspace.h"
+#include "core/preferences/preferences.h"
+#include "core/store/readsteps.h"
+
+namespace etcdscope {
+
+namespace {
+
+constexpr const char *ignoredChoice = "ignoresApp";
+constexpr int maxRowsOfFolder = 500; // that a search descends into
+constexpr qint64 maxSampledBytes = qint64(1024) * 1024;
+constexpr size_t samplesAtOnce = 16;
+constexpr size_t maxLookedAtFolders = 64; // for one check
+constexpr int checkTimeout = 5'000;       // ms
+
+using Analyses = std::vector<SharedAnalysis>;
+
+/// Answers once all calls have.
+Call<Analyses> gathered(const std::shared_ptr<std::vector<Call<SharedAnalysis>>> &calls, QObject *context)
+{
+    if (calls->empty())
+        return answered<Analyses>(Analyses());
+    const Promise<Analyses> promise;
+    promise.onCancel([calls] { calls->clear(); });
+    const auto all = std::make_shared<Analyses>();
+    for (Call<SharedAnalysis> &call : *calls) {
+        call.then(context, [promise, all, count = calls->size()](const Result<SharedAnalysis> &analysis) {
+            all->push_back(*analysis);
+            if (all->size() == count)
+                promise.finish(*all);
+        });
+    }
+    return promise.call();
+}
+
+/// Recognizes the apps that the written keys would create.
+QList<AppInstallation> createdApps(std::vector<Entry> written, const AppDefinitions &definitions)
+{
+    std::ranges::stable_sort(written, std::less(), &Entry::key);
+    written.erase(std::ranges::unique(written, {}, &Entry::key).begin(), written.end());
+    return recognizeApps(written, definitions);
+}
+
+} // namespace
+
+Apps &Apps::of(KeySpace &keys)
+{
+    Apps *const apps = find(keys);
+    return apps ? *apps : *new Apps(keys);
+}
+
+Apps *Apps::find(const KeySpace &keys)
+{
+    return qobject_cast<Apps *>(AppChecker::in(keys));
+}
+
+Apps::Apps(KeySpace &keys)
+    : AppChecker(&keys)
+    , m_keys(keys)
+    , m_definitions(builtInDefinitions())
+{
+    m_soon.setSingleShot(true);
+    connect(&m_soon, &QTimer::timeout, this, &Apps::search);
+    connect(&m_slicer, &Slicer::finished, this, &Apps::proveNext);
+    connect(&keys.feed(), &LiveFeed::stateChanged, this, &Apps::scheduleSearch);
+    connect(&keys.feed(), &LiveFeed::progressed, this, &Apps::scheduleSearch);
+    connect(&keys.feed(), &LiveFeed::applied, this, &Apps::scheduleSearch);
+    connect(&keys.feed(), &LiveFeed::historyReplaced, this, [this] { setDefinitions(m_definitions); });
+    connect(&keys.preferences(), &Preferences::changed, this, [this] {
+        publish();
+        scheduleSearch();
+    });
+    // The readers use the index, which ends before the children of the key space do.
+    connect(&keys, &KeySpace::closing, this, [this] { delete this; });
+    connect(&m_idle, &QTimer::timeout, this, [this] {
+        std::erase_if(m_readers, [](const auto &one) { return one.second->isIdle(); });
+        if (m_readers.empty())
+            m_idle.stop();
+    });
+    scheduleSearch();
+}
+
+Apps::~Apps() = default;
+
+void Apps::setDefinitions(const AppDefinitions &definitions)
+{
+    m_slicer.cancel();
+    m_proving.cancel();
+    m_soon.stop();
+    m_unproven.clear();
+    m_definitions = definitions;
+    m_recognized.clear();
+    m_sampled.clear();
+    m_sampledFolders.clear();
+    m_valuesRead = 0;
+    m_bytesRead = 0;
+    m_searchedKeys.reset();
+    publish();
+    scheduleSearch();
+}
+
+QList<AppInstallation> Apps::installations() const
+{
+    return m_published;
+}
+
+std::optional<AppInstallation> Apps::at(const QByteArray &key) const
+{
+    const AppInstallation *innermost = nullptr;
+    for (const AppInstallation &one : m_published) {
+        if (key.startsWith(one.root) && (!innermost || one.root.size() > innermost->root.size()))
+            innermost = &one;
+    }
+    return innermost ? std::optional(*innermost) : std::nullopt;
+}
+
+bool Apps::isIgnored(const QByteArray &root) const
+{
+    return m_keys.preferences().tableChoice(root, ignoredChoice).toBool();
+}
+
+void Apps::setIgnored(const QByteArray &root, bool isIgnored)
+{
+    m_keys.preferences().setTableChoice(root, ignoredChoice, isIgnored ? QVariant(true) : QVariant());
+    publish();
+    scheduleSearch();
+}
+
+void Apps::publish()
+{
+    QList<AppInstallation> used = isIgnored({}) ? QList<AppInstallation>() : m_recognized;
+    used.removeIf([this](const AppInstallation &one) { return isIgnored(one.root); });
+    if (std::exchange(m_publishedRecognized, m_recognized.size()) == m_recognized.size() &&
+        used == m_published)
+        return;
+    m_published = used;
+    std::erase_if(m_readers,
+                  [this](const auto &one) { return !m_published.contains(one.second->installation()); });
+    emit changed();
+}
+
+bool Apps::isSearching() const
+{
+    return m_soon.isActive() || m_slicer.isActive() || m_proving.isActive();
+}
+
+void Apps::scheduleSearch()
+{
+    // The pause grows with the number of folders, so that a busy cluster costs little.
+    if (!isSearching() && m_searchedKeys != m_keys.index().keySet() &&
+        m_keys.feed().state() != LiveFeed::State::Loading && !isIgnored({}))
+        m_soon.start(m_searchedKeys ? 500 + 2 * m_foldersSeen : 0);
+}
+
+void Apps::search()
+{
+    const KeyIndex &index = m_keys.index();
+    if (m_keys.feed().state() == LiveFeed::State::Loading)
+        return;
+    m_searchedKeys = index.keySet();
+    m_recognized.removeIf([&](const AppInstallation &one) {
+        return m_keys.feed().state() == LiveFeed::State::Live && !index.findDirectory(one.root);
+    });
+    publish();
+    m_folders = {QByteArray()};
+    m_foldersSeen = 0;
+    m_slicer.start([this] { return searchNextFolder(); });
+}
+
+/// Folders are kept by name, because ids are reused between two slices.
+bool Apps::searchNextFolder()
+{
+    const KeyIndex &index = m_keys.index();
+    const std::optional<DirectoryId> folder = index.findDirectory(m_folders.front());
+    m_folders.pop_front();
+    ++m_foldersSeen;
+    if (!folder)
+        return !m_folders.empty();
+    // An earlier definition that needs a value goes before one that the names prove.
+    bool isWaiting = false;
+    for (AppCandidate &candidate : candidatesAt(index, *folder, m_definitions)) {
+        if (candidate.samples.empty() && !isWaiting) {
+            addInstallation(m_recognized, candidate.installation);
+        } else if (candidate.isLikely) {
+            isWaiting = true;
+            m_unproven.push_back(std::move(candidate));
+        }
+    }
+    const int rows = std::min(index.rowCount(*folder), maxRowsOfFolder);
+    for (int i = 0; i < rows && m_foldersSeen + std::ssize(m_folders) < maxFolders; ++i) {
+        if (index.row(*folder, i).isDirectory())
+            m_folders.push_back(index.key({*folder, i}));
+    }
+    return !m_folders.empty();
+}
+
+void Apps::proveNext()
+{
+    std::vector<AppCandidate> batch;
+    QSet<QByteArray> samples;
+    QSet<QByteArray> folders;
+    for (; !m_unproven.empty(); m_unproven.pop_front()) {
+        const AppCandidate &next = m_unproven.front();
+        const QByteArray &root = next.installation.root;
+        if (std::cmp_greater_equal(samples.size(), samplesAtOnce) && !folders.contains(root))
+            break;
+        const QSet<QByteArray> more = samples | QSet<QByteArray>(next.samples.begin(), next.samples.end());
+        const bool isAffordable = m_valuesRead + more.size() <= maxValues && m_bytesRead < maxSampledBytes;
+        const bool isKnown = std::ranges::find(std::as_const(m_recognized), root, &AppInstallation::root) !=
+                             m_recognized.cend();
+        if (!isKnown && (next.samples.empty() || (isAffordable && !m_sampledFolders.contains(root)))) {
+            samples = more;
+            folders += root;
+            batch.push_back(next);
+        }
+    }
+    m_sampledFolders += folders;
+    m_valuesRead += int(samples.size());
+    if (batch.empty()) {
+        scheduleSearch();
+    } else {
+        m_proving = prove(batch);
+        m_proving.then(this, [this](const Result<void> &) { proveNext(); });
+    }
+    publish();
+}
+
+Call<void> Apps::prove(const std::vector<AppCandidate> &candidates)
+{
+    std::set<QByteArray> keys;
+    for (const AppCandidate &candidate : candidates)
+        keys.insert(candidate.samples.begin(), candidate.samples.end());
+    auto reading = keys.empty() ? answered<std::vector<Entry>>(std::vector<Entry>())
+                                : readKeys(m_keys.store(), {keys.begin(), keys.end()});
+    return chained<void>(
+        std::move(reading), this, [this, candidates](const Result<std::vector<Entry>> &read) {
+            const std::vector<Entry> entries = read ? *read : std::vector<Entry>();
+            for (const Entry &entry : entries) {
+                m_sampled.insert(entry.key, entry.modRevision);
+                m_bytesRead += entry.value.size();
+            }
+            for (const AppCandidate &candidate : candidates) {
+                const auto proves = [&candidate](const Entry &entry) {
+                    return std::ranges::find(candidate.samples, entry.key) != candidate.samples.end() &&
+                           candidate.isProvenBy(entry);
+                };
+                if (m_definitions.contains(candidate.installation.definition) &&
+                    (candidate.samples.empty() || std::ranges::any_of(entries, proves)))
+                    addInstallation(m_recognized, candidate.installation);
+            }
+            publish();
+            return answered<void>({});
+        });
+}
+
+/// A folder is not tried again until one of its samples has changed.
+std::vector<AppCandidate> Apps::candidatesAbove(const std::vector<QByteArray> &keys) const
+{
+    constexpr int maxDepth = 16;
+    const KeyIndex &index = m_keys.index();
+    std::set<QByteArray> roots;
+    for (size_t i = 0; i < keys.size() && roots.size() < maxLookedAtFolders && !isIgnored({}); ++i) {
+        qsizetype slash = 0;
+        for (int depth = 0; depth < maxDepth && (slash = keys[i].indexOf('/', slash + 1)) > 0; ++depth)
+            roots.insert(keys[i].left(slash + 1));
+    }
+    const auto isNew = [&](const QByteArray &key) {
+        return m_sampled.value(key) != index.row(*index.find(key)).modRevision;
+    };
+    std::vector<AppCandidate> candidates;
+    for (const QByteArray &root : roots) {
+        const std::optional<DirectoryId> folder = index.findDirectory(root);
+        if (!folder || std::ranges::find(m_recognized, root, &AppInstallation::root) != m_recognized.end())
+            continue;
+        for (AppCandidate &candidate : candidatesAt(index, *folder, m_definitions)) {
+            // A sample that says nothing about the keys in question is not worth a request.
+            const auto isDescribed = [&candidate](const QByteArray &key) {
+                return key.endsWith('/') ? !candidate.installation.tablesAt(key).empty()
+                                         : candidate.installation.placeOf(key).has_value();
+            };
+            if (candidate.samples.empty() || (std::ranges::any_of(candidate.samples, isNew) &&
+                                              (candidate.isLikely || std::ranges::any_of(keys, isDescribed))))
+                candidates.push_back(std::move(candidate));
+        }
+    }
+    return candidates;
+}
+
+Call<void> Apps::lookAt(const QByteArray &key)
+{
+    return prove(candidatesAbove({key}));
+}
+
+AppReader &Apps::reader(const AppInstallation &installation)
+{
+    std::unique_ptr<AppReader> &reader = m_readers[installation.root];
+    if (!reader || reader->installation() != installation)
+        reader = std::make_unique<AppReader>(m_keys, installation);
+    if (!m_idle.isActive())
+        m_idle.start(30'000);
+    return *reader;
+}
+
+Call<AppProblems> Apps::check(AppChanges changes)
+{
+    if (isIgnored({}))
+        return answered<AppProblems>(AppProblems());
+    constexpr size_t maxLookedAtKeys = 200;
+    std::vector<QByteArray> keys;
+    for (size_t i = 0; i < std::min(changes.written.size(), maxLookedAtKeys); ++i)
+        keys.push_back(changes.written[i].key);
+    for (size_t i = 0; i < std::min(changes.removed.size(), maxLookedAtKeys); ++i)
+        keys.push_back(changes.removed[i].begin);
+    // A write is not held up for a guess: only hinted apps are worth a request.
+    std::vector<AppCandidate> candidates = candidatesAbove(keys);
+    std::erase_if(candidates, [](const AppCandidate &candidate) { return !candidate.isLikely; });
+
+    const auto shared = std::make_shared<const AppChanges>(std::move(changes));
+    const auto analyze = [this, shared](const Result<void> &) {
+        return onWorker<QList<AppInstallation>>(
+            this, [shared, known = m_recognized, definitions = m_definitions]() mutable {
+                for (const AppInstallation &created : createdApps(shared->written, definitions))
+                    addInstallation(known, created);
+                known.removeIf([&shared](const AppInstallation &one) { return !touches(*shared, one.root); });
+                return known;
+            });
+    };
+    const auto read = [this](const Result<QList<AppInstallation>> &touched) {
+        const auto calls = std::make_shared<std::vector<Call<SharedAnalysis>>>();
+        for (const AppInstallation &one : *touched) {
+            if (isIgnored(one.root))
+                continue;
+            if (m_published.contains(one))
+                calls->push_back(reader(one).current(checkTimeout));
+            else if (m_keys.feed().isComplete() && !m_keys.index().findDirectory(one.root))
+                calls->push_back(answered<SharedAnalysis>(AppAnalysis::of(one, {}, {})));
+        }
+        return gathered(calls, this);
+    };
+    const auto judge = [this, shared](const Result<Analyses> &analyses) {
+        // The continuation holds the only owner of the guard, so cancelling the call stops the worker.
+        const auto isCancelled = std::make_shared<std::atomic<bool>>(false);
+        const std::shared_ptr<void> guard(nullptr, [isCancelled](void *) { *isCancelled = true; });
+        const auto work = [shared, isCancelled, all = *analyses, rules = m_keys.preferences().rules()] {
+            AppProblems problems;
+            for (const SharedAnalysis &analysis : all) {
+                for (const auto &[key, found] :
+                     problemsOfChanges(*analysis, *shared, rules, isCancelled.get()))
+                    problems[key] += found;
+            }
+            return problems;
+        };
+        return onWorker<AppProblems>(this, work).transform([guard](Result<AppProblems> problems) {
+            return problems;
+        });
+    };
+    return chained<AppProblems>(
+        chained<Analyses>(chained<QList<AppInstallation>>(prove(candidates), this, analyze), this, read),
+        this, judge);
+}
+
+} // namespace etcdscope

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/apps/appvalues.h"
+
+#include <QDateTime>
+#include <QSslCertificate>
+
+#include <algorithm>
+
+namespace etcdscope {
+
+namespace {
+
+using AppValues = std::vector<AppValue>;
+
+class Evaluator final
+{
+    using Kind = AppExpression::Kind;
+
+public:
+    Evaluator(const AppAnalysis &analysis, const AppObject &object)
+        : m_analysis(analysis)
+        , m_object(object)
+    {
+    }
+
+    [[nodiscard]] AppValues of(const AppExpression &expression) const
+    {
+        switch (expression.kind) {
+        case Kind::Field:
+        case Kind::Value:
+            return field(expression.path);
+        case Kind::Number:
+            return {{expression.text}};
+        case Kind::Name:
+            return {{m_object.id}};
+        case Kind::Folder:
+            return {{folder().chopped(1).split('/').constLast()}};
+        case Kind::Ttl:
+            return {};
+        case Kind::First:
+            return first(expression.arguments);
+        case Kind::Sum:
+        case Kind::Difference:
+        case Kind::Max:
+            return calculated(expression);
+        case Kind::Other:
+            return other(expression);
+        case Kind::Children:
+            return count(m_object.type->path.isFolder ? m_object.path : m_object.path + '/');
+        case Kind::Siblings:
+            return count(folder());
+        case Kind::Users:
+            return m_analysis.keys.unread.isEmpty() ? AppValues{{QByteArray::number(m_object.users.size())}}
+                                                    : AppValues();
+        default:
+            return converted(expression);
+        }
+    }
+
+private:
+    [[nodiscard]] QByteArray folder() const
+    {
+        return m_object.path.left(m_object.path.lastIndexOf('/', -2) + 1);
+    }
+
+    [[nodiscard]] AppValues count(const QByteArray &prefix) const
+    {
+        if (!m_analysis.keys.unread.within(KeyRange::prefix(prefix)).isEmpty())
+            return {};
+        return {{QByteArray::number(m_analysis.keys.below(prefix).size())}};
+    }
+
+    [[nodiscard]] AppValues field(const FieldPath &path) const
+    {
+        AppValues values;
+        collect({.part = &m_object.value.datum, .spot = {m_object.path}}, path, 0, values);
+        const auto isComputed = [&path](const auto &one) { return one.first == path.value(0); };
+        for (AppValue &value : values) {
+            if (std::ranges::any_of(m_object.type->computed, isComputed))
+                value = {value.text};
+            else if (m_object.type->path.isFolder)
+                value = {value.text, value.part, {m_analysis.keys.entries[value.part->begin].key}};
+        }
+        return values;
+    }
+
+    void collect(AppValue at, const FieldPath &path, qsizetype step, AppValues &values) const
+    {
+        const Datum &part = *at.part;
+        const QByteArray name = path.value(step);
+        const auto descend = [&](const Datum &item, const QByteArray &itemName, qsizetype nextStep) {
+            collect({{},
+                     &item,
+                     {at.spot.key, at.spot.path + FieldPath{itemName}},
+                     at.isInList || part.kind == Datum::Kind::List},
+                    path, nextStep, values);
+        };
+        if (part.kind == Datum::Kind::List) {
+            bool isIndex = false;
+            const size_t index = name.toUInt(&isIndex);
+            for (size_t i = 0; i < part.items.size(); ++i) {
+                if (!isIndex || i == index)
+                    descend(part.items[i], QByteArray::number(i), isIndex || name == "*" ? step + 1 : step);
+            }
+        } else if (step == path.size() && part.kind != Datum::Kind::Null) {
+            at.text = fieldText(part);
+            values.push_back(std::move(at));
+        } else if (step < path.size() && part.kind == Datum::Kind::Map) {
+            const Datum *const named = memberOf(part, name, m_analysis.installation.definition->ignoresCase);
+            for (size_t i = 0; i + 1 < part.items.size(); i += 2) {
+                if (name == "*" || &part.items[i + 1] == named)
+                    descend(part.items[i + 1], part.items[i].bytes(), step + 1);
+            }
+        }
+    }
+
+    [[nodiscard]] AppValues first(const std::vector<AppExpression> &choices) const
+    {
+        for (const AppExpression &choice : choices) {
+            if (AppValues values = of(choice); !values.empty())
+                return values;
+        }
+        return {};
+    }
+
+    /// Integers are exact up to 2^53.
+    [[nodiscard]] AppValues calculated(const AppExpression &expression) const
+    {
+        std::optional<double> result;
+        for (const AppExpression &argument : expression.arguments) {
+            const AppValues values = of(argument);
+            if (values.empty())
+                return {};
+            for (const AppValue &value : values) {
+                bool isNumber = false;
+                const double number = value.text.toDouble(&isNumber);
+                if (!isNumber)
+                    return {};
+                if (!result)
+                    result = number;
+                else if (expression.kind == Kind::Max)
+                    result = std::max(*result, number);
+                else
+                    *result += expression.kind == Kind::Sum ? number : -number;
+            }
+        }
+        return {{QByteArray::number(result.value_or(0), 'g', 16)}};
+    }
+
+    [[nodiscard]] AppValues other(const AppExpression &expression) const
+    {
+        const AppObject *const object = m_analysis.objectOf(m_analysis.installation.root + expression.text);
+        AppValues values = object ? Evaluator(m_analysis, *object).field(expression.path) : AppValues();
+        for (AppValue &value : values)
+            value.part = nullptr;
+        return values;
+    }
+
+    /// The functions that work on each value of their first argument.
+    [[nodiscard]] AppValues converted(const AppExpression &expression) const
+    {
+        AppValues results;
+        for (const AppValue &value : of(expression.arguments.front())) {
+            if (expression.kind == Kind::Same) {
+                for (const AppValue &second : of(expression.arguments.back()))
+                    results.push_back({second.text == value.text ? "true" : "false"});
+            } else if (expression.kind == Kind::Dns) {
+                QByteArrayList labels = value.text.split('/');
+                std::ranges::reverse(labels);
+                results.push_back({labels.join('.')});
+            } else if (expression.kind == Kind::Expiry) {
+                if (const QSslCertificate certificate(value.text); !certificate.isNull())
+                    results.push_back({certificate.expiryDate().toUTC().toString(Qt::ISODate).toLatin1()});
+            } else if (value.part && value.part->kind == Datum::Kind::Map) {
+                for (size_t i = 0; i < value.part->items.size(); i += 2)
+                    results.push_back({value.part->items[i].bytes()});
+            }
+        }
+        return results;
+    }
+
+    const AppAnalysis &m_analysis;
+    const AppObject &m_object;
+};
+
+} // namespace
+
+std::vector<AppValue> evaluate(const AppExpression &expression, const AppAnalysis &analysis,
+                               const AppObject &object)
+{
+    return Evaluator(analysis, object).of(expression);
+}
+
+const Datum *memberOf(const Datum &map, QByteArrayView name, bool ignoresCase)
+{
+    for (size_t i = map.kind == Datum::Kind::Map ? map.items.size() : 0; i > 1; i -= 2) {
+        if (name != QByteArrayView("*") && matchesGlob(map.items[i - 2].text, name, ignoresCase))
+            return &map.items[i - 1];
+    }
+    return nullptr;
+}
+
+} // namespace etcdscope

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/apps/definitionparser.h"
+
+namespace etcdscope {
+
+/// The definitions in resources/apps.
+[[nodiscard]] const AppDefinitions &builtInDefinitions();
+
+struct DefinitionFiles
+{
+    static constexpr qint64 maxBytes = qint64(256) * 1024; ///< of one file
+    static constexpr qsizetype maxFiles = 100;
+
+    /// The user's, by file name, and then the built-in ones whose names they do not have.
+    AppDefinitions definitions = {};
+    QList<DefinitionError> errors = {}; ///< of the files that were skipped
+};
+
+/// Reads the files of `folder` that end with .yaml or .yml. A missing folder has none. Blocks.
+[[nodiscard]] DefinitionFiles readDefinitionFiles(const QString &folder);
+
+} // namespace etcdscope

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/call.h"
+#include "core/store/entry.h"
+#include "core/store/keyranges.h"
+#include "core/validation/problem.h"
+
+#include <QObject>
+
+#include <vector>
+
+namespace etcdscope {
+
+/// Changes that are judged together: first the copies, then the removals, then the written keys.
+struct AppChanges
+{
+    /// The keys in `range` get copies, in whose names `to` replaces the prefix `from`.
+    struct Copy
+    {
+        KeyRange range;
+        QByteArray from;
+        QByteArray to;
+    };
+
+    std::vector<Copy> copied = {};
+    KeyRanges removed = {};
+    std::vector<Entry> written = {}; ///< key, value and lease, in any order; the last one of a key counts
+};
+
+/// Judges changes by the definitions of the apps that own their keys. The checker is a child of its key
+/// space, so that every way to write finds it. core/apps implements it.
+class AppChecker : public QObject
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(AppChecker)
+
+public:
+    using QObject::QObject;
+
+    /// Null if nobody has asked for the apps of this key space.
+    [[nodiscard]] static AppChecker *in(const QObject &keySpace)
+    {
+        return keySpace.findChild<AppChecker *>({}, Qt::FindDirectChildrenOnly);
+    }
+
+    /// Answers with all problems of the written keys, and with the new problems of other keys. It waits a few
+    /// seconds for the app's keys; what is unread by then is "not checked". The call never fails, and is not
+    /// answered after the key space has ended.
+    [[nodiscard]] virtual Call<AppProblems> check(AppChanges changes) = 0;
+};
+
+} // namespace etcdscope

@@ -1,0 +1,131 @@
+# From the source of APISIX 3.18 (schema_def.lua, init.lua, admin/). Not tried with the program.
+version: 1
+name: APISIX
+recognize:
+  - keys: [routes/, upstreams/]
+    where: "@value = init_dir"
+objects:
+  routes:
+    path: routes/*
+    title: Routes
+    noun: Route
+    format: json
+    type: object
+    effect: APISIX keeps the old value until it restarts, and then drops it.
+    columns:
+      Route: "@name"
+      Name: name
+      URI: first(uri, uris)
+      Host: first(host, hosts)
+      Upstream: upstream_id
+      Service: service_id
+      Status: status
+      Plugins: names(plugins)
+    closed: true
+    known: [id, name, desc, labels, create_time, update_time, methods, host, hosts, remote_addr, remote_addrs, timeout, vars,
+            filter_func, script, script_id, plugins, upstream, enable_websocket]
+    fields:
+      uri: string
+      uris: list
+      priority: integer
+      status: {type: integer, allowed: [0, 1]}
+      upstream_id: {type: [string, integer], refers: upstreams, effect: APISIX answers 502 for the route.}
+      service_id: {type: [string, integer], refers: services, effect: APISIX answers 404 for the route.}
+      plugin_config_id: {type: [string, integer], refers: pluginConfigs, effect: APISIX answers 503 for the route.}
+    rules:
+      - when: (has uri and has uris) or (not has uri and not has uris)
+        message: A route needs either uri or uris.
+        effect: APISIX keeps the old value until it restarts, and then drops it.
+    secrets: [plugins.*.client_secret, plugins.*.redis_password, upstream.tls.client_key]
+  upstreams:
+    path: upstreams/*
+    title: Upstreams
+    noun: Upstream
+    format: json
+    type: object
+    effect: APISIX keeps the old value until it restarts, and then drops it.
+    columns:
+      Upstream: "@name"
+      Name: name
+      Type: type
+      Nodes: first(nodes.host, names(nodes), service_name)
+      Used By: users()
+    closed: true
+    known: [id, name, desc, labels, create_time, update_time, nodes, retries, retry_timeout, timeout, tls, keepalive_pool,
+            type, checks, hash_on, key, scheme, discovery_type, discovery_args, pass_host, upstream_host, service_name]
+    rules:
+      - when: not has nodes and not (has service_name and has discovery_type)
+        message: An upstream needs nodes, or service_name with discovery_type.
+        effect: APISIX keeps the old value until it restarts, and then drops it.
+    secrets: tls.client_key
+  services:
+    path: services/*
+    title: Services
+    noun: Service
+    format: json
+    type: object
+    effect: APISIX keeps the old value until it restarts, and then drops it.
+    columns:
+      Service: "@name"
+      Name: name
+      Upstream: upstream_id
+      Plugins: names(plugins)
+      Used By: users()
+    closed: true
+    known: [id, name, desc, labels, create_time, update_time, plugins, upstream, script, enable_websocket, hosts]
+    fields:
+      upstream_id: {type: [string, integer], refers: upstreams, effect: APISIX answers 502 for the route.}
+    secrets: [plugins.*.client_secret, plugins.*.redis_password, upstream.tls.client_key]
+  consumers:
+    path: consumers/*
+    title: Consumers
+    noun: Consumer
+    format: json
+    type: object
+    effect: APISIX keeps the old value until it restarts, and then drops it.
+    columns:
+      Consumer: "@name"
+      Group: group_id
+      Plugins: names(plugins)
+    closed: true
+    known: [id, username, desc, labels, create_time, update_time, plugins]
+    fields:
+      group_id: {type: [string, integer], refers: consumerGroups, effect: APISIX answers 503 for the consumer.}
+    secrets: [plugins.key-auth.key, plugins.basic-auth.password, plugins.jwt-auth.secret, plugins.hmac-auth.secret_key,
+              plugins.*.client_secret, plugins.*.redis_password]
+  credentials:
+    path: consumers/*/credentials/*
+    format: json
+    secrets: [plugins.key-auth.key, plugins.basic-auth.password, plugins.jwt-auth.secret, plugins.hmac-auth.secret_key]
+  certificates:
+    path: ssls/*
+    title: Certificates
+    noun: Certificate
+    format: json
+    type: object
+    effect: APISIX keeps the old value until it restarts, and then drops it.
+    columns:
+      Certificate: "@name"
+      Host: first(sni, snis)
+      Expires: expiry(cert)
+    secrets: [key, keys.*]
+  pluginConfigs:
+    path: plugin_configs/*
+    noun: Plugin configuration
+    format: json
+    secrets: [plugins.*.client_secret, plugins.*.redis_password]
+  consumerGroups:
+    path: consumer_groups/*
+    noun: Consumer group
+    format: json
+    secrets: [plugins.*.client_secret, plugins.*.redis_password]
+  globalRules:
+    path: global_rules/*
+    format: json
+    secrets: [plugins.*.client_secret, plugins.*.redis_password]
+  streamRoutes:
+    path: stream_routes/*
+    format: json
+    fields:
+      upstream_id: {refers: upstreams}
+      service_id: {refers: services}

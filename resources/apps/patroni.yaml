@@ -1,0 +1,88 @@
+# Seen with Patroni 3.0; the newer settings are from the source of 4.1.
+version: 1
+name: Patroni
+recognize:
+  - keys: [initialize, config, members/*]
+  - keys: [initialize, config]
+    where: '@value matches "^\d{15,}$"'
+  - keys: [config, members/*]
+    where: has loop_wait or has retry_timeout or has postgresql
+objects:
+  members:
+    path: members/*
+    title: Members
+    noun: Member
+    format: json
+    columns:
+      Member: "@name"
+      Role: role
+      State: first(replication_state, state)
+      Timeline: timeline
+      Lag (Bytes): lag
+      Pending Restart: pending_restart
+      TTL: "@ttl"
+    compute:
+      # A member may report a newer position than the leader has, which is no negative lag.
+      lag: max(0, difference(other(status, optime), xlog_location))
+  leader:
+    path: leader
+    format: text
+    role: leader
+    refers: {to: members, missing: on-write}
+    on-change: This is the leader key. Changing it can cause a failover, and stops the primary at once.
+    on-delete: This is the leader key. Deleting it can cause a failover.
+  initialize:
+    path: initialize
+    format: text
+    on-change: This is PostgreSQL's system ID. Another number stops every member and its database.
+    on-delete: This is PostgreSQL's system ID. Without a running leader, a member may then create a new, empty cluster.
+  config:
+    path: config
+    format: json
+    type: object
+    effect: Patroni does not apply this change.
+    unknown-effect: Patroni treats the setting as absent.
+    on-delete: Patroni then writes its configuration anew, from what the leader has.
+    known: [maximum_lag_on_failover, maximum_lag_on_syncnode, max_timelines_history, primary_start_timeout,
+            primary_stop_timeout, master_start_timeout, master_stop_timeout, synchronous_mode, synchronous_mode_strict,
+            synchronous_node_count, failsafe_mode, check_timeline, member_slots_ttl, standby_cluster, slots, ignore_slots,
+            pause, postgresql.use_pg_rewind, postgresql.use_slots, postgresql.recovery_conf, postgresql.parameters,
+            postgresql.pg_hba, postgresql.pg_ident]
+    fields:
+      ttl:
+        pattern: '^\s*-?\d+(\.\d+)?\s*$'
+        message: The value must be a number of seconds, without a unit.
+      loop_wait:
+        pattern: '^\s*-?\d+(\.\d+)?\s*$'
+        message: The value must be a number of seconds, without a unit.
+      retry_timeout:
+        pattern: '^\s*-?\d+(\.\d+)?\s*$'
+        message: The value must be a number of seconds, without a unit.
+    compute:
+      spareTime: difference(first(ttl, 30), sum(first(loop_wait, 10), first(retry_timeout, 10), first(retry_timeout, 10)))
+    rules:
+      - when: spareTime < 0
+        field: ttl
+        message: ttl must be at least loop_wait + 2 × retry_timeout.
+        effect: Before Patroni 3.2, the primary can keep losing its leadership. Later versions use other values.
+      - when: spareTime >= 0 and (ttl < 20 or loop_wait < 1 or retry_timeout < 3)
+        message: The minimums are 20 for ttl, 1 for loop_wait and 3 for retry_timeout.
+        effect: Before Patroni 3.2, the primary can keep losing its leadership. Later versions use other values.
+    secrets: [postgresql.parameters.archive_command, postgresql.recovery_conf.restore_command]
+  status:
+    path: status
+  # These keys keep the names of members that are stopped, so only a new name has to exist.
+  sync:
+    path: sync
+    fields:
+      leader: {refers: {to: members, missing: on-write}}
+      sync_standby: {refers: {to: members, missing: on-write, extract: '([^,*]+)'}}
+  failover:
+    path: failover
+    on-change: This key schedules a switchover.
+    fields:
+      leader: {refers: {to: members, missing: on-write}}
+      member: {refers: {to: members, missing: on-write}}
+  failsafe:
+    path: failsafe
+    refers: {to: members, missing: on-write, by: name}
