@@ -4,6 +4,7 @@
 #include "core/apps/appanalysis.h"
 #include "core/tables/folderreader.h"
 
+#include <QDeadlineTimer>
 #include <QElapsedTimer>
 
 namespace etcdscope {

@@ -166,7 +166,10 @@ void Apps::search()
         return;
     m_searchedKeys = index.keySet();
     m_recognized.removeIf([&](const AppInstallation &one) {
-        return m_keys.feed().state() == LiveFeed::State::Live && !index.findDirectory(one.root);
+        const bool isGone = m_keys.feed().state() == LiveFeed::State::Live && !index.findDirectory(one.root);
+        if (isGone)
+            m_sampledFolders.remove(one.root); // a service may come back
+        return isGone;
     });
     publish();
     m_folders = {QByteArray()};
