@@ -1,6 +1,8 @@
 etcdscope_room(
   timeline
   SOURCES
+  appobserver.cpp
+  appobserver.h
   clusterobserver.cpp
   clusterobserver.h
   clusterobservermembers.cpp
@@ -51,6 +53,7 @@ etcdscope_room(
   store
   keys
   edit
+  apps
   history
   cluster
   maintenance

@@ -56,6 +56,7 @@ KeysObserver::KeysObserver(KeySpace &keys, Timeline &timeline, bool isMain)
           minLastingBurst)
     , m_deletes({RangeDeletions::minKeys, minEndedLeases}, keys.index().separator(),
                 [this](const Surge &surge) { takeDeletions(surge); })
+    , m_apps(keys, [this](TimelineEvent &event) { publishOfApp(event); })
     , m_tickedAt(steadyNow())
     , m_wasWatched(keys.feed().state() == LiveFeed::State::Live)
     , m_countedAfter(keys.feed().position().value)
@@ -95,7 +96,9 @@ void KeysObserver::takeWatched(const WatchedChanges &changes)
     const qint64 steady = steadyNow();
     const bool isLate = m_keys.feed().state() != LiveFeed::State::Live || steady - m_tickedAt > maxTickGap ||
                         steady < m_lateUntil;
-    m_queue.add(changes, QDateTime::currentMSecsSinceEpoch(), isLate);
+    const qint64 now = QDateTime::currentMSecsSinceEpoch();
+    m_queue.add(changes, now, isLate);
+    m_apps.take(changes, now, isLate);
     while (m_queue.pending().size() > maxWaiting)
         judgeOldest();
 }
@@ -168,6 +171,7 @@ void KeysObserver::tick(qint64 now, qint64 undecidedSince)
            (m_queue.pending().front().arrived < undecidedSince || m_queue.pending().front().arrived > now))
         judgeOldest();
     m_ownWrites.flush(now, publishOwn);
+    m_apps.flush();
     m_puts.tick(now, wasWatched);
     m_deletes.tick(now, wasWatched);
     checkLeases(now);
@@ -328,6 +332,16 @@ void KeysObserver::publishNamespaces(const RevisionChanges &changes)
     }
 }
 
+/// As with namespaces, the saved timeline may have the event already.
+void KeysObserver::publishOfApp(TimelineEvent &event)
+{
+    const auto isSame = [&event](const TimelineEvent &one) {
+        return one.kind == event.kind && one.firstRevision == event.firstRevision && one.key == event.key;
+    };
+    if (event.id != 0 || std::ranges::none_of(m_timeline.events(), isSame))
+        publish(event);
+}
+
 void KeysObserver::publish(TimelineEvent &event)
 {
     TimelineEvent shown = event;
@@ -346,6 +360,7 @@ void KeysObserver::forgetHistory()
     m_ownWrites.flush(QDateTime::currentMSecsSinceEpoch(), [this](TimelineEvent &event) { publish(event); });
     while (!m_queue.pending().empty())
         judgeOldest();
+    m_apps.forget();
     m_puts.finish();
     m_deletes.finish();
     m_hasRevisions = true;

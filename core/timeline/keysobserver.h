@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/timeline/appobserver.h"
 #include "core/timeline/ownwrites.h"
 #include "core/timeline/rangedeletions.h"
 #include "core/timeline/revisionchanges.h"
@@ -74,6 +75,7 @@ private:
     void checkLeases(qint64 now);
     void publishDeletions(Deletions &deletions);
     void publishNamespaces(const RevisionChanges &changes);
+    void publishOfApp(TimelineEvent &event);
     void publish(TimelineEvent &event);
     void forgetHistory();
 
@@ -86,6 +88,7 @@ private:
     RangeDeletions m_rangeDeletions;
     SurgeDetector m_puts;
     SurgeDetector m_deletes;
+    AppObserver m_apps;
     quint64 m_burstNumber = 0;
     quint64 m_burstId = 0;
     std::vector<Deletions> m_deletions; // that go on, or whose leases are still to be checked

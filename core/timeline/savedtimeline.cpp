@@ -16,10 +16,7 @@ namespace etcdscope {
 namespace {
 
 constexpr QByteArrayView timelineFormat = "etcdscope timeline ";
-constexpr QByteArrayView timelineHead = "etcdscope timeline 4\n";
-constexpr QByteArrayView thirdTimelineHead = "etcdscope timeline 3\n";  // without ChangesMissed
-constexpr QByteArrayView secondTimelineHead = "etcdscope timeline 2\n"; // also without NamespaceDeleted
-constexpr QByteArrayView firstTimelineHead = "etcdscope timeline 1\n";  // also without CheckFailed
+constexpr int timelineVersion = 5; // each version has only added kinds of events
 constexpr qsizetype timelineChecksumSize = 32;
 
 struct TimelineWriter
@@ -94,7 +91,7 @@ template<class Io, class Saved> void transfer(Io &io, Saved &saved)
     io.counts(contents.droppedEvents);
     io.reals(contents.quota);
     io.list(contents.events, Timeline::maxEvents, [&io](auto &event) {
-        io.choice(event.kind, TimelineEvent::Kind::ChangesMissed);
+        io.choice(event.kind, TimelineEvent::Kind::AppEventsOmitted);
         io.choice(event.source, TimelineEvent::Source::Log);
         io.times(event.earliest, event.latest, event.end);
         io.counts(event.firstRevision, event.lastRevision, event.term, event.count, event.bytes);
@@ -162,20 +159,20 @@ QByteArray SavedTimeline::toBytes() const
     stream.setVersion(QDataStream::Qt_6_4);
     TimelineWriter writer{stream};
     transfer(writer, *this);
-    return timelineHead.toByteArray() + QCryptographicHash::hash(body, QCryptographicHash::Sha256) + body;
+    return timelineFormat.toByteArray() + QByteArray::number(timelineVersion) + '\n' +
+           QCryptographicHash::hash(body, QCryptographicHash::Sha256) + body;
 }
 
 Result<SavedTimeline> SavedTimeline::fromBytes(const QByteArray &bytes)
 {
-    if (!bytes.startsWith(timelineHead) && !bytes.startsWith(thirdTimelineHead) &&
-        !bytes.startsWith(secondTimelineHead) && !bytes.startsWith(firstTimelineHead)) {
-        const QByteArray line = bytes.left(64).split('\n').front();
-        if (line.startsWith(timelineFormat) && line.sliced(timelineFormat.size()).toInt() > 4)
-            return Error{.kind = ErrorKind::Unsupported, .detail = QString::fromLatin1(line)};
+    const QByteArray line = bytes.left(64).split('\n').front();
+    const int version = line.startsWith(timelineFormat) ? line.sliced(timelineFormat.size()).toInt() : 0;
+    if (version > timelineVersion)
+        return Error{.kind = ErrorKind::Unsupported, .detail = QString::fromLatin1(line)};
+    if (version < 1)
         return Error::local(QStringLiteral("this is no file of a timeline"));
-    }
-    const QByteArray body = bytes.mid(timelineHead.size() + timelineChecksumSize);
-    if (bytes.mid(timelineHead.size(), timelineChecksumSize) !=
+    const QByteArray body = bytes.mid(line.size() + 1 + timelineChecksumSize);
+    if (bytes.mid(line.size() + 1, timelineChecksumSize) !=
         QCryptographicHash::hash(body, QCryptographicHash::Sha256))
         return Error::local(QStringLiteral("the checksum does not fit"));
 

@@ -22,7 +22,7 @@ struct HistoryWitness
     KeyIndex::NewestChange change = {};
 };
 
-/// The file of a timeline, in the format "timeline 3". A plain value; its functions may run on any thread.
+/// The file of a timeline, in the format "timeline 5". A plain value; its functions may run on any thread.
 struct SavedTimeline
 {
     static constexpr qint64 maxBytes = 64 * 1024 * 1024;

@@ -7,7 +7,7 @@
 namespace etcdscope {
 
 /// Something that has happened to a cluster. Times are milliseconds since 1970. What does not apply or is not
-/// known is empty or 0. It has names of keys, but never a value.
+/// known is empty or 0. It has names of keys, but no value except the name of an app's leader.
 struct TimelineEvent
 {
     /// The comments name the fields that a kind uses.
@@ -42,6 +42,11 @@ struct TimelineEvent
         CheckFailed,      ///< on `member`, which may be an endpoint; `words` is as Health::idOf(); lasts
         NamespaceDeleted, ///< `key` was that of a Kubernetes Namespace
         ChangesMissed, ///< the keys were polled through `count` revisions, which have no other events; lasts
+        AppLeaderElected, ///< `member` leads the app `words`, whose leader key is `key`; names may be empty
+        AppLeaderChanged, ///< likewise, after `formerWords`
+        AppLeaderLost,    ///< likewise; `formerWords` led
+        ServiceEmptied,   ///< the folder `key` of the app `words` has lost its last instance
+        AppEventsOmitted, ///< `count` events of the four kinds before, below `key`; lasts
     };
     /// How it became known. An event of the cluster that this tab has caused is there once, with You.
     enum class Source { Cluster, Watch, You, Log };

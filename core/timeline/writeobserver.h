@@ -12,8 +12,8 @@ class SessionUsage;
 class Timeline;
 
 /// Notes in a timeline what is written to the cluster of an open session: Burst, LargeDeletion, LeasesEnded,
-/// ChangesMissed, Compacted, OwnWrites, OwnAction, and the figure WrittenBytes. It uses the watches that the
-/// session has. Both the session and the timeline outlive it.
+/// ChangesMissed, Compacted, OwnWrites, OwnAction, the events of apps, and the figure WrittenBytes. It uses
+/// the watches that the session has. Both the session and the timeline outlive it.
 class WriteObserver final : public QObject
 {
     Q_OBJECT

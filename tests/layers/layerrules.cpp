@@ -78,7 +78,7 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/usage"), rooms("base text values kubernetes preferences store snapshot keys "
                                              "query edit history cluster session")},
         {QStringLiteral("core/timeline"), rooms("base text kubernetes logs net store keys edit history "
-                                                "cluster maintenance access session usage")},
+                                                "apps cluster maintenance access session usage")},
         {QStringLiteral("core/commands"), rooms("base text values net store transfer session")},
         {QStringLiteral("core/keychain"), rooms("base profiles")},
         {QStringLiteral("core/models"),

@@ -24,6 +24,8 @@ Glyph eventGlyph(const TimelineEvent &event, Severity severity)
     using enum TimelineEvent::Kind;
     switch (event.kind) {
     case LeaderChanged:
+    case AppLeaderElected:
+    case AppLeaderChanged:
         return Glyph::Star;
     case Election:
         return Glyph::Flag;
@@ -69,6 +71,9 @@ Glyph eventGlyph(const TimelineEvent &event, Severity severity)
     case Panic:
     case CheckFailed:
     case ChangesMissed:
+    case AppLeaderLost:
+    case ServiceEmptied:
+    case AppEventsOmitted:
         break;
     }
     return severity == Severity::Critical  ? Glyph::Error

@@ -44,7 +44,8 @@ bool isChangeOfKeys(const TimelineEvent &event)
 {
     using enum TimelineEvent::Kind;
     return event.kind == Burst || event.kind == LargeDeletion || event.kind == LeasesEnded ||
-           event.kind == OwnWrites || event.kind == NamespaceDeleted;
+           event.kind == OwnWrites || event.kind == NamespaceDeleted || event.kind == AppLeaderLost ||
+           event.kind == ServiceEmptied;
 }
 
 } // namespace

@@ -26,7 +26,7 @@ private slots:
     void everyKindHasItsOwnTitle()
     {
         QSet<QString> titles;
-        for (int kind = 0; kind <= int(Kind::Panic); ++kind) {
+        for (int kind = 0; kind <= int(Kind::AppEventsOmitted); ++kind) {
             const QString title = EventText::of({.kind = Kind(kind)}).title;
             QVERIFY2(!title.isEmpty() && !title.contains(u"%1") && !titles.contains(title),
                      qPrintable(title));

@@ -262,9 +262,9 @@ private slots:
         write(path, whole.chopped(1));
         QVERIFY(record().contains(u"could not be read"));
         QCOMPARE(bytesOf(path + u".damaged"_s), whole.chopped(1));
-        write(path, "etcdscope timeline 5\n");
+        write(path, "etcdscope timeline 6\n");
         QVERIFY(record().contains(u"newer version"));
-        QCOMPARE(bytesOf(path + u".newer"_s), "etcdscope timeline 5\n");
+        QCOMPARE(bytesOf(path + u".newer"_s), "etcdscope timeline 6\n");
         QVERIFY(SavedTimeline::fromBytes(bytesOf(path)));
 
         saveProfile(false, false);

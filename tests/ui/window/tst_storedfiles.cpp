@@ -363,8 +363,8 @@ private slots:
         QVERIFY(saved->cluster.leaderId == member.id && member.isNearQuota && member.raftIndex == 950);
         QVERIFY(saved->witness.change.key == "/shop/a" && saved->witness.change.modRevision == 899);
         QCOMPARE(saved->marks.at(1).revision, 900);
-        QCOMPARE(saved->toBytes(), QByteArray(bytes).replace("timeline 1\n", "timeline 4\n"));
-        for (const char *const head : {"timeline 2\n", "timeline 3\n"}) {
+        QCOMPARE(saved->toBytes(), QByteArray(bytes).replace("timeline 1\n", "timeline 5\n"));
+        for (const char *const head : {"timeline 2\n", "timeline 3\n", "timeline 4\n"}) {
             const auto later = SavedTimeline::fromBytes(QByteArray(bytes).replace("timeline 1\n", head));
             QVERIFY(later && later->toBytes() == saved->toBytes());
         }

@@ -153,7 +153,11 @@ TimelineEvent ReportFacts::shown(TimelineEvent event) const
 {
     event.isFolder = event.isFolder || !keyLevel.allows(event.key);
     event.key = keyLevel.cut(event.key);
-    if (event.kind == TimelineEvent::Kind::Panic)
+    using enum TimelineEvent::Kind;
+    // The name of an app's leader is a value, and a report has none.
+    if (event.kind == AppLeaderElected || event.kind == AppLeaderChanged || event.kind == AppLeaderLost)
+        event.member = event.formerWords = QString();
+    if (event.kind == Panic)
         event.words = keyLevel.elidedMessage(event.words);
     for (QString *text : {&event.member, &event.words, &event.formerWords, &event.file})
         *text = withoutLogins(*text);

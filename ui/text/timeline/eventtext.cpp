@@ -137,6 +137,21 @@ public:
                     .sentence =
                         tr("More was written than the connection could carry. Bursts and deletions of "
                            "this time are missing from the timeline.")};
+        case AppLeaderElected:
+            return {tr("%1 leader elected").arg(m_words), joined({name(m_event.member), place()})};
+        case AppLeaderChanged:
+        case AppLeaderLost:
+            return appLeaderGone();
+        case ServiceEmptied:
+            return {.title = tr("%1 service lost its last instance").arg(m_words),
+                    .detail = place(),
+                    .sentence = tr("The instance's key was deleted or has expired."),
+                    .severity = Warning};
+        case AppEventsOmitted:
+            return {.title = tr("%1 more app event(s)", nullptr, plural()).arg(formatNumber(m_event.count)),
+                    .detail = place(),
+                    .sentence = tr("Leaders or services changed too often to list each change."),
+                    .severity = Warning};
         case LeasesEnded:
             return leasesEnded();
         case OwnWrites:
@@ -237,6 +252,20 @@ private:
                 .detail = former,
                 .sentence = tr("No reachable member had a leader. Without one, etcd accepts no writes."),
                 .severity = Critical};
+    }
+
+    [[nodiscard]] EventText appLeaderGone() const
+    {
+        const QString former = name(m_event.formerWords);
+        if (m_event.kind == TimelineEvent::Kind::AppLeaderLost) {
+            return {.title = tr("%1 leader lost").arg(m_words),
+                    .detail = joined({former.isEmpty() ? QString() : tr("it was %1").arg(former), place()}),
+                    .sentence = tr("The leader key was deleted or emptied, or has expired."),
+                    .severity = Warning};
+        }
+        const bool hasNames = !former.isEmpty() && !m_event.member.isEmpty();
+        return {tr("%1 leader changed").arg(m_words),
+                joined({hasNames ? tr("from %1 to %2").arg(former, m_member) : QString(), place()})};
     }
 
     [[nodiscard]] EventText alarmRaised() const

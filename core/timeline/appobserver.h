@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/apps/appdefinition.h"
+#include "core/base/call.h"
+#include "core/keys/watchedchanges.h"
+#include "core/timeline/timelineevent.h"
+
+#include <QHash>
+#include <QObject>
+
+#include <functional>
+#include <vector>
+
+namespace etcdscope {
+
+class Apps;
+class KeySpace;
+
+/// The part of a KeysObserver that finds the events of apps in the watch: a leader was elected, changed or
+/// lost, or a service lost its last instance. It reads only leader keys, to learn who leads at the start.
+class AppObserver final : public QObject
+{
+    Q_DISABLE_COPY_MOVE(AppObserver)
+
+public:
+    /// Within one period, further events are only counted, in one AppEventsOmitted.
+    static constexpr qint64 period = qint64(10) * 60'000; ///< in milliseconds
+    static constexpr int maxEventsOfKey = 20;
+    static constexpr int maxEventsOfApp = 100;
+
+    /// `publish` adds an event and sets its id, or updates the event with that id. `keys` is borrowed.
+    AppObserver(KeySpace &keys, std::function<void(TimelineEvent &)> publish);
+
+    /// Call this right after the index has taken `changes`. Times are milliseconds since 1970.
+    void take(const WatchedChanges &changes, qint64 now, bool isLate);
+    /// Publishes what take() has found. Call it later, when the feed's clock can date the changes.
+    void flush();
+    /// The store has another history.
+    void forget();
+    /// Whether leader keys are being read.
+    [[nodiscard]] bool isReading() const { return m_reading.isActive(); }
+
+private:
+    struct Leader
+    {
+        QByteArray name; ///< empty = nobody leads
+        qint64 revision = 0;
+    };
+    struct Found
+    {
+        TimelineEvent event;
+        qint64 arrived = 0;
+        bool isLate = false;
+    };
+    struct Place
+    {
+        const AppInstallation *app = nullptr; ///< valid until the apps change
+        const AppObjectType *type = nullptr;
+        QByteArray subject = {}; ///< the leader key, or the folder of the service
+    };
+
+    void followApps();
+    void readLeaders();
+    [[nodiscard]] Place placeOf(QByteArrayView key, AppObjectType::Role role) const;
+    void takeLeader(const Place &place, const EntryBatch::Item &item, QByteArrayView value);
+    void takeService(const Place &place, const std::vector<const EntryBatch::Item *> &changes);
+    void note(const Place &place, qint64 revision, TimelineEvent event);
+
+    KeySpace &m_keys;
+    Apps &m_apps;
+    const std::function<void(TimelineEvent &)> m_publish;
+    QHash<QByteArray, AppInstallation> m_installations; // by root; also those that were emptied
+    QHash<QByteArray, Leader> m_leaders;                // by key; only those watched without a gap
+    Call<void> m_reading;
+    std::vector<Found> m_found;
+
+    QHash<QByteArray, int> m_eventsOfKey; // these three are of the present period
+    QHash<QString, int> m_eventsOfApp;
+    TimelineEvent m_omitted;
+    qint64 m_periodBegan = 0;
+};
+
+} // namespace etcdscope
