@@ -196,10 +196,12 @@ Call<void> SampleWriter::createKeys(const Client &client)
         client.lease == 0 ? 0 : client.sample.keys.size(), 1, this, [this, &client](size_t index) {
             const SampleClient::Key &sample = client.sample.keys[index];
             const QByteArray key = sample.isQueue ? etcdLockKey(sample.name, client.lease) : sample.name;
-            Transaction create;
-            create.conditions.push_back(Condition::absent(key));
-            create.success.emplace_back(
-                PutStep{.key = key, .value = sample.value, .lease = LeaseChoice::attach(client.lease)});
+            const LeaseChoice lease = LeaseChoice::attach(client.lease);
+            Transaction create{sample.conditions, {PutStep{key, sample.value, lease}}, {}};
+            if (sample.conditions.empty())
+                create.conditions.push_back(Condition::absent(key));
+            else
+                create.failure.emplace_back(PutStep{key, sample.otherValue, lease});
             // A full cluster refuses this, but the other clients still have to renew their leases.
             return link().keys().store().commit(create).transform(
                 [](const Result<TransactionResult> &created) {

@@ -52,6 +52,7 @@ TourStop keysStop(const QString &folder)
                              "password in /config/mail/smtp.ini.") +
                     u'\n' + Tour::tr("Ctrl+P finds a key. Ctrl+Shift+F replaces text in a folder.") + u'\n' +
                     Tour::tr("Under /registry, follow a Pod in shop to its owners.") + u'\n' +
+                    Tour::tr("Under /traefik, a router names a missing middleware.") + u'\n' +
                     Tour::tr("Type this into the search field, and press Enter:\n%1")
                         .arg(QLatin1String("  zone = north and weight >= 50")),
             .keys = std::move(keys),
@@ -77,18 +78,25 @@ TourStop watchStop()
 TourStop leasesStop()
 {
     const auto server = [](const QByteArray &name) {
+        const QByteArray leader = "/service/shop-db/leader";
+        const QByteArray member = R"({"conn_url":"postgres://)" + name +
+                                  R"(.shop.example:5432/postgres","state":"running","timeline":1,)";
         return SampleClient{
             30,
-            {{"/service/shop-db/members/" + name,
-              R"({"conn_url":"postgres://)" + name + R"(.shop.example:5432/postgres","state":"running"})"},
-             {"/service/shop-db/leader", name}}};
+            {{leader, name},
+             {.name = "/service/shop-db/members/" + name,
+              .value = member + R"("role":"primary","xlog_location":50331648})",
+              .conditions = {{.key = leader, .target = Condition::Target::Value, .value = name}},
+              .otherValue =
+                  member + R"("role":"replica","replication_state":"streaming","xlog_location":50329600})"}}};
     };
     return {.workspace = "leases",
             .title = Tour::tr("Leases"),
             .hint = Tour::tr("Revoke the lease of /service/shop-db/leader. Within\n"
                              "seconds, the other database server takes over."),
             .keys = {{"/service/shop-db/config", R"({"ttl":30,"loop_wait":5,"retry_timeout":10})"},
-                     {"/service/shop-db/initialize", "7342118906512384021"}},
+                     {"/service/shop-db/initialize", "7342118906512384021"},
+                     {"/service/shop-db/status", R"({"optime":50331648})"}},
             .clients = {server("db-1"), server("db-2")}};
 }
 
@@ -224,11 +232,14 @@ TourStop logStop()
 
 QString moreToSeeText()
 {
-    return Tour::tr(
-        "More sample data from the tea shop Kettle & Fox:\n  /config     many formats, a certificate and a "
-        "JWT\n  /binary     an image and other binary values\n  /services   select a folder to see it as a "
-        "table\n  /metrics    a folder with 5,000 keys\n  /registry   a Kubernetes cluster, with encrypted "
-        "Secrets\n  /odd        unusual names\n");
+    return Tour::tr("More sample data from the tea shop Kettle & Fox:\n  /config     many formats, a "
+                    "certificate and a "
+                    "JWT\n  /binary     an image and other binary values\n  /services   select a folder to "
+                    "see it as a "
+                    "table\n  /metrics    a folder with 5,000 keys\n  /registry   a Kubernetes cluster, with "
+                    "encrypted "
+                    "Secrets\n  /odd        unusual names\n") +
+           Tour::tr("  /traefik    the routers and services of Traefik\n  /service    a Patroni cluster\n");
 }
 
 } // namespace

@@ -3,6 +3,7 @@
 
 #include "core/playground/sampledata.h"
 #include "core/store/accounts.h"
+#include "core/store/condition.h"
 
 #include <QByteArray>
 #include <QByteArrayList>
@@ -25,6 +26,9 @@ struct SampleClient
         QByteArray name;
         QByteArray value = {};
         bool isQueue = false; ///< `name` is that of a lock or an election, see etcdLockKey()
+        /// With these, the key is written at every turn: `value` if they hold, else `otherValue`.
+        std::vector<Condition> conditions = {};
+        QByteArray otherValue = {};
     };
 
     int leaseSeconds = 0;

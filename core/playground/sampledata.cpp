@@ -69,6 +69,31 @@ QByteArray yearInTea()
     return text + "]}";
 }
 
+/// The router "admin" names a middleware that does not exist, for the tour to point at.
+void addTraefik(std::vector<SampleKey> &keys)
+{
+    static constexpr std::array<std::array<const char *, 2>, 16> settings{{
+        {"middlewares/limit/rateLimit/average", "100"},
+        {"middlewares/retry/retry/attempts", "3"},
+        {"routers/admin/middlewares/0", "staff-only"},
+        {"routers/admin/rule", "Host(`admin.shop.example`)"},
+        {"routers/admin/service", "storefront"},
+        {"routers/checkout/entryPoints/0", "websecure"},
+        {"routers/checkout/middlewares/0", "limit"},
+        {"routers/checkout/rule", "Host(`shop.example`) && PathPrefix(`/checkout`)"},
+        {"routers/checkout/service", "checkout"},
+        {"routers/shop/entryPoints/0", "websecure"},
+        {"routers/shop/middlewares/0", "retry"},
+        {"routers/shop/rule", "Host(`shop.example`)"},
+        {"routers/shop/service", "storefront"},
+        {"services/checkout/loadBalancer/servers/0/url", "http://10.4.1.11:8080"},
+        {"services/storefront/loadBalancer/servers/0/url", "http://10.4.9.11:8080"},
+        {"services/storefront/loadBalancer/servers/1/url", "http://10.4.9.12:8080"},
+    }};
+    for (const auto &[name, value] : settings)
+        keys.push_back({QByteArray("/traefik/http/") + name, value});
+}
+
 void addBinaries(std::vector<SampleKey> &keys)
 {
     QByteArray all(256, Qt::Uninitialized);
@@ -108,6 +133,7 @@ std::vector<SampleKey> sampleData()
     std::ranges::move(sampleServices(0), std::back_inserter(keys));
     std::ranges::move(oddKeys(), std::back_inserter(keys));
     addSessions(keys);
+    addTraefik(keys);
     addBinaries(keys);
     keys.push_back({"/reports/year-in-tea.json", yearInTea()});
     for (int series = 0; series < seriesCount; ++series)

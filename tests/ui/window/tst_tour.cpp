@@ -206,6 +206,11 @@ private slots:
         QCOMPARE(leader.value, "db-1");
         QVERIFY(answerOf(link().leases()->revoke(leader.lease.idIfKnown())).ok());
         QTRY_COMPARE_WITH_TIMEOUT(read(key).value, "db-2", patience);
+        QTRY_VERIFY_WITH_TIMEOUT(read("/service/shop-db/members/db-2").value.contains("primary"), patience);
+        QTRY_VERIFY_WITH_TIMEOUT(read("/service/shop-db/members/db-1").value.contains("replica"), patience);
+        const Timeline &timeline = m_view->observers().recorder()->timeline();
+        QTRY_VERIFY_WITH_TIMEOUT(std::ranges::count(timeline.events(), u"db-2"_s, &TimelineEvent::member) > 0,
+                                 patience);
     }
 
     void troubleIsOfferedInThisTabAlone()
