@@ -6,6 +6,9 @@
 #include "core/edit/guard/writevalidation.h"
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
+#include "core/transfer/survey.h"
+
+#include <set>
 
 namespace etcdscope {
 
@@ -40,8 +43,13 @@ void CopyValidation::add(KeySpace &destination, const std::vector<KeyPair> &pair
     std::map<Group, CopiedBatch> batches;
     for (const KeyPair &pair : pairs) {
         const QByteArray &value = pair.source.value;
-        if (pair.standing == Same || pair.standing == Unfit || pair.source.kind != Entry::Kind::Value ||
-            isVerbatim(m_origin, pair.there.has_value()) || (pair.there && pair.there->value == value))
+        if (pair.standing == Same || pair.standing == Unfit)
+            continue;
+        m_reports.try_emplace({pair.standing, pair.sort});
+        m_firstKey = m_firstKey.isEmpty() ? pair.name : std::min(m_firstKey, pair.name);
+        m_lastKey = std::max(m_lastKey, pair.name);
+        if (pair.source.kind != Entry::Kind::Value || isVerbatim(m_origin, pair.there.has_value()) ||
+            (pair.there && pair.there->value == value))
             continue;
         CopiedBatch &batch = batches[{pair.standing, pair.sort}];
         if (m_withSiblings++ < maxWithSiblings)
@@ -53,19 +61,62 @@ void CopyValidation::add(KeySpace &destination, const std::vector<KeyPair> &pair
     const FormatRules &rules = destination.preferences().rules();
     for (auto &[group, batch] : batches) {
         if (!batch.withSiblings.empty())
-            collect(group, validateWrites(destination, std::move(batch.withSiblings)));
+            collect(m_reports[group], validateWrites(destination, std::move(batch.withSiblings)));
         if (!batch.alone.empty())
-            collect(group, onWorker<ProblemReport>(this, [values = std::move(batch.alone), rules] {
+            collect(m_reports[group], onWorker<ProblemReport>(this, [values = std::move(batch.alone), rules] {
                         return validateAlone(values, rules);
                     }));
     }
 }
 
-void CopyValidation::collect(Group group, Call<ProblemReport> validating)
+CopyValidation::Outcome CopyValidation::outcomeOf(const CopyChoices &choices) const
+{
+    Outcome outcome;
+    for (const auto &[group, report] : m_reports) {
+        if (!choices.takes(group.first, group.second))
+            continue;
+        outcome.first.push_back(group);
+        outcome.second |=
+            group.second != KeyPair::Sort::Plain && choices.expiring == CopyChoices::Expiring::SameTime;
+    }
+    return outcome;
+}
+
+void CopyValidation::checkApps(KeySpace &destination, const QList<SharedPair> &rows, bool hasAllRows)
+{
+    const KeyRange bounds = KeyRange::span(m_firstKey, successorOf(m_lastKey));
+    if (!hasAllRows)
+        return collect(
+            m_unchecked,
+            validateWrites(destination, {}, AppCheck{bounds, {}, AppCheck::maxCount + 1}.run(destination)));
+    std::set<Outcome> seen{{}};
+    for (int i = 0; i < 3 * 3 * 2 && AppChecker::in(destination); ++i) {
+        const CopyChoices choices{CopyChoices::Existing(i % 3), CopyChoices::Expiring(i / 3 % 3), i >= 9};
+        if (!seen.insert(outcomeOf(choices)).second)
+            continue;
+        const auto changes = std::make_shared<StagedChanges>();
+        const auto make = [changes, rows, choices, origin = m_origin] {
+            *changes = changesOfCopy(rows, choices, origin);
+            return AppCheck::of(*changes).changes();
+        };
+        ++m_pending;
+        // The values are validated again, because the reports no longer have each key's problems.
+        letFinish(AppCheck{bounds, make}.run(destination), this,
+                  [this, &destination, choices, changes](const Result<AppProblems> &apps) {
+                      if (!apps->empty())
+                          collect(m_appReports[outcomeOf(choices)],
+                                  validateChanges(destination, *changes, answered<AppProblems>(apps)));
+                      --m_pending;
+                      proceed();
+                  });
+    }
+}
+
+void CopyValidation::collect(ProblemReport &into, Call<ProblemReport> validating)
 {
     ++m_pending;
-    letFinish(std::move(validating), this, [this, group](const Result<ProblemReport> &report) {
-        m_reports[group].add(*report);
+    letFinish(std::move(validating), this, [this, &into](const Result<ProblemReport> &report) {
+        into.add(*report);
         --m_pending;
         proceed();
     });
@@ -86,7 +137,9 @@ void CopyValidation::proceed()
 
 ProblemReport CopyValidation::report(const CopyChoices &choices) const
 {
-    ProblemReport all;
+    if (const auto withApps = m_appReports.find(outcomeOf(choices)); withApps != m_appReports.end())
+        return withApps->second;
+    ProblemReport all = m_unchecked;
     for (const auto &[group, report] : m_reports) {
         if (choices.takes(group.first, group.second))
             all.add(report);

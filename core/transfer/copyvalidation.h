@@ -44,6 +44,9 @@ public:
 
     /// Starts to validate one part. If `destination` ends meanwhile, the part may stay pending.
     void add(KeySpace &destination, const std::vector<KeyPair> &pairs);
+    /// Starts to judge all parts together by the definitions of apps, for each outcome that CopyChoices can
+    /// have. `rows` are the pairs that differ. Unless they are all, the result is "not checked".
+    void checkApps(KeySpace &destination, const QList<std::shared_ptr<const KeyPair>> &rows, bool hasAllRows);
     /// Calls `next` as soon as at most `maxPending` batches are being validated, which may be at once. It
     /// replaces an earlier `next`, and may destroy this object.
     void whenPending(int maxPending, std::function<void()> next);
@@ -53,11 +56,18 @@ public:
 private:
     using Group = std::pair<KeyPair::Standing, KeyPair::Sort>; // CopyChoices take all of a group or none
 
-    void collect(Group group, Call<ProblemReport> validating);
+    using Outcome = std::pair<std::vector<Group>, bool>; // the groups that are taken, and whether they expire
+
+    [[nodiscard]] Outcome outcomeOf(const CopyChoices &choices) const;
+    void collect(ProblemReport &into, Call<ProblemReport> validating);
     void proceed();
 
     const ValueOrigin m_origin;
     std::map<Group, ProblemReport> m_reports;
+    std::map<Outcome, ProblemReport> m_appReports; // these replace m_reports
+    ProblemReport m_unchecked;
+    QByteArray m_firstKey;
+    QByteArray m_lastKey;
     qsizetype m_withSiblings = 0;
     int m_pending = 0;
     int m_maxPending = 0;

@@ -209,7 +209,11 @@ void Survey::follow(std::unique_ptr<Pairing> pairing)
 {
     m_pairing = std::move(pairing);
     connect(m_pairing.get(), &Pairing::paired, this, &Survey::take);
-    connect(m_pairing.get(), &Pairing::ended, this, [this] { afterValidation(0, [this] { endPass(); }); });
+    connect(m_pairing.get(), &Pairing::ended, this, [this] {
+        if (m_validation && m_to)
+            m_validation->checkApps(*m_to, m_rows, m_hasAllRows);
+        afterValidation(0, [this] { endPass(); });
+    });
     connect(m_pairing.get(), &Pairing::failed, this, &Survey::end);
     m_pairing->next();
 }

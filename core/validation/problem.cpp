@@ -140,10 +140,11 @@ void ProblemReport::add(const ProblemReport &other)
 
 void ProblemReport::addRow(const Row &row)
 {
-    const auto isProblem = [](const Row &one) { return one.problem.interrupts(); };
-    const qsizetype at = isProblem(row)
-                             ? std::ranges::partition_point(std::as_const(rows), isProblem) - rows.cbegin()
-                             : rows.size();
+    // A warning, such as that of a failover, goes before all other problems.
+    const auto rank = [](const Row &one) {
+        return one.problem.interrupts() ? int(one.problem.app.cause != AppFinding::Cause::Warning) : 2;
+    };
+    const qsizetype at = std::ranges::upper_bound(std::as_const(rows), rank(row), {}, rank) - rows.cbegin();
     if (at < maxRows)
         rows.insert(at, row);
     if (at >= maxRows || rows.size() > maxRows) {

@@ -86,7 +86,7 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, Stag
     connect(&target, &WriteTarget::changed, this, &ApplyBar::follow);
     connect(&keys.apply(), &StageApply::stateChanged, this, &ApplyBar::follow);
     connect(&problems, &StagedProblems::validated, this,
-            [this] { std::exchange(m_isWaiting, false) ? ask() : follow(); });
+            [this] { std::exchange(m_isWaiting, false) ? askOrApply() : follow(); });
     connect(&keys.stage(), &Stage::edited, this, [this] { m_isWaiting = false; });
     connect(m_stop, &QPushButton::clicked, this,
             [this] { std::exchange(m_isWaiting, false) ? follow() : m_keys.apply().stop(); });
@@ -168,6 +168,12 @@ void ApplyBar::showProgress()
 }
 
 void ApplyBar::ask()
+{
+    m_problems.recheckApps();
+    askOrApply();
+}
+
+void ApplyBar::askOrApply()
 {
     follow();
     const Stage::Counts counts = m_keys.stage().counts();

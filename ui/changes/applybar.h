@@ -39,6 +39,7 @@ protected:
 
 private:
     void follow();
+    void askOrApply();
     void listProblems(EffectSheet &sheet);
     void showProgress();
     void start(StageApply::Manner manner, bool isWarned);

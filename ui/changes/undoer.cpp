@@ -2,6 +2,7 @@
 #include "ui/changes/undoer.h"
 
 #include "core/base/background.h"
+#include "core/edit/guard/writevalidation.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/staging.h"
 #include "ui/text/errortext.h"
@@ -57,10 +58,21 @@ bool Undoer::isQuick(quint64 id) const
 
 void Undoer::undo(quint64 id)
 {
-    if (m_writing.isActive())
+    if (m_writing.isActive() || m_checking.isActive())
         return;
     if (!isQuick(id) || !objection(id).isEmpty())
         return stage(id);
+    const AppCheck apps = AppCheck::of(oppositeOf(m_keys.journal().find(id)->at(0)));
+    if (!apps.concerns(m_keys))
+        return writeUndo(id);
+    m_checking = validateWrites(m_keys, {}, apps.run(m_keys));
+    m_checking.then(this, [this, id](const Result<ProblemReport> &report) {
+        report->interrupts() || !isQuick(id) || !objection(id).isEmpty() ? stage(id) : writeUndo(id);
+    });
+}
+
+void Undoer::writeUndo(quint64 id)
+{
     KeyWriter &writer = m_keys.writer();
     const Write write = oppositeOf(m_keys.journal().find(id)->at(0));
     m_writing = writer.outcomeOf(writer.startUndo(write, id));

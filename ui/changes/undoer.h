@@ -4,6 +4,7 @@
 #include "core/base/call.h"
 #include "core/edit/journal.h"
 #include "core/edit/writeoutcome.h"
+#include "core/validation/problem.h"
 
 #include <QObject>
 
@@ -41,8 +42,11 @@ signals:
     void reviewRequested(const QString &text);
 
 private:
+    void writeUndo(quint64 id);
+
     KeySpace &m_keys;
     const WriteTarget &m_target;
+    Call<ProblemReport> m_checking; // an undo that harms an app is staged
     Call<WriteOutcome> m_writing;
 };
 

@@ -2,6 +2,7 @@
 #include "ui/leases/revokesheet.h"
 
 #include "core/base/chained.h"
+#include "core/edit/guard/writevalidation.h"
 #include "core/preferences/preferences.h"
 #include "core/session/link.h"
 #include "ui/leases/leasekeytable.h"
@@ -43,6 +44,7 @@ RevokeSheet::RevokeSheet(WriteTarget &target, Link &link, qint64 lease)
     m_facts->setText(tr("Loading attached keys…"));
     confirmButton().setText(tr("Revoke"));
     setButtonRole(confirmButton(), ButtonRole::Danger);
+    addProblemList(QStringLiteral("revoke"));
     add(m_facts);
     add(m_keys);
     add(m_owner);
@@ -84,8 +86,13 @@ void RevokeSheet::showKeys(const LeaseContents &contents)
         bytes += Journal::bytesFor(entry.key.size(), entry.value.size(), 0);
     m_undoNote->expect(bytes);
     m_confirmation->ask(std::max(count, 1), {});
-    if (count > 0)
-        confirmButton().setText(tr("Revoke and Delete %Ln Key(s)", nullptr, count));
+    std::vector<KeyRange> ranges;
+    std::ranges::transform(contents.keys, std::back_inserter(ranges), &KeyRange::single);
+    checkApps(m_link.keys(), AppCheck::ofRemoval(KeyRanges(std::move(ranges))), [this, count] {
+        if (count > 0)
+            confirmButton().setText(hasProblems() ? tr("Revoke Anyway")
+                                                  : tr("Revoke and Delete %Ln Key(s)", nullptr, count));
+    });
 
     const KnownLease *const lease = m_link.leaseBoard()->find(contents.id);
     if (lease && !lease->lockKey.isEmpty())

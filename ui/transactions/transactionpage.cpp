@@ -255,7 +255,7 @@ void TransactionPage::askToRun()
     const QString text = m_editor->text();
     if (RunSheet::isNeeded(m_target, transaction))
         return ask(transaction, text, std::nullopt);
-    if (putsOf(transaction).empty())
+    if (!needsValidation(m_keys, transaction))
         return run(transaction, text, m_keepFormer->isChecked());
     clearAnswer();
     m_validating = validateTransaction(m_keys, transaction);

@@ -88,7 +88,9 @@ Problems ValueEditor::shownProblems() const
     // A stored value that cannot be decoded or checked needs no row until it is edited: ValueNote explains
     // it.
     if (!m_newKey && m_saved.value_or(m_value) == m_value)
-        problems.removeIf([](const Problem &one) { return one.line == 0; });
+        problems.removeIf([](const Problem &one) {
+            return one.line == 0 && one.app.effect.isEmpty() && one.app.cause == AppFinding::Cause::None;
+        });
     return problems;
 }
 
@@ -97,7 +99,7 @@ void ValueEditor::showProblems()
     const Problems problems = shownProblems();
     const bool isOnScreen = m_isBlocked || showsCheckedText();
     m_problemList->setProblems(m_newKey ? m_newKey->key : m_chosen.key, problems,
-                               isOnScreen && !shownText()->isReadOnly());
+                               isOnScreen && !shownText()->isReadOnly(), m_problems->otherKeys());
     if (!m_problems->isCurrent() && !m_isBlocked && !problems.isEmpty())
         return; // the marks move with the text meanwhile
     std::vector<ProblemMark> marks;

@@ -37,9 +37,24 @@ void ValueProblems::setKeySpace(KeySpace &keys)
     m_keys = &keys;
 }
 
+void ValueProblems::setLease(qint64 lease)
+{
+    if (std::exchange(m_lease, lease) != lease && m_keys &&
+        AppCheck{KeyRange::single(m_source().encoding.key)}.concerns(*m_keys))
+        checkSoon();
+}
+
+void ValueProblems::recheckApps()
+{
+    m_hasAppChanged = true;
+    if (isCurrent())
+        checkSoon();
+}
+
 void ValueProblems::checkSoon()
 {
     m_judgesEmpty = false;
+    m_checkingApps.cancel();
     m_checking.cancel();
     m_pause.start();
 }
@@ -57,6 +72,7 @@ void ValueProblems::clear()
     m_siblingsFolder.reset();
     m_siblings = {};
     m_result = {};
+    m_otherKeys = {};
     m_checkedText.clear();
     m_judgesEmpty = false;
     check();
@@ -64,25 +80,34 @@ void ValueProblems::clear()
 
 bool ValueProblems::isCurrent() const
 {
-    return !m_pause.isActive() && !m_checking.isActive() && !m_reading.isActive();
+    return !m_pause.isActive() && !m_checking.isActive() && !m_reading.isActive() &&
+           !m_checkingApps.isActive();
 }
 
 void ValueProblems::check()
 {
     m_pause.stop();
     m_checking.cancel();
+    m_checkingApps.cancel();
     Validation input = m_source();
     if (!input.previous && input.value.isEmpty() && !m_judgesEmpty) {
         m_result = {};
+        m_otherKeys = {};
         return emit changed();
     }
     // An edit of plain text is only compared with its previous value.
     if (!input.previous || (m_result.syntax != TextSyntax::Plain && *input.previous != input.value))
         readSiblingsOf(input.encoding.key);
     input.siblings = m_siblings;
-    const auto take = [this, text = input.shownText.value_or(input.value)](const ValidationResult &result) {
-        m_result = result;
-        m_checkedText = text;
+    const auto take = [this, input](const ValidationResult &result) {
+        m_result.syntax = result.syntax;
+        if (m_keys && AppCheck{KeyRange::single(input.encoding.key)}.concerns(*m_keys)) {
+            checkApps(input, result); // the former rows stay meanwhile, so that the list does not flicker
+        } else {
+            m_result = result;
+            m_otherKeys = {};
+            m_checkedText = input.shownText.value_or(input.value);
+        }
         emit changed();
     };
     if (isQuickToValidate(input.value, input.encoding) &&
@@ -91,6 +116,42 @@ void ValueProblems::check()
     m_checking = onWorker(
         this, [input] { return validate(input); }, take);
     emit changed();
+}
+
+void ValueProblems::checkApps(const Validation &input, const ValidationResult &general)
+{
+    const QByteArray key = input.encoding.key;
+    const QByteArray shown = input.shownText.value_or(input.value);
+    // Formatted JSON means the same to an app as the stored bytes. The text inside a wrapper does not.
+    const bool hasPlaces = shown == input.value || (shown.startsWith('{') && input.value.startsWith('{'));
+    const SharedChange staged = m_keys->stage().find(key);
+    const bool isStaged = staged && staged->write.valueAfter() == input.value;
+    const Write write =
+        Write::create(key, hasPlaces ? shown : input.value,
+                      LeaseChoice::of(isStaged ? entryOf(staged->write).lease.stored() : m_lease));
+    m_hasAppChanged = false;
+    m_checkingApps =
+        AppCheck::of({sharedChange({write})}, isStaged ? m_keys->stage().changes() : StagedChanges())
+            .run(*m_keys);
+    m_checkingApps.then(this, [=, this, isEdited = input.previous != input.value](Result<AppProblems> apps) {
+        m_otherKeys = {};
+        for (auto &[other, problems] : *apps) {
+            for (qsizetype i = 0; other == key && !hasPlaces && i < problems.size(); ++i) {
+                problems[i].line = 0;
+                problems[i].fix.reset();
+            }
+            if (other != key && isEdited && !isStaged)
+                m_otherKeys.add(other, problems);
+        }
+        m_result.problems = takeProblems(*apps, key, general.problems);
+        if (!isEdited)
+            m_result.problems.removeIf(
+                [](const Problem &one) { return one.app.cause == AppFinding::Cause::Warning; });
+        m_checkedText = shown;
+        emit changed();
+        if (m_hasAppChanged)
+            recheckApps();
+    });
 }
 
 void ValueProblems::readSiblingsOf(const QByteArray &key)

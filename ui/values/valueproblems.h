@@ -23,6 +23,10 @@ public:
 
     /// Lets an edit be compared with other keys of its folder, which are read once.
     void setKeySpace(KeySpace &keys);
+    /// The lease that the key has after the write, which an app may require.
+    void setLease(qint64 lease);
+    /// Validates again, because other keys of the app have changed. It does not delay a check under way.
+    void recheckApps();
 
     /// Validates after a short pause.
     void checkSoon();
@@ -35,6 +39,8 @@ public:
     /// Whether result() is that of the editor's present state, with the siblings.
     [[nodiscard]] bool isCurrent() const;
     [[nodiscard]] const ValidationResult &result() const { return m_result; }
+    /// The problems that the edit would cause in other keys of its app.
+    [[nodiscard]] const ProblemReport &otherKeys() const { return m_otherKeys; }
     /// The text that the places in result() refer to.
     [[nodiscard]] const QByteArray &checkedText() const { return m_checkedText; }
     [[nodiscard]] const Siblings &siblings() const { return m_siblings; }
@@ -44,18 +50,23 @@ signals:
 
 private:
     void check();
+    void checkApps(const Validation &input, const ValidationResult &general);
     void readSiblingsOf(const QByteArray &key);
 
     const std::function<Validation()> m_source;
     QPointer<KeySpace> m_keys;
     QTimer m_pause;
     ValidationResult m_result;
+    ProblemReport m_otherKeys;
     QByteArray m_checkedText;
+    qint64 m_lease = 0;
+    bool m_hasAppChanged = false; // since m_checkingApps began
     bool m_judgesEmpty = false;
     std::optional<QByteArray> m_siblingsFolder;
     Siblings m_siblings;
     Call<Siblings> m_reading;
     Call<void> m_checking;
+    Call<AppProblems> m_checkingApps;
 };
 
 } // namespace etcdscope

@@ -51,17 +51,30 @@ ProblemList::ProblemList(const QString &name, QWidget *parent)
     hide();
 }
 
-void ProblemList::setProblems(const QByteArray &key, const Problems &problems, bool offersFixes)
+void ProblemList::setProblems(const QByteArray &key, const Problems &problems, bool offersFixes,
+                              const ProblemReport &others)
 {
+    m_key = key;
     ProblemReport report{.problemKeys = std::ranges::any_of(problems, &Problem::interrupts) ? 1 : 0};
     for (const Problem &problem : problems)
         report.rows.append({key, problem});
+    for (ProblemReport::Row row : others.rows) {
+        row.problem.line = 0; // of another value
+        row.problem.fix.reset();
+        report.rows += row;
+    }
     present(report, offersFixes ? Mode::Editor : Mode::ReadOnlyEditor);
 }
 
 void ProblemList::setReport(const ProblemReport &report, bool namesKeys)
 {
     present(report, namesKeys ? Mode::ManyKeys : Mode::OneKey);
+}
+
+void ProblemList::setStoredProblems(const ProblemReport &report, const QByteArray &folder, bool offersFixes)
+{
+    m_folder = folder;
+    present(report, offersFixes ? Mode::Stored : Mode::ReadOnlyStored);
 }
 
 void ProblemList::offerIgnoring(Preferences &preferences, char separator)
@@ -73,7 +86,9 @@ void ProblemList::offerIgnoring(Preferences &preferences, char separator)
 QString ProblemList::rowText(const ProblemReport::Row &row) const
 {
     const QString sentence = ProblemText::sentence(row.problem);
-    return m_mode == Mode::ManyKeys ? tr("%1: %2").arg(printable(row.key.right(120)), sentence) : sentence;
+    const bool namesKey = m_mode == Mode::ManyKeys || (m_mode != Mode::OneKey && row.key != m_key);
+    return namesKey ? tr("%1: %2").arg(printable(row.key.mid(m_folder.size()).right(120)), sentence)
+                    : sentence;
 }
 
 QString ProblemList::text() const
@@ -137,22 +152,28 @@ QWidget *ProblemList::makeRow(qsizetype index)
 
     // The row outlives a report with the same words, so its buttons look the problem up when they are
     // clicked.
-    const auto addLink = [&](const char *name, const QString &label, auto signal) {
+    const auto addLink = [&](const char *name, const QString &label, auto act) {
         auto *const link = new QPushButton(label, row);
         link->setObjectName(m_name + QLatin1String(name));
         link->setAccessibleDescription(sentence->text());
         setButtonRole(*link, ButtonRole::Link);
-        connect(link, &QPushButton::clicked, this, [this, index, signal] {
+        connect(link, &QPushButton::clicked, this, [this, index, act] {
             if (index < m_report.rows.size())
-                (this->*signal)(Problem(m_report.rows.at(index).problem));
+                act(ProblemReport::Row(m_report.rows.at(index)));
         });
         layout->addWidget(link);
     };
     if (problem.fix && m_mode == Mode::Editor)
-        addLink("ProblemFix", ProblemText::fix(problem), &ProblemList::fixRequested);
-    const QString place = ProblemText::place(problem);
+        addLink("ProblemFix", ProblemText::fix(problem),
+                [this](const auto &one) { emit fixRequested(one.problem); });
+    if (problem.fix && m_mode == Mode::Stored)
+        addLink("ProblemStage", tr("Stage Fix"),
+                [this](const auto &one) { emit stageRequested(one.key, *one.problem.fix); });
+    if (m_mode >= Mode::Stored)
+        addLink("ProblemOpen", tr("Open Key"), [this](const auto &one) { emit keyRequested(one.key); });
+    const QString place = m_mode >= Mode::Stored ? QString() : ProblemText::place(problem);
     if (!place.isEmpty() && m_mode <= Mode::ReadOnlyEditor)
-        addLink("ProblemPlace", place, &ProblemList::activated);
+        addLink("ProblemPlace", place, [this](const auto &one) { emit activated(one.problem); });
     else if (!place.isEmpty())
         layout->addWidget(plainLabel(place, row));
 

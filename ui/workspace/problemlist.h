@@ -24,10 +24,14 @@ public:
     /// "ProblemPlace" and "ProblemMenu".
     ProblemList(const QString &name, QWidget *parent);
 
-    /// For an editor: each row has its fix, and leads to its line.
-    void setProblems(const QByteArray &key, const Problems &problems, bool offersFixes);
+    /// For an editor: each row has its fix, and leads to its line. `others` are named by their keys.
+    void setProblems(const QByteArray &key, const Problems &problems, bool offersFixes,
+                     const ProblemReport &others = {});
     /// For a preview. `namesKeys` adds the totals, and the key of each row.
     void setReport(const ProblemReport &report, bool namesKeys = true);
+    /// For stored keys, which are named without `folder`. Each row has "ProblemOpen", and may have
+    /// "ProblemStage".
+    void setStoredProblems(const ProblemReport &report, const QByteArray &folder, bool offersFixes);
     /// Gives each row a menu that turns its check off. The owner validates again at Preferences::changed().
     void offerIgnoring(Preferences &preferences, char separator);
 
@@ -39,13 +43,15 @@ public:
 signals:
     void activated(const etcdscope::Problem &problem);
     void fixRequested(const etcdscope::Problem &problem);
+    void keyRequested(const QByteArray &key);
+    void stageRequested(const QByteArray &key, const etcdscope::ProblemFix &fix);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    enum class Mode { Editor, ReadOnlyEditor, OneKey, ManyKeys };
+    enum class Mode { Editor, ReadOnlyEditor, OneKey, ManyKeys, Stored, ReadOnlyStored };
 
     void present(const ProblemReport &report, Mode mode);
     [[nodiscard]] QString rowText(const ProblemReport::Row &row) const;
@@ -54,7 +60,9 @@ private:
 
     const QString m_name;
     ProblemReport m_report;
+    QByteArray m_key; // in the editor
     Mode m_mode = Mode::Editor;
+    QByteArray m_folder;
     QString m_shown; // rows are only made anew if this changes
     QPointer<Preferences> m_preferences;
     char m_separator = '/';

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/sheet.h"
 
+#include "core/base/chained.h"
+#include "core/edit/guard/writevalidation.h"
 #include "ui/widgets/accessibility.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/flatstyle.h"
@@ -129,6 +131,25 @@ void Sheet::showProblems(const ProblemReport &report, bool namesKeys)
         m_back->setFocus();
 }
 
+void Sheet::checkApps(KeySpace &keys, const AppCheck &change, const std::function<void()> &relabel)
+{
+    const auto show = [this, relabel,
+                       first = change.bounds.hull().begin](const Result<ProblemReport> &report) {
+        showProblems(*report,
+                     std::ranges::any_of(report->rows, [&](const auto &row) { return row.key != first; }));
+        relabel();
+        check();
+    };
+    m_appCheck = change.concerns(keys) ? std::make_unique<QObject>() : nullptr;
+    if (m_appCheck)
+        letFinish(validateWrites(keys, {}, change.run(keys)), m_appCheck.get(),
+                  [this, show](const Result<ProblemReport> &report) {
+                      m_appCheck.release()->deleteLater();
+                      show(report);
+                  });
+    show(ProblemReport());
+}
+
 bool Sheet::hasProblems() const
 {
     return m_problems && m_problems->interrupts();
@@ -147,6 +168,8 @@ void Sheet::check()
     QString why = m_writes ? m_target.refusal() : QString();
     if (why.isEmpty())
         why = objection();
+    if (why.isEmpty() && m_appCheck)
+        why = tr("The keys are still being checked.");
     if (why.isEmpty() && m_confirmation && !m_confirmation->isSatisfied())
         why = m_confirmation->question();
     m_confirm->setEnabled(why.isEmpty());

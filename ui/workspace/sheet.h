@@ -4,6 +4,9 @@
 #include <QString>
 #include <QWidget>
 
+#include <functional>
+#include <memory>
+
 class QLabel;
 class QPushButton;
 
@@ -12,8 +15,10 @@ namespace etcdscope {
 class Card;
 class ConfirmationField;
 class FormLayout;
+class KeySpace;
 class MessageBar;
 class ProblemList;
+struct AppCheck;
 struct ProblemReport;
 class WriteTarget;
 
@@ -76,6 +81,9 @@ protected:
     /// button. The subclass labels the button, as in "Save Anyway".
     void showProblems(const ProblemReport &report, bool namesKeys = true);
     [[nodiscard]] bool hasProblems() const;
+    /// Lists what the change would do to apps, which may be nothing. The sheet cannot be confirmed until that
+    /// is known. `relabel` is called whenever hasProblems() may have changed.
+    void checkApps(KeySpace &keys, const AppCheck &change, const std::function<void()> &relabel);
 
     [[nodiscard]] WriteTarget &target() const { return m_target; }
     [[nodiscard]] QLabel &title() const { return *m_title; }
@@ -114,6 +122,7 @@ private:
     QPushButton *m_confirm;
     ConfirmationField *m_confirmation = nullptr;
     ProblemList *m_problems = nullptr;
+    std::unique_ptr<QObject> m_appCheck; // the context of the check that is under way
 };
 
 } // namespace etcdscope

@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/stagedproblems.h"
 
-#include "core/base/chained.h"
-#include "core/base/onworker.h"
 #include "core/edit/guard/writevalidation.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/stageapply.h"
-#include "core/edit/stage/staging.h"
 #include "core/preferences/preferences.h"
 #include "ui/workspace/problemlist.h"
 
@@ -69,6 +66,12 @@ void StagedProblems::invalidate()
         m_list->setReport({});
 }
 
+void StagedProblems::recheckApps()
+{
+    if (AppCheck::of(m_keys.stage().changes()).concerns(m_keys))
+        invalidate();
+}
+
 void StagedProblems::validate()
 {
     if (!m_report && !m_validating.isActive())
@@ -79,11 +82,7 @@ void StagedProblems::start()
 {
     const StagedChanges changes = m_keys.stage().changes();
     m_stageSize = changes.size();
-    m_validating = chained<ProblemReport>(
-        onWorker<std::vector<Write>>(
-            this, [changes, prefix = m_prefix] { return writesToValidate(changes, prefix); }),
-        this,
-        [this](Result<std::vector<Write>> writes) { return validateWrites(m_keys, std::move(*writes)); });
+    m_validating = validateChanges(m_keys, changes, AppCheck::of(changes).run(m_keys), m_prefix);
     m_validating.then(this, [this](const Result<ProblemReport> &report) {
         m_report = *report;
         m_list->setReport(*report);

@@ -25,12 +25,14 @@ public:
     /// Borrows `keys`. `name` is that of its ProblemList.
     StagedProblems(KeySpace &keys, const QString &name, QWidget *parent);
 
-    /// Limits the list to the keys with this prefix.
+    /// Limits the list to the keys with this prefix. Apps still judge the whole stage.
     void setPrefix(const QByteArray &prefix);
     /// Empty until the present stage is validated.
     [[nodiscard]] const std::optional<ProblemReport> &report() const { return m_report; }
     /// If there is no report(), makes one even while the list is hidden. validated() follows.
     void validate();
+    /// Drops a report() that depends on other keys of an app, since those may have changed.
+    void recheckApps();
 
 signals:
     void validated();

@@ -48,6 +48,8 @@ public:
     /// seconds for the app's keys; what is unread by then is "not checked". The call never fails, and is not
     /// answered after the key space has ended.
     [[nodiscard]] virtual Call<AppProblems> check(AppChanges changes) = 0;
+    /// False if it is clear without a request that no app has any of these keys yet.
+    [[nodiscard]] virtual bool mayOwn(const KeyRanges &keys) const = 0;
 };
 
 } // namespace etcdscope

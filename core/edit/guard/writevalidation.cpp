@@ -4,6 +4,7 @@
 #include "core/base/chained.h"
 #include "core/base/onworker.h"
 #include "core/edit/keyspace.h"
+#include "core/edit/stage/staging.h"
 #include "core/preferences/preferences.h"
 #include "core/store/readsteps.h"
 
@@ -87,7 +88,82 @@ Call<Siblings> readSiblings(KeySpace &keys, const QByteArray &key)
         });
 }
 
-Call<ProblemReport> validateWrites(KeySpace &keys, std::vector<Write> writes)
+Entry entryOf(const Write &write)
+{
+    const bool losesLease = write.timeToLive.kind == TimeToLive::Kind::None && write.lease.id == 0;
+    return {.key = write.key,
+            .value = write.valueAfter().value_or(QByteArray()),
+            .lease = write.timeToLive.kind == TimeToLive::Kind::Seconds ? AppCheck::newLease
+                     : losesLease                                       ? 0
+                                                                        : write.leaseAfter()};
+}
+
+AppCheck AppCheck::of(const StagedChanges &changes, const StagedChanges &earlier)
+{
+    const auto collect = [changes, earlier] {
+        std::vector<Entry> written;
+        std::vector<KeyRange> removed;
+        for (const StagedChanges &list : {earlier, changes}) {
+            for (const SharedChange &change : list) {
+                if (change->write.wanted == Write::Wanted::Gone)
+                    removed.push_back(KeyRange::single(change->write.key));
+                else if (!change->write.isDirectory())
+                    written.push_back(entryOf(change->write));
+            }
+        }
+        return AppChanges{.removed = KeyRanges(std::move(removed)), .written = std::move(written)};
+    };
+    return {changes.isEmpty()
+                ? KeyRanges()
+                : KeyRange::span(changes.first()->write.key, successorOf(changes.last()->write.key)),
+            collect, changes.size() + earlier.size()};
+}
+
+AppCheck AppCheck::ofRemoval(const KeyRanges &keys)
+{
+    return {keys, [keys] { return AppChanges{.removed = keys}; }};
+}
+
+bool AppCheck::concerns(const KeySpace &keys) const
+{
+    const AppChecker *const checker = AppChecker::in(keys);
+    return checker && checker->mayOwn(bounds);
+}
+
+Call<AppProblems> AppCheck::run(KeySpace &keys) const
+{
+    AppChecker *const checker = AppChecker::in(keys);
+    if (checker && count <= maxCount && !bounds.isEmpty())
+        return chained<AppProblems>(
+            onWorker<AppChanges>(checker, changes), checker,
+            [checker](Result<AppChanges> made) { return checker->check(std::move(*made)); });
+    AppProblems problems;
+    if (concerns(keys))
+        problems[bounds.front().begin] +=
+            {.kind = Problem::Kind::NotChecked, .app = {AppFinding::Cause::Unread}};
+    return answered<AppProblems>(problems);
+}
+
+Problems takeProblems(AppProblems &apps, const QByteArray &key, const Problems &general)
+{
+    const auto found = apps.extract(key);
+    return found ? withAppProblems(general, found.mapped()) : general;
+}
+
+Call<ProblemReport> validateChanges(KeySpace &keys, const StagedChanges &changes, Call<AppProblems> apps,
+                                    const QByteArray &prefix)
+{
+    return chained<ProblemReport>(
+        onWorker<std::vector<Write>>(&keys, [changes, prefix] { return writesToValidate(changes, prefix); }),
+        &keys,
+        [&keys, prefix,
+         checking = std::make_shared<Call<AppProblems>>(std::move(apps))](Result<std::vector<Write>> writes) {
+            return validateWrites(keys, std::move(*writes), std::move(*checking), prefix);
+        });
+}
+
+Call<ProblemReport> validateWrites(KeySpace &keys, std::vector<Write> writes, Call<AppProblems> apps,
+                                   const QByteArray &prefix)
 {
     const auto isChecked = [](const Write &write) {
         return write.wanted == Write::Wanted::Value && write.partner.isEmpty() &&
@@ -105,25 +181,36 @@ Call<ProblemReport> validateWrites(KeySpace &keys, std::vector<Write> writes)
         }
     }
     const auto all = std::make_shared<const std::vector<Write>>(std::move(writes));
+    const auto found = std::make_shared<AppProblems>();
+    const auto reading = std::make_shared<Call<std::vector<Entry>>>(readNeighbours(keys, names));
+    const auto awaitSiblings = [found, reading](Result<AppProblems> problems) {
+        *found = std::move(*problems);
+        return std::move(*reading);
+    };
     return chained<ProblemReport>(
-        readNeighbours(keys, names), &keys, [=, &keys](const Result<std::vector<Entry>> &read) {
+        chained<std::vector<Entry>>(std::move(apps), &keys, awaitSiblings), &keys,
+        [=, &keys](const Result<std::vector<Entry>> &read) {
             // The call's continuation holds the only reference, so the worker notices when the call has
             // ended.
             const auto wanted = std::make_shared<bool>();
             const auto work = [=, isWanted = std::weak_ptr(wanted), entries = *read,
                                rules = keys.preferences().rules()] {
                 const SiblingsByFolder siblings = siblingsOf(entries, rules, separator);
+                AppProblems ofApps = std::move(*found);
                 ProblemReport report;
                 for (const Write &write : *all) {
                     if (isWanted.expired())
                         break;
-                    if (isChecked(write))
-                        report.add(write.key, validate({write.value, rules.ruleOf(write.key).encoding,
-                                                        write.expected ? std::optional(write.expected->value)
-                                                                       : std::nullopt,
-                                                        siblings.value(folderOfKey(write.key, separator))})
-                                                  .problems);
+                    if (!isChecked(write))
+                        continue;
+                    const Validation input{write.value, rules.ruleOf(write.key).encoding,
+                                           write.expected ? std::optional(write.expected->value)
+                                                          : std::nullopt,
+                                           siblings.value(folderOfKey(write.key, separator))};
+                    report.add(write.key, takeProblems(ofApps, write.key, validate(input).problems));
                 }
+                for (const auto &[key, problems] : ofApps)
+                    report.add(key, key.startsWith(prefix) ? problems : Problems());
                 return report;
             };
             return onWorker<ProblemReport>(&keys, work).transform([wanted](Result<ProblemReport> report) {

@@ -2,7 +2,8 @@
 #pragma once
 
 #include "core/base/call.h"
-#include "core/edit/write.h"
+#include "core/edit/guard/appchecker.h"
+#include "core/edit/stage/stagedchange.h"
 #include "core/validation/validator.h"
 
 // Runs the validator for writes to a key space. The calls never fail, and are not answered after the key
@@ -16,8 +17,43 @@ class KeySpace;
 /// cannot be read within three seconds.
 [[nodiscard]] Call<Siblings> readSiblings(KeySpace &keys, const QByteArray &key);
 
+/// Changes that are judged together by the definitions of apps.
+struct AppCheck
+{
+    static constexpr qsizetype maxCount = 100'000;
+    /// Stands for the lease that a write with a TTL will be granted.
+    static constexpr qint64 newLease = 1;
+
+    KeyRanges bounds = {};                    ///< all changed keys are in them
+    std::function<AppChanges()> changes = {}; ///< runs on a worker
+    qsizetype count = 1;                      ///< above maxCount, the result is "not checked"
+
+    /// `changes` are in order. They are judged as if `earlier` were applied with them.
+    [[nodiscard]] static AppCheck of(const StagedChanges &changes, const StagedChanges &earlier = {});
+    [[nodiscard]] static AppCheck of(const Write &write) { return of(StagedChanges{sharedChange({write})}); }
+    [[nodiscard]] static AppCheck ofRemoval(const KeyRanges &keys);
+
+    /// If not, run() finds problems only in an app that the changes create. So a caller can go on at once.
+    [[nodiscard]] bool concerns(const KeySpace &keys) const;
+    /// See AppChecker::check(). Finds nothing in a key space without one.
+    [[nodiscard]] Call<AppProblems> run(KeySpace &keys) const;
+};
+
+/// Returns a key as a write that does not delete it leaves it.
+[[nodiscard]] Entry entryOf(const Write &write);
+
+/// Returns all problems of `key`, and removes it from `apps`.
+[[nodiscard]] Problems takeProblems(AppProblems &apps, const QByteArray &key, const Problems &general);
+
 /// Validates the writes that give a key another value, on a worker, which cancelling stops. Renames and
-/// unchanged values are left out. The siblings are read for the first 16 folders.
-[[nodiscard]] Call<ProblemReport> validateWrites(KeySpace &keys, std::vector<Write> writes);
+/// unchanged values are left out. The siblings are read for the first 16 folders. The report also has what
+/// `apps` finds for keys with `prefix`.
+[[nodiscard]] Call<ProblemReport>
+validateWrites(KeySpace &keys, std::vector<Write> writes,
+               Call<AppProblems> apps = answered<AppProblems>(AppProblems()), const QByteArray &prefix = {});
+
+/// The same for the writesToValidate() of `changes`.
+[[nodiscard]] Call<ProblemReport> validateChanges(KeySpace &keys, const StagedChanges &changes,
+                                                  Call<AppProblems> apps, const QByteArray &prefix = {});
 
 } // namespace etcdscope

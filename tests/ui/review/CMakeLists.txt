@@ -6,10 +6,12 @@ etcdscope_tests(
   preferences
   ui_workspace
   edit
+  apps
   session
   playground
   widgets
   ui_keys
+  ui_leases
   ui_changes
   ui_transfer
   ui_window
@@ -21,4 +23,4 @@ etcdscope_tests(
   Qt6::Network
   Qt6::Widgets)
 etcdscope_test_classes(ui_review CLASSES resolving takingacross LABELS ui integration TIMEOUT 400)
-etcdscope_test_classes(ui_review CLASSES writepaths LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_review CLASSES writepaths appwrites LABELS ui integration TIMEOUT 400)

@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/edit/bulk/bulkdelete.h"
+#include "core/edit/guard/writevalidation.h"
 #include "core/preferences/preferences.h"
 #include "core/query/batchmatcher.h"
 #include "core/transfer/copiedkeys.h"
@@ -57,6 +58,7 @@ DeleteSheet::DeleteSheet(KeySpace &keys, WriteTarget &target, QWidget *parent)
     m_sample->setAccessibleName(tr("Keys to delete"));
     m_whole->setObjectName(QStringLiteral("bulkDeleteWhole"));
     m_whole->hide();
+    addProblemList(QStringLiteral("bulkDelete"));
     add(m_message);
     add(m_boundary);
     add(m_progress);
@@ -122,7 +124,7 @@ void DeleteSheet::read()
         });
     m_preview->start();
     showProgress();
-    nameButton();
+    checkRemoval();
 }
 
 /// A query with a mistake matches nothing, also where a field ignores its unfinished end.
@@ -195,7 +197,7 @@ void DeleteSheet::showPlan()
     if (isUnread()) {
         m_message->showMessage(Severity::Warning, unreadText());
         m_confirmation->ask(1, {});
-        nameButton();
+        checkRemoval();
         return;
     }
     if (m_preview->state() == BulkPreview::State::Failed) {
@@ -226,7 +228,21 @@ void DeleteSheet::showPlan()
         m_message->showMessage(Severity::Warning, other);
     else
         m_message->dismiss();
-    nameButton();
+    checkRemoval();
+}
+
+void DeleteSheet::checkRemoval()
+{
+    const auto plan = m_preview->plan();
+    std::vector<KeyRange> ranges;
+    if (m_preview->state() == BulkPreview::State::Ready || isUnread())
+        std::ranges::transform(m_selection.parts, std::back_inserter(ranges), &BulkPart::range);
+    AppCheck removal = AppCheck::ofRemoval(KeyRanges(std::move(ranges)));
+    if (plan->isFiltered()) {
+        removal.changes = [plan] { return AppCheck::of(deletionOf(*plan)).changes(); };
+        removal.count = plan->size();
+    }
+    checkApps(m_keys, removal, [this] { nameButton(); });
 }
 
 QString DeleteSheet::factsText() const
@@ -290,7 +306,9 @@ void DeleteSheet::nameButton()
 {
     const bool isReady = m_preview && m_preview->state() == BulkPreview::State::Ready;
     m_stage->setEnabled(isReady && m_preview->fitsJournal() && m_preview->plan()->size() > 0);
-    confirmButton().setText(isReady ? tr("Delete %1").arg(planText(*m_preview->plan())) : tr("Delete"));
+    confirmButton().setText(hasProblems() ? tr("Delete Anyway")
+                            : isReady     ? tr("Delete %1").arg(planText(*m_preview->plan()))
+                                          : tr("Delete"));
     check();
 }
 

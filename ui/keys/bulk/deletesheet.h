@@ -58,6 +58,7 @@ private:
     void showTitle();
     void showProgress();
     void showPlan();
+    void checkRemoval();
     void nameButton();
     [[nodiscard]] QString factsText() const;
     [[nodiscard]] bool isUnread() const;

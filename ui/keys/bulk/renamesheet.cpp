@@ -2,6 +2,7 @@
 #include "ui/keys/bulk/renamesheet.h"
 
 #include "core/base/printable.h"
+#include "core/edit/guard/writevalidation.h"
 #include "ui/keys/bulk/bulktext.h"
 #include "ui/keys/bulk/samplerows.h"
 #include "ui/text/errortext.h"
@@ -72,6 +73,7 @@ RenameSheet::RenameSheet(KeySpace &keys, WriteTarget &target, QWidget *parent)
     add(m_message);
     add(field);
     add(m_problem);
+    addProblemList(QStringLiteral("renameApp"));
     add(m_progress);
     add(betweenLines(m_sample));
     add(m_facts);
@@ -247,7 +249,7 @@ void RenameSheet::nameChanged()
     showFacts();
     if (m_mapping && isReady())
         m_rest.start(m_name->text() == suggestion() ? 0 : typingPause);
-    choicesChanged();
+    checkNewNames();
 }
 
 void RenameSheet::forgetTargets()
@@ -281,7 +283,24 @@ void RenameSheet::lookedUp()
     showSample();
     showTitle();
     showFacts();
-    choicesChanged();
+    checkNewNames();
+}
+
+void RenameSheet::checkNewNames()
+{
+    AppCheck copy;
+    if (m_lookedUp) {
+        const auto plan = m_preview->plan();
+        QString problem;
+        std::vector<KeyRange> ranges{KeyRange::prefix(typedName(&problem))};
+        if (m_kind == BulkKind::Rename)
+            std::ranges::transform(m_selection.parts, std::back_inserter(ranges), &BulkPart::range);
+        const auto make =
+            std::bind_front(copyOf, plan, *m_mapping, m_kind == BulkKind::Rename, m_targets->occupied());
+        copy = {KeyRanges(std::move(ranges)), [make] { return AppCheck::of(make()).changes(); },
+                plan->hasValues() ? qsizetype(plan->size()) : AppCheck::maxCount + 1};
+    }
+    checkApps(m_keys, copy, [this] { choicesChanged(); });
 }
 
 // --- what is shown ---
@@ -384,7 +403,9 @@ void RenameSheet::choicesChanged()
     const qint64 keys = isReady() ? m_preview->plan()->size() : 0;
     const qint64 occupied = m_lookedUp ? qint64(m_targets->occupied().size()) : 0;
     const QString text = keysText(std::max<qint64>(0, keys - occupied));
-    confirmButton().setText(forOperation(tr("Rename %1"), tr("Duplicate %1"), tr("Move %1")).arg(text));
+    confirmButton().setText(hasProblems()
+                                ? forOperation(tr("Rename Anyway"), tr("Duplicate Anyway"), tr("Move Anyway"))
+                                : forOperation(tr("Rename %1"), tr("Duplicate %1"), tr("Move %1")).arg(text));
     m_stage->setEnabled(isReady() && m_lookedUp && m_preview->fitsJournal() && keys > occupied &&
                         (occupied == 0 || m_skip->isChecked()));
     if (isReady() && m_lookedUp)

@@ -66,6 +66,7 @@ private:
     void forgetTargets();
     void lookUp();
     void lookedUp();
+    void checkNewNames();
     void showSample();
     void showTitle();
     void showFacts();

@@ -2,6 +2,7 @@
 #include "ui/keys/key/deletekeysheet.h"
 
 #include "core/base/printable.h"
+#include "core/edit/guard/writevalidation.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/unstage.h"
 #include "ui/keys/bulk/bulktext.h"
@@ -27,7 +28,7 @@ DeleteKeySheet::DeleteKeySheet(KeySpace &keys, WriteTarget &target, QWidget *par
 {
     setObjectName(QStringLiteral("deleteQuestion"));
     setButtonRole(confirmButton(), ButtonRole::Danger);
-    confirmButton().setText(tr("Delete"));
+    addProblemList(QStringLiteral("delete"));
     add(m_facts);
     add(m_undoNote);
     connect(m_stage, &QPushButton::clicked, this, [this] {
@@ -47,6 +48,8 @@ void DeleteKeySheet::present(const QByteArray &key, const std::optional<Entry> &
     m_key = key;
     m_reading.cancel();
     showTitle();
+    checkApps(m_keys, AppCheck::ofRemoval(KeyRange::single(key)),
+              [this] { confirmButton().setText(hasProblems() ? tr("Delete Anyway") : tr("Delete")); });
     backButton().setFocus(Qt::OtherFocusReason);
     if (seen) {
         offer(seen);

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/key/expirypanel.h"
 
+#include "core/edit/guard/writevalidation.h"
 #include "ui/keys/key/keyheader.h"
 #include "ui/keys/key/popover.h"
 #include "ui/text/format.h"
+#include "ui/text/problemtext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/messagebar.h"
@@ -147,8 +149,32 @@ void ExpiryPanel::open()
     }
 }
 
+void ExpiryPanel::sendChecked(KeySpace &keys, const std::vector<Write> &writes,
+                              const std::function<void()> &send)
+{
+    StagedChanges changes;
+    for (const Write &one : writes)
+        changes += sharedChange({one});
+    const AppCheck apps = AppCheck::of(changes);
+    if (!apps.concerns(keys))
+        return send();
+    m_checking = validateWrites(keys, {}, apps.run(keys));
+    m_checking.then(this, [this, send](const Result<ProblemReport> &report) {
+        if (!report->interrupts())
+            return send();
+        m_popover->dismiss();
+        m_message->showMessage(Severity::Warning, ProblemText::sentence(report->rows.first().problem));
+        connect(m_message->addButton(tr("Change TTL Anyway"), QStringLiteral("timeToLiveAnyway")),
+                &QPushButton::clicked, this, [this, send] {
+                    m_message->dismiss();
+                    send();
+                });
+    });
+}
+
 void ExpiryPanel::reset()
 {
+    m_checking.cancel();
     m_popover->dismiss();
     m_message->dismiss();
     say({});

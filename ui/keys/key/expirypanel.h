@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
+#include "core/edit/write.h"
+#include "core/validation/problem.h"
+
 #include <QTimer>
 #include <QWidget>
 
@@ -17,6 +21,7 @@ namespace etcdscope {
 
 class FieldNote;
 class KeyHeader;
+class KeySpace;
 class MessageBar;
 class Popover;
 class TimeToLiveField;
@@ -65,6 +70,8 @@ protected:
 
     /// Whether the person wants to stage a new or removed time to live instead of writing it.
     [[nodiscard]] bool stages() const;
+    /// Calls `send`, but asks first if the writes, which are in order, would disturb an app.
+    void sendChecked(KeySpace &keys, const std::vector<Write> &writes, const std::function<void()> &send);
     /// Enables the controls that fit situation().
     void check();
     /// `left` is in milliseconds; empty = there is no countdown.
@@ -87,6 +94,7 @@ private:
     void showNewExpiry();
 
     WriteTarget &m_target;
+    Call<ProblemReport> m_checking;
     QTimer m_tick;
     QTimer m_typingRest;
     QLabel *m_left;

@@ -7,6 +7,8 @@
 #include "core/session/link.h"
 #include "core/values/safefilename.h"
 #include "core/values/valuetext.h"
+#include "ui/keys/key/appcompleter.h"
+#include "ui/keys/key/applinks.h"
 #include "ui/keys/key/changenote.h"
 #include "ui/keys/key/conflictsheet.h"
 #include "ui/keys/key/editorstack.h"
@@ -67,7 +69,7 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     , m_fileMessage(new MessageBar(this))
     , m_refusal(new MessageBar(this))
     , m_files(new ValueFiles(*m_editor, *m_fileMessage, this))
-    , m_save(new SaveSheet(target, key.keys().journal(), this))
+    , m_save(new SaveSheet(target, key.keys(), this))
     , m_notice(new EmptyView(this))
     , m_footer(new KeyFooter(key, *m_editor, actions, this))
 {
@@ -118,6 +120,10 @@ KeyPage::KeyPage(OpenKey &key, WriteTarget &target, KeyActions &actions, Link &l
     auto *const object = new ObjectPanel(key, this);
     m_cover->addTool(object->linkOfSecret());
     layout->addWidget(object);
+    m_links = new AppLinks(key.keys(), this);
+    connect(m_links, &AppLinks::appChanged, this, [this] { m_editor->problems().recheckApps(); });
+    layout->addWidget(m_links);
+    new AppCompleter(key.keys(), *m_editors, [&key] { return key.key(); });
     layout->addWidget(new ChangeNote(key, this));
     auto *const stale = new NoteLine(Glyph::Warning, QStringLiteral("keyStale"), this);
     stale->setContentsMargins(16, 4, 12, 4);
@@ -221,6 +227,7 @@ void KeyPage::showKey()
         flush(); // what was typed last is part of the draft that is shown
     }
     m_header->setKey(m_key.key());
+    m_links->setKey(m_key.key());
     const OpenKey::State state = m_key.state();
     coverSecret();
     if (m_key.hasValue()) {
@@ -350,6 +357,7 @@ void KeyPage::showFacts()
         m_editor->setSaved(m_key.current()->value);
     else if (const Draft *draft = m_key.draft(); draft && !draft->isNew)
         m_editor->setSaved(draft->base.value);
+    m_editor->problems().setLease(m_key.current() ? m_key.current()->lease.stored() : 0);
     m_editor->setEditable(m_key.features().changes); // typing may go on during a save
     const qint64 now = m_key.current() ? m_key.current()->modRevision : 0;
     if (m_body->currentIndex() == ConflictPage && m_conflict->theirRevision() != now)

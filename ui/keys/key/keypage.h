@@ -11,6 +11,7 @@ class QStackedWidget;
 
 namespace etcdscope {
 
+class AppLinks;
 class ConflictSheet;
 class EditorStack;
 class EmptyView;
@@ -114,6 +115,7 @@ private:
     LeasePanel *m_lease = nullptr;           // where keys have leases
     LeaseNote *m_leaseNote = nullptr;        // in place of m_lease, in a snapshot
     LockNote *m_lock = nullptr;
+    AppLinks *m_links = nullptr;
     MessageBar *m_message;
     KeyMessages *m_messages;
     QStackedWidget *m_body;

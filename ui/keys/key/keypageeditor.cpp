@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/key/keypage.h"
 
+#include "core/edit/guard/writevalidation.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
 #include "ui/keys/key/editorstack.h"
@@ -9,6 +10,7 @@
 #include "ui/keys/key/keyheader.h"
 #include "ui/keys/key/keymessages.h"
 #include "ui/keys/keyactions.h"
+#include "ui/values/valueproblems.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/messagebar.h"
@@ -62,6 +64,8 @@ void KeyPage::openEditor()
         m_editor->setEncoding(m_format->encoding());
     else
         m_editor->openValue(m_key.value(), m_viewers.value(m_key.key()), m_format->encoding());
+    if (isKnown && AppCheck{KeyRange::single(m_key.key())}.concerns(m_key.keys()))
+        m_editor->problems().recheckApps();
     m_body->setCurrentIndex(EditorPage);
     showDraft();
     if (takesFocus)

@@ -178,9 +178,15 @@ void LeasePanel::setTimeToLive(const std::vector<Entry> &entries, TimeToLive tim
                         : tr("Staged for %1").arg(keysText(qint64(writes.size()))));
         return check();
     }
-    m_writing = m_keys.writer().outcomeOf(m_keys.writer().startAll(std::move(writes)));
-    m_writing.then(this, [this, timeToLive,
-                          total = qint64(entries.size())](const Result<WriteOutcome> &outcome) {
+    sendChecked(m_keys, writes, [this, writes] { send(writes); });
+    check();
+}
+
+void LeasePanel::send(const std::vector<Write> &writes)
+{
+    m_writing = m_keys.writer().outcomeOf(m_keys.writer().startAll(writes));
+    m_writing.then(this, [this, timeToLive = writes.front().timeToLive,
+                          total = qint64(writes.size())](const Result<WriteOutcome> &outcome) {
         if (outcome->kind == WriteOutcome::Kind::Done)
             say((timeToLive.kind == TimeToLive::Kind::None ? tr("TTL removed from %1") : tr("TTL set for %1"))
                     .arg(keysText(total)));

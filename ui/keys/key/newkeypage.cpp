@@ -2,8 +2,10 @@
 #include "ui/keys/key/newkeypage.h"
 
 #include "core/base/printable.h"
+#include "core/edit/guard/writevalidation.h"
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
+#include "ui/keys/key/appcompleter.h"
 #include "ui/keys/key/targetname.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
@@ -155,6 +157,8 @@ NewKeyPage::NewKeyPage(KeySpace &keys, WriteTarget &target, const StoreFeatures 
     layout->addWidget(buttons);
 
     m_value->setKeySpace(keys);
+    new AppCompleter(
+        keys, *this, [this] { return readTypedKey(m_key->text()).bytes; }, m_key);
     followRule();
     connect(&m_preferences, &Preferences::changed, this, &NewKeyPage::followRule);
     connect(&m_value->problems(), &ValueProblems::changed, this, &NewKeyPage::problemsChanged);
@@ -349,6 +353,7 @@ void NewKeyPage::check()
 {
     m_createsWhenChecked = false;
     storeDraft();
+    m_value->problems().setLease(entryOf(typedWrite()).lease.stored());
     const QString wrong = problem();
     const QString shown = readTypedKey(m_key->text()).shown;
     if (m_key->text().isEmpty() && m_lease->text().isEmpty())
@@ -383,7 +388,8 @@ void NewKeyPage::followRule()
 bool NewKeyPage::hasProblems() const
 {
     return make() != Make::Directory &&
-           std::ranges::any_of(m_value->problems().result().problems, &Problem::interrupts);
+           (std::ranges::any_of(m_value->problems().result().problems, &Problem::interrupts) ||
+            m_value->problems().otherKeys().interrupts());
 }
 
 void NewKeyPage::nameButton()

@@ -2,7 +2,9 @@
 #include "ui/keys/key/savesheet.h"
 
 #include "core/base/onworker.h"
+#include "core/edit/guard/writevalidation.h"
 #include "core/edit/journal.h"
+#include "core/edit/keyspace.h"
 #include "core/kubernetes/storedobject.h"
 #include "core/values/encryption.h"
 #include "core/values/kubernetesobject.h"
@@ -51,10 +53,11 @@ bool mendsStoredObject(const QByteArray &saved, const QByteArray &edited, const 
 
 } // namespace
 
-SaveSheet::SaveSheet(WriteTarget &target, Journal &journal, QWidget *parent)
+SaveSheet::SaveSheet(WriteTarget &target, KeySpace &keys, QWidget *parent)
     : Sheet(target, QStringLiteral("save"), Kind::Form, parent)
+    , m_keys(keys)
     , m_limit(new MessageBar(this))
-    , m_undoNote(new UndoNote(journal, QStringLiteral("save"), this))
+    , m_undoNote(new UndoNote(keys.journal(), QStringLiteral("save"), this))
     , m_apiServer(new MessageBar(this))
     , m_stack(new QStackedWidget(this))
     , m_difference(new DiffView(this))
@@ -128,7 +131,7 @@ void SaveSheet::present(const Entry &base, const QByteArray &value, const StoreF
     m_stack->setCurrentIndex(0);
     setAccessibleName(title().text());
     setFocus(); // Enter must not go back because it came too soon
-    m_saved = base.value;
+    m_saved = base;
     m_edited = value;
     m_encoding = encoding;
     m_siblings = siblings;
@@ -138,17 +141,30 @@ void SaveSheet::present(const Entry &base, const QByteArray &value, const StoreF
 
 void SaveSheet::compare()
 {
+    m_checking.cancel();
+    m_comparing.cancel();
+    const AppCheck apps = AppCheck::of(Write::save(m_saved, m_edited));
+    if (!apps.concerns(m_keys))
+        return compareWith({});
+    m_checking =
+        apps.run(m_keys).then(this, [this](const Result<AppProblems> &found) { compareWith(*found); });
+}
+
+void SaveSheet::compareWith(const AppProblems &apps)
+{
     m_comparing = onWorker(
         this,
-        [left = m_saved, right = m_edited, encoding = m_encoding, isNew = m_isNew, siblings = m_siblings,
-         showsSecret = m_secret->showsValues()] {
+        [apps, left = m_saved.value, right = m_edited, encoding = m_encoding, isNew = m_isNew,
+         siblings = m_siblings, showsSecret = m_secret->showsValues()] {
             const std::optional<Difference> covered = coveredDifference(left, right, encoding);
             const Difference difference =
                 covered && !showsSecret ? *covered : readableDifference(left, right, encoding);
             ProblemReport report;
-            report.add(
-                encoding.key,
-                validate({right, encoding, isNew ? std::nullopt : std::optional(left), siblings}).problems);
+            AppProblems others = apps;
+            const Validation input{right, encoding, isNew ? std::nullopt : std::optional(left), siblings};
+            report.add(encoding.key, takeProblems(others, encoding.key, validate(input).problems));
+            for (const auto &[key, problems] : others)
+                report.add(key, problems);
             return std::tuple(difference, unifiedRows(difference), report, covered.has_value(),
                               mendsStoredObject(left, right, encoding));
         },
@@ -157,7 +173,9 @@ void SaveSheet::compare()
             if (mends)
                 m_apiServer->showMessage(Severity::Warning, ObjectText::mendingWarning());
             m_secret->setVisible(hasSecret);
-            showProblems(report, false);
+            showProblems(report, std::ranges::any_of(report.rows, [this](const auto &row) {
+                             return row.key != m_encoding.key;
+                         }));
             nameButton();
             m_difference->setDifference(difference, rows);
             if (m_stack->currentIndex() == 1)

@@ -12,7 +12,7 @@ class QStackedWidget;
 namespace etcdscope {
 
 class DiffView;
-class Journal;
+class KeySpace;
 class MessageBar;
 class SecretButton;
 class UndoNote;
@@ -24,8 +24,8 @@ class SaveSheet final : public Sheet
     Q_DISABLE_COPY_MOVE(SaveSheet)
 
 public:
-    /// The target is borrowed.
-    SaveSheet(WriteTarget &target, Journal &journal, QWidget *parent = nullptr);
+    /// Both are borrowed.
+    SaveSheet(WriteTarget &target, KeySpace &keys, QWidget *parent = nullptr);
 
     /// Compares on a worker and takes the focus when the difference is there.
     /// A request above the store's limit can be sent, but it is said that it may well be refused. What the
@@ -47,20 +47,23 @@ protected:
 private:
     void nameButton();
     void compare();
+    void compareWith(const AppProblems &apps);
 
+    KeySpace &m_keys;
     MessageBar *m_limit;
     UndoNote *m_undoNote;
     MessageBar *m_apiServer;
     QStackedWidget *m_stack;
     DiffView *m_difference;
     SecretButton *m_secret;
-    QByteArray m_saved;
+    Entry m_saved;
     QByteArray m_edited;
     Encoding m_encoding;
     Siblings m_siblings;
     bool m_isNew = false;
     QString m_problem; // why the store cannot have the value
     bool m_compared = false;
+    Call<AppProblems> m_checking;
     Call<void> m_comparing;
 };
 

@@ -80,15 +80,17 @@ void TimeToLivePanel::write(Act act)
         const qint64 leftOut = m_keys.stage().put({Write::setTimeToLive(*m_entry, timeToLive)});
         return say(leftOut > 0 ? tr("Not staged: already staged for deletion") : tr("Staged"));
     }
-    KeyWriter &writer = m_keys.writer();
     Write change = Write::setTimeToLive(*m_entry, timeToLive, act == Act::Refresh);
     change.isTyped = std::exchange(m_usualSeconds, seconds) != seconds && change.quiet;
-    m_writing = writer.outcomeOf(writer.start(change));
-    m_writing.then(this, [this, act](const Result<WriteOutcome> &outcome) {
-        if (outcome)
-            ended(act, *outcome);
-    });
-    check();
+    const auto send = [this, change, act] {
+        m_writing = m_keys.writer().outcomeOf(m_keys.writer().start(change));
+        m_writing.then(this, [this, act](const Result<WriteOutcome> &outcome) {
+            if (outcome)
+                ended(act, *outcome);
+        });
+        check();
+    };
+    act == Act::Refresh ? send() : sendChecked(m_keys, {change}, send);
 }
 
 void TimeToLivePanel::ended(Act act, const WriteOutcome &outcome)

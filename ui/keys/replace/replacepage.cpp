@@ -315,10 +315,13 @@ void ReplacePage::validate()
     if (!m_scan || m_scan->state() == ReplaceScan::State::Running)
         return m_problems->setReport({});
     collectChecked(m_collectingToValidate, [this](const auto &checked) {
-        const auto replace = [checked] { return writesToValidate(replaceChecked(*checked).changes); };
+        const auto replace = [checked] { return replaceChecked(*checked).changes; };
         m_validating = chained<ProblemReport>(
-            onWorker<std::vector<Write>>(this, replace), this,
-            [this](Result<std::vector<Write>> writes) { return validateWrites(m_keys, std::move(*writes)); });
+            onWorker<StagedChanges>(this, replace), this, [this](const Result<StagedChanges> &changes) {
+                const AppCheck apps = AppCheck::of(*changes, m_keys.stage().changes());
+                return validateChanges(m_keys, *changes,
+                                       (apps.concerns(m_keys) ? apps : AppCheck()).run(m_keys));
+            });
         m_validating.then(this,
                           [this](const Result<ProblemReport> &report) { m_problems->setReport(*report); });
     });

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <QPointer>
+#include <QWidget>
+
+#include <array>
+
+class QLabel;
+class QPushButton;
+
+namespace etcdscope {
+
+class AppReader;
+class KeySpace;
+class MenuButton;
+
+/// One line with links to the objects of an app that a key refers to, and to those that use it. It is hidden
+/// while there are none.
+class AppLinks final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(AppLinks)
+
+public:
+    /// `keys` is borrowed.
+    AppLinks(KeySpace &keys, QWidget *parent);
+
+    /// `key` may also be a folder that is an object. The key browser calls Apps::lookAt() for it.
+    void setKey(const QByteArray &key);
+
+signals:
+    /// The key's app was recognized or turned off, or its keys have changed.
+    void appChanged();
+
+private:
+    struct Group
+    {
+        QLabel *title = nullptr;
+        std::array<QPushButton *, 3> buttons = {};
+        MenuButton *more = nullptr;
+        QList<std::pair<QByteArray, QByteArray>> links = {}; ///< name and key; the first ones of `count`
+        qsizetype count = 0;
+    };
+
+    void followApp();
+    void refresh();
+    void openLink(const QByteArray &key);
+
+    KeySpace &m_keys;
+    QByteArray m_key;
+    QPointer<AppReader> m_reader;
+    Group m_targets;
+    Group m_users;
+    QLabel *m_unchecked;
+};
+
+} // namespace etcdscope
