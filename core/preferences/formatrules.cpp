@@ -75,6 +75,13 @@ FormatRule FormatRules::ruleOf(QByteArrayView key) const
     return rule;
 }
 
+FormatRules FormatRules::withAppProblems(std::shared_ptr<const StoredAppProblems> problems) const
+{
+    FormatRules rules = *this;
+    rules.m_problems = std::move(problems);
+    return rules;
+}
+
 void FormatRules::setIgnored(const IgnoredCheck &rule, bool isIgnored)
 {
     m_ignored.removeIf([&rule](const auto &one) { return one.first == rule; });

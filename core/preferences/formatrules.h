@@ -9,6 +9,9 @@
 
 namespace etcdscope {
 
+struct AppDefinition;
+struct StoredAppProblems;
+
 /// Says how the values of some keys are encoded.
 struct FormatRule
 {
@@ -54,6 +57,13 @@ public:
     [[nodiscard]] const std::shared_ptr<const SecretRules> &secrets() const { return m_secrets; }
     void setSecrets(std::shared_ptr<const SecretRules> secrets) { m_secrets = std::move(secrets); }
 
+    /// Empty = the built-in ones.
+    [[nodiscard]] const QList<std::shared_ptr<const AppDefinition>> &apps() const { return m_apps; }
+    void setApps(const QList<std::shared_ptr<const AppDefinition>> &apps) { m_apps = apps; }
+    /// What apps add to `@problem`; null = nothing.
+    [[nodiscard]] const std::shared_ptr<const StoredAppProblems> &appProblems() const { return m_problems; }
+    [[nodiscard]] FormatRules withAppProblems(std::shared_ptr<const StoredAppProblems> problems) const;
+
     void setIgnored(const IgnoredCheck &rule, bool isIgnored);
     [[nodiscard]] QList<IgnoredCheck> ignoredChecks() const;
 
@@ -67,6 +77,8 @@ private:
     std::shared_ptr<const EncryptionKeys> m_keys;
     std::shared_ptr<const SecretRules> m_secrets;
     QList<std::pair<IgnoredCheck, QByteArrayList>> m_ignored;
+    QList<std::shared_ptr<const AppDefinition>> m_apps;
+    std::shared_ptr<const StoredAppProblems> m_problems;
 };
 
 } // namespace etcdscope

@@ -188,7 +188,7 @@ void Preferences::useSecretRules(bool revealsAll)
 
 SecretPatterns Preferences::secretPatterns() const
 {
-    SecretPatterns patterns;
+    SecretPatterns patterns{.apps = m_appSecrets};
     for (const auto &[name, list] : secretEntries)
         patterns.*list = m_entries.value(entryName(name)).toStringList();
     return patterns;
@@ -206,6 +206,22 @@ void Preferences::setSecretPatterns(const SecretPatterns &patterns)
     }
     updateSecretRules();
     emit changed();
+}
+
+void Preferences::setApps(const QList<std::shared_ptr<const AppDefinition>> &definitions,
+                          const AppSecrets &secrets)
+{
+    if (std::exchange(m_appSecrets, secrets) == secrets && m_rules.apps() == definitions)
+        return;
+    m_rules.setApps(definitions);
+    updateSecretRules();
+    emit changed();
+}
+
+void Preferences::setAppProblems(const std::shared_ptr<const StoredAppProblems> &problems)
+{
+    if (std::exchange(m_rules, m_rules.withAppProblems(problems)).appProblems() != problems)
+        emit changed();
 }
 
 void Preferences::updateSecretRules()

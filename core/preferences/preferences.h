@@ -55,7 +55,11 @@ public:
     /// masked. `revealsAll` is not saved.
     void useSecretRules(bool revealsAll);
     [[nodiscard]] SecretPatterns secretPatterns() const;
-    void setSecretPatterns(const SecretPatterns &patterns);
+    void setSecretPatterns(const SecretPatterns &patterns); ///< ignores SecretPatterns::apps
+
+    /// For AppRules. Neither is saved, and changed() comes only if something differs.
+    void setApps(const QList<std::shared_ptr<const AppDefinition>> &definitions, const AppSecrets &secrets);
+    void setAppProblems(const std::shared_ptr<const StoredAppProblems> &problems);
 
     /// The EncryptionConfiguration whose keys are in rules(). Only its path is saved.
     struct EncryptionFile
@@ -104,6 +108,7 @@ private:
 
     QVariantMap m_entries; // as in the file
     FormatRules m_rules;
+    AppSecrets m_appSecrets;
     EncryptionFile m_encryptionFile;
     Call<void> m_readingKeys;
     QByteArrayList m_recent;

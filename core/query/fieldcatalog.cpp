@@ -115,7 +115,11 @@ private:
         if (m_encoding.secrets && text.size() <= maxCatalogValueBytes &&
             !m_encoding.secrets
                  ->secretsIn(m_encoding.key,
-                             m_label.empty() ? m_path.join('.') : QByteArrayView(m_label).toByteArray(), text)
+                             m_label.empty()
+                                 ? m_path.join('.')
+                                 : QByteArray(m_path.mid(0, m_path.size() - 1).join('.') + secretLabelMark +
+                                              QByteArrayView(m_label).toByteArray()),
+                             text)
                  .empty())
             field.field.hasMoreValues = true;
         else

@@ -362,7 +362,8 @@ std::string secretPathOf(const Datum &map, const std::string &name, const std::s
     constexpr size_t maxLength = 200;
     const Datum *const label = name == "value" ? map.find("name") : nullptr;
     std::string path = above.substr(above.size() - std::min(above.size(), maxLength));
-    return path.append(".").append(label != nullptr ? label->text : name, 0, maxLength);
+    return path.append(label != nullptr ? secretLabelMark : ".")
+        .append(label != nullptr ? label->text : name, 0, maxLength);
 }
 
 std::optional<Difference> maskedDifference(Difference difference, const ValuePair &pair)

@@ -80,6 +80,13 @@ public:
         : m_rules(rules)
         , m_key(key)
     {
+        const AppSecrets &apps = rules.m_patterns.apps;
+        const QByteArray lower = apps.isEmpty() ? QByteArray() : key.toLower();
+        for (const auto [pattern, fields] : apps.asKeyValueRange()) {
+            if (matchesWildcards({pattern.data(), size_t(pattern.size())},
+                                 {lower.data(), size_t(lower.size())}))
+                m_appFields += fields;
+        }
     }
 
     [[nodiscard]] std::vector<SecretSpan> scan(QByteArrayView field, QByteArrayView text, bool mayBeCut) const
@@ -88,9 +95,16 @@ public:
         if (bytes.empty() || m_rules.isExempt(m_key) || isEncrypted(bytes))
             return {};
         const SecretPath path = namesInPath(field, ".[]\"`");
+        NameRole role = std::max(roleOfKey(), path.empty() ? NameRole::None : roleOf(path));
+        if (m_appFields.contains(QByteArray()) && role != NameRole::Logins)
+            role = std::max(role, NameRole::Secret);
+        if (const qsizetype label = field.indexOf(secretLabelMark);
+            label >= 0 &&
+            matchesAnyPattern(m_appFields, QByteArray('.' + field.first(label).toByteArray() + ".value.")))
+            role = std::max(role, NameRole::Secret);
         return scanForSecrets({.text = bytes,
                                .path = path,
-                               .role = std::max(roleOfKey(), path.empty() ? NameRole::None : roleOf(path)),
+                               .role = role,
                                .mayBeCut = mayBeCut,
                                .roleOf = [this](const SecretPath &inner) { return roleOf(inner); }});
     }
@@ -111,7 +125,7 @@ private:
 
     [[nodiscard]] NameRole roleOf(const SecretPath &path) const
     {
-        if (!m_rules.m_fields.isEmpty() || !m_rules.m_exemptFields.isEmpty()) {
+        if (!m_rules.m_fields.isEmpty() || !m_rules.m_exemptFields.isEmpty() || !m_appFields.isEmpty()) {
             std::string joined = ".";
             for (const std::string_view name : path)
                 joined.append(name).append(".");
@@ -119,6 +133,8 @@ private:
                 return NameRole::Exempt;
             if (matchesAnyPattern(m_rules.m_fields, joined))
                 return NameRole::Chosen;
+            if (matchesAnyPattern(m_appFields, joined) && builtInRole(path) != NameRole::Logins)
+                return NameRole::Secret;
         }
         // APISIX keeps the private key of a certificate in `key`, possibly encrypted with a public keyring.
         if (path.size() == 1 && path[0].starts_with("key") && m_key.contains("/ssls/"))
@@ -128,6 +144,7 @@ private:
 
     const SecretRules &m_rules;
     const QByteArray &m_key;
+    QByteArrayList m_appFields;
 };
 
 SecretRules::SecretRules(SecretPatterns patterns, bool revealsAll)

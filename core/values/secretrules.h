@@ -3,11 +3,16 @@
 
 #include <QByteArray>
 #include <QByteArrayList>
+#include <QMap>
 #include <QStringList>
 
 #include <vector>
 
 namespace etcdscope {
+
+/// The secret fields of app definitions, by key. Both are patterns in lower case. A field pattern matches a
+/// path with a dot at each end, such as `.db.pin.`. An empty one stands for the whole value.
+using AppSecrets = QMap<QByteArray, QByteArrayList>;
 
 /// The user's additions to the built-in rules. In a pattern, `*` stands for any text, and case is ignored. A
 /// key pattern must match the whole key. A field pattern must match the field's name or the end of its path,
@@ -18,9 +23,13 @@ struct SecretPatterns
     QStringList fields = {};
     QStringList exemptKeys = {};
     QStringList exemptFields = {};
+    AppSecrets apps = {}; ///< not saved
 
     bool operator==(const SecretPatterns &) const = default;
 };
+
+/// Stands before the last name of a path if that name replaces `value`; see secretPathOf().
+inline constexpr char secretLabelMark[] = ".***.";
 
 /// The bytes from `begin` up to `end` of a text.
 struct SecretSpan
