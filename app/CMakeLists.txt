@@ -51,6 +51,7 @@ etcdscope_room(
   verbs/waloutput.h
   USES
   base
+  apps
   cluster
   datadir
   edit
@@ -147,7 +148,9 @@ add_library(
   window/programdialogs.cpp
   window/programdialogs.h
   window/theme.cpp
-  window/theme.h)
+  window/theme.h
+  window/userdefinitions.cpp
+  window/userdefinitions.h)
 target_link_libraries(
   etcdscope_app
   PRIVATE etcdscope_options
@@ -164,6 +167,7 @@ target_link_libraries(
           etcdscope_keys
           etcdscope_query
           etcdscope_edit
+          etcdscope_apps
           etcdscope_history
           etcdscope_transfer
           etcdscope_objects

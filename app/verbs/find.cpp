@@ -6,6 +6,7 @@
 #include "app/verbs/sourceoptions.h"
 #include "app/verbs/terminaltext.h"
 #include "app/verbs/verbsource.h"
+#include "core/apps/definitionfiles.h"
 #include "core/base/call.h"
 #include "core/base/error.h"
 #include "core/base/printable.h"
@@ -15,6 +16,7 @@
 #include "core/session/link.h"
 #include "core/transfer/exportlines.h"
 #include "core/transfer/keysource.h"
+#include "ui/text/apptexts.h"
 #include "ui/text/format.h"
 #include "ui/text/query/keptqueries.h"
 #include "ui/text/query/querysentences.h"
@@ -25,6 +27,7 @@
 #include <QCoreApplication>
 #include <QObject>
 #include <QProcessEnvironment>
+#include <QStandardPaths>
 
 #include <algorithm>
 #include <functional>
@@ -81,9 +84,18 @@ private:
     {
         if (!m_kept.isEmpty() && !takeKeptQuery())
             return;
+        FormatRules rules = m_source.link().keys().preferences().rules();
+        if (m_query.uses(QuerySubject::Kind::Problem)) {
+            const DefinitionFiles files = readDefinitionFiles(
+                QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation) + u"/apps"_s);
+            for (const DefinitionError &error : files.errors)
+                m_console.say(skippedDefinitionText(error));
+            rules.setApps(files.definitions);
+        }
         m_keys = KeySource::open({.ranges = m_source.ranges(),
                                   .at = m_source.at(),
                                   .query = m_query.text(),
+                                  .rules = rules,
                                   .namesOnly = m_output != FindOutput::Json},
                                  &m_source.link().keys());
         m_console.showProgress([this] {

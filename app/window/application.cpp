@@ -16,6 +16,7 @@
 #include "app/tour/playgroundlauncher.h"
 #include "app/verbs/streams.h"
 #include "app/window/programdialogs.h"
+#include "app/window/userdefinitions.h"
 #include "core/base/filepaths.h"
 #include "core/datadir/memberfiles.h"
 #include "core/net/etcdlink.h"
@@ -89,6 +90,7 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     m_window->setTheme(theme);
     m_dialogs = std::make_unique<ProgramDialogs>(*m_window, settings, stateFolder);
     connect(m_dialogs.get(), &ProgramDialogs::problemFound, this, &Application::showProblem);
+    m_definitions = new UserDefinitions(*m_window, m_dialogs->appFolder());
     m_finder = std::make_unique<ConnectionFinder>(m_profiles->store,
                                                   [this](const QUuid &id) { showConnection(id); });
     m_window->addFinder(m_finder.get());
@@ -534,6 +536,7 @@ SessionView *Application::showSession(std::unique_ptr<Session> session, SessionV
     const IndexCache *const cache = isKept ? m_caches->provide(*session) : nullptr;
     if (session->tunnel() && !m_commandLine.runsAnErrand())
         session->setSshAnswerer(m_profiles->connections.sshAnswerer(session->settings(), m_window.get()));
+    m_definitions->follow(*session);
     RestoredPage *const page = m_restore ? m_restore->pageFor(session->settings()) : nullptr;
     SessionView *view = replaced ? m_window->replaceSession(replaced, std::move(session))
                                  : m_window->addSession(std::move(session), page);

@@ -32,6 +32,7 @@ struct EtcdLink;
 struct RememberedTab;
 class StartPage;
 class TabConnections;
+class UserDefinitions;
 class WorkKeyring;
 struct SessionSettings;
 
@@ -112,6 +113,7 @@ private:
     QPointer<SessionView> m_playgroundView;
     QString m_loadProblem;          // from loading the connections; still to be shown
     CacheShelf *m_caches = nullptr; // null without a folder for state
+    UserDefinitions *m_definitions = nullptr;
     bool m_firstShown = false;
 };
 

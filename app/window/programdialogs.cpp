@@ -126,6 +126,11 @@ ProgramDialogs::ProgramDialogs(MainWindow &window, QSettings &store, const QStri
         &ProgramDialogs::openReport);
 }
 
+QString ProgramDialogs::appFolder() const
+{
+    return QFileInfo(m_store.fileName()).dir().filePath(QStringLiteral("apps"));
+}
+
 void ProgramDialogs::openSettings()
 {
     SettingsDialog::MenuSettings menu;
@@ -138,6 +143,7 @@ void ProgramDialogs::openSettings()
     auto *const dialog = new SettingsDialog(m_settings, m_atStart, menu, &m_window);
     connect(dialog, &SettingsDialog::saved, this, &ProgramDialogs::save);
     connect(dialog, &SettingsDialog::deletionRequested, this, [this, dialog] { lookAtKept(dialog, true); });
+    dialog->showAppFolder(appFolder());
     lookAtKept(dialog, false);
     dialog->open();
 }

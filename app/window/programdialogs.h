@@ -24,6 +24,8 @@ public:
     ProgramDialogs(MainWindow &window, QSettings &store, const QString &stateFolder);
 
     [[nodiscard]] const ProgramSettings &settings() const { return m_settings; }
+    /// Where the user's app definitions are: beside the settings.
+    [[nodiscard]] QString appFolder() const;
 
 signals:
     void settingsChanged();

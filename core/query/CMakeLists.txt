@@ -77,6 +77,7 @@ etcdscope_room(
   querytree.h
   rowcells.cpp
   rowcells.h
+  storedappproblems.h
   textpattern.cpp
   textpattern.h
   textreplacer.cpp

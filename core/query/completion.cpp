@@ -52,7 +52,8 @@ Completions valueCompletions(const QueryNode &comparison, QuerySpan replaces, co
     } else if (comparison.subject.kind == QuerySubject::Kind::Problem) {
         // The other checks need a previous value or siblings.
         using enum Problem::Kind;
-        for (const Problem::Kind check : {Syntax, DuplicateKey, Whitespace, InvisibleCharacter, SmartQuotes})
+        for (const Problem::Kind check :
+             {Syntax, DuplicateKey, Whitespace, InvisibleCharacter, SmartQuotes, AppRule, AppReference})
             field.values += QString::fromLatin1(checkId(check));
     }
     Completions beginning;

@@ -317,7 +317,9 @@ std::vector<MatchingLine> matchingLines(QueriedValue &value, PlainTextSearch *se
     if (decoder.isText &&
         std::ranges::count(reasons, QuerySubject::Kind::Problem, &QueryCondition::subjectKind) > 0) {
         const QByteArray bytes = value.bytes().toByteArray();
-        picker.addProblems(validate({bytes, value.chosenEncoding(), bytes, {}, shown.text}).problems);
+        picker.addProblems(shown.text == bytes
+                               ? value.problems()
+                               : validate({bytes, value.chosenEncoding(), bytes, {}, shown.text}).problems);
     }
     if (search != nullptr)
         picker.addText(*search);

@@ -2,6 +2,7 @@
 #include "core/query/queriedvalue.h"
 
 #include "core/kubernetes/valuemarks.h"
+#include "core/query/storedappproblems.h"
 #include "core/query/valuefields.h"
 #include "core/validation/validator.h"
 #include "core/values/formats/formats.h"
@@ -179,7 +180,19 @@ const Problems &QueriedValue::problems()
                                                                                : QueryVerdict::NotChecked;
         found.clear();
     }
+    if (const StoredAppProblems *const apps = m_rules.appProblems().get()) {
+        const auto ofApp = apps->keys.find(QByteArray::fromRawData(m_key->key.data(), m_key->key.size()));
+        if (ofApp != apps->keys.end() && ofApp->second.value == bytes()) {
+            found = withAppProblems(found, ofApp->second.problems);
+            m_problemObstacle.reset();
+        }
+    }
     return found;
+}
+
+bool QueriedValue::isAppUnread() const
+{
+    return m_rules.appProblems() && m_rules.appProblems()->unchecked.contains(m_key->key);
 }
 
 std::optional<QueryVerdict> QueriedValue::problemObstacle()

@@ -55,10 +55,12 @@ public:
     [[nodiscard]] const FieldTree &fields();
     /// The format that fields() are read in, such as "toml" for a value whose encoding() is "text".
     [[nodiscard]] const QByteArray &fieldFormat();
-    /// See storedProblems(). It has none if problemObstacle() has a value.
+    /// See storedProblems() and FormatRules::appProblems(). It has none if problemObstacle() has a value.
     [[nodiscard]] const Problems &problems();
     /// Why the value was not checked. It does not need isKnown().
     [[nodiscard]] std::optional<QueryVerdict> problemObstacle();
+    /// Whether an app may find more problems() once its other keys are read.
+    [[nodiscard]] bool isAppUnread() const;
     [[nodiscard]] const DecodedValue &decoded();
     /// The tree of decoded().
     [[nodiscard]] const Datum &datum();

@@ -51,6 +51,8 @@ QueryCell cellOfProblems(QueriedValue &value)
     QByteArrayList summaries;
     for (const Problem &problem : value.problems())
         summaries += problemSummary(problem).toUtf8();
+    if (summaries.isEmpty() && value.isAppUnread())
+        return {.obstacle = QueryVerdict::LacksFact};
     return summaries.isEmpty() ? QueryCell() : cellOfText(summaries.join("; "));
 }
 

@@ -56,7 +56,7 @@ QueryVerdict judgeProblems(QueriedValue &value, FieldComparison &comparison)
     if (const std::optional<QueryVerdict> obstacle = value.problemObstacle())
         return *obstacle;
     const auto join = comparison.isNegative() ? bothVerdicts : eitherVerdict;
-    QueryVerdict verdict = QueryVerdict::No;
+    QueryVerdict verdict = value.isAppUnread() ? QueryVerdict::AppUnread : QueryVerdict::No;
     for (const Problem &problem : value.problems()) {
         verdict = eitherVerdict(verdict, join(comparison.ofText(asStdView(checkId(problem.kind))),
                                               comparison.ofText(problemSummary(problem).toStdString())));

@@ -53,6 +53,7 @@ enum class QueryVerdict {
     // Of @problem.
     NotChecked, ///< the value is beyond a limit of the validator
     Template,   ///< its syntax error may come from a placeholder
+    AppUnread,  ///< it depends on keys of an app that were not read
 };
 
 /// A field or a fact of one key, for a column or a group.

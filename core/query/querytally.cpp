@@ -18,6 +18,7 @@ void QueryTally::count(QueryVerdict verdict)
     tooCostly += int(verdict == QueryVerdict::TooCostly);
     unchecked += int(verdict == QueryVerdict::NotChecked);
     templates += int(verdict == QueryVerdict::Template);
+    appsUnread += int(verdict == QueryVerdict::AppUnread);
     lackingFacts += int(verdict == QueryVerdict::LacksFact);
 }
 
@@ -40,6 +41,7 @@ void QueryTally::merge(const QueryTally &other)
     tooCostly += other.tooCostly;
     unchecked += other.unchecked;
     templates += other.templates;
+    appsUnread += other.appsUnread;
     lackingFacts += other.lackingFacts;
     withoutFields += other.withoutFields;
     while (isPresent.size() < other.isPresent.size())

@@ -41,6 +41,7 @@ struct QueryTally
     qint64 tooCostly = 0;     ///< an expression took too long
     qint64 unchecked = 0;     ///< beyond a limit of the validator
     qint64 templates = 0;     ///< the validator has no verdict on them
+    qint64 appsUnread = 0;    ///< see QueryVerdict::AppUnread
     qint64 lackingFacts = 0;  ///< the source does not know a fact or the value
     qint64 withoutFields = 0; ///< no match, and plain text or bytes, while the query names a field
 
@@ -57,7 +58,7 @@ struct QueryTally
     void merge(const QueryTally &other);
     [[nodiscard]] qint64 skipped() const
     {
-        return encrypted + undecodable + tooCostly + unchecked + templates + lackingFacts;
+        return encrypted + undecodable + tooCostly + unchecked + templates + appsUnread + lackingFacts;
     }
     /// The fields of `query` that no searched value has.
     [[nodiscard]] QList<QuerySubject> missingFields(const Query &query) const;

@@ -1,6 +1,8 @@
 etcdscope_room(
   transfer
   SOURCES
+  appsource.cpp
+  appsource.h
   copiedkeys.cpp
   copiedkeys.h
   copyjob.cpp
@@ -82,6 +84,7 @@ etcdscope_room(
   survey.h
   USES
   base
+  apps
   validation
   text
   values

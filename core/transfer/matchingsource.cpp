@@ -5,6 +5,7 @@
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
 #include "core/query/querymatcher.h"
+#include "core/transfer/appsource.h"
 #include "core/transfer/filesource.h"
 #include "core/transfer/storesource.h"
 
@@ -57,6 +58,8 @@ MatchingSource::MatchingSource(const SourceChoice &choice, KeySpace *keys)
     : m_choice(choice)
     , m_query(choice.picks || choice.names ? QueryText() : choice.query)
     , m_keys(choice.file.isEmpty() ? keys : nullptr)
+    , m_rules(
+          choice.rules.value_or(m_keys ? m_keys->preferences().rules() : FormatRules()).withAppProblems({}))
 {
     m_facts.picks.emplace();
     if (m_query.mistake()) {
@@ -64,17 +67,16 @@ MatchingSource::MatchingSource(const SourceChoice &choice, KeySpace *keys)
         return;
     }
     if (!choice.file.isEmpty()) {
-        m_all = std::make_unique<FileSource>(choice);
+        readFrom(std::make_unique<FileSource>(choice));
         return;
     }
     SourceChoice all = choice;
     all.query = m_query.text();
     if (keys) {
         connect(keys, &KeySpace::closing, this, [this] { fail({TransferFailure::Cause::Closed}); });
-        Leases *const leases = choice.at.isValid() ? nullptr : keys->leases(); // they only know the present
+        m_leases = choice.at.isValid() ? nullptr : keys->leases(); // they only know the present
         if (!choice.picks && !choice.names)
-            m_matcher = std::make_unique<BatchMatcher>(
-                m_query, choice.rules.value_or(keys->preferences().rules()), leases);
+            m_matcher = std::make_shared<BatchMatcher>(m_query, m_rules, m_leases);
         const StoreFeatures features = keys->store().features();
         const bool wantsMany = choice.picks && choice.picks->count(true) > choice.picks->size() / 4;
         if (!choice.namesOnly && !wantsMany && features.history && !readsValues(m_query, features)) {
@@ -82,7 +84,14 @@ MatchingSource::MatchingSource(const SourceChoice &choice, KeySpace *keys)
             all.namesOnly = true;
         }
     }
-    m_all = std::make_unique<StoreSource>(all, keys);
+    readFrom(std::make_unique<StoreSource>(all, keys));
+}
+
+void MatchingSource::readFrom(std::unique_ptr<KeySource> all)
+{
+    m_all = std::move(all);
+    if (m_query.uses(QuerySubject::Kind::Problem))
+        m_all = std::make_unique<AppSource>(std::move(m_all), m_choice, m_keys, m_rules);
 }
 
 MatchingSource::~MatchingSource() = default;
@@ -129,12 +138,18 @@ void MatchingSource::take(const SharedPart &part)
         one.judged = pick(*part);
         return;
     }
+    const auto *const apps = qobject_cast<const AppSource *>(m_all.get());
+    if (apps && apps->problems() != m_rules.appProblems()) {
+        m_rules = m_rules.withAppProblems(apps->problems());
+        if (m_matcher)
+            m_matcher = std::make_shared<BatchMatcher>(m_query, m_rules, m_leases);
+    }
     if (m_matcher) {
+        one.matcher = m_matcher;
         one.judging = m_matcher->match(std::shared_ptr<const EntryBatch>(part, &part->keys));
     } else {
-        one.judging =
-            onWorker<MatchedBatch>(this, [query = m_query, rules = m_choice.rules.value_or(FormatRules()),
-                                          part, format = m_facts.import.used.format] {
+        one.judging = onWorker<MatchedBatch>(
+            this, [query = m_query, rules = m_rules, part, format = m_facts.import.used.format] {
                 return matchPartOfFile(query, rules, *part, format);
             });
     }

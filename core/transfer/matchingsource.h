@@ -40,9 +40,11 @@ private:
     {
         SharedPart part = {};
         std::optional<MatchedBatch> judged = {};
+        std::shared_ptr<BatchMatcher> matcher = {};
         Call<MatchedBatch> judging = {};
     };
 
+    void readFrom(std::unique_ptr<KeySource> all);
     void readAhead();
     void take(const SharedPart &part);
     [[nodiscard]] MatchedBatch pick(const SourcePart &part);
@@ -56,8 +58,10 @@ private:
     SourceChoice m_choice;
     const Query m_query;
     const QPointer<KeySpace> m_keys;
+    FormatRules m_rules;
+    Leases *m_leases = nullptr;
     std::unique_ptr<KeySource> m_all;
-    std::unique_ptr<BatchMatcher> m_matcher; // only for the query of a key space
+    std::shared_ptr<BatchMatcher> m_matcher; // only for the query of a key space
     std::list<Waiting> m_waiting;            // in the order of the source
     Call<SharedPart> m_reading;
     std::optional<Promise<SharedPart>> m_asked;

@@ -55,7 +55,8 @@ void ChangeJudge::start(std::shared_ptr<const EntryBatch> batch)
 void ChangeJudge::ask()
 {
     m_matcher = std::make_unique<BatchMatcher>(
-        m_query, m_keys ? m_keys->preferences().rules() : FormatRules(), m_keys ? m_keys->leases() : nullptr);
+        m_query, m_keys ? m_keys->preferences().rules().withAppProblems({}) : FormatRules(),
+        m_keys ? m_keys->leases() : nullptr);
     m_matching = m_matcher->match(m_query.uses(QuerySubject::Kind::Modified) ? withDeletionsAsKeys(*m_batch)
                                                                              : m_batch);
     m_matching.then(this, [this](Result<MatchedBatch> matched) {

@@ -57,7 +57,7 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/replace"),
          rooms("base text kubernetes values validation preferences store keys query edit")},
         {QStringLiteral("core/transfer"),
-         rooms("base text values validation preferences store keys query edit")},
+         rooms("base text values validation preferences store keys query edit apps")},
         {QStringLiteral("core/objects"),
          rooms("base text kubernetes values preferences store keys query edit transfer")},
         {QStringLiteral("core/datadir"),

@@ -195,7 +195,7 @@ RequestFilter RequestList::typedFilter() const
 {
     return {.query = m_field->query(),
             .group = RequestGroup(m_group->currentData().toInt()),
-            .rules = m_preferences.rules()};
+            .rules = m_preferences.rules().withAppProblems({})};
 }
 
 void RequestList::search(const RequestFilter &filter)

@@ -14,6 +14,7 @@
 #include <QBoxLayout>
 #include <QCheckBox>
 #include <QComboBox>
+#include <QDesktopServices>
 #include <QDialogButtonBox>
 #include <QDir>
 #include <QFontDatabase>
@@ -67,6 +68,9 @@ SettingsDialog::SettingsDialog(const ProgramSettings &saved, const ProgramSettin
     , m_keepWork(checkBox(tr("&Keep edits, change history and key cache"), "settings.keepWork", this))
     , m_delete(new QPushButton(tr("Clear Local &Data…"), this))
     , m_kept(new FieldNote(m_delete))
+    , m_apps(named(new QPushButton(tr("Open Folder"), this), "settings.apps",
+                   tr("Open the folder of app definitions")))
+    , m_appsNote(new FieldNote(m_apps))
 {
     setObjectName(QStringLiteral("settings"));
     setWindowTitle(tr("Settings"));
@@ -202,6 +206,19 @@ void SettingsDialog::addConnections(FormLayout &form, const ProgramSettings &set
     m_editor->setText(settings.editor);
     m_editor->setPlaceholderText(tr("System default, or a command such as code"));
     form.addRow(tr("E&xternal editor:"), m_editor);
+    m_apps->setAutoDefault(false);
+    m_apps->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    form.addRow(tr("App definitions:"), m_apps);
+    form.addRow(QString(), m_appsNote);
+}
+
+void SettingsDialog::showAppFolder(const QString &folder)
+{
+    m_appsNote->explain(tr("Your own YAML files in %1.").arg(QDir::toNativeSeparators(folder)));
+    connect(m_apps, &QPushButton::clicked, this, [this, folder] {
+        if (!QDir().mkpath(folder) || !QDesktopServices::openUrl(QUrl::fromLocalFile(folder)))
+            m_appsNote->warn(tr("%1 could not be opened.").arg(QDir::toNativeSeparators(folder)));
+    });
 }
 
 void SettingsDialog::addDisk(FormLayout &form, const ProgramSettings &settings)

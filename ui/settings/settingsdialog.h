@@ -39,6 +39,8 @@ public:
 
     /// Says how much is kept in `folder`. Until then, nothing can be deleted.
     void showKept(const QString &folder, qint64 bytes);
+    /// Names the folder of the user's app definitions.
+    void showAppFolder(const QString &folder);
 
 signals:
     void saved(const etcdscope::ProgramSettings &settings);
@@ -76,6 +78,8 @@ private:
     QCheckBox *m_keepWork;
     QPushButton *m_delete;
     FieldNote *m_kept;
+    QPushButton *m_apps;
+    FieldNote *m_appsNote;
     QPushButton *m_save = nullptr;
 };
 

@@ -4,6 +4,8 @@ etcdscope_room(
   ui_text
   SOURCES
   alert.h
+  apptexts.cpp
+  apptexts.h
   cluster/alerttext.cpp
   cluster/alerttext.h
   cluster/chartscale.cpp
@@ -105,6 +107,7 @@ etcdscope_room(
   usage/usagesentences.h
   USES
   base
+  apps
   validation
   cluster
   commands

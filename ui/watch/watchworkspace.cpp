@@ -81,7 +81,8 @@ WatchWorkspace::WatchWorkspace(Session &session, ActionRegistry &registry, QWidg
     m_events->setRules([&session] {
         EventRules rules;
         for (Link *const link : session.links())
-            (link->api() == Api::V2 ? rules.ofV2 : rules.ofV3) = link->keys().preferences().rules();
+            (link->api() == Api::V2 ? rules.ofV2 : rules.ofV3) =
+                link->keys().preferences().rules().withAppProblems({});
         return rules;
     });
     m_events->setClocks([&session](const WatchEvent &event) -> const RevisionClock * {

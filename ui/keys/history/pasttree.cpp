@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/history/pasttree.h"
 
+#include "core/apps/apprules.h"
 #include "core/history/paststore.h"
 #include "core/models/keytreemodel.h"
 #include "core/preferences/preferences.h"
@@ -35,11 +36,14 @@ PastTree::PastTree(KeySpace &present, Position at, const RestoreModel &marks, Pl
                               tr("Key at r %1").arg(formatNumber(at.value)), Qt::DisplayRole);
     for (const FormatRule &rule : present.preferences().rules().all()) // the search asks m_keys for them
         m_keys.preferences().setRule(rule);
+    AppRules::of(m_keys).follow(present);
     const auto takeKeys = [&own = m_keys.preferences(), &chosen = present.preferences()] {
         if (own.rules().encryptionKeys() != chosen.rules().encryptionKeys())
             own.setEncryptionKeys(chosen.rules().encryptionKeys());
-        if (own.secretPatterns() != chosen.secretPatterns())
-            own.setSecretPatterns(chosen.secretPatterns());
+        SecretPatterns patterns = chosen.secretPatterns();
+        patterns.apps = own.secretPatterns().apps;
+        if (own.secretPatterns() != patterns)
+            own.setSecretPatterns(patterns);
         if (const auto &secrets = chosen.rules().secrets())
             own.useSecretRules(secrets->revealsAll());
     };

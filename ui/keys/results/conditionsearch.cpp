@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/results/conditionsearch.h"
 
+#include "core/apps/apprules.h"
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
 #include "ui/keys/results/resultcolumns.h"
@@ -26,13 +27,17 @@ ConditionSearch::ConditionSearch(KeySpace &keys, QObject *parent)
 {
     connect(&m_search, &QuerySearch::progressed, this, &ConditionSearch::followSearch);
     connect(&keys.feed(), &LiveFeed::stateChanged, this, &ConditionSearch::runIfFree, Qt::QueuedConnection);
-    connect(&keys.preferences(), &Preferences::changed, this, [this] {
-        // The columns have masks even if the query reads no value.
-        const FormatRules &rules = m_keys.preferences().rules();
-        if (isCurrent() &&
-            (m_started.needsValues() ? m_rules != rules : m_rules.secrets() != rules.secrets()))
-            start();
-    });
+    connect(&keys.preferences(), &Preferences::changed, this, &ConditionSearch::followRules);
+}
+
+void ConditionSearch::followRules()
+{
+    // The columns have masks even if the query reads no value.
+    const FormatRules &rules = m_keys.preferences().rules();
+    const bool differs = m_started.needsValues() ? m_rules.withAppProblems({}) != rules.withAppProblems({})
+                                                 : m_rules.secrets() != rules.secrets();
+    if (isCurrent() && (differs || (showsProblems() && m_rules.appProblems() != rules.appProblems())))
+        start();
 }
 
 bool ConditionSearch::isCurrent() const
@@ -56,6 +61,7 @@ void ConditionSearch::setTyped(const Query &query)
         m_hasChosenColumns = false;
         start();
     }
+    followRules();
     runIfFree();
 }
 
@@ -81,8 +87,16 @@ void ConditionSearch::stop()
     emit changed();
 }
 
+bool ConditionSearch::showsProblems() const
+{
+    const QuerySubject problem{QuerySubject::Kind::Problem};
+    return m_typed.uses(problem.kind) || m_layout.groupedBy == problem ||
+           (m_hasChosenColumns && m_layout.columns.contains(problem));
+}
+
 void ConditionSearch::start()
 {
+    AppRules::wantProblems(m_keys, this, showsProblems());
     m_started = m_typed;
     m_rules = m_keys.preferences().rules();
     m_hasUsualColumns = false;
@@ -141,6 +155,8 @@ void ConditionSearch::sortBy(const QuerySubject &subject)
 
 void ConditionSearch::applyLayout()
 {
+    if (isCurrent())
+        AppRules::wantProblems(m_keys, this, showsProblems());
     m_search.setLayout(m_layout);
     emit layoutChanged();
     emit changed();

@@ -56,6 +56,8 @@ signals:
     void restarted();
 
 private:
+    [[nodiscard]] bool showsProblems() const;
+    void followRules();
     void start();
     void runIfFree();
     void followSearch();

@@ -403,6 +403,10 @@ QString querySkippedSentence(const QueryTally &tally)
     if (tally.templates > 0)
         sentences +=
             QueryWords::tr("%Ln template(s) were not checked.", nullptr, pluralCount(tally.templates));
+    if (tally.appsUnread > 0)
+        sentences +=
+            QueryWords::tr("%Ln key(s) were not checked, because other keys of their app were not read.",
+                           nullptr, pluralCount(tally.appsUnread));
     if (tally.lackingFacts > 0)
         sentences += unknownFactsSentence(tally);
     // A long query could fill the page with them.

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/text/apptexts.h"
+
+#include "core/apps/definitionparser.h"
+
+#include <QCoreApplication>
+#include <QDir>
+
+namespace etcdscope {
+
+/// The texts of resources/apps, for lupdate. ProblemText::appText() translates them.
+[[maybe_unused]] static const char *const builtInAppTexts[] = {
+    QT_TRANSLATE_NOOP("AppText", "Address"),
+    QT_TRANSLATE_NOOP("AppText", "Certificate"),
+    QT_TRANSLATE_NOOP("AppText", "Certificates"),
+    QT_TRANSLATE_NOOP("AppText", "Consumer"),
+    QT_TRANSLATE_NOOP("AppText", "Consumer group"),
+    QT_TRANSLATE_NOOP("AppText", "Consumers"),
+    QT_TRANSLATE_NOOP("AppText", "Entry Points"),
+    QT_TRANSLATE_NOOP("AppText", "Expires"),
+    QT_TRANSLATE_NOOP("AppText", "Group"),
+    QT_TRANSLATE_NOOP("AppText", "Host"),
+    QT_TRANSLATE_NOOP("AppText", "Instance"),
+    QT_TRANSLATE_NOOP("AppText", "Instances"),
+    QT_TRANSLATE_NOOP("AppText", "Lag (Bytes)"),
+    QT_TRANSLATE_NOOP("AppText", "Member"),
+    QT_TRANSLATE_NOOP("AppText", "Members"),
+    QT_TRANSLATE_NOOP("AppText", "Middleware"),
+    QT_TRANSLATE_NOOP("AppText", "Middlewares"),
+    QT_TRANSLATE_NOOP("AppText", "Name"),
+    QT_TRANSLATE_NOOP("AppText", "Nodes"),
+    QT_TRANSLATE_NOOP("AppText", "Pending Restart"),
+    QT_TRANSLATE_NOOP("AppText", "Plugin configuration"),
+    QT_TRANSLATE_NOOP("AppText", "Plugins"),
+    QT_TRANSLATE_NOOP("AppText", "Port"),
+    QT_TRANSLATE_NOOP("AppText", "Priority"),
+    QT_TRANSLATE_NOOP("AppText", "Record"),
+    QT_TRANSLATE_NOOP("AppText", "Record TTL"),
+    QT_TRANSLATE_NOOP("AppText", "Records"),
+    QT_TRANSLATE_NOOP("AppText", "Role"),
+    QT_TRANSLATE_NOOP("AppText", "Route"),
+    QT_TRANSLATE_NOOP("AppText", "Router"),
+    QT_TRANSLATE_NOOP("AppText", "Routers"),
+    QT_TRANSLATE_NOOP("AppText", "Routes"),
+    QT_TRANSLATE_NOOP("AppText", "Rule"),
+    QT_TRANSLATE_NOOP("AppText", "Servers"),
+    QT_TRANSLATE_NOOP("AppText", "Service"),
+    QT_TRANSLATE_NOOP("AppText", "Services"),
+    QT_TRANSLATE_NOOP("AppText", "State"),
+    QT_TRANSLATE_NOOP("AppText", "Status"),
+    QT_TRANSLATE_NOOP("AppText", "TCP Routers"),
+    QT_TRANSLATE_NOOP("AppText", "TCP Services"),
+    QT_TRANSLATE_NOOP("AppText", "TTL"),
+    QT_TRANSLATE_NOOP("AppText", "Target"),
+    QT_TRANSLATE_NOOP("AppText", "Timeline"),
+    QT_TRANSLATE_NOOP("AppText", "Type"),
+    QT_TRANSLATE_NOOP("AppText", "URI"),
+    QT_TRANSLATE_NOOP("AppText", "Upstream"),
+    QT_TRANSLATE_NOOP("AppText", "Upstreams"),
+    QT_TRANSLATE_NOOP("AppText", "Used By"),
+    QT_TRANSLATE_NOOP("AppText", "Version"),
+    QT_TRANSLATE_NOOP("AppText", "A host cannot contain whitespace."),
+    QT_TRANSLATE_NOOP("AppText", "A route needs either uri or uris."),
+    QT_TRANSLATE_NOOP("AppText", "A rule has the form Host(`name`), with backticks around each argument."),
+    QT_TRANSLATE_NOOP("AppText", "A running instance does not register again while its lease lives."),
+    QT_TRANSLATE_NOOP("AppText", "A running instance registers again at once."),
+    QT_TRANSLATE_NOOP("AppText", "A server's URL has the form http://host:port."),
+    QT_TRANSLATE_NOOP("AppText", "APISIX answers 404 for the route."),
+    QT_TRANSLATE_NOOP("AppText", "APISIX answers 502 for the route."),
+    QT_TRANSLATE_NOOP("AppText", "APISIX answers 503 for the consumer."),
+    QT_TRANSLATE_NOOP("AppText", "APISIX answers 503 for the route."),
+    QT_TRANSLATE_NOOP("AppText", "APISIX keeps the old value until it restarts, and then drops it."),
+    QT_TRANSLATE_NOOP("AppText", "An address has the form host:port."),
+    QT_TRANSLATE_NOOP("AppText", "An upstream needs nodes, or service_name with discovery_type."),
+    QT_TRANSLATE_NOOP(
+        "AppText",
+        "Before Patroni 3.2, the primary can keep losing its leadership. Later versions use other values."),
+    QT_TRANSLATE_NOOP("AppText", "Clients can no longer look up this service."),
+    QT_TRANSLATE_NOOP("AppText", "Clients cannot reach the instance."),
+    QT_TRANSLATE_NOOP("AppText", "Clients leave the instance out."),
+    QT_TRANSLATE_NOOP("AppText", "Clients skip the entry, and running clients keep the old address."),
+    QT_TRANSLATE_NOOP("AppText", "CoreDNS answers SERVFAIL for this name and the names above it."),
+    QT_TRANSLATE_NOOP("AppText", "CoreDNS answers with a CNAME that leads nowhere."),
+    QT_TRANSLATE_NOOP("AppText", "CoreDNS answers with those records instead."),
+    QT_TRANSLATE_NOOP("AppText", "CoreDNS does not find the record."),
+    QT_TRANSLATE_NOOP("AppText", "CoreDNS gives an empty answer."),
+    QT_TRANSLATE_NOOP("AppText", "CoreDNS ignores the field."),
+    QT_TRANSLATE_NOOP("AppText", "It stays after its process has ended."),
+    QT_TRANSLATE_NOOP("AppText", "Keys below this record hide it."),
+    QT_TRANSLATE_NOOP("AppText", "Patroni does not apply this change."),
+    QT_TRANSLATE_NOOP("AppText", "Patroni then writes its configuration anew, from what the leader has."),
+    QT_TRANSLATE_NOOP("AppText", "Patroni treats the setting as absent."),
+    QT_TRANSLATE_NOOP("AppText", "The entry has no lease."),
+    QT_TRANSLATE_NOOP("AppText", "The key has a capital letter."),
+    QT_TRANSLATE_NOOP("AppText", "The minimums are 20 for ttl, 1 for loop_wait and 3 for retry_timeout."),
+    QT_TRANSLATE_NOOP("AppText", "The name differs from the service's folder."),
+    QT_TRANSLATE_NOOP("AppText", "The record has neither a host nor a text."),
+    QT_TRANSLATE_NOOP("AppText", "The router has no service."),
+    QT_TRANSLATE_NOOP("AppText", "The routers of this middleware fail."),
+    QT_TRANSLATE_NOOP("AppText", "The routers of this service fail."),
+    QT_TRANSLATE_NOOP("AppText", "The value must be a number of seconds, without a unit."),
+    QT_TRANSLATE_NOOP("AppText",
+                      "This is PostgreSQL's system ID. Another number stops every member and its database."),
+    QT_TRANSLATE_NOOP("AppText", "This is PostgreSQL's system ID. Without a running leader, a member may "
+                                 "then create a new, empty cluster."),
+    QT_TRANSLATE_NOOP(
+        "AppText",
+        "This is the leader key. Changing it can cause a failover, and stops the primary at once."),
+    QT_TRANSLATE_NOOP("AppText", "This is the leader key. Deleting it can cause a failover."),
+    QT_TRANSLATE_NOOP("AppText", "This key schedules a switchover."),
+    QT_TRANSLATE_NOOP("AppText", "Traefik answers 404 for the router."),
+    QT_TRANSLATE_NOOP("AppText", "Traefik drops the router."),
+    QT_TRANSLATE_NOOP("AppText", "Traefik has no setting with this name."),
+    QT_TRANSLATE_NOOP("AppText", "Traefik rejects the whole configuration."),
+    QT_TRANSLATE_NOOP("AppText", "ttl must be at least loop_wait + 2 × retry_timeout.")};
+
+QString skippedDefinitionText(const DefinitionError &error)
+{
+    const QString file = QDir::toNativeSeparators(error.file);
+    return error.line > 0
+               ? QCoreApplication::translate("AppText", "The app definition %1 was skipped. Line %2: %3")
+                     .arg(file, QString::number(error.line), error.message)
+               : QCoreApplication::translate("AppText", "The app definition %1 was skipped: %2")
+                     .arg(file, error.message);
+}
+
+} // namespace etcdscope
