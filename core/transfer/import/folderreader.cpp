@@ -14,10 +14,10 @@ namespace etcdscope {
 
 namespace {
 
-class FolderReader final : public KeyReader
+class FolderFilesReader final : public KeyReader
 {
 public:
-    FolderReader(const QString &path, const ImportChoice &choice)
+    FolderFilesReader(const QString &path, const ImportChoice &choice)
         : KeyReader(choice)
         , m_folder(path)
     {
@@ -78,7 +78,7 @@ private:
 
 std::unique_ptr<KeyReader> folderReader(const QString &path, const ImportChoice &choice)
 {
-    return std::make_unique<FolderReader>(path, choice);
+    return std::make_unique<FolderFilesReader>(path, choice);
 }
 
 QByteArray folderStamp(const QString &path)
