@@ -73,7 +73,18 @@ private:
     {
         std::vector<AppObject> &objects = m_analysis.objects;
         QHash<QByteArray, quint32> folders;
+        // The next keys of a folder belong to its object, unless an earlier type can claim one of them.
+        const auto ownsFolder = [this](const AppObjectType *type) {
+            return std::all_of(m_definition.types.data(), type + 1, [type](const AppObjectType &one) {
+                return one.path.isFolder && one.path.segments.size() <= type->path.segments.size();
+            });
+        };
         for (quint32 i = 0; i < m_analysis.keys.entries.size(); ++i) {
+            if (!objects.empty() && m_analysis.keys.entries[i].key.startsWith(objects.back().path) &&
+                ownsFolder(objects.back().type)) {
+                objects.back().entries.push_back(i);
+                continue;
+            }
             const auto place = m_analysis.installation.placeOf(m_analysis.keys.entries[i].key);
             if (!place)
                 continue;
@@ -140,7 +151,7 @@ private:
         for (const auto &[name, expression] : object.type->computed) {
             const std::vector<AppValue> values = evaluate(expression, m_analysis, object);
             if (fields.kind != Datum::Kind::Map) {
-                Datum whole = std::exchange(fields, {Datum::Kind::Map});
+                Datum whole = std::exchange(fields, {Datum::Kind::Map, "value"}); // marked for @value
                 fields.add(Datum::ofText("value"), std::move(whole));
             }
             if (!values.empty())
@@ -177,8 +188,8 @@ private:
 void releaseAnalysis(const AppAnalysis *analysis)
 {
     const QCoreApplication *const application = QCoreApplication::instance();
-    const bool isSlow =
-        analysis->objects.size() > 500 && application && application->thread() == QThread::currentThread();
+    const bool isSlow = analysis->keys.entries.size() > 500 && application &&
+                        application->thread() == QThread::currentThread();
     if (QThreadPool *const pool = isSlow ? QThreadPool::globalInstance() : nullptr)
         pool->start([analysis] { delete analysis; });
     else

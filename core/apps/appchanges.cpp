@@ -28,11 +28,11 @@ ChangedEntries writtenBelow(const AppAnalysis &before, const AppChanges &changes
     return written;
 }
 
-bool isReferredTo(const AppField &field, const QByteArray &type)
+bool refersTo(const AppField &field, const QByteArray &type)
 {
     return (field.reference && field.reference->target == type) ||
            std::ranges::any_of(field.fields,
-                               [&type](const AppField &member) { return isReferredTo(member, type); });
+                               [&type](const AppField &member) { return refersTo(member, type); });
 }
 
 class ChangeJudge final
@@ -66,8 +66,8 @@ public:
                 judgeChange(object, former);
             judgeProblems(object, former, judgeReferences(object, former), written);
         }
-        for (const auto &[target, problem] : m_inUse)
-            add(target, problem);
+        for (const auto &[target, use] : m_inUse)
+            add(target, use.first);
         return std::move(m_problems);
     }
 
@@ -99,10 +99,7 @@ private:
     {
         const QByteArray &key = firstKey(m_before, object);
         warn(key, object.type->deleteWarning);
-        const auto refers = [&object](const AppObjectType &type) {
-            return isReferredTo(type.value, object.type->id);
-        };
-        if (!m_before.keys.unread.isEmpty() && std::ranges::any_of(m_definition.types, refers))
+        if (!m_before.keys.unread.isEmpty() && isReferredTo(m_definition, *object.type))
             addUnread(key);
     }
 
@@ -150,25 +147,27 @@ private:
 
     void addUser(const AppObject &target, const AppObject &user, const AppReference &reference)
     {
-        Problem &problem = m_inUse[firstKey(m_before, target)];
+        auto &[problem, lastUser] = m_inUse[firstKey(m_before, target)];
         if (problem.app.userCount == 0) {
             problem.kind = Problem::Kind::AppReference;
             problem.app = {Cause::InUse, m_definition.name, reference.field->effect,
                            {},           target.type->noun, QString::fromUtf8(reference.name)};
         }
-        const QString name = QString::fromUtf8(user.path.mid(m_after.installation.root.size()));
-        if (!problem.app.users.contains(name) && problem.app.userCount++ < AppFinding::maxUsers)
-            problem.app.users += name;
+        if (std::exchange(lastUser, &user) != &user && problem.app.userCount++ < AppFinding::maxUsers)
+            problem.app.users += QString::fromUtf8(user.path.mid(m_after.installation.root.size()));
     }
 
-    /// Each former problem excuses one of the same kind. Places do not count, since they move.
+    /// Each former problem excuses one of the same kind. Places in a value do not count, since they move.
+    /// Nor does the key of a problem that a folder has as a whole.
     void judgeProblems(const AppObject &object, const AppObject *former, const std::vector<AppSpot> &broken,
                        const ChangedEntries &written)
     {
         std::vector<AppProblem> known =
             former && !object.problems.empty() ? former->problems : std::vector<AppProblem>();
         const auto identity = [](const AppProblem &one) {
-            return std::tie(one.problem.kind, one.problem.field, one.problem.app);
+            const QByteArrayView key = one.problem.line > 0 ? QByteArrayView(one.spot.key) : QByteArrayView();
+            return std::make_tuple(key, one.problem.kind, std::cref(one.problem.field),
+                                   std::cref(one.problem.app));
         };
         for (AppProblem found : object.problems) {
             const auto same = std::ranges::find(known, identity(found), identity);
@@ -186,11 +185,17 @@ private:
     const AppAnalysis &m_after;
     const AppDefinition &m_definition;
     const FormatRules &m_rules;
-    std::map<QByteArray, Problem> m_inUse;
+    std::map<QByteArray, std::pair<Problem, const AppObject *>> m_inUse; // with the last user
     AppProblems m_problems;
 };
 
 } // namespace
+
+bool isReferredTo(const AppDefinition &definition, const AppObjectType &type)
+{
+    return std::ranges::any_of(definition.types,
+                               [&type](const AppObjectType &one) { return refersTo(one.value, type.id); });
+}
 
 bool touches(const AppChanges &changes, const QByteArray &prefix)
 {
@@ -225,12 +230,16 @@ AppProblems problemsOfChanges(const AppAnalysis &before, const AppChanges &chang
 {
     const SharedAnalysis after = withChanges(before, changes, rules, isCancelled);
     AppProblems problems = ChangeJudge(before, *after, rules).run(writtenBelow(before, changes));
-    // Keys that are removed unread may be anything, such as a leader's.
-    if (const KeyRanges unknown = before.keys.unread.within(changes.removed); !unknown.isEmpty()) {
-        problems.try_emplace(
-            unknown.front().begin,
-            Problems{{.kind = Problem::Kind::NotChecked,
-                      .app = {AppFinding::Cause::Unread, before.installation.definition->name}}});
+    // Keys that are removed or copied unread may be anything, such as a leader's.
+    const auto &[definition, root] = before.installation;
+    const Problems unchecked{
+        {.kind = Problem::Kind::NotChecked, .app = {AppFinding::Cause::Unread, definition->name}}};
+    if (const KeyRanges unknown = before.keys.unread.within(changes.removed); !unknown.isEmpty())
+        problems.try_emplace(unknown.front().begin, unchecked);
+    for (const AppChanges::Copy &copy : changes.copied) {
+        if (copy.to.startsWith(root) &&
+            (!copy.from.startsWith(root) || !before.keys.unread.within(copy.range).isEmpty()))
+            problems.try_emplace(copy.to, unchecked);
     }
     return problems;
 }

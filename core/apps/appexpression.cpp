@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 
 namespace etcdscope {
 
@@ -87,7 +88,8 @@ private:
     AppExpression operand(const QByteArray &word)
     {
         bool isNumber = false;
-        (void)word.toLongLong(&isNumber);
+        if (!word.isEmpty() && std::isdigit(uchar(word.back())) != 0) // "inf" and "nan" are fields
+            (void)word.toDouble(&isNumber);
         const FieldPath path = word.split('.');
         if (path.contains(QByteArray()) || word.contains(' '))
             return fail("expected a field, a number or a function, but found \"%1\"", word);

@@ -12,10 +12,12 @@ namespace etcdscope {
 namespace {
 
 constexpr size_t maxObjectProblems = 100;
+constexpr size_t maxObjectReferences = 1'000;
 constexpr qsizetype maxFolderDepth = 32;
 
 /// Puts `leaf` into `map` at the names of `path`. A subfolder wins over a key of the same name.
-void insertLeaf(Datum &map, QByteArrayView path, char separator, Datum leaf, qsizetype depth = 0)
+void insertLeaf(Datum &map, QByteArrayView path, char separator, Datum leaf, bool ignoresCase,
+                qsizetype depth = 0)
 {
     const qsizetype cut = depth < maxFolderDepth ? path.indexOf(separator) : -1;
     const QByteArrayView name = cut < 0 ? path : path.first(cut);
@@ -24,8 +26,12 @@ void insertLeaf(Datum &map, QByteArrayView path, char separator, Datum leaf, qsi
     // Keys come in order, so an existing member is among the last ones.
     constexpr size_t maxLookBack = 64;
     Datum *member = nullptr;
-    for (size_t i = map.items.size(); i > 0 && map.items.size() - i < maxLookBack && !member; i -= 2)
-        member = QByteArrayView(map.items[i - 2].text) == name ? &map.items[i - 1] : nullptr;
+    for (size_t i = map.items.size(); i > 0 && map.items.size() - i < maxLookBack && !member; i -= 2) {
+        const QByteArrayView other = map.items[i - 2].text;
+        if (other.size() == name.size() &&
+            (ignoresCase ? other.compare(name, Qt::CaseInsensitive) == 0 : other == name))
+            member = &map.items[i - 1];
+    }
     if (!member) {
         map.add({Datum::Kind::Text, {name.begin(), name.end()}, {}, leaf.begin, leaf.begin}, {});
         member = &map.items.back();
@@ -33,7 +39,7 @@ void insertLeaf(Datum &map, QByteArrayView path, char separator, Datum leaf, qsi
     if (cut >= 0 && member->kind != Datum::Kind::Map)
         *member = {Datum::Kind::Map, {}, {}, leaf.begin, leaf.begin};
     if (cut >= 0)
-        insertLeaf(*member, path.sliced(cut + 1), separator, std::move(leaf), depth + 1);
+        insertLeaf(*member, path.sliced(cut + 1), separator, std::move(leaf), ignoresCase, depth + 1);
     else if (member->kind != Datum::Kind::Map)
         *member = std::move(leaf);
 }
@@ -112,11 +118,12 @@ public:
     void readFolder()
     {
         Datum tree{Datum::Kind::Map, {}, {}, m_object.entries.front()};
+        tree.items.reserve(2 * std::min<size_t>(m_object.entries.size(), 8));
         for (const quint32 at : m_object.entries) {
             Datum leaf = Datum::ofText(m_entries[at].value);
             leaf.begin = at;
             insertLeaf(tree, QByteArrayView(m_entries[at].key).sliced(m_object.path.size()), '/',
-                       std::move(leaf));
+                       std::move(leaf), m_definition.ignoresCase);
         }
         makeLists(tree);
         finish(std::move(tree));
@@ -150,7 +157,8 @@ public:
         } else if (m_document.syntax == TextSyntax::Properties) {
             Datum flat = std::exchange(tree, {Datum::Kind::Map});
             for (size_t i = 0; i + 1 < flat.items.size(); i += 2)
-                insertLeaf(tree, flat.items[i].text, '.', std::move(flat.items[i + 1]));
+                insertLeaf(tree, flat.items[i].text, '.', std::move(flat.items[i + 1]),
+                           m_definition.ignoresCase);
         }
         finish(std::move(tree));
     }
@@ -159,6 +167,13 @@ private:
     void finish(Datum tree)
     {
         check(tree, m_type.value);
+        if (m_hasTooManyReferences) {
+            Problem unchecked{.kind = Problem::Kind::NotChecked, .app = {.app = m_definition.name}};
+            unchecked.error = {.problem = DecodingProblem::TooLarge,
+                               .mostBytes = Document::maxBytes,
+                               .mostItems = maxObjectReferences};
+            m_object.problems.push_back({{m_entries[m_object.entries.front()].key}, unchecked});
+        }
         m_object.value = {.encoding = {"json"}, .datum = std::move(tree)};
     }
 
@@ -187,11 +202,27 @@ private:
         return part.kind == Datum::Kind::Boolean ? AppField::Boolean : AppField::String;
     }
 
+    /// Whether the first `depth` names of the current path lead into a secret.
+    [[nodiscard]] bool isSecret(size_t depth) const
+    {
+        return std::ranges::any_of(m_type.secrets, [&](const FieldPath &secret) {
+            qsizetype step = 0;
+            for (size_t i = 0; i < depth && step < secret.size(); ++i) {
+                if (matchesGlob(m_path[i], secret[step], m_definition.ignoresCase))
+                    ++step;
+                else if (!isIndexName(m_path[i]))
+                    return false;
+            }
+            return step == secret.size();
+        });
+    }
+
     /// The name of the field that is being checked. An element has that of its list.
     [[nodiscard]] QString fieldName() const
     {
         const auto named = std::find_if_not(m_path.rbegin(), m_path.rend(), isIndexName);
-        return named == m_path.rend() ? QString() : shownFieldName(*named);
+        return named == m_path.rend() || isSecret(size_t(m_path.rend() - named) - 1) ? QString()
+                                                                                     : shownFieldName(*named);
     }
 
     [[nodiscard]] AppProblem at(const Datum &part, bool isValue = true) const
@@ -291,9 +322,13 @@ private:
 
     void addReferences(const Datum &part, const AppField &field)
     {
+        // A link or a missing target would show the secret.
+        if (m_hasTooManyReferences || isSecret(m_path.size()))
+            return;
         const AppProblem place = at(part);
         const auto addName = [&](const QByteArray &name) {
-            if (!name.isEmpty())
+            m_hasTooManyReferences = m_object.references.size() >= maxObjectReferences;
+            if (!name.isEmpty() && !m_hasTooManyReferences)
                 m_object.references.push_back({place.spot, &field, name, place.problem});
         };
         if (!field.reference->extract)
@@ -343,7 +378,7 @@ private:
         if (meant == field.fields.end() && !field.isClosed)
             return;
         Problem &problem = add(at(name, false), Cause::UnknownField, m_type.unknownEffect);
-        problem.field = shownFieldName(name.text);
+        problem.field = isSecret(m_path.size() - 1) ? QString() : shownFieldName(name.text);
         if (!field.isClosed)
             problem.app.effect = m_type.unknownEffect;
         if (meant == field.fields.end())
@@ -378,6 +413,7 @@ private:
     const std::vector<Entry> &m_entries;
     Document m_document;
     std::vector<std::string> m_path;
+    bool m_hasTooManyReferences = false;
 };
 
 } // namespace

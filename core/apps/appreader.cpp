@@ -107,8 +107,9 @@ bool AppReader::isIdle() const
 void AppReader::schedule()
 {
     m_isStale = true;
-    if (!m_update.isActive() && !m_analyzing.isActive())
-        m_update.start(int(std::clamp<qint64>(m_cost, 10, 2'000)));
+    const bool isAwaited = !m_reader.isReading() && (m_isLoading || !m_waiters.empty());
+    if ((isAwaited || !m_update.isActive()) && !m_analyzing.isActive())
+        m_update.start(isAwaited ? 0 : int(std::clamp<qint64>(m_cost, 10, 2'000)));
 }
 
 void AppReader::update()
@@ -119,9 +120,9 @@ void AppReader::update()
     const bool isLoading = m_isLoading && m_reader.isReading();
     QElapsedTimer clock;
     clock.start();
-    const auto work = [former = m_stored, read = std::exchange(m_read, {}), staged = m_keys.stage().changes(),
-                       rules = m_keys.preferences().rules(), isComplete = m_reader.isComplete(),
-                       isCancelled = m_isCancelled, whole, denied] {
+    auto work = [former = m_stored, read = std::exchange(m_read, {}), staged = m_keys.stage().changes(),
+                 rules = m_keys.preferences().rules(), isComplete = m_reader.isComplete(),
+                 isCancelled = m_isCancelled, whole, denied] {
         AppKeys keys{withRanges(former->keys.entries, read), denied};
         if (!isComplete)
             keys.unread = denied.with(
@@ -133,15 +134,15 @@ void AppReader::update()
                                      ? withChanges(*stored, changes, rules, isCancelled.get())
                                      : stored);
     };
-    m_analyzing =
-        onWorker(this, work, [this, clock, isLoading](const std::pair<SharedAnalysis, SharedAnalysis> &made) {
-            std::tie(m_stored, m_staged) = made;
-            m_cost = clock.elapsed();
-            m_isLoading = isLoading;
-            if (m_isStale)
-                schedule();
-            emit changed();
-        });
+    m_analyzing = onWorker(this, std::move(work),
+                           [this, clock, isLoading](const std::pair<SharedAnalysis, SharedAnalysis> &made) {
+                               std::tie(m_stored, m_staged) = made;
+                               m_cost = clock.elapsed();
+                               m_isLoading = isLoading;
+                               if (m_isStale)
+                                   schedule();
+                               emit changed();
+                           });
 }
 
 void AppReader::answerWaiters()

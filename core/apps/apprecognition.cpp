@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <deque>
+#include <map>
 
 namespace etcdscope {
 
@@ -107,15 +108,20 @@ std::optional<AppCandidate> candidateOf(const KeyIndex &index, DirectoryId folde
     return candidate;
 }
 
+bool fulfills(QueryMatcher &condition, const QByteArray &root, const Entry &sample)
+{
+    constexpr qsizetype maxSampleBytes = qsizetype(64) * 1024;
+    QueriedKey key = QueriedKey::of(sample);
+    key.key = key.key.sliced(root.size());
+    return sample.value.size() <= maxSampleBytes && condition.peek(key) == QueryVerdict::Yes;
+}
+
 } // namespace
 
 bool AppCandidate::isProvenBy(const Entry &sample) const
 {
-    constexpr qsizetype maxSampleBytes = qsizetype(64) * 1024;
-    QueriedKey key = QueriedKey::of(sample);
-    key.key = key.key.sliced(installation.root.size());
-    return sample.value.size() <= maxSampleBytes && shape->where &&
-           QueryMatcher(*shape->where, {}).peek(key) == QueryVerdict::Yes;
+    QueryMatcher condition(shape->where.value_or(Query()), {});
+    return shape->where && fulfills(condition, installation.root, sample);
 }
 
 std::vector<AppCandidate> candidatesAt(const KeyIndex &index, DirectoryId folder,
@@ -138,7 +144,8 @@ std::vector<AppCandidate> candidatesAt(const KeyIndex &index, DirectoryId folder
     return candidates;
 }
 
-QList<AppInstallation> recognizeApps(const std::vector<Entry> &entries, const AppDefinitions &definitions)
+QList<AppInstallation> recognizeApps(const std::vector<Entry> &entries, const AppDefinitions &definitions,
+                                     int maxFolders)
 {
     EntryBatch names;
     for (const Entry &entry : entries)
@@ -147,17 +154,26 @@ QList<AppInstallation> recognizeApps(const std::vector<Entry> &entries, const Ap
     index.insertListing(names, 0, names.size());
 
     QList<AppInstallation> installations;
+    std::map<const AppShape *, QueryMatcher> conditions;
+    constexpr int maxGuessedFolders = 200;
+    constexpr int maxRows = 500;
+    int seen = 0;
     for (std::deque<DirectoryId> folders{rootDirectory}; !folders.empty(); folders.pop_front()) {
         const DirectoryId folder = folders.front();
+        if (++seen > maxFolders && maxFolders > 0)
+            break;
         for (const AppCandidate &candidate : candidatesAt(index, folder, definitions)) {
             const auto proves = [&](const QByteArray &key) {
-                return candidate.isProvenBy(
-                    *std::ranges::lower_bound(entries, key, std::less(), &Entry::key));
+                const auto known =
+                    conditions.try_emplace(candidate.shape, *candidate.shape->where, FormatRules());
+                return fulfills(known.first->second, candidate.installation.root,
+                                *std::ranges::lower_bound(entries, key, std::less(), &Entry::key));
             };
-            if (candidate.samples.empty() || std::ranges::any_of(candidate.samples, proves))
+            const bool isTried = candidate.isLikely || maxFolders == 0 || seen <= maxGuessedFolders;
+            if (candidate.samples.empty() || (isTried && std::ranges::any_of(candidate.samples, proves)))
                 addInstallation(installations, candidate.installation);
         }
-        for (int i = 0; i < index.rowCount(folder); ++i) {
+        for (int i = 0; i < index.rowCount(folder) && (maxFolders == 0 || i < maxRows); ++i) {
             if (const KeyIndex::Row row = index.row(folder, i); row.isDirectory())
                 folders.push_back(row.directory);
         }

@@ -27,8 +27,9 @@ struct AppCandidate
                                                      const AppDefinitions &definitions);
 
 /// Returns all installations among entries that are in byte order. The time grows with their number.
+/// With `maxFolders`, it tries only the top folders, and in most of them only the likely candidates.
 [[nodiscard]] QList<AppInstallation> recognizeApps(const std::vector<Entry> &entries,
-                                                   const AppDefinitions &definitions);
+                                                   const AppDefinitions &definitions, int maxFolders = 0);
 
 /// Adds `found` unless its folder has an app already, or lies in a folder of the same app. Returns whether it
 /// did.

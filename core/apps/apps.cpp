@@ -18,9 +18,16 @@ constexpr int maxRowsOfFolder = 500; // that a search descends into
 constexpr qint64 maxSampledBytes = qint64(1024) * 1024;
 constexpr size_t samplesAtOnce = 16;
 constexpr size_t maxLookedAtFolders = 64; // for one check
+constexpr size_t maxCheckedApps = 64;     // the same
 constexpr int checkTimeout = 5'000;       // ms
 
 using Analyses = std::vector<SharedAnalysis>;
+
+/// One key may be a sample for several apps, and for several of the folders above it.
+QByteArray sampleName(const AppCandidate &candidate, const QByteArray &key)
+{
+    return QByteArray::number(quintptr(candidate.shape)) + ' ' + candidate.installation.root + '\0' + key;
+}
 
 /// Answers once all calls have.
 Call<Analyses> gathered(const std::shared_ptr<std::vector<Call<SharedAnalysis>>> &calls, QObject *context)
@@ -45,7 +52,7 @@ QList<AppInstallation> createdApps(std::vector<Entry> written, const AppDefiniti
 {
     std::ranges::stable_sort(written, std::less(), &Entry::key);
     written.erase(std::ranges::unique(written, {}, &Entry::key).begin(), written.end());
-    return recognizeApps(written, definitions);
+    return recognizeApps(written, definitions, Apps::maxFolders);
 }
 
 } // namespace
@@ -214,12 +221,13 @@ void Apps::proveNext()
         const QByteArray &root = next.installation.root;
         if (std::cmp_greater_equal(samples.size(), samplesAtOnce) && !folders.contains(root))
             break;
-        const QSet<QByteArray> more = samples | QSet<QByteArray>(next.samples.begin(), next.samples.end());
-        const bool isAffordable = m_valuesRead + more.size() <= maxValues && m_bytesRead < maxSampledBytes;
-        const bool isKnown = std::ranges::find(std::as_const(m_recognized), root, &AppInstallation::root) !=
-                             m_recognized.cend();
-        if (!isKnown && (next.samples.empty() || (isAffordable && !m_sampledFolders.contains(root)))) {
-            samples = more;
+        const auto more = std::ranges::count_if(
+            next.samples, [&](const QByteArray &key) { return !samples.contains(key); });
+        const bool isAffordable =
+            m_valuesRead + samples.size() + more <= maxValues && m_bytesRead < maxSampledBytes;
+        if ((next.samples.empty() || (isAffordable && !m_sampledFolders.contains(root))) &&
+            std::ranges::count(std::as_const(m_recognized), root, &AppInstallation::root) == 0) {
+            samples += QSet<QByteArray>(next.samples.begin(), next.samples.end());
             folders += root;
             batch.push_back(next);
         }
@@ -245,14 +253,16 @@ Call<void> Apps::prove(const std::vector<AppCandidate> &candidates)
     return chained<void>(
         std::move(reading), this, [this, candidates](const Result<std::vector<Entry>> &read) {
             const std::vector<Entry> entries = read ? *read : std::vector<Entry>();
-            for (const Entry &entry : entries) {
-                m_sampled.insert(entry.key, entry.modRevision);
+            for (const Entry &entry : entries)
                 m_bytesRead += entry.value.size();
-            }
             for (const AppCandidate &candidate : candidates) {
-                const auto proves = [&candidate](const Entry &entry) {
-                    return std::ranges::find(candidate.samples, entry.key) != candidate.samples.end() &&
-                           candidate.isProvenBy(entry);
+                if (!read)
+                    m_sampledFolders.remove(candidate.installation.root);
+                const auto proves = [&](const Entry &entry) {
+                    if (std::ranges::find(candidate.samples, entry.key) == candidate.samples.end())
+                        return false;
+                    m_sampled.insert(sampleName(candidate, entry.key), entry.modRevision);
+                    return candidate.isProvenBy(entry);
                 };
                 if (m_definitions.contains(candidate.installation.definition) &&
                     (candidate.samples.empty() || std::ranges::any_of(entries, proves)))
@@ -274,15 +284,15 @@ std::vector<AppCandidate> Apps::candidatesAbove(const std::vector<QByteArray> &k
         for (int depth = 0; depth < maxDepth && (slash = keys[i].indexOf('/', slash + 1)) > 0; ++depth)
             roots.insert(keys[i].left(slash + 1));
     }
-    const auto isNew = [&](const QByteArray &key) {
-        return m_sampled.value(key) != index.row(*index.find(key)).modRevision;
-    };
     std::vector<AppCandidate> candidates;
     for (const QByteArray &root : roots) {
         const std::optional<DirectoryId> folder = index.findDirectory(root);
         if (!folder || std::ranges::find(m_recognized, root, &AppInstallation::root) != m_recognized.end())
             continue;
         for (AppCandidate &candidate : candidatesAt(index, *folder, m_definitions)) {
+            const auto isNew = [&](const QByteArray &key) {
+                return m_sampled.value(sampleName(candidate, key)) != index.row(*index.find(key)).modRevision;
+            };
             // A sample that says nothing about the keys in question is not worth a request.
             const auto isDescribed = [&candidate](const QByteArray &key) {
                 return key.endsWith('/') ? !candidate.installation.tablesAt(key).empty()
@@ -309,6 +319,17 @@ AppReader &Apps::reader(const AppInstallation &installation)
     if (!m_idle.isActive())
         m_idle.start(30'000);
     return *reader;
+}
+
+bool Apps::mayOwn(const KeyRanges &keys) const
+{
+    const auto overlaps = [&keys](const AppInstallation &one) {
+        return !keys.within(KeyRange::prefix(one.root)).isEmpty();
+    };
+    return std::ranges::any_of(m_published, overlaps) ||
+           (!keys.isEmpty() &&
+            std::ranges::any_of(candidatesAbove({keys.front().begin, keys[keys.size() - 1].begin}),
+                                &AppCandidate::isLikely));
 }
 
 Call<AppProblems> Apps::check(AppChanges changes)
@@ -340,10 +361,12 @@ Call<AppProblems> Apps::check(AppChanges changes)
         for (const AppInstallation &one : *touched) {
             if (isIgnored(one.root))
                 continue;
-            if (m_published.contains(one))
-                calls->push_back(reader(one).current(checkTimeout));
-            else if (m_keys.feed().isComplete() && !m_keys.index().findDirectory(one.root))
-                calls->push_back(answered<SharedAnalysis>(AppAnalysis::of(one, {}, {})));
+            const bool isEmpty = m_keys.feed().isComplete() && !m_keys.index().findDirectory(one.root) &&
+                                 m_keys.feed().ranges().covers(KeyRange::prefix(one.root));
+            const AppKeys none{.unread = isEmpty ? KeyRanges() : KeyRange::prefix(one.root)};
+            calls->push_back(isEmpty || calls->size() >= maxCheckedApps
+                                 ? answered<SharedAnalysis>(AppAnalysis::of(one, none, {}))
+                                 : reader(one).current(checkTimeout));
         }
         return gathered(calls, this);
     };

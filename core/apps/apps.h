@@ -56,6 +56,7 @@ public:
     AppReader &reader(const AppInstallation &installation);
 
     [[nodiscard]] Call<AppProblems> check(AppChanges changes) override;
+    [[nodiscard]] bool mayOwn(const KeyRanges &keys) const override;
 
 signals:
     /// recognized() or installations() has changed.

@@ -2,6 +2,7 @@
 #include "core/apps/appvalues.h"
 
 #include <QDateTime>
+#include <QSet>
 #include <QSslCertificate>
 
 #include <algorithm>
@@ -73,7 +74,10 @@ private:
     [[nodiscard]] AppValues field(const FieldPath &path) const
     {
         AppValues values;
-        collect({.part = &m_object.value.datum, .spot = {m_object.path}}, path, 0, values);
+        // A value without fields is wrapped in a map once it has computed ones.
+        const Datum &whole = m_object.value.datum;
+        const bool isWrapped = path.isEmpty() && whole.kind == Datum::Kind::Map && !whole.text.empty();
+        collect({.part = isWrapped ? &whole.items[1] : &whole, .spot = {m_object.path}}, path, 0, values);
         const auto isComputed = [&path](const auto &one) { return one.first == path.value(0); };
         for (AppValue &value : values) {
             if (std::ranges::any_of(m_object.type->computed, isComputed))
@@ -160,10 +164,14 @@ private:
     [[nodiscard]] AppValues converted(const AppExpression &expression) const
     {
         AppValues results;
+        QSet<QByteArray> others;
+        for (const AppValue &other :
+             expression.kind == Kind::Same ? of(expression.arguments.back()) : AppValues())
+            others += other.text;
         for (const AppValue &value : of(expression.arguments.front())) {
             if (expression.kind == Kind::Same) {
-                for (const AppValue &second : of(expression.arguments.back()))
-                    results.push_back({second.text == value.text ? "true" : "false"});
+                if (!others.isEmpty())
+                    results.push_back({others.contains(value.text) ? "true" : "false"});
             } else if (expression.kind == Kind::Dns) {
                 QByteArrayList labels = value.text.split('/');
                 std::ranges::reverse(labels);

@@ -208,6 +208,8 @@ private:
             else
                 unknown(item);
         }
+        if (reference.extract && reference.extract->captureCount() == 0)
+            fail(node, "\"extract\" needs parentheses around the name");
         m_targets.push_back({.text = reference.target, .line = node.line});
         return reference;
     }

@@ -60,7 +60,8 @@ QString ProblemText::notChecked(const Problem &problem)
         return tr("Not checked: the value has more than %1 levels.").arg(formatNumber(DecodingLimits::depth));
     case DecodingProblem::TooLarge:
         return tr("Not checked: the value has more than %1 or %2 items.")
-            .arg(formatSize(Document::maxBytes), formatNumber(Document::maxItems));
+            .arg(formatSize(Document::maxBytes),
+                 formatNumber(problem.error.mostItems > 0 ? problem.error.mostItems : Document::maxItems));
     default:
         return tr("Not checked: %1.").arg(DecodingText::problem(problem.error));
     }
@@ -125,6 +126,8 @@ QString ProblemText::appCause(const Problem &problem)
                  others > 0 ? tr("%1 and %n more", nullptr, int(others)).arg(users) : users);
     }
     case Cause::Unread:
+        if (app.app.isEmpty())
+            return tr("Not checked against app rules: the change is too large.");
         return app.name.isEmpty()
                    ? tr("Not checked: some keys of %1 could not be read.").arg(app.app)
                    : tr("Not checked: %1 “%2” could not be read.").arg(appText(app.noun), app.name);
