@@ -6,9 +6,12 @@ recognize:
   - folder: skydns
     keys: "**"
     where: has host or has text
-  - folder: coredns
-    keys: "**"
+  # Many other values have a host, so another prefix needs a hint in the names.
+  - folder: "*dns"
+    keys: "*/**"
     where: has host or has text
+  - keys: arpa/**
+    where: has host
 objects:
   records:
     path: "**"

@@ -1,6 +1,7 @@
 # From etcd's client/v3/naming/endpoints. Not tried with the program.
 version: 1
 name: etcd naming
+ignore-case: true
 recognize:
   - keys: "*"
     where: has Op and has Addr

@@ -19,31 +19,32 @@ objects:
       Middlewares: middlewares
       Priority: priority
     closed: true
-    known: [entryPoints, ruleSyntax, observability, tls.options, tls.certResolver, tls.domains]
+    known: [entryPoints, ruleSyntax]
     fields:
       rule:
         type: string
         required: true
-        pattern: '^\s*[!(\s]*\w+\((?:`[^`]*`|"[^"]*"|[^`"''])*\)\s*$'
+        pattern: '^((?:[\s!&|]++|\w+\s*\((?:[\s,]|`[^`]*`|"(?:\\.|[^"])*+")*+\)|\((?1)\))++)$'
         message: A rule has the form Host(`name`), with backticks around each argument.
         effect: Traefik answers 404 for the router.
       service:
-        type: string
-        refers: {to: services, extract: '^([^@]*)(?:@etcd)?$'}
+        refers: {to: services, extract: '^([^@]*|.*\s)(?:@etcd)?$'}
         effect: Traefik answers 404 for the router.
+      # A list may also be one value with commas. Traefik trims its names.
       middlewares:
-        type: [list, string]
-        refers: {to: middlewares, extract: '(?:^|,)([^@,]+)(?:@etcd)?(?=,|\z)'}
+        pattern: '\S'
+        refers: {to: middlewares, extract: '(?:^|,)\s*([^@,]*[^@,\s])(?:@etcd)?\s*(?=,|\z)'}
         effect: Traefik answers 404 for the router.
       parentRefs:
-        refers: {to: routers, extract: '^([^@]*)(?:@etcd)?$'}
+        refers: {to: routers, extract: '(?:^|,)\s*([^@,]*[^@,\s])(?:@etcd)?\s*(?=,|\z)'}
         effect: Traefik answers 404 for the router.
       priority: integer
-      tls: {closed: true}
+      tls: {closed: true, known: [options, certResolver, domains.*.main, domains.*.sans]}
+      observability: {closed: true, known: traceVerbosity, fields: {accessLogs: boolean, metrics: boolean, tracing: boolean}}
     compute:
       childRouters: users()
     rules:
-      - when: not has service and childRouters = 0
+      - when: not service != "" and childRouters = 0
         message: The router has no service.
         effect: Traefik answers 404 for the router.
   services:
@@ -51,34 +52,52 @@ objects:
     title: Services
     noun: Service
     effect: Traefik rejects the whole configuration.
+    unknown-effect: Traefik rejects the whole configuration.
     columns:
       Service: "@name"
       Servers: first(loadBalancer.servers.url, weighted.services.name)
       Used By: users()
     closed: true
-    known: [highestRandomWeight, middlewares]
+    known: [highestRandomWeight.services, middlewares]
     fields:
       loadBalancer:
         type: object
         closed: true
-        known: [sticky, strategy, healthCheck, passiveHealthCheck, responseForwarding, serversTransport]
-      loadBalancer.passHostHeader: boolean
-      loadBalancer.servers: list
-      loadBalancer.servers.*: {type: object, closed: true, known: [fenced, scheme, port]}
+        known: [strategy, passiveHealthCheck, responseForwarding.flushInterval, serversTransport]
+        fields: {passHostHeader: boolean, servers: list}
+      loadBalancer.servers.*:
+        type: object
+        closed: true
+        known: [fenced, scheme, port]
+        fields: {weight: integer, preservePath: boolean}
       loadBalancer.servers.*.url:
-        type: string
+        required: true
         pattern: '^[a-zA-Z][\w+.-]*://[^\s/]+\S*$'
         message: A server's URL has the form http://host:port.
         effect: The routers of this service fail.
-      loadBalancer.servers.*.weight: integer
-      loadBalancer.servers.*.preservePath: boolean
+      loadBalancer.healthCheck:
+        closed: true
+        known: [scheme, mode, path, method, interval, unhealthyInterval, timeout, hostname, headers]
+        fields: {status: integer, port: integer, followRedirects: boolean}
+      loadBalancer.sticky.cookie:
+        closed: true
+        known: [name, sameSite, path, domain]
+        fields: {secure: boolean, httpOnly: boolean, maxAge: integer}
+      weighted: {closed: true, known: [sticky.cookie, healthCheck], fields: {services.*.weight: integer}}
       weighted.services.*.name:
         refers: {to: services, extract: '^([^@]*)(?:@etcd)?$'}
         effect: The routers of this service fail.
-      weighted.services.*.weight: integer
+      mirroring:
+        closed: true
+        known: healthCheck
+        fields: {mirrorBody: boolean, maxBodySize: integer, mirrors.*.percent: integer}
       mirroring.service:
         refers: {to: services, extract: '^([^@]*)(?:@etcd)?$'}
         effect: The routers of this service fail.
+      mirroring.mirrors.*.name:
+        refers: {to: services, extract: '^([^@]*)(?:@etcd)?$'}
+        effect: The routers of this service fail.
+      failover: {closed: true, known: [healthCheck, errors]}
       failover.service:
         refers: {to: services, extract: '^([^@]*)(?:@etcd)?$'}
         effect: The routers of this service fail.
@@ -96,33 +115,44 @@ objects:
       Type: names(@value)
       Used By: users()
     closed: true
-    known: [addPrefix.prefix, buffering, circuitBreaker, compress, contentType, digestAuth, encodedCharacters, errors,
-            forwardAuth, grpcWeb, inFlightReq, ipAllowList.sourceRange, ipWhiteList, passTLSClientCert, plugin,
-            redirectRegex, redirectScheme.scheme, redirectScheme.port, replacePath, replacePathRegex, stripPrefix.prefixes,
-            stripPrefixRegex, rateLimit.period, retry.initialInterval, headers.customRequestHeaders,
-            headers.customResponseHeaders]
+    known: [circuitBreaker.expression, contentType, digestAuth.users, encodedCharacters, grpcWeb, ipWhiteList.sourceRange,
+            passTLSClientCert, plugin, replacePathRegex.regex, replacePathRegex.replacement, stripPrefixRegex.regex]
     fields:
-      basicAuth: {closed: true, known: [users, usersFile, realm, headerField]}
-      basicAuth.removeHeader: boolean
+      addPrefix: {closed: true, known: prefix}
+      basicAuth: {closed: true, known: [users, usersFile, realm, headerField], fields: {removeHeader: boolean}}
+      buffering.maxRequestBodyBytes: integer
+      chain: {closed: true}
       chain.middlewares:
-        refers: {to: middlewares, extract: '(?:^|,)([^@,]+)(?:@etcd)?(?=,|\z)'}
+        refers: {to: middlewares, extract: '(?:^|,)\s*([^@,]*[^@,\s])(?:@etcd)?\s*(?=,|\z)'}
         effect: The routers of this middleware fail.
-      rateLimit.average: integer
-      rateLimit.burst: integer
-      redirectScheme.permanent: boolean
-      retry.attempts: integer
+      compress: {known: [excludedContentTypes, encodings], fields: {minResponseBodyBytes: integer}}
+      errors: {known: [status, query]}
+      errors.service:
+        refers: {to: services, extract: '^([^@]*)(?:@etcd)?$'}
+        effect: The routers of this middleware fail.
+      forwardAuth:
+        known: [address, authResponseHeaders]
+        fields: {trustForwardHeader: boolean, maxResponseBodySize: integer}
+      headers:
+        known: [customRequestHeaders, customResponseHeaders, accessControlAllowMethods, accessControlAllowOriginList]
+        fields: {accessControlAllowCredentials: boolean, accessControlMaxAge: integer, addVaryHeader: boolean,
+                 stsSeconds: integer, stsIncludeSubdomains: boolean, stsPreload: boolean, forceSTSHeader: boolean,
+                 frameDeny: boolean, contentTypeNosniff: boolean, browserXssFilter: boolean}
+      inFlightReq: {closed: true, known: sourceCriterion, fields: {amount: integer}}
+      ipAllowList: {closed: true, known: sourceRange, fields: {ipStrategy.depth: integer, rejectStatusCode: integer}}
+      rateLimit: {closed: true, known: [period, sourceCriterion, redis], fields: {average: integer, burst: integer}}
+      redirectRegex: {closed: true, known: [regex, replacement], fields: {permanent: boolean}}
+      redirectScheme: {closed: true, known: [scheme, port], fields: {permanent: boolean}}
+      replacePath: {closed: true, known: path}
+      retry: {known: initialInterval, fields: {attempts: integer}}
+      stripPrefix: {closed: true, known: prefixes, fields: {forceSlash: boolean}}
     secrets: [basicAuth.users.*, digestAuth.users.*, headers.customRequestHeaders.Authorization]
   transports:
     path: http/serversTransports/*/
+    effect: Traefik rejects the whole configuration.
+    fields: {insecureSkipVerify: boolean, disableHTTP2: boolean, maxIdleConnsPerHost: integer}
   models:
     path: http/models/*/
-  unknown:
-    path: http/**
-    format: text
-    rules:
-      - when: has @key and not @key matches "/$"
-        message: Traefik has no setting with this name.
-        effect: Traefik rejects the whole configuration.
   tcpRouters:
     path: tcp/routers/*/
     title: TCP Routers
@@ -159,3 +189,11 @@ objects:
     closed: true
     known: [certFile, keyFile, stores]
     secrets: keyFile
+  # Last, because a key belongs to the first path that matches.
+  unknown:
+    path: "*/**"
+    format: text
+    rules:
+      - when: '@key matches "^(http|tcp|udp|tls)/(?!(routers|services|middlewares|serversTransports|options|stores)/).*[^/]$"'
+        message: Traefik has no setting with this name.
+        effect: Traefik rejects the whole configuration.

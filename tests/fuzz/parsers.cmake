@@ -16,6 +16,8 @@ function(etcdscope_sanitized_sources room)
   set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${room} SKIP_AUTOGEN ON)
 endfunction()
 
+etcdscope_sanitized_sources(apps appanalysis appchanges appdefinition appexpression appfieldchecks apppattern appvalues
+                            definitionparser)
 etcdscope_sanitized_sources(base crc32c error filepaths fileaccess owneronly printable steadytime threadclock utf8 wholefile)
 etcdscope_sanitized_sources(cluster metrics)
 etcdscope_sanitized_sources(commands quoting txnsource)
@@ -65,6 +67,7 @@ endif()
 foreach(
   class
   fuzz/tst_mutatedanswers
+  fuzz/tst_mutatedapps
   fuzz/tst_mutatedconfigs
   fuzz/tst_mutatedconnections
   fuzz/tst_mutatedcontent

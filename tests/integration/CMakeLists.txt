@@ -29,6 +29,8 @@ etcdscope_tests(
   query
   edit
   history
+  preferences
+  apps
   coordination
   transactions
   transfer
@@ -81,6 +83,6 @@ etcdscope_test_classes(
   integration
   TIMEOUT
   300)
-etcdscope_test_classes(integration CLASSES v2writing watchrecord LABELS integration)
+etcdscope_test_classes(integration CLASSES liveapps v2writing watchrecord LABELS integration)
 etcdscope_test_classes(integration CLASSES exactusage killedwrites snapshotfile LABELS integration TIMEOUT 300)
 etcdscope_test_classes(integration CLASSES olderservers LABELS integration)

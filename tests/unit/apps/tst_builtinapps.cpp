@@ -1,0 +1,366 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/support/testclass.h"
+#include "tests/unit/apps/appdumps.h"
+
+#include <QCoreApplication>
+#include <QTest>
+
+using namespace etcdscope;
+using namespace etcdscope::appdumps;
+using namespace Qt::StringLiterals;
+
+/// The built-in definitions on dumps of their apps. tests/apps/agreement.py asks the real programs.
+class TestBuiltInApps : public QObject
+{
+    Q_OBJECT
+
+    /// `effect` is a part of what some problem says that the app does.
+    static void slip(const char *title, const char *name, const QByteArrayList &changes, const char *problems,
+                     const char *effect = "")
+    {
+        QTest::addRow("%s: %s", name, title)
+            << QByteArray(name) << changes << QString::fromUtf8(problems) << QString::fromUtf8(effect);
+    }
+
+    static void addPatroniSlips()
+    {
+        const char *const name = "patroni-healthy";
+        slip("ttl below the sum", name, {"config~'ttl':30~'ttl':24"}, "config Rule ttl",
+             "losing its leadership");
+        slip("ttl equal to the sum", name, {"config~'ttl':30~'ttl':25"}, "");
+        slip("ttl 3", name, {"config~'ttl':30~'ttl':3"}, "config Rule ttl");
+        slip("default ttl", name, {"config={'loop_wait':11}"}, "config Rule");
+        slip("below a minimum", name, {"config~'retry_timeout':10~'retry_timeout':2"}, "config Rule");
+        slip("ttl with a unit", name, {"config~'ttl':30~'ttl':'30s'"}, "config BadForm ttl",
+             "does not apply");
+        slip("misspelled name", name, {"config~synchronous_mode~synchronus_mode"},
+             "config UnknownField synchronus_mode synchronous_mode", "absent");
+        slip("a newer setting", name, {"config~'ttl':30~'ttl':30,'log':{'level':'INFO'}"}, "");
+        slip("broken JSON", name, {"config~'ttl':30,~'ttl':30"}, "config syntax");
+        slip("another leader", name, {"leader=pg2"}, "leader Warning", "failover");
+        slip("a leader that is no member", name, {"leader=pg3"}, "leader Warning; leader MissingTarget pg3");
+        slip("the same leader", name, {"leader=pg1"}, "");
+        slip("deleted leader", name, {"-leader"}, "leader Warning", "failover");
+        slip("another system id", name, {"initialize=7724546451954640982"}, "initialize Warning",
+             "stops every member");
+        slip("deleted system id", name, {"-initialize"}, "initialize Warning");
+        slip("unknown standby", name, {"sync~pg2~pg2,pg9"}, "sync MissingTarget pg9");
+        slip("unknown candidate", name, {"failover={'leader':'pg1','member':'pg9'}"},
+             "failover Warning; failover MissingTarget pg9");
+        slip("unknown name in failsafe", name, {"failsafe~'pg2'~'pg9'"}, "failsafe MissingTarget pg9");
+        slip("deleted member", name, {"-members/pg1"}, "members/pg1 InUse pg1 failsafe,leader,sync");
+    }
+
+    static void addTraefikSlips()
+    {
+        const char *const name = "traefik";
+        const char *const whole = "rejects the whole configuration";
+        slip("unknown field", name, {"http/routers/shop/middleware/0=staff"},
+             "http/routers/shop/middleware/0 UnknownField middleware middlewares", whole);
+        slip("unknown field beside the right one", name, {"http/routers/api/middleware/1=staff"},
+             "http/routers/api/middleware/1 UnknownField middleware middlewares", whole);
+        slip("unknown folder", name, {"http/router/new/rule=Host(`a`)"}, "http/router/new/rule Rule", whole);
+        slip("number with a line feed", name, {"http/routers/shop/priority=20\n"},
+             "http/routers/shop/priority whitespace priority", whole);
+        slip("yes", name, {"http/services/api-svc/loadBalancer/passHostHeader=yes"},
+             "http/services/api-svc/loadBalancer/passHostHeader WrongType passHostHeader", whole);
+        slip("missing service", name, {"http/routers/shop/service=shop-scv"},
+             "http/routers/shop/service MissingTarget shop-scv shop-svc", "404");
+        slip("missing service of etcd", name, {"http/routers/shop/service=cart@etcd"},
+             "http/routers/shop/service MissingTarget cart");
+        slip("another case of a name", name, {"http/routers/shop/service=Shop-svc"},
+             "http/routers/shop/service MissingTarget Shop-svc shop-svc");
+        slip("no service", name, {"-http/routers/shop/service"}, "http/routers/shop/entryPoints/0 Rule",
+             "404");
+        slip("missing middleware", name, {"http/routers/shop/middlewares/0=limit"},
+             "http/routers/shop/middlewares/0 MissingTarget limit", "404");
+        slip("missing middleware in a comma list", name, {"http/routers/shop/middlewares=staff,limit,x@file"},
+             "http/routers/shop/middlewares MissingTarget limit");
+        slip("blank after a name", name, {"http/routers/api/service=api-svc "},
+             "http/routers/api/service whitespace service", "404");
+        slip("line feed after url", name, {"http/services/api-svc/loadBalancer/servers/0/url~30730~30730\n"},
+             "http/services/api-svc/loadBalancer/servers/0/url whitespace url", "routers of this service");
+        slip("apostrophes", name, {"http/routers/shop/rule=Host(^shop.test^)"},
+             "http/routers/shop/rule BadForm rule", "404");
+        slip("deleted middleware", name, {"-http/middlewares/staff/"},
+             "http/middlewares/staff/basicAuth/users/0 InUse staff http/routers/admin/", "404");
+        slip("renamed service", name, {"http/services/api-svc/>http/services/api/"},
+             "http/services/api-svc/loadBalancer/passHostHeader InUse api-svc http/routers/api/");
+
+        slip("line feed after rule", name, {"http/routers/shop/rule=Host(`shop.test`)\n"}, "");
+        slip("a long rule", name,
+             {"http/routers/shop/rule=(Host(`a`) || Host('b')) && !PathRegexp(`(x|^y^)`)"}, "");
+        slip("README", name, {"README=Ask Ann first."}, "");
+        slip("the same provider", name, {"http/routers/shop/service=shop-svc@etcd"}, "");
+        slip("other providers", name,
+             {"http/routers/shop/service=api@internal", "http/routers/shop/middlewares/0=auth@file"}, "");
+        slip("another case of a field", name,
+             {"http/routers/shop/service>http/routers/shop/Service",
+              "http/services/api-svc/LOADBALANCER/servers/0/weight=2"},
+             "");
+        slip("renamed service with its router", name,
+             {"http/services/api-svc/>http/services/api/", "http/routers/api/service=api"}, "");
+        slip("new service with its router", name,
+             {"http/routers/cart/rule=Host(`cart.test`)", "http/routers/cart/service=cart",
+              "http/services/cart/loadBalancer/servers/0/url=http://127.0.0.1:1"},
+             "");
+        slip("deleted service with its router", name, {"-http/services/api-svc/", "-http/routers/api/"}, "");
+        slip("a part of a service", name, {"-http/services/api-svc/loadBalancer/passHostHeader"}, "");
+        slip("beside an old problem", "traefik-broken", {"http/routers/shop/rule=Host(`a`)"}, "");
+        slip("the old problem again", "traefik-broken", {"http/routers/shop/priority=30\n"},
+             "(http/routers/shop/priority whitespace priority)");
+    }
+
+    static void addCoreDnsSlips()
+    {
+        const char *const name = "coredns";
+        slip("broken JSON", name, {"test/shop/db~60}~60,}"}, "test/shop/db syntax", "SERVFAIL");
+        slip("empty", name, {"test/shop/db="}, "test/shop/db syntax", "SERVFAIL");
+        slip("ttl as a string", name, {"test/shop/db~60~'30'"}, "test/shop/db WrongType ttl", "SERVFAIL");
+        slip("negative ttl", name, {"test/shop/db~60~-1"}, "test/shop/db TooSmall ttl", "SERVFAIL");
+        slip("misspelled host", name, {"test/shop/db~host~hots"},
+             "test/shop/db UnknownField hots host; test/shop/db Rule", "empty answer");
+        slip("blank after the address", name, {"test/shop/db~.20~.20 "}, "test/shop/db whitespace host",
+             "CNAME");
+        slip("hidden record", name, {"test/shop/db/replica={'host':'192.0.2.21'}"}, "test/shop/db Rule",
+             "instead");
+        slip("capital letter", name, {"test/shop/Web={'host':'192.0.2.21'}"}, "test/shop/Web Rule",
+             "does not find");
+        slip("deleted target", name, {"-test/shop/db"},
+             "test/shop/db InUse db.shop.test. arpa/in-addr/192/0/2/20,test/shop/_tcp/_pg/a,test/shop/mail");
+        slip("deleted folder of a name", name, {"-test/shop/www/"},
+             "test/shop/www/x1 InUse www.shop.test test/shop/store");
+
+        slip("one of two addresses", name, {"-test/shop/www/x1"}, "");
+        slip("last line feed", name, {"test/shop/db~60}~60}\n"}, "");
+        slip("unknown field", name, {"test/shop/db~'ttl'~'owner':'ann','ttl'"}, "");
+        slip("capital in a field", name, {"test/shop/db~host~Host"}, "");
+        slip("a name outside the zone", name, {"test/shop/cdn={'host':'cdn.example.org'}"}, "");
+    }
+
+    static void addOtherSlips()
+    {
+        const char *const name = "invented-apisix";
+        slip("missing upstream", name, {"routes/2~'upstream_id':1~'upstream_id':2"},
+             "routes/2 MissingTarget 2", "502");
+        slip("missing service", name, {"routes/4={'uri':'/a','service_id':'s'}"}, "routes/4 MissingTarget s",
+             "404");
+        slip("missing plugins", name, {"routes/4={'uri':'/a','plugin_config_id':7}"},
+             "routes/4 MissingTarget 7", "503");
+        slip("missing group", name, {"consumers/eve={'username':'eve','group_id':'g'}"},
+             "consumers/eve MissingTarget g", "503");
+        slip("deleted upstream", name, {"-upstreams/1"}, "upstreams/1 InUse 1 routes/1,routes/2", "502");
+        slip("unknown field", name, {"routes/1~'name'~'title'"}, "routes/1 UnknownField title", "restarts");
+        slip("uri and uris", name, {"routes/1~'uri'~'uris':['/b'],'uri'"}, "routes/1 Rule");
+        slip("no nodes", name, {"upstreams/2={'service_name':'a'}"}, "upstreams/2 Rule");
+        slip("discovery", name, {"upstreams/2={'service_name':'a','discovery_type':'dns'}"}, "");
+        slip("the missing upstream", name, {"upstreams/9={'nodes':{'192.0.2.9:80':1}}"}, "");
+
+        slip("broken JSON", "invented-kratos", {"cart/c1~]}~]"}, "cart/c1 syntax", "look up this service");
+        slip("number in metadata", "invented-kratos", {"cart/c1~'10'~10"}, "cart/c1 WrongType weight");
+        slip("another name", "invented-kratos", {"cart/c1~'cart'~'basket'"}, "cart/c1 Rule name",
+             "leave the instance out");
+        slip("deleted", "invented-kratos", {"-cart/c1"}, "cart/c1 Warning", "does not register again");
+        slip("broken JSON", "invented-gomicro", {"mail/mail-1~}]}~}]"}, "mail/mail-1 syntax");
+        slip("number in metadata", "invented-gomicro", {"mail/mail-1~{}~{'weight':10}"},
+             "mail/mail-1 WrongType weight");
+        slip("deleted", "invented-gomicro", {"-mail/mail-1"}, "mail/mail-1 Warning",
+             "does not register again");
+        slip("no lease", "invented-gozero", {"7=192.0.2.7:9000"}, "7 Rule", "stays");
+        slip("no port", "invented-gozero", {"5003959604854900229=192.0.2.1"}, "5003959604854900229 BadForm");
+        slip("deleted", "invented-gozero", {"-5003959604854900229"}, "5003959604854900229 Warning",
+             "again at once");
+        slip("broken JSON", "invented-endpoints", {"192.0.2.1:9000~null}~null"}, "192.0.2.1:9000 syntax",
+             "old address");
+        slip("no lease", "invented-endpoints", {"b={'Op':0,'Addr':'192.0.2.7:1'}"}, "");
+    }
+
+private slots:
+    void recognizesByShape_data()
+    {
+        QTest::addColumn<QByteArray>("name");
+        QTest::addColumn<QByteArray>("root");
+        QTest::addColumn<QString>("app");
+        const auto row = [](const char *name, const char *root, const char *app) {
+            QTest::newRow(name) << QByteArray(name) << QByteArray(root) << QString::fromLatin1(app);
+        };
+        row("patroni-healthy", "/service/orders/", "Patroni");
+        row("traefik-broken", "traefik/", "Traefik");
+        row("coredns-broken", "/skydns/", "CoreDNS");
+        row("invented-apisix", "/apisix/", "APISIX");
+        row("invented-kratos", "/microservices/", "Kratos");
+        row("invented-gomicro", "/micro/registry/", "go-micro");
+        row("invented-gozero", "user.rpc/", "go-zero");
+        row("invented-endpoints", "grpc/pay/", "etcd naming");
+    }
+
+    void recognizesByShape()
+    {
+        QFETCH(const QByteArray, name);
+        QFETCH(const QByteArray, root);
+        QFETCH(const QString, app);
+        for (const QByteArray &prefix : {root, "x/"_ba, "/prod/eu/edge/"_ba}) {
+            std::vector<Entry> entries = dump("invented-config");
+            for (Entry &entry : dump(name.constData())) {
+                entry.key.replace(0, root.size(), prefix);
+                entries.push_back(std::move(entry));
+            }
+            std::ranges::sort(entries, std::less(), &Entry::key);
+            const QList<AppInstallation> found = recognizeApps(entries, builtInDefinitions());
+            QCOMPARE(found.size(), 1);
+            QCOMPARE(found.first().root, prefix);
+            QCOMPARE(found.first().definition->name, app);
+        }
+    }
+
+    void similarKeysAreNoApp()
+    {
+        std::vector<Entry> entries = dump("invented-config");
+        entries.push_back({"/config/test/db/primary", quoted("{'host':'db.test','port':5432}")});
+        entries.push_back({"/jobs/config", "{}"});
+        entries.push_back({"/jobs/initialize", "true"});
+        entries.push_back({"/ports/1", "db.test:5432"});
+        entries.push_back({"/web/routes/"});
+        entries.push_back({"/web/upstreams/"});
+        std::ranges::sort(entries, std::less(), &Entry::key);
+        QCOMPARE(recognizeApps(entries, builtInDefinitions()).size(), 0);
+    }
+
+    void dumpsHaveTheirProblems_data()
+    {
+        QTest::addColumn<QString>("problems");
+        for (const char *healthy :
+             {"patroni-healthy", "patroni-after-failover", "patroni-paused", "patroni-switchover-planned",
+              "traefik", "coredns", "invented-gomicro", "invented-endpoints"})
+            QTest::newRow(healthy) << QString();
+        QTest::newRow("traefik-broken")
+            << u"http/routers/api/service whitespace service; http/routers/shop/priority whitespace priority"_s;
+        QTest::newRow("coredns-broken") << u"test/shop/www/x3 syntax; test/shop/www/x4 WrongType ttl; "
+                                           "test/shop/www/x5 UnknownField hots host; test/shop/www/x5 Rule"_s;
+        QTest::newRow("invented-apisix") << u"routes/3 MissingTarget 9"_s;
+        QTest::newRow("invented-kratos") << u"cart/c3 Rule"_s;
+        QTest::newRow("invented-gozero") << u"5003959604854900241 Rule"_s;
+    }
+
+    void dumpsHaveTheirProblems() { QTEST(storedText(*analyzed(dump(QTest::currentDataTag()))), "problems"); }
+
+    void stoppedPatroniHasNoProblem()
+    {
+        std::vector<Entry> entries = dump("patroni-switchover-planned");
+        std::erase_if(entries, [](const Entry &entry) { return entry.lease != 0; });
+        const SharedAnalysis analysis = analyzed(entries);
+        QCOMPARE(analysis->installation.definition->name, u"Patroni"_s);
+        QCOMPARE(storedText(*analysis), QString());
+        QCOMPARE(judgedText(*analysis, {"config~'ttl':30~'ttl':40", "sync={'leader':'pg2'}"}), QString());
+    }
+
+    void slipsAreNamed_data()
+    {
+        QTest::addColumn<QByteArray>("name");
+        QTest::addColumn<QByteArrayList>("changes");
+        QTest::addColumn<QString>("problems");
+        QTest::addColumn<QString>("effect");
+        addPatroniSlips();
+        addTraefikSlips();
+        addCoreDnsSlips();
+        addOtherSlips();
+    }
+
+    void slipsAreNamed()
+    {
+        QFETCH(const QByteArray, name);
+        QFETCH(const QByteArrayList, changes);
+        QFETCH(const QString, effect);
+        const SharedAnalysis before = analyzed(dump(name.constData()));
+        const AppProblems found = judged(*before, changes);
+        QTEST(textOf(found, before->installation.root), "problems");
+        QString said;
+        for (const auto &[key, problems] : found) {
+            for (const Problem &problem : problems)
+                said += problem.app.detail + problem.app.effect;
+        }
+        QVERIFY2(effect.isEmpty() || said.contains(effect), qPrintable(said));
+    }
+
+    void fixesRepairTheValue()
+    {
+        for (const char *name : {"traefik-broken", "coredns-broken"}) {
+            const SharedAnalysis before = analyzed(dump(name));
+            AppChanges changes;
+            for (const auto &[key, problems] : before->problems()) {
+                if (const std::optional<ProblemFix> &fix = problems.first().fix)
+                    changes.written.push_back({key, fix->appliedTo(before->keys.find(key)->value)});
+            }
+            QCOMPARE(changes.written.size(), size_t(2));
+            QCOMPARE(storedText(*withChanges(*before, changes, {})),
+                     before->installation.root == "traefik/" ? QString() : u"test/shop/www/x3 syntax"_s);
+        }
+    }
+
+    void oldProblemDoesNotExcuseAnotherKey()
+    {
+        std::vector<Entry> entries = dump("traefik");
+        entries.push_back({"traefik/http/services/api-svc/loadBalancer/servers/1/url", "nowhere"});
+        QCOMPARE(judgedText(*analyzed(entries), {"http/services/api-svc/loadBalancer/servers/0/url=nowhere"}),
+                 u"http/services/api-svc/loadBalancer/servers/0/url BadForm url"_s);
+    }
+
+    void usersAreCountedOnce()
+    {
+        std::vector<Entry> entries = dump("traefik");
+        for (char router = '1'; router <= '7'; ++router)
+            entries.push_back({"traefik/http/routers/r"_ba + router + "/middlewares", "staff,staff@etcd"});
+        const AppProblems found = judged(*analyzed(entries), {"-http/middlewares/staff/"});
+        QCOMPARE(found.size(), size_t(1));
+        QCOMPARE(found.begin()->second.first().app.userCount, 8);
+        QCOMPARE(found.begin()->second.first().app.users.size(), AppFinding::maxUsers);
+    }
+
+    void unreadKeysAreNeverMissing()
+    {
+        const SharedAnalysis noServices = analyzed(dump("traefik"), builtInDefinitions(), "http/services/");
+        const AppProblems stored = noServices->problems();
+        QCOMPARE(stored.size(), size_t(3));
+        for (const auto &[key, problems] : stored)
+            QVERIFY(problems.size() == 1 && problems.first().kind == Problem::Kind::NotChecked);
+        QCOMPARE(judgedText(*noServices, {"http/routers/api/service=cart"}),
+                 u"http/routers/api/service Unread cart"_s);
+        QCOMPARE(judgedText(*noServices, {"http/routers/api/middlewares/0=limit"}),
+                 u"http/routers/api/middlewares/0 MissingTarget limit"_s);
+        QCOMPARE(judgedText(*noServices, {"http/services/api-svc/>http/services/api/"})
+                     .count(u"http/services/api/ Unread"),
+                 1);
+
+        const SharedAnalysis noRouters = analyzed(dump("traefik"), builtInDefinitions(), "http/routers/");
+        QCOMPARE(judgedText(*noRouters, {"-http/middlewares/staff/"}),
+                 u"http/middlewares/staff/basicAuth/users/0 Unread"_s);
+        QCOMPARE(judgedText(*noRouters, {"http/routers/api/priority=1"}),
+                 u"http/routers/api/priority Unread"_s);
+        QCOMPARE(evaluated(*noRouters, "http/middlewares/staff/", "users()"), QByteArray());
+
+        QCOMPARE(judgedText(*analyzed(dump("patroni-healthy"), builtInDefinitions(), "l"), {"-leader"}),
+                 u"leader Unread"_s);
+    }
+
+    void columnsAreComputed()
+    {
+        const SharedAnalysis patroni = analyzed(dump("patroni-healthy"));
+        const auto lagAt = [&patroni](const QByteArray &position) {
+            const AppChanges changes = changesOf(*patroni, {"members/pg2~50331840~" + position});
+            return evaluated(*withChanges(*patroni, changes, {}), "members/pg2", "lag");
+        };
+        QCOMPARE(lagAt("50331000"), "840");
+        QCOMPARE(lagAt("50339999"), "0");
+        QCOMPARE(lagAt("null"), QByteArray());
+        QCOMPARE(evaluated(*analyzed(dump("coredns")), "test/shop/www/x1", "dns(@name)"), "x1.www.shop.test");
+        const SharedAnalysis traefik = analyzed(dump("traefik"));
+        QCOMPARE(evaluated(*traefik, "http/middlewares/staff/", "names(@value)"), "basicAuth");
+        QCOMPARE(evaluated(*traefik, "http/services/api-svc/", "loadBalancer.servers.url"),
+                 "http://127.0.0.1:30730");
+        QCOMPARE(evaluated(*traefik, "http/services/api-svc/", "users()"), "1");
+        QCOMPARE(evaluated(*analyzed(dump("invented-kratos")), "cart/c1", "siblings()"), "3");
+    }
+};
+
+ETCDSCOPE_TEST_MAIN(TestBuiltInApps, QCoreApplication)
+#include "tst_builtinapps.moc"
