@@ -176,7 +176,8 @@ private slots:
             m_server.etcdctl({"put", "/svc/a/4", endpoint});
             m_server.etcdctl({"del", "/svc/a/4"});
         }
-        m_server.etcdctl({"put", "/svc/a/4", endpoint});
+        // Only a lease makes Apps look at such a folder.
+        QVERIFY(awaited(keys().leases()->grant(600, 9)) && put("/svc/a/4", endpoint, 9));
         QTRY_COMPARE_WITH_TIMEOUT(lines(), QStringList(3, expected), 30'000);
         ETCDSCOPE_SOON(Apps::of(keys()).at("/svc/a/"));
     }
