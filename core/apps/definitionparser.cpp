@@ -115,7 +115,11 @@ private:
         return std::max<qsizetype>(at, 0);
     }
 
-    bool flag(const Node &node) { return choice(node, {"false", "true"}) == 1; }
+    bool flag(Node node)
+    {
+        node.text = node.text.toLower(); // YAML also allows True and TRUE
+        return choice(node, {"false", "true"}) == 1;
+    }
 
     double number(const Node &node)
     {
