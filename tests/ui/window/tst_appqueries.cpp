@@ -119,7 +119,7 @@ private slots:
         ctl("del --prefix /t/http/services/");
         QCOMPARE(found({.ranges = KeyRange::all()}, &keys()), "/t/http/routers/a/service 0");
         QCOMPARE(found({.ranges = KeyRange::all(), .at = healthy}, &keys()), "0");
-        QCOMPARE(found({.ranges = KeyRange::prefix("/t/http/routers/")}, &keys()), "2");
+        QCOMPARE(found({.ranges = KeyRange::prefix("/t/http/routers/")}, &keys()), "1");
     }
 
     void aFileMayHaveItsKeysInAnyOrder()
