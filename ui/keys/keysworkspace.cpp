@@ -104,6 +104,8 @@ void KeysWorkspace::showItem(const Destination &destination)
         return travel(destination);
     if (destination.query)
         return openView().showQuery(*destination.query);
+    if (destination.isFolder && !destination.item.isEmpty()) // as Go to Key does
+        return emit openView().browser().keyTyped(destination.item, false);
     const DraftStore &drafts = openView().keys().drafts();
     const bool isEdited =
         destination.item.isEmpty() ? !drafts.newKey().isEmpty() : drafts.contains(destination.item);

@@ -123,7 +123,8 @@ void AppLinks::refresh()
 
 void AppLinks::openLink(const QByteArray &key)
 {
-    Workspace::lead(this, {"keys", key, m_keys.store().api()});
+    Workspace::lead(
+        this, {.workspace = "keys", .item = key, .api = m_keys.store().api(), .isFolder = key.endsWith('/')});
 }
 
 } // namespace etcdscope
