@@ -5,6 +5,8 @@ etcdscope_room(
   appanalysis.h
   appchanges.cpp
   appchanges.h
+  appcompletion.cpp
+  appcompletion.h
   appdefinition.cpp
   appdefinition.h
   appexpression.cpp
@@ -17,8 +19,12 @@ etcdscope_room(
   appreader.h
   apprecognition.cpp
   apprecognition.h
+  apprules.cpp
+  apprules.h
   apps.cpp
   apps.h
+  apptable.cpp
+  apptable.h
   appvalues.cpp
   appvalues.h
   definitionfiles.cpp

@@ -125,6 +125,8 @@ public:
     {
         m_marks = std::move(marks);
     }
+    /// Sets the function that names the app of a directory. MarkRole begins with that name.
+    void setAppNames(std::function<QString(const QModelIndex &)> names) { m_appNames = std::move(names); }
     /// Sets the stage that answers StagedRole. It is borrowed. Repaint the view when the stage changes.
     void setStage(const Stage *stage) { m_stage = stage; }
     /// Gives rows to the new keys of the stage. Call it when the stage has changed.
@@ -220,6 +222,7 @@ private:
     std::function<bool(const QByteArray &)> m_hasDraft;
     std::function<bool(const QByteArray &)> m_hasDraftBelow;
     std::function<QString(const QByteArray &, bool)> m_marks;
+    std::function<QString(const QModelIndex &)> m_appNames;
     const Stage *m_stage = nullptr;
     std::function<QString(const QByteArray &, bool)> m_slotNames;
     StagedRows m_newKeys;               ///< of the stage, whether or not the index has them

@@ -122,8 +122,12 @@ QVariant KeyTreeModel::data(const QModelIndex &index, int role) const
         return int(m_stage && !m_stage->changes().isEmpty()
                        ? stagedIn(*m_stage, m_index.key(at), row.isDirectory())
                        : NotStaged);
-    case MarkRole:
-        return m_marks ? m_marks(m_index.key(at), row.isDirectory()) : QString();
+    case MarkRole: {
+        QStringList marks{m_appNames && row.isDirectory() ? m_appNames(index) : QString(),
+                          m_marks ? m_marks(m_index.key(at), row.isDirectory()) : QString()};
+        marks.removeAll(QString());
+        return marks.join(QStringLiteral(" · "));
+    }
     case DraftRole:
         if (row.isDirectory())
             return m_hasDraftBelow && m_hasDraftBelow(m_index.key(at));

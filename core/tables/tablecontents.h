@@ -25,6 +25,16 @@ struct TableCell
     bool isString = false; ///< a Text in a format that has other types too
 };
 
+/// A part of a cell's text that is a link, or that has a problem.
+struct CellSpan
+{
+    qsizetype begin = 0;
+    qsizetype end = 0;
+    QByteArray target = {}; ///< a key or a folder
+
+    [[nodiscard]] bool isFault() const { return target.isEmpty(); }
+};
+
 /// The text of a cell, or what its tag stands for.
 [[nodiscard]] QString cellMeaning(const TableCell &cell);
 /// cellMeaning() in one line, with masks, quotes and whitespace marks. It is only for the screen. `path` is

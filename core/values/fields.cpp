@@ -118,6 +118,12 @@ EncodedValue withField(const DecodedValue &value, const FieldPath &path, const Q
         if (field->kind == Null)
             field->kind = Map;
         Datum &record = recordOf(*field);
+        bool isIndex = false;
+        if (const size_t index = name.toUInt(&isIndex);
+            isIndex && record.kind == List && index < record.items.size()) {
+            field = &record.items[index];
+            continue;
+        }
         if (record.kind != Map)
             return {.error = DecodingError{.problem = DecodingProblem::CannotStore,
                                            .detail = QString::fromUtf8(name),

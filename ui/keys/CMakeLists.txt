@@ -44,6 +44,10 @@ etcdscope_room(
   history/timetravelpage.h
   history/versionslider.cpp
   history/versionslider.h
+  key/appcompleter.cpp
+  key/appcompleter.h
+  key/applinks.cpp
+  key/applinks.h
   key/changenote.cpp
   key/changenote.h
   key/conflictresolver.cpp
@@ -219,6 +223,7 @@ etcdscope_room(
   tree/treeplace.h
   USES
   base
+  apps
   validation
   store
   values

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/keybrowser.h"
 
+#include "core/apps/apps.h"
 #include "core/edit/keyspace.h"
 #include "core/models/keytreemodel.h"
 #include "core/models/searchresults.h"
@@ -121,6 +122,7 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
         connect(m_hidden, &HiddenKeys::left, this, &KeyBrowser::focusList);
     }
     connectFeed();
+    connectApps(present);
     updatePage();
 }
 
@@ -166,6 +168,31 @@ void KeyBrowser::setHeadActions(QAction &create, const QList<QAction *> &more)
 {
     m_listButtons = new ListButtons(create, more, this);
     m_head->addWidget(m_listButtons);
+}
+
+void KeyBrowser::connectApps(KeySpace *present)
+{
+    Apps &apps = Apps::of(m_keys);
+    if (present) { // a past revision has preferences of its own
+        const Apps &now = Apps::of(*present);
+        apps.setIgnored({}, now.isIgnored({}));
+        for (const AppInstallation &one : now.recognized())
+            apps.setIgnored(one.root, now.isIgnored(one.root));
+    }
+    // In a chain of joined folders, the app's own folder may be an outer one.
+    m_model->setAppNames([this](const QModelIndex &row) {
+        const auto app = Apps::of(m_keys).at(row.data(KeyTreeModel::KeyBytesRole).toByteArray());
+        return app && app->root.startsWith(
+                          m_tree->outermostOnLine(row).data(KeyTreeModel::KeyBytesRole).toByteArray())
+                   ? app->definition->name
+                   : QString();
+    });
+    connect(&apps, &Apps::changed, m_tree->viewport(), qOverload<>(&QWidget::update));
+    auto *const rest = new QTimer(this); // walking through the tree reads nothing
+    rest->setSingleShot(true);
+    connect(this, &KeyBrowser::targetChanged, rest, [rest] { rest->start(250); });
+    connect(rest, &QTimer::timeout, &apps,
+            [this, &apps] { m_lookingForApp = apps.lookAt(currentTarget().bytes); });
 }
 
 void KeyBrowser::connectFeed()

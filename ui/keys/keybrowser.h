@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "ui/keys/results/resultscope.h"
 #include "ui/keys/tree/keytarget.h"
 #include "ui/keys/tree/selectedkeys.h"
@@ -134,6 +135,7 @@ private:
     void connectSearch();
     void connectResults();
     void connectFeed();
+    void connectApps(KeySpace *present);
     void changeStagedRows(void (KeyTreeModel::*change)());
     void applied();
     void updatePage();
@@ -180,6 +182,7 @@ private:
     QWidget *m_listButtons = nullptr;
     QHBoxLayout *m_head = nullptr;
     QVBoxLayout *m_column = nullptr;
+    Call<void> m_lookingForApp;
     QTimer m_purge;       // deleted rows are seen to go
     QByteArray m_awaited; // to be shown when it is loaded
     QString m_missingText;

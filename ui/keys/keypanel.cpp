@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/keypanel.h"
 
+#include "core/apps/apps.h"
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
+#include "core/preferences/preferences.h"
 #include "core/session/link.h"
 #include "ui/keys/bulk/bulkrunview.h"
 #include "ui/keys/bulk/bulktext.h"
@@ -16,6 +18,7 @@
 #include "ui/keys/key/newkeypage.h"
 #include "ui/keys/keyactions.h"
 #include "ui/keys/tabs/keytabbar.h"
+#include "ui/tables/apppanel.h"
 #include "ui/tables/tableactions.h"
 #include "ui/tables/tablepanel.h"
 #include "ui/text/format.h"
@@ -24,6 +27,7 @@
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/pagestack.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/actionregistry.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
@@ -42,6 +46,10 @@ KeyPanel::KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &t
     , m_target(target)
     , m_actions(actions)
     , m_registry(registry)
+    , m_recognizeApps(registry.add(this, {.id = "keys.recognizeApps",
+                                          .text = tr("Recognize Apps in This Connection"),
+                                          .group = tr("Keys"),
+                                          .effect = ActionRegistry::Effect::Reads}))
     , m_tabBar(new KeyTabBar(m_keys, this))
     , m_stack(new PageStack(this))
     , m_empty(new EmptyView(this))
@@ -83,6 +91,12 @@ KeyPanel::KeyPanel(Link &link, OpenKey &key, KeyActions &actions, WriteTarget &t
     });
     connect(m_tabBar, &KeyTabBar::countChanged, this, &KeyPanel::updateTabBar);
     connect(&m_keys.drafts(), &DraftStore::newKeyRestored, this, &KeyPanel::offerNewKey);
+    const auto checkRecognition = [this] { m_recognizeApps->setChecked(!Apps::of(m_keys).isIgnored({})); };
+    m_recognizeApps->setCheckable(true);
+    checkRecognition();
+    connect(&m_keys.preferences(), &Preferences::changed, this, checkRecognition);
+    connect(m_recognizeApps, &QAction::triggered, this,
+            [this](bool isOn) { Apps::of(m_keys).setIgnored({}, !isOn); });
     showNothing();
     offerNewKey();
     m_key.setShown(false);
@@ -174,19 +188,23 @@ FolderPage &KeyPanel::folderPage()
 {
     if (m_folder)
         return *m_folder;
-    m_folder = new FolderPage(m_keys, m_actions, m_target, m_registry, this);
+    m_folder = new FolderPage(m_keys, m_actions, m_target, m_registry, m_recognizeApps, this);
     m_stack->addWidget(m_folder);
     orderTabsByLayout(*this);
     TablePanel *const table = &m_folder->table();
     connect(m_folder, &FolderPage::left, this, &KeyPanel::left);
     connect(&table->rowActions(), &TableActions::noted, this, &KeyPanel::noted);
-    connect(table, &TablePanel::folderRequested, this,
-            [this](const QByteArray &prefix) { emit tableRequested(prefix, false); });
-    connect(table, &TablePanel::keyRequested, this, [this](const QByteArray &key) {
+    connect(&m_folder->app(), &AppPanel::noted, this, &KeyPanel::noted);
+    const auto openFolder = [this](const QByteArray &prefix) { emit tableRequested(prefix, false); };
+    const auto openKey = [this](const QByteArray &key) {
         emit openRequested(key);
         m_fromTable = key;
         focusValue();
-    });
+    };
+    connect(table, &TablePanel::folderRequested, this, openFolder);
+    connect(table, &TablePanel::keyRequested, this, openKey);
+    connect(&m_folder->app(), &AppPanel::folderRequested, this, openFolder);
+    connect(&m_folder->app(), &AppPanel::keyRequested, this, openKey);
     return *m_folder;
 }
 
@@ -212,7 +230,7 @@ bool KeyPanel::focusTableFilter()
 {
     const bool hasKeyboard = m_folder && m_folder->isAncestorOf(QApplication::focusWidget());
     if (hasKeyboard)
-        m_folder->table().focusFilter();
+        m_folder->focusFilter();
     return hasKeyboard;
 }
 
@@ -231,6 +249,9 @@ bool KeyPanel::exportTableMatches()
 
 KeyTarget KeyPanel::focusedTableRow() const
 {
+    if (const QByteArray path = m_folder ? m_folder->app().focusedRow() : QByteArray(); !path.isEmpty())
+        return {.kind = path.endsWith('/') ? KeyTarget::Kind::Directory : KeyTarget::Kind::Key,
+                .bytes = path};
     const TableRow *const row = m_folder ? m_folder->table().rowActions().focusedRow() : nullptr;
     if (!row)
         return {};

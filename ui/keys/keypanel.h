@@ -135,6 +135,7 @@ private:
     WriteTarget &m_target;
     KeyActions &m_actions;
     ActionRegistry &m_registry;
+    QAction *m_recognizeApps;
     QByteArray m_fromTable; // the key that was opened from the table; Escape goes back there
     qint64 m_several = 0;   // selected rows, while their number is shown
     KeyTabBar *m_tabBar;

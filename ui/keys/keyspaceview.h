@@ -113,6 +113,8 @@ private:
     void showTableOfCurrent();
     void startComparison();
     void startTransfer(TransferRequest::Kind kind);
+    /// The table row that has the keyboard, or else selection().
+    [[nodiscard]] SelectedKeys focusedKeys() const;
     void startDelete();
     void startRename(bool duplicate);
     void watchBulk();

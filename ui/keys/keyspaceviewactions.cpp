@@ -148,11 +148,19 @@ void KeySpaceView::keyCreated(const QByteArray &key, Position position)
         tr("Created at %1: %2").arg(positionText(features(), position.value), printable(key)));
 }
 
+SelectedKeys KeySpaceView::focusedKeys() const
+{
+    const KeyTarget row = m_panel->focusedTableRow();
+    return row.kind == KeyTarget::Kind::None
+               ? selection()
+               : within(selectionOf(row, m_keys.index().separator()), m_keys.feed().ranges());
+}
+
 void KeySpaceView::startDelete()
 {
     if (m_panel->deleteTableRows())
         return;
-    const SelectedKeys selected = selection();
+    const SelectedKeys selected = focusedKeys();
     m_panel->page().flush();
     m_parts->turnToPage();
     if (selected.only.isKey() && !m_target->asksToType(1))
@@ -163,11 +171,7 @@ void KeySpaceView::startDelete()
 
 void KeySpaceView::startRename(bool duplicate)
 {
-    const KeyTarget row = m_panel->focusedTableRow();
-    const SelectedKeys selected =
-        row.kind == KeyTarget::Kind::None
-            ? selection()
-            : within(selectionOf(row, m_keys.index().separator()), m_keys.feed().ranges());
+    const SelectedKeys selected = focusedKeys();
     if (!selected.isEmpty() && selected.parts.empty())
         return emit messageRequested(tr("Too many rows are selected"));
     m_panel->page().flush();

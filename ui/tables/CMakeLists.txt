@@ -1,6 +1,12 @@
 etcdscope_room(
   ui_tables
   SOURCES
+  apppanel.cpp
+  apppanel.h
+  apptablemodel.cpp
+  apptablemodel.h
+  rowmodel.cpp
+  rowmodel.h
   rowsheet.cpp
   rowsheet.h
   tableactions.cpp
@@ -17,6 +23,7 @@ etcdscope_room(
   tableview.h
   USES
   base
+  apps
   validation
   values
   kubernetes

@@ -110,7 +110,7 @@ void TableActions::connectEdits()
     });
     connect(&m_stager, &RowStager::refused, this,
             [this](const RowStager::Refusal &refusal, const RowStager::Edit &edit) {
-                sayRefusal(refusal);
+                warn(refusalText(refusal, m_parts.model.contents()->layout));
                 // What was typed comes back, if the user is still there.
                 const QModelIndex cell = m_parts.view.currentIndex();
                 if (edit.kind != RowStager::Edit::Kind::SetField || !m_parts.view.hasFocus() ||
@@ -279,33 +279,31 @@ void TableActions::warn(const QString &text)
     m_parts.sheets.message().showMessage(Severity::Warning, text);
 }
 
-void TableActions::sayRefusal(const RowStager::Refusal &refusal)
+QString TableActions::refusalText(const RowStager::Refusal &refusal, const TableLayout &layout)
 {
-    const TableLayout &layout = m_parts.model.contents()->layout;
     const QString name = layout.nameOf(refusal.key).left(100);
     if (refusal.reading)
-        warn(tr("Nothing was staged. %1").arg(errorSentence(*refusal.reading)));
-    else if (refusal.breaksObject && refusal.encoding)
-        warn(tr("Nothing was staged for row %1. %2").arg(name, ObjectText::refusal(*refusal.encoding)));
-    else if (refusal.isRenamed)
-        warn(tr("Nothing was staged. Apply the staged rename of %1 first.").arg(name));
-    else if (refusal.encoding && refusal.encoding->problem == DecodingProblem::NotANumber)
-        warn(tr("Nothing was staged. “%1” is not a number. Write numbers like 1500 or 1.5.")
-                 .arg(refusal.encoding->detail));
-    else if (refusal.encoding && refusal.encoding->step.isEmpty() &&
-             refusal.encoding->problem != DecodingProblem::NotABoolean &&
-             refusal.encoding->problem != DecodingProblem::NotAnInteger)
-        warn(tr("Nothing was staged. This field of %1 is not a string (%2). To make it one, use quotation "
-                "marks.")
-                 .arg(name, DecodingText::problem(*refusal.encoding)));
-    else if (refusal.encoding)
-        warn(tr("Nothing was staged. In row %1: %2.").arg(name, DecodingText::problem(*refusal.encoding)));
-    else if (refusal.key.startsWith(layout.scope.prefix) || slotOf(refusal.key).isEmpty())
-        warn(tr("Nothing was staged. The row %1 exists already.").arg(name));
-    else
-        warn(tr("Nothing was staged. The index in slot %1 has “%2” for another row.")
-                 .arg(slotNumber(refusal.key))
-                 .arg(shortName(refusal.key.mid(2))));
+        return tr("Nothing was staged. %1").arg(errorSentence(*refusal.reading));
+    if (refusal.breaksObject && refusal.encoding)
+        return tr("Nothing was staged for row %1. %2").arg(name, ObjectText::refusal(*refusal.encoding));
+    if (refusal.isRenamed)
+        return tr("Nothing was staged. Apply the staged rename of %1 first.").arg(name);
+    if (refusal.encoding && refusal.encoding->problem == DecodingProblem::NotANumber)
+        return tr("Nothing was staged. “%1” is not a number. Write numbers like 1500 or 1.5.")
+            .arg(refusal.encoding->detail);
+    if (refusal.encoding && refusal.encoding->step.isEmpty() &&
+        refusal.encoding->problem != DecodingProblem::NotABoolean &&
+        refusal.encoding->problem != DecodingProblem::NotAnInteger)
+        return tr("Nothing was staged. This field of %1 is not a string (%2). To make it one, use quotation "
+                  "marks.")
+            .arg(name, DecodingText::problem(*refusal.encoding));
+    if (refusal.encoding)
+        return tr("Nothing was staged. In row %1: %2.").arg(name, DecodingText::problem(*refusal.encoding));
+    if (refusal.key.startsWith(layout.scope.prefix) || slotOf(refusal.key).isEmpty())
+        return tr("Nothing was staged. The row %1 exists already.").arg(name);
+    return tr("Nothing was staged. The index in slot %1 has “%2” for another row.")
+        .arg(slotNumber(refusal.key))
+        .arg(shortName(refusal.key.mid(2)));
 }
 
 } // namespace etcdscope

@@ -51,6 +51,7 @@ public:
     /// The same, or else the mistake of the filter.
     [[nodiscard]] QString whyMatchesAreUnknown() const;
 
+    [[nodiscard]] static QString refusalText(const RowStager::Refusal &refusal, const TableLayout &layout);
     [[nodiscard]] const QList<QAction *> &all() const { return m_all; }
     [[nodiscard]] RowStager &stager() { return m_stager; }
 
@@ -70,7 +71,6 @@ private:
     void sortBy(int column);
     void copy(TableFormat format);
     void warn(const QString &text);
-    void sayRefusal(const RowStager::Refusal &refusal);
 
     const Parts m_parts;
     RowStager m_stager;

@@ -2,7 +2,6 @@
 #include "ui/tables/tablemodel.h"
 
 #include "core/base/printable.h"
-#include "core/base/steadytime.h"
 #include "core/edit/keyspace.h"
 #include "core/kubernetes/objectkey.h"
 #include "core/query/kubectlcolumns.h"
@@ -19,24 +18,13 @@
 
 #include <QDateTime>
 #include <QFont>
-#include <QModelIndexList>
 #include <QStringList>
-
-#include <set>
 
 namespace etcdscope {
 
 TableModel::TableModel(KeySpace &keys, QObject *parent)
-    : QAbstractTableModel(parent)
-    , m_keys(keys)
-    , m_leases(keys.leases() && keys.leases()->countsDown() ? std::make_unique<LeaseTimes>(*keys.leases())
-                                                            : nullptr)
+    : RowModel(keys, parent)
 {
-    if (m_leases)
-        connect(m_leases.get(), &LeaseTimes::changed, this, [this] {
-            if (m_rows > 0)
-                emit dataChanged(index(0, columnCount() - 1), index(m_rows - 1, columnCount() - 1));
-        });
 }
 
 void TableModel::setContents(const SharedContents &contents)
@@ -44,44 +32,15 @@ void TableModel::setContents(const SharedContents &contents)
     if (contents == m_contents)
         return;
     const int count = int(contents->shown.size());
-    if (contents->layout.columns() != m_columns || contents->layout.scope != m_contents->layout.scope ||
-        contents->layout.keyType != m_contents->layout.keyType || m_contents->rows.empty()) {
-        beginResetModel();
+    const auto take = [&] {
         m_contents = contents;
         m_columns = contents->layout.columns();
-        m_rows = count;
-        return endResetModel();
-    }
-    if (count > m_rows) {
-        beginInsertRows({}, m_rows, count - 1);
-        m_rows = count;
-        endInsertRows();
-    }
-    if (contents->keepsPlaces)
-        m_contents = contents;
+    };
+    if (contents->layout.columns() != m_columns || contents->layout.scope != m_contents->layout.scope ||
+        contents->layout.keyType != m_contents->layout.keyType || m_contents->rows.empty())
+        resetRows(count, take);
     else
-        moveRowsTo(contents);
-    if (count < m_rows) {
-        beginRemoveRows({}, count, m_rows - 1);
-        m_rows = count;
-        endRemoveRows();
-    }
-    if (count > 0)
-        emit dataChanged(index(0, 0), index(count - 1, columnCount() - 1));
-    emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
-}
-
-void TableModel::moveRowsTo(const SharedContents &contents)
-{
-    emit rowsAboutToMove();
-    emit layoutAboutToBeChanged({}, VerticalSortHint);
-    const QModelIndexList from = persistentIndexList();
-    QModelIndexList to;
-    for (const QModelIndex &old : from)
-        to += index(rowAt(old) ? contents->placeOf(rowAt(old)->entry.key) : -1, old.column());
-    m_contents = contents;
-    changePersistentIndexList(from, to);
-    emit layoutChanged({}, VerticalSortHint);
+        updateRows(count, contents->keepsPlaces, take);
 }
 
 const TableRow *TableModel::rowAt(const QModelIndex &index) const
@@ -97,15 +56,10 @@ const TableCell *TableModel::cellAt(const QModelIndex &index) const
     return row && size_t(index.column() - 1) < row->cells.size() ? &row->cells[index.column() - 1] : nullptr;
 }
 
-void TableModel::followLeases(int first, int last)
+const Entry *TableModel::entryAt(int row) const
 {
-    std::set<qint64> leases;
-    for (int i = first; i <= last; ++i) {
-        if (const TableRow *const row = rowAt(index(i, 0)); row && row->entry.lease != 0)
-            leases.insert(row->entry.lease.idIfKnown());
-    }
-    if (m_leases)
-        m_leases->follow(leases);
+    const TableRow *const found = rowAt(index(row, 0));
+    return found ? &found->entry : nullptr;
 }
 
 QString TableModel::remark(const TableRow &row) const
@@ -128,19 +82,6 @@ QString TableModel::remark(const TableRow &row) const
     if (row.problem == DecodingProblem::Encrypted || row.problem == DecodingProblem::Repetitive)
         return DecodingText::problem({.problem = *row.problem, .detail = row.problemDetail});
     return tr("not %1, %2").arg(formatName(row.problemDetail), formatExactSize(row.value().size()));
-}
-
-QString TableModel::timeLeft(const Entry &entry) const
-{
-    if (entry.lease != 0 && !m_keys.store().features().changes)
-        return tr("not known", "the time left of a key in a snapshot");
-    if (entry.lease != 0) {
-        const LeaseCountdown *const time = m_leases ? m_leases->find(entry.lease.idIfKnown()) : nullptr;
-        return time ? timeLeftText(time->ends - steadyNow()) : QStringLiteral("…");
-    }
-    const auto place = m_keys.index().find(entry.key);
-    const qint64 expires = place ? m_keys.index().row(*place).expires : 0;
-    return expires != 0 ? timeLeftText(expires - steadyNow()) : QString();
 }
 
 QString TableModel::text(const TableRow &row, const QModelIndex &index) const
@@ -249,6 +190,14 @@ QVariant TableModel::headerData(int section, Qt::Orientation orientation, int ro
                            column.path.isEmpty() ? tr("Value") : printable(columnName(column.path)),
                            tr("Size"), m_keys.store().features().history ? tr("Revision") : tr("Index"),
                            tr("Expires")}[int(column.kind)];
+    if (role == descendingRole && column == m_contents->query.sorted)
+        return m_contents->query.isDescending;
+    if (role == countdownRole)
+        return column.kind == TableColumn::Kind::Expiry;
+    if (role == growsRole) // the preview takes the spare width; without one, the key and the fields share it
+        return m_contents->layout.fields.contains(FieldPath())
+                   ? column == TableColumn{TableColumn::Kind::Field}
+                   : column.kind <= TableColumn::Kind::Field;
     if (role == typeRole && section == 0)
         return formatName(m_contents->layout.keyType.name());
     if (role == typeRole && kubectlHeading(column.path).isEmpty())
@@ -264,14 +213,6 @@ Qt::ItemFlags TableModel::flags(const QModelIndex &index) const
     return QAbstractTableModel::flags(index).setFlag(Qt::ItemIsEditable,
                                                      cell && cell->isWhole && !rowAt(index)->isDeleted() &&
                                                          m_keys.store().features().changes);
-}
-
-bool TableModel::setData(const QModelIndex &index, const QVariant &value, int role)
-{
-    if (role != Qt::EditRole || !cellAt(index))
-        return false;
-    emit typed(index, value.toString());
-    return true;
 }
 
 } // namespace etcdscope

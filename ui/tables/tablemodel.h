@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/keys/leasetimes.h"
 #include "core/tables/foldertable.h"
+#include "ui/tables/rowmodel.h"
 
-#include <QAbstractTableModel>
 #include <QList>
 #include <QModelIndex>
 #include <QObject>
@@ -15,16 +14,13 @@
 
 namespace etcdscope {
 
-/// The rows of a FolderTable. Selection and current row stay on their keys when rows come, go or move.
-class TableModel final : public QAbstractTableModel
+/// The rows of a FolderTable.
+class TableModel final : public RowModel
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(TableModel)
 
 public:
-    static constexpr int typeRole = Qt::UserRole;       ///< of a column's head: "text", "number"
-    static constexpr int remarkRole = Qt::UserRole + 1; ///< true for a cell that is no data
-
     /// `keys` is borrowed.
     TableModel(KeySpace &keys, QObject *parent);
 
@@ -35,13 +31,15 @@ public:
     [[nodiscard]] const TableRow *rowAt(const QModelIndex &index) const;
     /// What the first rows have in a field.
     [[nodiscard]] std::optional<Datum::Kind> kindOf(int column) const;
-    /// Asks when the leases of these rows end.
-    void followLeases(int first, int last);
 
-    [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override
+    [[nodiscard]] QByteArray keyAt(int row) const override
     {
-        return parent.isValid() ? 0 : m_rows;
+        return entryAt(row) ? entryAt(row)->key : QByteArray();
     }
+    [[nodiscard]] int placeOf(const QByteArray &key) const override { return m_contents->placeOf(key); }
+    [[nodiscard]] QString searched() const override { return m_contents->query.filter.pattern.text; }
+    [[nodiscard]] bool hasTypes() const override { return true; }
+
     [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override
     {
         return parent.isValid() ? 0 : int(m_columns.size());
@@ -49,26 +47,16 @@ public:
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     [[nodiscard]] Qt::ItemFlags flags(const QModelIndex &index) const override;
-    /// Only emits typed().
-    bool setData(const QModelIndex &index, const QVariant &value, int role) override;
-
-signals:
-    void rowsAboutToMove(); ///< before the signals of Qt
-    void typed(const QModelIndex &cell, const QString &text);
 
 private:
-    void moveRowsTo(const SharedContents &contents);
+    [[nodiscard]] const Entry *entryAt(int row) const override;
     [[nodiscard]] const TableCell *cellAt(const QModelIndex &index) const;
     [[nodiscard]] QString text(const TableRow &row, const QModelIndex &index) const;
     [[nodiscard]] QString remark(const TableRow &row) const;
-    [[nodiscard]] QString timeLeft(const Entry &entry) const;
     [[nodiscard]] Qt::Alignment alignmentOf(int column) const;
 
-    KeySpace &m_keys;
-    std::unique_ptr<LeaseTimes> m_leases; // null where the API has none
     SharedContents m_contents = std::make_shared<TableContents>();
     QList<TableColumn> m_columns;
-    int m_rows = 0;
 };
 
 } // namespace etcdscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/tables/tablepanel.h"
 
+#include "core/apps/apprules.h"
 #include "core/base/onworker.h"
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
@@ -160,6 +161,9 @@ void TablePanel::connectParts()
             [this](bool isEditing) { m_table.setPaused(isEditing || !isVisible()); });
     for (const auto signal : {&FilterField::listRequested, &FilterField::left})
         connect(&m_tools->filter(), signal, this, focusRows);
+    connect(&m_tools->filter(), &QueryField::queryChanged, this, [this] {
+        AppRules::wantProblems(m_keys, this, m_tools->filter().query().uses(QuerySubject::Kind::Problem));
+    });
     connect(&m_tools->filter(), &QLineEdit::returnPressed, this, focusRows);
     connect(m_line, &TableQueryLine::allKeysRequested, this, [this] {
         const auto query = std::make_shared<QueryText>(m_table.contents()->outcome.shownQuery().text());

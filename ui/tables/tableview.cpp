@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/tables/tableview.h"
 
-#include "ui/tables/tablemodel.h"
+#include "ui/tables/rowmodel.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/textdirection.h"
 
@@ -17,6 +17,7 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QModelIndex>
+#include <QMouseEvent>
 #include <QPainter>
 #include <QPalette>
 #include <QRect>
@@ -39,16 +40,19 @@ namespace {
 
 constexpr int cellPadding = 8;
 
-class TwoLineHead final : public QHeaderView
+class ColumnHead final : public QHeaderView
 {
 public:
-    explicit TwoLineHead(const TableModel &model)
+    explicit ColumnHead(const RowModel &model)
         : QHeaderView(Qt::Horizontal)
         , m_model(model)
     {
     }
 
-    [[nodiscard]] QSize sizeHint() const override { return {0, 2 * fontMetrics().height() + 7}; }
+    [[nodiscard]] QSize sizeHint() const override
+    {
+        return {0, (m_model.hasTypes() ? 2 : 1) * fontMetrics().height() + 7};
+    }
 
 protected:
     void paintSection(QPainter *painter, const QRect &area, int section) const override
@@ -56,10 +60,10 @@ protected:
         const auto data = [&](int role) { return m_model.headerData(section, Qt::Horizontal, role); };
         painter->fillRect(area, palette().window());
         painter->fillRect(area.adjusted(0, area.height() - 1, 0, 0), palette().mid());
-        const TableQuery &query = m_model.contents()->query;
-        const QString arrow = query.sorted != m_model.columns().value(section) ? QString()
-                              : query.isDescending                             ? QStringLiteral(" ↓")
-                                                                               : QStringLiteral(" ↑");
+        const QVariant isDescending = data(RowModel::descendingRole);
+        const QString arrow = !isDescending.isValid() ? QString()
+                              : isDescending.toBool() ? QStringLiteral(" ↓")
+                                                      : QStringLiteral(" ↑");
         const QRect line(area.left() + cellPadding, area.top() + 3, area.width() - 2 * cellPadding,
                          fontMetrics().height());
         const int alignment = data(Qt::TextAlignmentRole).toInt();
@@ -69,17 +73,17 @@ protected:
             fontMetrics().elidedText(data(Qt::DisplayRole).toString() + arrow, Qt::ElideLeft, line.width()));
         painter->setPen(toneText(palette(), Tone::Muted, QPalette::Window));
         drawInOwnDirection(*painter, line.translated(0, line.height()), alignment,
-                           data(TableModel::typeRole).toString());
+                           data(RowModel::typeRole).toString());
     }
 
 private:
-    const TableModel &m_model;
+    const RowModel &m_model;
 };
 
 class CellDelegate final : public QStyledItemDelegate
 {
 public:
-    CellDelegate(TableView &view, const TableModel &model)
+    CellDelegate(TableView &view, const RowModel &model)
         : QStyledItemDelegate(&view)
         , m_view(view)
         , m_model(model)
@@ -95,29 +99,45 @@ public:
             palette.color(option.state & QStyle::State_Selected ? QPalette::Highlight : QPalette::Base);
         painter->save();
         painter->fillRect(option.rect, ground);
-        QRect area = option.rect.adjusted(cellPadding, 0, -cellPadding, 0);
-        // The edge of the view must not cut a number so that it reads as another.
-        area.setRight(std::min(area.right(), m_view.viewport()->width() - 2));
-        if (!option.icon.isNull()) {
-            option.icon.paint(painter, QRect(area.left(), area.top(), 14, area.height()));
-            area.adjust(18, 0, 0, 0);
-        }
-        const QFontMetrics metrics(option.font);
-        const QString text = metrics.elidedText(option.text, Qt::ElideRight, area.width());
-        const QString searched = m_model.contents()->query.filter.pattern.text.trimmed();
-        const bool isRemark = index.data(TableModel::remarkRole).toBool();
+        const QRect area = textArea(option);
+        option.icon.paint(painter, QRect(option.rect.left() + cellPadding, area.top(), 14, area.height()));
+        const QString text = QFontMetrics(option.font).elidedText(option.text, Qt::ElideRight, area.width());
+        const QString searched = m_model.searched().trimmed();
+        const bool isRemark = index.data(RowModel::remarkRole).toBool();
         if (const qsizetype at = text.indexOf(searched, 0, Qt::CaseInsensitive);
-            at >= 0 && !searched.isEmpty() && !isRemark) {
-            const QRect all = metrics.boundingRect(area, int(option.displayAlignment), text);
-            painter->fillRect(all.left() + metrics.horizontalAdvance(text.first(at)), all.top(),
-                              metrics.horizontalAdvance(text.mid(at, searched.size())), all.height(),
+            at >= 0 && !searched.isEmpty() && !isRemark)
+            painter->fillRect(placeOf(option, at, at + searched.size()),
                               toneEmphasis(palette, Tone::Warning));
-        }
         painter->setFont(option.font);
-        painter->setPen(isRemark ? readable(toneText(palette, Tone::Muted), ground)
-                                 : palette.color(QPalette::Text));
-        drawInOwnDirection(*painter, area, int(option.displayAlignment), text);
+        QRegion rest = option.rect;
+        const auto draw = [&](const QRegion &part, const QColor &colour) {
+            painter->setClipRegion(part);
+            painter->setPen(colour);
+            drawInOwnDirection(*painter, area, int(option.displayAlignment), text);
+        };
+        for (const CellSpan &span : m_model.spansAt(index)) {
+            const QRect place = placeOf(option, span.begin, span.end);
+            draw(rest & place.adjusted(0, 0, 0, 2),
+                 readable(span.isFault() ? toneText(palette, Tone::Warning) : palette.color(QPalette::Link),
+                          ground));
+            for (int x = 0; span.isFault() && x < place.width(); ++x) // a wavy line
+                painter->drawPoint(place.left() + x, place.bottom() + std::abs(x % 4 - 2));
+            rest -= place;
+        }
+        draw(rest,
+             isRemark ? readable(toneText(palette, Tone::Muted), ground) : palette.color(QPalette::Text));
         painter->restore();
+    }
+
+    [[nodiscard]] QByteArray linkAt(QStyleOptionViewItem option, const QModelIndex &index,
+                                    const QPoint &place) const
+    {
+        initStyleOption(&option, index);
+        for (const CellSpan &span : m_model.spansAt(index)) {
+            if (placeOf(option, span.begin, span.end).contains(place))
+                return span.target;
+        }
+        return {};
     }
 
     QWidget *createEditor(QWidget *parent, const QStyleOptionViewItem &,
@@ -156,20 +176,40 @@ public:
     }
 
 private:
+    [[nodiscard]] QRect textArea(const QStyleOptionViewItem &option) const
+    {
+        QRect area = option.rect.adjusted(cellPadding + (option.icon.isNull() ? 0 : 18), 0, -cellPadding, 0);
+        // The edge of the view must not cut a number so that it reads as another.
+        area.setRight(std::min(area.right(), m_view.viewport()->width() - 2));
+        return area;
+    }
+
+    /// Where these characters of the cell's text are painted.
+    [[nodiscard]] QRect placeOf(const QStyleOptionViewItem &option, qsizetype begin, qsizetype end) const
+    {
+        const QFontMetrics metrics(option.font);
+        const QRect area = textArea(option);
+        const QString text = metrics.elidedText(option.text, Qt::ElideRight, area.width());
+        const QRect all = metrics.boundingRect(area, int(option.displayAlignment), text);
+        return {all.left() + metrics.horizontalAdvance(text.left(begin)), all.top(),
+                metrics.horizontalAdvance(text.mid(begin, end - begin)), all.height()};
+    }
+
     TableView &m_view;
-    const TableModel &m_model;
+    const RowModel &m_model;
 };
 
 } // namespace
 
-TableView::TableView(TableModel &model, QWidget *parent)
-    : RowTable(model, {}, parent, new TwoLineHead(model))
+TableView::TableView(RowModel &model, QWidget *parent)
+    : RowTable(model, {}, parent, new ColumnHead(model))
     , m_model(model)
 {
     setObjectName(QStringLiteral("tableRows"));
     setAccessibleName(tr("Rows"));
     setAccessibleDescription(tr("Enter opens the key. F2 edits the cell in all selected rows."));
     setItemDelegate(new CellDelegate(*this, model));
+    setMouseTracking(true);
     setEditTriggers(NoEditTriggers);
     setHorizontalScrollMode(ScrollPerPixel);
     setContextMenuPolicy(Qt::CustomContextMenu);
@@ -179,17 +219,15 @@ TableView::TableView(TableModel &model, QWidget *parent)
         if (!m_isFitting)
             m_widths.clear();
     });
-    connect(&model, &TableModel::modelAboutToBeReset, this, [this] {
-        m_current = m_model.rowAt(currentIndex()) ? m_model.rowAt(currentIndex())->entry.key : QByteArray();
-    });
-    connect(&model, &TableModel::modelReset, this, [this] {
+    connect(&model, &RowModel::modelAboutToBeReset, this,
+            [this] { m_current = m_model.keyAt(currentIndex().row()); });
+    connect(&model, &RowModel::modelReset, this, [this] {
         measureColumns();
-        setCurrentIndex(
-            m_model.index(std::max(m_model.contents()->placeOf(m_current), hasFocus() ? 0 : -1), 0));
+        setCurrentIndex(m_model.index(std::max(m_model.placeOf(m_current), hasFocus() ? 0 : -1), 0));
         tick();
     });
     // Qt moves a selection row by row, and keeps a large one of all rows whichever keys these are then.
-    connect(&model, &TableModel::rowsAboutToMove, this, [this] {
+    connect(&model, &RowModel::rowsAboutToMove, this, [this] {
         if (const size_t count = selectedPlaces().size();
             count > 2'000 || (int(count) == m_model.rowCount() && count * m_model.columnCount() > 1'000))
             clearSelection();
@@ -234,8 +272,8 @@ void TableView::measureColumns()
                 text.size() > longest.size())
                 longest = text;
         }
-        const bool hasTimes =
-            m_model.columns()[column].kind == TableColumn::Kind::Expiry && !longest.isEmpty();
+        const bool hasTimes = m_model.headerData(column, Qt::Horizontal, RowModel::countdownRole).toBool() &&
+                              !longest.isEmpty();
         const int content = column == 0 ? QFontMetrics(monospaceFont()).horizontalAdvance(longest) + 20
                                         : values.horizontalAdvance(longest) + digit;
         const int head = fontMetrics().horizontalAdvance(
@@ -246,17 +284,46 @@ void TableView::measureColumns()
     fitColumns();
 }
 
-/// The preview takes the room that is left. Without one, the key and the fields share it.
 void TableView::fitColumns()
 {
     const QScopedValueRollback fitting(m_isFitting, true);
-    const QList<FieldPath> &fields = m_model.contents()->layout.fields;
-    const qsizetype preview = fields.indexOf(FieldPath()) + 1;
+    QList<int> growing;
+    for (int column = 0; column < m_widths.size(); ++column) {
+        if (m_model.headerData(column, Qt::Horizontal, RowModel::growsRole).toBool())
+            growing += column;
+    }
     const int spare = std::max(0, viewport()->width() - std::accumulate(m_widths.begin(), m_widths.end(), 0));
     for (int column = 0; column < m_widths.size(); ++column)
-        setColumnWidth(column, m_widths[column] + (preview > 0               ? spare * (column == preview)
-                                                   : column <= fields.size() ? spare / int(fields.size() + 1)
-                                                                             : 0));
+        setColumnWidth(column,
+                       m_widths[column] + (growing.contains(column) ? spare / int(growing.size()) : 0));
+}
+
+QByteArray TableView::linkAt(const QPoint &place) const
+{
+    const QModelIndex cell = indexAt(place);
+    if (m_model.spansAt(cell).empty())
+        return {};
+    QStyleOptionViewItem option;
+    initViewItemOption(&option);
+    option.rect = visualRect(cell);
+    return static_cast<const CellDelegate *>(itemDelegate())->linkAt(option, cell, place);
+}
+
+/// A click with a modifier only selects.
+bool TableView::viewportEvent(QEvent *event)
+{
+    if (event->type() == QEvent::MouseMove || event->type() == QEvent::MouseButtonPress ||
+        event->type() == QEvent::MouseButtonRelease) {
+        const auto &mouse = *static_cast<QMouseEvent *>(event);
+        const QByteArray link =
+            mouse.modifiers() == Qt::NoModifier ? linkAt(mouse.position().toPoint()) : QByteArray();
+        link.isEmpty() ? viewport()->unsetCursor() : viewport()->setCursor(Qt::PointingHandCursor);
+        if (event->type() == QEvent::MouseButtonPress)
+            m_pressed = link;
+        else if (mouse.button() == Qt::LeftButton && std::exchange(m_pressed, {}) == link && !link.isEmpty())
+            emit linkClicked(link);
+    }
+    return RowTable::viewportEvent(event);
 }
 
 void TableView::resizeEvent(QResizeEvent *event)

@@ -18,10 +18,9 @@ class QResizeEvent;
 
 namespace etcdscope {
 
-class TableModel;
+class RowModel;
 
-/// Shows a TableModel: heads with name and type, the searched text marked, and a frame around the current
-/// cell.
+/// Shows a RowModel: the searched text marked, links, faulty values, and a frame around the current cell.
 class TableView final : public RowTable
 {
     Q_OBJECT
@@ -29,7 +28,7 @@ class TableView final : public RowTable
 
 public:
     /// `model` is borrowed.
-    TableView(TableModel &model, QWidget *parent);
+    TableView(RowModel &model, QWidget *parent);
 
     /// In their order.
     [[nodiscard]] std::vector<int> selectedPlaces() const;
@@ -41,9 +40,11 @@ signals:
     void editingChanged(bool isEditing);
     /// The key of an action was pressed that is not available.
     void refused(QAction *action);
+    void linkClicked(const QByteArray &target);
 
 protected:
     bool event(QEvent *event) override;
+    bool viewportEvent(QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void focusInEvent(QFocusEvent *event) override;
     void selectionChanged(const QItemSelection &selected, const QItemSelection &deselected) override;
@@ -52,11 +53,13 @@ private:
     void measureColumns();
     void fitColumns();
     void tick();
+    [[nodiscard]] QByteArray linkAt(const QPoint &place) const;
 
-    TableModel &m_model;
+    RowModel &m_model;
     QMap<QKeySequence, QAction *> m_bound;
     QList<int> m_widths;  // that the columns need; empty once the user has set one
     QByteArray m_current; // the key, during a reset
+    QByteArray m_pressed; // the target of the link under the mouse button
     bool m_isFitting = false;
 };
 

@@ -2,6 +2,7 @@ etcdscope_tests(
   ui_window
   USES
   base
+  apps
   net
   rpc
   v2
@@ -48,6 +49,7 @@ etcdscope_tests(
 # The command line is also tried on the program itself.
 target_compile_definitions(test_ui_window PRIVATE ETCDSCOPE_PROGRAM="$<TARGET_FILE:etcdscope>"
                                                   ETCDSCOPE_MEASURE="$<TARGET_FILE:etcdscope-measure>")
+target_compile_definitions(test_ui_window PRIVATE ETCDSCOPE_DEFINITIONS_PAGE="${CMAKE_SOURCE_DIR}/docs/app-definitions.md")
 add_dependencies(test_ui_window etcdscope etcdscope-measure)
 
 etcdscope_test_classes(
@@ -89,9 +91,11 @@ etcdscope_test_classes(
   LABELS
   ui
   integration)
+etcdscope_test_classes(ui_window CLASSES appqueries LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES encryptedwork LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES tour LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES startlist tabstorage LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES apptablewindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES filterwindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES findverb LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES folderwindow LABELS ui integration TIMEOUT 400)

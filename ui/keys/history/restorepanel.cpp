@@ -5,6 +5,7 @@
 #include "ui/keys/history/pasttree.h"
 #include "ui/keys/history/restoremodel.h"
 #include "ui/keys/keybrowser.h"
+#include "ui/tables/apppanel.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
@@ -99,6 +100,8 @@ RestorePanel::RestorePanel(KeySpace &present, QWidget *parent)
 void RestorePanel::setTree(PastTree *tree)
 {
     m_reading.cancel();
+    delete std::exchange(m_app, nullptr);
+    m_view->show();
     m_tree = tree;
     m_model->setChanges({});
     m_title->setText(tr("Comparing with the current revision…"));
@@ -106,8 +109,11 @@ void RestorePanel::setTree(PastTree *tree)
     if (!tree)
         return;
     KeyBrowser *const browser = &tree->browser();
-    connect(browser, &KeyBrowser::targetChanged, this,
-            [this](const KeyTarget &target) { showKey(target.isKey() ? target.bytes : QByteArray()); });
+    connect(browser, &KeyBrowser::targetChanged, this, [this](const KeyTarget &target) {
+        showKey(target.isKey() ? target.bytes : QByteArray());
+        if (target.isDirectory())
+            showFolder(target.bytes);
+    });
     connect(browser, &KeyBrowser::keyActivated, this, &RestorePanel::showKey);
     connect(browser, &KeyBrowser::keyTyped, this, [this, browser](const QByteArray &key) {
         if (m_tree->keys().index().find(key) ||
@@ -133,11 +139,31 @@ void RestorePanel::showChanges(const Result<StagedChanges> &changes)
     m_model->setChanges(*changes);
     if (changes->isEmpty())
         m_title->setText(tr("No key has changed since"));
-    showKey(m_key.isEmpty() && !changes->isEmpty() ? changes->first()->write.key : m_key);
+    if (!m_view->isHidden())
+        showKey(m_key.isEmpty() && !changes->isEmpty() ? changes->first()->write.key : m_key);
+}
+
+void RestorePanel::showFolder(const QByteArray &folder)
+{
+    if (!m_app) {
+        m_app = new AppPanel(m_tree->keys(), true, this);
+        auto *const parts = static_cast<QSplitter *>(m_view->parentWidget());
+        parts->addWidget(m_app);
+        parts->setSizes({2'000, 3'000, 6'000});
+        connect(m_app, &AppPanel::titleChanged, this, [this] {
+            m_view->setVisible(m_app->title().isEmpty());
+            m_app->setVisible(m_view->isHidden());
+        });
+        connect(m_app, &AppPanel::folderRequested, &m_tree->browser(), &KeyBrowser::openFolder);
+        connect(m_app, &AppPanel::keyRequested, &m_tree->browser(), &KeyBrowser::reveal);
+    }
+    m_app->open(folder);
 }
 
 void RestorePanel::showKey(const QByteArray &key)
 {
+    if (m_app)
+        m_app->open({});
     m_key = key;
     m_reading.cancel();
     if (const SharedChange change = changeOf(m_model->changes(), key)) {

@@ -12,6 +12,7 @@ class QResizeEvent;
 
 namespace etcdscope {
 
+class AppPanel;
 class CutLabel;
 class KeySpace;
 class PastTree;
@@ -46,6 +47,7 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
+    void showFolder(const QByteArray &folder);
     void tickSelected();
     void countTicks();
     void stage();
@@ -58,6 +60,7 @@ private:
     QPushButton *m_selected;
     RowTable *m_table;
     ValueChangeView *m_view;
+    AppPanel *m_app = nullptr; // takes the place of m_view for a folder of an app; it ends with the tree
     QPushButton *m_stage;
     QByteArray m_key;
     Call<ReadResult> m_reading;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/search/searchbar.h"
 
+#include "core/apps/apps.h"
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
 #include "core/models/searchresults.h"
@@ -31,7 +32,30 @@
 namespace etcdscope {
 
 namespace {
+
 constexpr int leastWidthForModes = 375;
+
+/// Widens the search for a DNS name to the keys in which an app stores that name.
+KeyPattern withDnsRecords(const KeyPattern &typed, KeySpace &keys)
+{
+    if (typed.kind != KeyPattern::Kind::Substring || !typed.text.contains(u'.'))
+        return typed;
+    const QByteArray path = pathOfDnsName(typed.text.trimmed().toUtf8());
+    QStringList choices{QRegularExpression::escape(typed.text)};
+    for (const AppInstallation &app : Apps::of(keys).installations()) {
+        for (const AppObjectType &type : app.definition->types) {
+            const QByteArray key = app.root + type.path.head() + path;
+            if (type.hasDnsNames &&
+                (keys.index().find(key) || keys.index().findDirectory(QByteArray(key + '/'))))
+                choices +=
+                    QStringLiteral("^%1(?=/|$)").arg(QRegularExpression::escape(QString::fromUtf8(key)));
+        }
+    }
+    return choices.size() > 1
+               ? KeyPattern{choices.join(u'|'), KeyPattern::Kind::RegularExpression, typed.matchCase}
+               : typed;
+}
+
 } // namespace
 
 SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueMatches &values, ConditionSearch &conditions,
@@ -69,6 +93,10 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &names, ValueMatches &values,
     line->addWidget(m_clear);
 
     connect(m_field, &QueryField::queryChanged, this, &SearchBar::startSearch);
+    connect(&Apps::of(keys), &Apps::changed, this, [this] {
+        if (isActive() && !isCondition())
+            startSearch();
+    });
     connect(m_field, &QueryField::keptChosen, this,
             [this] { setQuery(QueryText(m_field->query().text()), true); });
     connect(m_field, &QueryField::catalogWanted, m_sample, &CatalogSample::read);
@@ -301,9 +329,10 @@ void SearchBar::startSearch()
         text.pattern == m_query.text().pattern && text.isLiteral == m_query.text().isLiteral;
     m_query = Query(text);
     updateLook();
-    if (!isSamePattern) {
-        const auto fault =
-            m_results.setPattern(isCondition() && !m_query.couldBeText() ? KeyPattern() : text.pattern);
+    const KeyPattern names =
+        isCondition() && !m_query.couldBeText() ? KeyPattern() : withDnsRecords(text.pattern, m_keys);
+    if (std::exchange(m_namePattern, names) != names || !isSamePattern) {
+        const auto fault = m_results.setPattern(names);
         m_note->setFault(fault ? tr("Invalid regular expression: %1 (at character %2)")
                                      .arg(fault->detail, formatNumber(fault->position + 1))
                                : QString());

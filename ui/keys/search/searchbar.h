@@ -109,6 +109,7 @@ private:
     ConditionSearch &m_conditions;
     CatalogSample *m_sample;
     Query m_query;
+    KeyPattern m_namePattern;         // what the names are searched for
     KeyPattern m_valuePattern;        // what the values are searched for
     std::optional<QString> m_address; // what focusAddress() put into the field
     SearchNote *m_note;

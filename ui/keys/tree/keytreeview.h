@@ -60,6 +60,8 @@ public:
     void setJoinsDirectories(bool joins);
     /// The names of the directories that share the line of this one, from the outermost; empty when none do.
     [[nodiscard]] QString namesBefore(const QModelIndex &index) const;
+    /// The first of the directories that share the line of `index`.
+    [[nodiscard]] QModelIndex outermostOnLine(QModelIndex index) const;
 
     [[nodiscard]] int lineCount() const { return m_rows.lineCount(); }
     /// -1 for what is in a collapsed directory.
@@ -164,7 +166,6 @@ private:
     [[nodiscard]] bool isChosen(const QModelIndex &index) const;
     void joinOnScreen();
     void separate(const QModelIndex &directory, int formerRow);
-    [[nodiscard]] QModelIndex outermostOnLine(QModelIndex index) const;
     [[nodiscard]] QModelIndex innermostOnLine(QModelIndex index) const;
 
     struct Row;

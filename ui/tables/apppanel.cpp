@@ -1,0 +1,407 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "ui/tables/apppanel.h"
+
+#include "core/apps/apps.h"
+#include "core/base/onworker.h"
+#include "core/base/printable.h"
+#include "core/edit/keyspace.h"
+#include "core/edit/stage/unstage.h"
+#include "core/preferences/preferences.h"
+#include "ui/query/queryfield.h"
+#include "ui/tables/apptablemodel.h"
+#include "ui/tables/tableactions.h"
+#include "ui/tables/tableview.h"
+#include "ui/text/errortext.h"
+#include "ui/text/format.h"
+#include "ui/text/problemtext.h"
+#include "ui/text/query/querysentences.h"
+#include "ui/widgets/cutlabel.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/menubutton.h"
+#include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
+#include "ui/widgets/valueclipboard.h"
+#include "ui/workspace/problemlist.h"
+#include "ui/workspace/stagedproblems.h"
+#include "ui/workspace/workspace.h"
+
+#include <QHeaderView>
+#include <QMenu>
+#include <QVBoxLayout>
+
+#include <numeric>
+
+namespace etcdscope {
+
+AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
+    : QWidget(parent)
+    , m_keys(keys)
+    , m_isEditable(!isPast && keys.store().features().changes)
+    , m_stager(keys)
+    , m_facts(new FactsLabel(this))
+    , m_filter(new QueryField(this))
+    , m_tables(new MenuButton(
+          QStringLiteral("appTables"),
+          [this](QMenu &menu) {
+              for (const AppObjectType *const type : m_app->tablesAt(m_source.folder))
+                  addChoice(menu, ProblemText::appText(type->title), type == m_source.type,
+                            [this, id = type->id] {
+                                m_keys.preferences().setTableChoice(m_source.folder, "appTable",
+                                                                    QString::fromUtf8(id));
+                                chooseTable();
+                            });
+          },
+          this))
+    , m_message(new MessageBar(this))
+    , m_model(new AppTableModel(keys, m_isEditable, this))
+    , m_view(new TableView(*m_model, this))
+    , m_note(new NoteLine(Glyph::Information, QStringLiteral("appNote"), this))
+    , m_problems(new ProblemList(QStringLiteral("app"), this))
+    , m_staged(new NoteLine(Glyph::Changes, QStringLiteral("appStaged"), this))
+    , m_stagedProblems(new StagedProblems(keys, QStringLiteral("appStaged"), this))
+{
+    buildLayout();
+    addCommands();
+    connect(&Apps::of(keys), &Apps::changed, this, &AppPanel::chooseTable);
+    connect(m_filter, &QueryField::queryChanged, this, [this] {
+        m_source.filter = m_filter->query();
+        cancelBuild();
+        rebuild();
+    });
+    const auto focusRows = [this] { m_view->setFocus(Qt::OtherFocusReason); };
+    for (const auto signal : {&FilterField::listRequested, &FilterField::left})
+        connect(m_filter, signal, this, focusRows);
+    connect(m_filter, &QLineEdit::returnPressed, this, focusRows);
+    // An edit is based on the row as the user saw it when the edit began.
+    connect(m_view, &TableView::editingChanged, this, [this](bool isEditing) {
+        m_isEditing = isEditing;
+        isEditing ? cancelBuild() : rebuild();
+    });
+    connect(m_view, &TableView::linkClicked, this, &AppPanel::request, Qt::QueuedConnection);
+    connect(m_view->horizontalHeader(), &QHeaderView::sectionClicked, this, &AppPanel::sortBy);
+    connect(m_model, &RowModel::typed, this, &AppPanel::stageCells);
+    connect(&m_stager, &RowStager::refused, this,
+            [this](const RowStager::Refusal &refusal, const RowStager::Edit &edit) {
+                warn(TableActions::refusalText(refusal, edit.layout));
+            });
+    connect(&m_stager, &RowStager::staged, m_message, &MessageBar::dismiss);
+    connect(m_problems, &ProblemList::keyRequested, this, &AppPanel::request);
+    connect(m_problems, &ProblemList::stageRequested, this,
+            [this, focusRows](const QByteArray &key, const ProblemFix &fix) {
+                const AppTable &table = *m_model->table();
+                focusRows(); // the button is about to vanish
+                m_stager.stage({.layout = {.scope = {m_source.folder}, .encoding = {"text"}},
+                                .rows = {table.storedEntry(key)},
+                                .typed = fix.appliedTo(table.source.analysis->keys.find(key)->value)});
+            });
+    connect(m_note, &NoteLine::linkClicked, this, [this] {
+        if (m_reader)
+            m_reader->retry();
+    });
+    connect(m_staged, &NoteLine::linkClicked, this, [this] {
+        Workspace::lead(this, {"changes", {}, m_keys.store().api()});
+    });
+}
+
+AppPanel::~AppPanel()
+{
+    cancelBuild();
+    m_view->disconnect(this);
+    delete m_view; // before its model
+}
+
+void AppPanel::buildLayout()
+{
+    setObjectName(QStringLiteral("appPanel"));
+    setFirstFocus(*this, m_view);
+    m_facts->setObjectName(QStringLiteral("appFacts"));
+    m_message->setObjectName(QStringLiteral("appMessage"));
+    m_view->setObjectName(QStringLiteral("appTable"));
+    m_view->setAccessibleDescription(
+        tr("Enter opens the row. Ctrl+Enter follows a link. F2 edits the cell."));
+    m_filter->setObjectName(QStringLiteral("appFilter"));
+    m_filter->setAccessibleName(tr("Search rows"));
+    m_filter->setPlaceholderText(tr("Text, or field > 5"));
+    m_filter->setMaximumWidth(560);
+    m_problems->setContentsMargins(16, 4, 12, 4);
+    m_stagedProblems->setVisible(m_isEditable);
+    for (NoteLine *const note : {m_note, m_staged})
+        note->setContentsMargins(16, 3, 12, 3);
+    auto *const facts = new FrameRow(FrameRow::Kind::Second, this);
+    facts->parts().addWidget(m_facts, 1);
+    auto *const tools = new FrameRow(FrameRow::Kind::Tools, this);
+    tools->parts().addWidget(m_filter, 100);
+    tools->parts().addStretch(1);
+    tools->parts().addWidget(m_tables);
+    auto *const head = new FrameRow(FrameRow::Kind::Second, this);
+    head->parts().addWidget(plainLabel(tr("Problems"), this));
+    m_problemsHead = head;
+    auto *const column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    for (QWidget *const part : QList<QWidget *>{facts, tools, m_message, m_view, m_note, head, m_problems,
+                                                m_staged, m_stagedProblems})
+        column->addWidget(part, part == m_view ? 1 : 0);
+}
+
+void AppPanel::addCommands()
+{
+    auto *const menu = new QMenu(this);
+    menu->setObjectName(QStringLiteral("appMenu"));
+    const auto add = [&](const QString &text, const QList<QKeySequence> &keys,
+                         const std::function<void()> &act) {
+        QAction *const action =
+            menu->addAction(text + u'\t' + keys.value(0).toString(QKeySequence::NativeText), this, act);
+        for (const QKeySequence &key : keys)
+            m_view->bindKey(key, action);
+    };
+    const auto openRow = [this] { request(m_model->keyAt(m_view->currentIndex().row())); };
+    add(tr("&Open Key"), {Qt::Key_Return, Qt::Key_Enter}, openRow);
+    add(tr("&Follow Link"), {Qt::CTRL | Qt::Key_Return, Qt::CTRL | Qt::Key_Enter}, [this] { followLink(); });
+    if (m_isEditable) {
+        add(tr("&Edit Cell"), {Qt::Key_F2}, [this] {
+            const QModelIndex cell = m_view->currentIndex();
+            cell.flags() & Qt::ItemIsEditable
+                ? m_view->edit(cell)
+                : warn(tr("This cell cannot be edited here. Open the key instead."));
+        });
+        add(tr("&Undo Staging"), {Qt::CTRL | Qt::Key_Z}, [this] {
+            if (m_keys.stage().canUndoLast())
+                undoStaging(m_keys.stage(), m_keys.drafts());
+        });
+        add(tr("&Redo Staging"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Z}, [this] {
+            if (m_keys.stage().canRedo())
+                redoStaging(m_keys.stage(), m_keys.drafts());
+        });
+    }
+    add(tr("&Copy Rows"), {Qt::CTRL | Qt::Key_C}, [this] {
+        std::vector<int> places = m_view->selectedPlaces();
+        if (places.empty()) {
+            places.resize(m_model->rowCount());
+            std::iota(places.begin(), places.end(), 0);
+        }
+        inBackground(
+            this, [table = m_model->table(), places] { return table->text(places); },
+            [this, count = int(places.size())](const QString &text) {
+                copyValueText(text);
+                emit noted(tr("%Ln row(s) copied", nullptr, count));
+            });
+    });
+    add(tr("&Sort by This Column"), {}, [this] { sortBy(m_view->currentIndex().column()); });
+    connect(m_view, &TableView::doubleClicked, this, [this, openRow](const QModelIndex &cell) {
+        cell.flags() & Qt::ItemIsEditable ? m_view->edit(cell) : openRow();
+    });
+    connect(m_view, &QWidget::customContextMenuRequested, menu,
+            [this, menu](const QPoint &place) { menu->popup(m_view->viewport()->mapToGlobal(place)); });
+}
+
+void AppPanel::open(const QByteArray &folder)
+{
+    if (folder != m_source.folder)
+        m_source = {.folder = folder};
+    chooseTable();
+}
+
+QString AppPanel::title() const
+{
+    return m_source.type ? tr("%1 %2", "an app, its table")
+                               .arg(m_app->definition->name, ProblemText::appText(m_source.type->title))
+                         : QString();
+}
+
+void AppPanel::chooseTable()
+{
+    const std::optional<AppInstallation> app = Apps::of(m_keys).at(m_source.folder);
+    const auto tables = app ? app->tablesAt(m_source.folder) : std::vector<const AppObjectType *>();
+    const QByteArray chosen = m_keys.preferences().tableChoice(m_source.folder, "appTable").toByteArray();
+    const auto found = std::ranges::find(tables, chosen, &AppObjectType::id);
+    const AppObjectType *const type = tables.empty() ? nullptr : found == tables.end() ? tables[0] : *found;
+    if (std::exchange(m_app, app) != app || type != m_source.type || !type) {
+        cancelBuild();
+        m_source = {.type = type, .folder = m_source.folder};
+        m_model->setTable(std::make_shared<const AppTable>());
+        m_filter->clear();
+        m_message->dismiss();
+        m_tables->setWords(type ? ProblemText::appText(type->title) : QString());
+        m_tables->setVisible(tables.size() > 1);
+        m_stagedProblems->setPrefix(m_source.folder);
+        showFacts(true);
+        emit titleChanged();
+    }
+    followReader();
+}
+
+void AppPanel::followReader()
+{
+    if (m_reader)
+        m_reader->disconnect(this);
+    m_reader = m_source.type && isVisible() ? &Apps::of(m_keys).reader(*m_app) : nullptr;
+    if (m_reader)
+        connect(m_reader, &AppReader::changed, this, &AppPanel::rebuild);
+    rebuild();
+}
+
+void AppPanel::showEvent(QShowEvent *)
+{
+    followReader();
+}
+
+void AppPanel::hideEvent(QHideEvent *)
+{
+    if (m_reader)
+        std::exchange(m_reader, nullptr)->disconnect(this);
+}
+
+void AppPanel::cancelBuild()
+{
+    m_building.cancel();
+    *std::exchange(m_isCancelled, std::make_shared<std::atomic<bool>>(false)) = true;
+}
+
+/// Changes wait for the running build, so that a busy app cannot keep the rows from ever appearing.
+void AppPanel::rebuild()
+{
+    m_isStale = true;
+    if (!m_reader || !m_source.type || m_reader->installation() != m_app || m_isEditing ||
+        m_building.isActive())
+        return;
+    m_isStale = false;
+    AppTable::Source source = m_source;
+    source.analysis = m_reader->staged();
+    source.stored = m_reader->stored();
+    source.staged = m_keys.stage().changes();
+    source.rules = m_keys.preferences().rules();
+    m_building = onWorker(
+        this, [source, isCancelled = m_isCancelled] { return AppTable::of(source, isCancelled); },
+        [this, isLoading = m_reader->isLoading()](const SharedAppTable &table) {
+            m_model->setTable(table);
+            showFacts(isLoading);
+            if (m_isStale)
+                QMetaObject::invokeMethod(this, &AppPanel::rebuild, Qt::QueuedConnection);
+        });
+}
+
+void AppPanel::showFacts(bool isLoading)
+{
+    const AppTable &table = *m_model->table();
+    const AppTable::Source &source = table.source;
+    const bool isPartial = source.type && !source.analysis->keys.unread.isEmpty();
+    QList<Fact> facts;
+    if (source.type && (table.objects > 0 || !isPartial)) {
+        const QString all = formatNumber(table.objects);
+        const auto keys = qint64(source.analysis->keys.below(source.folder).size());
+        facts += Fact{tr("%1: %2").arg(ProblemText::appText(source.type->title), QStringLiteral("%1")),
+                      source.filter.kind() == Query::Kind::Empty
+                          ? all
+                          : tr("%1 of %2").arg(formatNumber(qint64(table.rows.size())), all)};
+        facts += Fact{keys == 1 ? tr("%1 key") : tr("%1 keys"), formatNumber(keys)};
+        if (table.problems > 0 || !isPartial)
+            facts += Fact{table.problems == 1 ? tr("%1 problem") : tr("%1 problems"),
+                          formatNumber(table.problems)};
+        if (table.unchecked > 0 && !isLoading)
+            facts += Fact{tr("%1 not checked"), formatNumber(table.unchecked)};
+    }
+    if (isLoading || isPartial)
+        facts += Fact{isLoading ? tr("loading…") : tr("incomplete"), QString()};
+    m_facts->setFacts(facts);
+
+    if (m_reader && m_reader->error() && source.type)
+        m_note->setText(tr("Some rows may be outdated or missing. %1").arg(errorSentence(*m_reader->error())),
+                        tr("Retry"));
+    else if (source.filter.mistake() && table.rows.empty())
+        m_note->setText(tr("The filter is invalid. %1").arg(queryMistakeSentence(source.filter)));
+    else if (source.filter.uses(QuerySubject::Kind::TimeToLive))
+        m_note->setText(tr("This table cannot be filtered by @ttl. Use the table of keys instead."));
+    else if (isPartial && !isLoading)
+        m_note->setText(tr("Some keys of this app were not read. They are outside your permissions or this "
+                           "view, or beyond the limit of %1 keys and %2.")
+                            .arg(formatNumber(AppReader::limit.rows), formatSize(AppReader::limit.bytes)));
+    else
+        m_note->setText({});
+    m_problems->setStoredProblems(table.report, source.folder, m_isEditable);
+    m_problemsHead->setVisible(!table.report.rows.isEmpty());
+    m_staged->setText(table.stagedKeys > 0
+                          ? tr("%Ln change(s) staged, not written yet.", nullptr, int(table.stagedKeys))
+                          : QString(),
+                      tr("Review and Apply"));
+}
+
+void AppPanel::focusFilter()
+{
+    m_filter->setFocus(Qt::ShortcutFocusReason);
+    m_filter->selectAll();
+}
+
+QByteArray AppPanel::focusedRow() const
+{
+    return m_view->isVisible() && window()->focusWidget() == m_view
+               ? m_model->keyAt(m_view->currentIndex().row())
+               : QByteArray();
+}
+
+void AppPanel::request(const QByteArray &path)
+{
+    // A copy, because the receiver may replace the table that `path` is a part of.
+    if (!path.isEmpty())
+        emit path.endsWith('/') ? folderRequested(QByteArray(path)) : keyRequested(QByteArray(path));
+}
+
+void AppPanel::followLink()
+{
+    QByteArrayList targets;
+    for (const CellSpan &span : m_model->spansAt(m_view->currentIndex())) {
+        if (!span.isFault())
+            targets += span.target;
+    }
+    if (targets.size() < 2)
+        return targets.isEmpty() ? warn(tr("This cell has no link.")) : request(targets[0]);
+    auto *const menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    for (const QByteArray &target : std::as_const(targets))
+        menu->addAction(withPlainAmpersands(printable(target)), this, [this, target] { request(target); });
+    menu->popup(m_view->viewport()->mapToGlobal(m_view->visualRect(m_view->currentIndex()).bottomLeft()));
+}
+
+void AppPanel::sortBy(int column)
+{
+    if (m_model->headerData(column, Qt::Horizontal, RowModel::countdownRole).toBool())
+        return emit noted(tr("TTLs are only loaded for visible rows, so they cannot be sorted"));
+    m_source.isDescending = std::exchange(m_source.sortedColumn, column) == column && !m_source.isDescending;
+    rebuild();
+}
+
+void AppPanel::stageCells(const QModelIndex &cell, const QString &text)
+{
+    const AppTable &table = *m_model->table();
+    const AppObjectType &type = *table.source.type;
+    const FieldPath path = m_model->cellAt(cell)->spot.path;
+    std::vector<int> places = m_view->selectedPlaces();
+    if (!std::ranges::binary_search(places, cell.row()))
+        places = {cell.row()};
+    if (std::ssize(places) > RowStager::mostRows)
+        return warn(tr("Nothing was staged. At most %1 rows can be changed at once.")
+                        .arg(formatNumber(RowStager::mostRows)));
+    // The format that the app reads goes before the user's rules, as in the analysis.
+    const QByteArray format = type.path.isFolder ? QByteArray("text") : type.format;
+    RowStager::Edit edit{.layout = {.scope = {m_source.folder},
+                                    .rules = format.isEmpty() ? table.source.rules : FormatRules(),
+                                    .encoding = {format}},
+                         .path = format == "properties" ? FieldPath{path.join('.')} : path,
+                         .typed = text.toUtf8()};
+    for (const int place : places) {
+        const AppSpot &spot = table.rows[place].cells[cell.column()].spot;
+        if (spot.key.isEmpty() || spot.path != path)
+            return warn(tr("Nothing was staged. This cell cannot be edited in all selected rows."));
+        edit.rows.push_back(table.storedEntry(spot.key));
+    }
+    m_stager.stage(std::move(edit));
+}
+
+void AppPanel::warn(const QString &text)
+{
+    m_message->showMessage(Severity::Warning, text);
+}
+
+} // namespace etcdscope

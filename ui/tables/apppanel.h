@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/apps/apptable.h"
+#include "core/base/call.h"
+#include "core/tables/rowstager.h"
+
+#include <QPointer>
+#include <QWidget>
+
+namespace etcdscope {
+
+class AppReader;
+class AppTableModel;
+class FactsLabel;
+class MenuButton;
+class MessageBar;
+class NoteLine;
+class ProblemList;
+class QueryField;
+class StagedProblems;
+class TableView;
+
+/// The tables that an app has for a folder, with their facts and problems. It reads only while it is visible.
+/// The view has the object name "appTable".
+class AppPanel final : public QWidget
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(AppPanel)
+
+public:
+    /// `keys` is borrowed. With `isPast`, they are those of a past revision, and nothing can be staged.
+    AppPanel(KeySpace &keys, bool isPast, QWidget *parent);
+    ~AppPanel() override;
+
+    /// Chooses the folder's table, also if the app is only recognized later.
+    void open(const QByteArray &folder);
+    /// "Traefik Routers"; empty if the folder has no table.
+    [[nodiscard]] QString title() const;
+    void focusFilter();
+    /// The key or the folder of the current row if the keyboard is in the table; otherwise empty.
+    [[nodiscard]] QByteArray focusedRow() const;
+
+signals:
+    void titleChanged();
+    void keyRequested(const QByteArray &key);
+    void folderRequested(const QByteArray &prefix);
+    /// For the status line.
+    void noted(const QString &text);
+
+protected:
+    void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+
+private:
+    void buildLayout();
+    void addCommands();
+    void chooseTable();
+    void followReader();
+    void rebuild();
+    void cancelBuild();
+    void showFacts(bool isLoading);
+    void request(const QByteArray &path);
+    void followLink();
+    void sortBy(int column);
+    void stageCells(const QModelIndex &cell, const QString &text);
+    void warn(const QString &text);
+
+    KeySpace &m_keys;
+    const bool m_isEditable;
+    std::optional<AppInstallation> m_app;
+    AppTable::Source m_source;    // only what the user has chosen
+    QPointer<AppReader> m_reader; // while the panel is visible
+    RowStager m_stager;
+    FactsLabel *m_facts;
+    QueryField *m_filter;
+    MenuButton *m_tables;
+    MessageBar *m_message;
+    AppTableModel *m_model;
+    TableView *m_view;
+    NoteLine *m_note;
+    QWidget *m_problemsHead = nullptr;
+    ProblemList *m_problems;
+    NoteLine *m_staged;
+    StagedProblems *m_stagedProblems;
+    Call<void> m_building;
+    std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
+    bool m_isStale = false;
+    bool m_isEditing = false;
+};
+
+} // namespace etcdscope

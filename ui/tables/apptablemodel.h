@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/apps/apptable.h"
+#include "ui/tables/rowmodel.h"
+
+#include <QIcon>
+
+namespace etcdscope {
+
+/// The rows of an AppTable.
+class AppTableModel final : public RowModel
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(AppTableModel)
+
+public:
+    /// `keys` is borrowed.
+    AppTableModel(KeySpace &keys, bool isEditable, QObject *parent);
+
+    void setTable(const SharedAppTable &table);
+    [[nodiscard]] const SharedAppTable &table() const { return m_table; } ///< never null
+    /// Null for an invalid index.
+    [[nodiscard]] const AppCell *cellAt(const QModelIndex &index) const;
+
+    [[nodiscard]] QByteArray keyAt(int row) const override;
+    [[nodiscard]] int placeOf(const QByteArray &key) const override { return m_table->places.value(key, -1); }
+    [[nodiscard]] QString searched() const override { return m_table->source.filter.text().pattern.text; }
+    [[nodiscard]] std::span<const CellSpan> spansAt(const QModelIndex &index) const override;
+
+    [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override
+    {
+        return parent.isValid() ? 0 : int(m_table->isNumeric.size());
+    }
+    [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
+    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+    [[nodiscard]] Qt::ItemFlags flags(const QModelIndex &index) const override;
+
+private:
+    [[nodiscard]] const Entry *entryAt(int row) const override;
+
+    const bool m_isEditable;
+    SharedAppTable m_table = std::make_shared<const AppTable>();
+    QIcon m_blank; // aligns the names of rows without an icon
+};
+
+} // namespace etcdscope

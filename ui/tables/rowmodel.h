@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/keys/leasetimes.h"
+#include "core/tables/tablecontents.h"
+
+#include <QAbstractTableModel>
+
+#include <span>
+
+namespace etcdscope {
+
+/// What a TableView shows: rows that stand for keys or folders. The selection and the current row stay on
+/// their keys when rows come, go or move.
+class RowModel : public QAbstractTableModel
+{
+    Q_OBJECT
+    Q_DISABLE_COPY_MOVE(RowModel)
+
+public:
+    enum Role {
+        remarkRole = Qt::UserRole, ///< true for a cell that is no data
+        // Of a column's head.
+        typeRole,       ///< "text", "number"
+        descendingRole, ///< a bool for the sorted column, otherwise invalid
+        growsRole,      ///< true if the column gets a share of the spare width
+        countdownRole,  ///< true if the column shows timeLeft()
+    };
+
+    /// Empty for a row that does not exist.
+    [[nodiscard]] virtual QByteArray keyAt(int row) const = 0;
+    /// -1 for a key that has no row.
+    [[nodiscard]] virtual int placeOf(const QByteArray &key) const = 0;
+    /// The text to highlight in the cells.
+    [[nodiscard]] virtual QString searched() const = 0;
+    /// Whether the heads have a second line for typeRole.
+    [[nodiscard]] virtual bool hasTypes() const { return false; }
+    [[nodiscard]] virtual std::span<const CellSpan> spansAt(const QModelIndex &) const { return {}; }
+    /// Asks when the leases of these rows end.
+    void followLeases(int first, int last);
+
+    [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override
+    {
+        return parent.isValid() ? 0 : m_rows;
+    }
+    /// Only emits typed().
+    bool setData(const QModelIndex &index, const QVariant &value, int role) override;
+
+signals:
+    void rowsAboutToMove(); ///< before the signals of Qt
+    void typed(const QModelIndex &cell, const QString &text);
+
+protected:
+    /// `keys` is borrowed.
+    RowModel(KeySpace &keys, QObject *parent);
+
+    /// The entry whose lease the row shows; null for a row that does not exist.
+    [[nodiscard]] virtual const Entry *entryAt(int row) const = 0;
+    [[nodiscard]] QString timeLeft(const Entry &entry) const;
+    /// Both change the model to `count` rows, and call `take` at the moment when the new rows begin to count.
+    void resetRows(int count, const std::function<void()> &take);
+    void updateRows(int count, bool keepsPlaces, const std::function<void()> &take);
+
+    KeySpace &m_keys;
+
+private:
+    std::unique_ptr<LeaseTimes> m_leases; // null where the API has none
+    int m_rows = 0;
+};
+
+} // namespace etcdscope
