@@ -278,6 +278,409 @@
     </message>
 </context>
 <context>
+    <name>AppText</name>
+    <message>
+        <source>Address</source>
+        <translation>Adresse</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>Zertifikat</translation>
+    </message>
+    <message>
+        <source>Certificates</source>
+        <translation>Zertifikate</translation>
+    </message>
+    <message>
+        <source>Consumer</source>
+        <translation>Consumer</translation>
+    </message>
+    <message>
+        <source>Consumer group</source>
+        <translation>Consumer-Gruppe</translation>
+    </message>
+    <message>
+        <source>Consumers</source>
+        <translation>Consumer</translation>
+    </message>
+    <message>
+        <source>Entry Points</source>
+        <translation>Entry Points</translation>
+    </message>
+    <message>
+        <source>Expires</source>
+        <translation>Läuft ab</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>Gruppe</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <translation>Host</translation>
+    </message>
+    <message>
+        <source>Instance</source>
+        <translation>Instanz</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>Instanzen</translation>
+    </message>
+    <message>
+        <source>Lag (Bytes)</source>
+        <translation>Rückstand (Bytes)</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>Member</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>Member</translation>
+    </message>
+    <message>
+        <source>Middleware</source>
+        <translation>Middleware</translation>
+    </message>
+    <message>
+        <source>Middlewares</source>
+        <translation>Middlewares</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Knoten</translation>
+    </message>
+    <message>
+        <source>Pending Restart</source>
+        <translation>Neustart ausstehend</translation>
+    </message>
+    <message>
+        <source>Plugin configuration</source>
+        <translation>Plugin-Konfiguration</translation>
+    </message>
+    <message>
+        <source>Plugins</source>
+        <translation>Plugins</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Priority</source>
+        <translation>Priorität</translation>
+    </message>
+    <message>
+        <source>Record</source>
+        <translation>Eintrag</translation>
+    </message>
+    <message>
+        <source>Record TTL</source>
+        <translation>TTL des Eintrags</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>Einträge</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Rolle</translation>
+    </message>
+    <message>
+        <source>Route</source>
+        <translation>Route</translation>
+    </message>
+    <message>
+        <source>Router</source>
+        <translation>Router</translation>
+    </message>
+    <message>
+        <source>Routers</source>
+        <translation>Router</translation>
+    </message>
+    <message>
+        <source>Routes</source>
+        <translation>Routen</translation>
+    </message>
+    <message>
+        <source>Rule</source>
+        <translation>Regel</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>Server</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>Service</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>Services</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>TCP Routers</source>
+        <translation>TCP-Router</translation>
+    </message>
+    <message>
+        <source>TCP Services</source>
+        <translation>TCP-Services</translation>
+    </message>
+    <message>
+        <source>TTL</source>
+        <translation>TTL</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>Ziel</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>Timeline</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Typ</translation>
+    </message>
+    <message>
+        <source>URI</source>
+        <translation>URI</translation>
+    </message>
+    <message>
+        <source>Upstream</source>
+        <translation>Upstream</translation>
+    </message>
+    <message>
+        <source>Upstreams</source>
+        <translation>Upstreams</translation>
+    </message>
+    <message>
+        <source>Used By</source>
+        <translation>Verwendet von</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Version</translation>
+    </message>
+    <message>
+        <source>A host cannot contain whitespace.</source>
+        <translation>Ein Host darf keinen Leerraum enthalten.</translation>
+    </message>
+    <message>
+        <source>A route needs either uri or uris.</source>
+        <translation>Eine Route braucht entweder uri oder uris.</translation>
+    </message>
+    <message>
+        <source>A rule has the form Host(`name`), with backticks around each argument.</source>
+        <translation>Eine Regel hat die Form Host(`name`), mit Backticks um jedes Argument.</translation>
+    </message>
+    <message>
+        <source>A running instance does not register again while its lease lives.</source>
+        <translation>Eine laufende Instanz registriert sich nicht neu, solange ihre Lease besteht.</translation>
+    </message>
+    <message>
+        <source>A running instance registers again at once.</source>
+        <translation>Eine laufende Instanz registriert sich sofort neu.</translation>
+    </message>
+    <message>
+        <source>A server&apos;s URL has the form http://host:port.</source>
+        <translation>Die URL eines Servers hat die Form http://host:port.</translation>
+    </message>
+    <message>
+        <source>APISIX answers 404 for the route.</source>
+        <translation>APISIX antwortet für die Route mit 404.</translation>
+    </message>
+    <message>
+        <source>APISIX answers 502 for the route.</source>
+        <translation>APISIX antwortet für die Route mit 502.</translation>
+    </message>
+    <message>
+        <source>APISIX answers 503 for the consumer.</source>
+        <translation>APISIX antwortet für den Consumer mit 503.</translation>
+    </message>
+    <message>
+        <source>APISIX answers 503 for the route.</source>
+        <translation>APISIX antwortet für die Route mit 503.</translation>
+    </message>
+    <message>
+        <source>APISIX keeps the old value until it restarts, and then drops it.</source>
+        <translation>APISIX behält den alten Wert bis zum Neustart und verwirft ihn dann.</translation>
+    </message>
+    <message>
+        <source>An address has the form host:port.</source>
+        <translation>Eine Adresse hat die Form host:port.</translation>
+    </message>
+    <message>
+        <source>An upstream needs nodes, or service_name with discovery_type.</source>
+        <translation>Ein Upstream braucht nodes oder service_name mit discovery_type.</translation>
+    </message>
+    <message>
+        <source>Before Patroni 3.2, the primary can keep losing its leadership. Later versions use other values.</source>
+        <translation>Vor Patroni 3.2 kann der Primary immer wieder die Leader-Rolle verlieren. Spätere Versionen verwenden andere Werte.</translation>
+    </message>
+    <message>
+        <source>Clients can no longer look up this service.</source>
+        <translation>Clients können diesen Service nicht mehr auflösen.</translation>
+    </message>
+    <message>
+        <source>Clients cannot reach the instance.</source>
+        <translation>Clients erreichen die Instanz nicht.</translation>
+    </message>
+    <message>
+        <source>Clients leave the instance out.</source>
+        <translation>Clients lassen die Instanz aus.</translation>
+    </message>
+    <message>
+        <source>Clients skip the entry, and running clients keep the old address.</source>
+        <translation>Clients überspringen den Eintrag, und laufende Clients behalten die alte Adresse.</translation>
+    </message>
+    <message>
+        <source>CoreDNS answers SERVFAIL for this name and the names above it.</source>
+        <translation>CoreDNS antwortet für diesen und die übergeordneten Namen mit SERVFAIL.</translation>
+    </message>
+    <message>
+        <source>CoreDNS answers with a CNAME that leads nowhere.</source>
+        <translation>CoreDNS antwortet mit einem CNAME, der ins Leere führt.</translation>
+    </message>
+    <message>
+        <source>CoreDNS answers with those records instead.</source>
+        <translation>CoreDNS antwortet stattdessen mit jenen Einträgen.</translation>
+    </message>
+    <message>
+        <source>CoreDNS does not find the record.</source>
+        <translation>CoreDNS findet den Eintrag nicht.</translation>
+    </message>
+    <message>
+        <source>CoreDNS gives an empty answer.</source>
+        <translation>CoreDNS gibt eine leere Antwort.</translation>
+    </message>
+    <message>
+        <source>CoreDNS ignores the field.</source>
+        <translation>CoreDNS ignoriert das Feld.</translation>
+    </message>
+    <message>
+        <source>It stays after its process has ended.</source>
+        <translation>Er bleibt bestehen, nachdem sein Prozess beendet ist.</translation>
+    </message>
+    <message>
+        <source>Keys below this record hide it.</source>
+        <translation>Schlüssel unter diesem Eintrag verdecken ihn.</translation>
+    </message>
+    <message>
+        <source>Patroni does not apply this change.</source>
+        <translation>Patroni übernimmt diese Änderung nicht.</translation>
+    </message>
+    <message>
+        <source>Patroni then writes its configuration anew, from what the leader has.</source>
+        <translation>Patroni schreibt seine Konfiguration dann neu, mit dem Stand des Leaders.</translation>
+    </message>
+    <message>
+        <source>Patroni treats the setting as absent.</source>
+        <translation>Patroni behandelt die Einstellung als nicht vorhanden.</translation>
+    </message>
+    <message>
+        <source>The entry has no lease.</source>
+        <translation>Der Eintrag hat keine Lease.</translation>
+    </message>
+    <message>
+        <source>The key has a capital letter.</source>
+        <translation>Der Schlüssel enthält einen Großbuchstaben.</translation>
+    </message>
+    <message>
+        <source>The minimums are 20 for ttl, 1 for loop_wait and 3 for retry_timeout.</source>
+        <translation>Die Mindestwerte sind 20 für ttl, 1 für loop_wait und 3 für retry_timeout.</translation>
+    </message>
+    <message>
+        <source>The name differs from the service&apos;s folder.</source>
+        <translation>Der Name weicht vom Ordner des Service ab.</translation>
+    </message>
+    <message>
+        <source>The record has neither a host nor a text.</source>
+        <translation>Der Eintrag hat weder host noch text.</translation>
+    </message>
+    <message>
+        <source>The router has no service.</source>
+        <translation>Der Router hat keinen Service.</translation>
+    </message>
+    <message>
+        <source>The routers of this middleware fail.</source>
+        <translation>Die Router dieser Middleware fallen aus.</translation>
+    </message>
+    <message>
+        <source>The routers of this service fail.</source>
+        <translation>Die Router dieses Service fallen aus.</translation>
+    </message>
+    <message>
+        <source>The value must be a number of seconds, without a unit.</source>
+        <translation>Der Wert muss eine Anzahl Sekunden ohne Einheit sein.</translation>
+    </message>
+    <message>
+        <source>This is PostgreSQL&apos;s system ID. Another number stops every member and its database.</source>
+        <translation>Dies ist die System-ID von PostgreSQL. Eine andere Zahl stoppt jeden Member und seine Datenbank.</translation>
+    </message>
+    <message>
+        <source>This is PostgreSQL&apos;s system ID. Without a running leader, a member may then create a new, empty cluster.</source>
+        <translation>Dies ist die System-ID von PostgreSQL. Ohne laufenden Leader kann ein Member dann einen neuen, leeren Cluster anlegen.</translation>
+    </message>
+    <message>
+        <source>This is the leader key. Changing it can cause a failover, and stops the primary at once.</source>
+        <translation>Dies ist der Leader-Schlüssel. Eine Änderung kann einen Failover auslösen und stoppt den Primary sofort.</translation>
+    </message>
+    <message>
+        <source>This is the leader key. Deleting it can cause a failover.</source>
+        <translation>Dies ist der Leader-Schlüssel. Das Löschen kann einen Failover auslösen.</translation>
+    </message>
+    <message>
+        <source>This key schedules a switchover.</source>
+        <translation>Dieser Schlüssel plant einen Switchover.</translation>
+    </message>
+    <message>
+        <source>Traefik answers 404 for the router.</source>
+        <translation>Traefik antwortet für den Router mit 404.</translation>
+    </message>
+    <message>
+        <source>Traefik drops the router.</source>
+        <translation>Traefik verwirft den Router.</translation>
+    </message>
+    <message>
+        <source>Traefik has no setting with this name.</source>
+        <translation>Traefik hat keine Einstellung mit diesem Namen.</translation>
+    </message>
+    <message>
+        <source>Traefik rejects the whole configuration.</source>
+        <translation>Traefik lehnt die gesamte Konfiguration ab.</translation>
+    </message>
+    <message>
+        <source>ttl must be at least loop_wait + 2 × retry_timeout.</source>
+        <translation>ttl muss mindestens loop_wait + 2 × retry_timeout sein.</translation>
+    </message>
+    <message>
+        <source>The app definition %1 was skipped. Line %2: %3</source>
+        <translation>Die App-Definition %1 wurde übersprungen. Zeile %2: %3</translation>
+    </message>
+    <message>
+        <source>The app definition %1 was skipped: %2</source>
+        <translation>Die App-Definition %1 wurde übersprungen: %2</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Enabled</source>
+        <translation>Aktiviert</translation>
+    </message>
+</context>
+<context>
     <name>BulkText</name>
     <message>
         <source>%1 skipped (changed since the preview)</source>
@@ -2987,6 +3390,41 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>%1 started an election</source>
         <translation>%1 hat eine Wahl gestartet</translation>
+    </message>
+    <message>
+        <source>%1 leader elected</source>
+        <translation>%1-Leader gewählt</translation>
+    </message>
+    <message>
+        <source>%1 service lost its last instance</source>
+        <translation>%1-Dienst hat seine letzte Instanz verloren</translation>
+    </message>
+    <message>
+        <source>The instance&apos;s key was deleted or has expired.</source>
+        <translation>Der Schlüssel der Instanz wurde gelöscht oder ist abgelaufen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 more app event(s)</source>
+        <translation>
+            <numerusform>%1 weiteres App-Ereignis</numerusform>
+            <numerusform>%1 weitere App-Ereignisse</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Leaders or services changed too often to list each change.</source>
+        <translation>Leader oder Dienste haben sich zu oft geändert, um jede Änderung aufzuführen.</translation>
+    </message>
+    <message>
+        <source>%1 leader lost</source>
+        <translation>%1-Leader verloren</translation>
+    </message>
+    <message>
+        <source>The leader key was deleted or emptied, or has expired.</source>
+        <translation>Der Leader-Schlüssel wurde gelöscht oder geleert oder ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>%1 leader changed</source>
+        <translation>%1-Leader gewechselt</translation>
     </message>
 </context>
 <context>
@@ -7645,6 +8083,97 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
             <numerusform>%Ln Schlüssel nicht geprüft.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>an integer</source>
+        <translation>eine ganze Zahl</translation>
+    </message>
+    <message>
+        <source>true or false</source>
+        <translation>true oder false</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 oder %2</translation>
+    </message>
+    <message>
+        <source>The value</source>
+        <translation>Der Wert</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <translation>„%1“</translation>
+    </message>
+    <message>
+        <source>%1 Did you mean “%2”?</source>
+        <translation>%1 Meinten Sie „%2“?</translation>
+    </message>
+    <message>
+        <source>%1 must be %2.</source>
+        <translation>%1 muss %2 sein.</translation>
+    </message>
+    <message>
+        <source>%1 is missing.</source>
+        <translation>%1 fehlt.</translation>
+    </message>
+    <message>
+        <source>Unknown field.</source>
+        <translation>Unbekanntes Feld.</translation>
+    </message>
+    <message>
+        <source>Unknown field “%1”.</source>
+        <translation>Unbekanntes Feld „%1“.</translation>
+    </message>
+    <message>
+        <source>%1 must be one of: %2.</source>
+        <translation>%1 muss einer dieser Werte sein: %2.</translation>
+    </message>
+    <message>
+        <source>%1 must be at least %2.</source>
+        <translation>%1 muss mindestens %2 sein.</translation>
+    </message>
+    <message>
+        <source>%1 must be at most %2.</source>
+        <translation>%1 darf höchstens %2 sein.</translation>
+    </message>
+    <message>
+        <source>%1 does not have the required form.</source>
+        <translation>%1 hat nicht die verlangte Form.</translation>
+    </message>
+    <message>
+        <source>%1 “%2” does not exist.</source>
+        <translation>%1 „%2“ existiert nicht.</translation>
+    </message>
+    <message>
+        <source>%1 “%2” is used by %3.</source>
+        <translation>%1 „%2“ wird verwendet von %3.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %n more</source>
+        <translation>
+            <numerusform>%1 und %n weiteren</numerusform>
+            <numerusform>%1 und %n weiteren</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not checked against app rules: the change is too large.</source>
+        <translation>Nicht gegen App-Regeln geprüft: Die Änderung ist zu groß.</translation>
+    </message>
+    <message>
+        <source>Not checked: some keys of %1 could not be read.</source>
+        <translation>Nicht geprüft: Einige Schlüssel von %1 konnten nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>Not checked: %1 “%2” could not be read.</source>
+        <translation>Nicht geprüft: %1 „%2“ konnte nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>App rules</source>
+        <translation>App-Regeln</translation>
+    </message>
+    <message>
+        <source>App references</source>
+        <translation>App-Verweise</translation>
+    </message>
 </context>
 <context>
     <name>ProfileServices</name>
@@ -8022,6 +8551,13 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>Expected a lease ID, not %1 (at character %2).</source>
         <translation>%1 ist keine Lease-ID (bei Zeichen %2).</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were not checked, because other keys of their app were not read.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel wurde nicht geprüft, weil andere Schlüssel seiner App nicht gelesen wurden.</numerusform>
+            <numerusform>%Ln Schlüssel wurden nicht geprüft, weil andere Schlüssel ihrer App nicht gelesen wurden.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11961,6 +12497,18 @@ Lists mask the password in /config/mail/smtp.ini.</source>
         <translation>Eine Zahl in Anführungszeichen zeigt dort ein Problem samt Korrektur.
 Listen maskieren das Passwort in /config/mail/smtp.ini.</translation>
     </message>
+    <message>
+        <source>Under /traefik, a router names a missing middleware.</source>
+        <translation>Unter /traefik nennt ein Router eine fehlende Middleware.</translation>
+    </message>
+    <message>
+        <source>  /traefik    the routers and services of Traefik
+  /service    a Patroni cluster
+</source>
+        <translation>  /traefik    die Router und Dienste von Traefik
+  /service    ein Patroni-Cluster
+</translation>
+    </message>
 </context>
 <context>
     <name>TransferText</name>
@@ -14492,6 +15040,197 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The v2 and v3 APIs have separate keys and users. The choice applies to this tab.</source>
         <translation>v2- und v3-API haben getrennte Schlüssel und Benutzer. Die Wahl gilt für diesen Tab.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::AppCompleter</name>
+    <message>
+        <source>Completions</source>
+        <translation>Vorschläge</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::AppLinks</name>
+    <message>
+        <source>not checked</source>
+        <translation>nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Used by:</source>
+        <translation>Verwendet von:</translation>
+    </message>
+    <message>
+        <source>Refers to:</source>
+        <translation>Verweist auf:</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <comment>links</comment>
+        <translation>
+            <numerusform>%Ln weiterer</numerusform>
+            <numerusform>%Ln weitere</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>others not checked</source>
+        <translation>weitere nicht geprüft</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::AppPanel</name>
+    <message>
+        <source>Enter opens the row. Ctrl+Enter follows a link. F2 edits the cell.</source>
+        <translation>Die Eingabetaste öffnet die Zeile. Strg+Eingabe folgt einem Link. F2 bearbeitet die Zelle.</translation>
+    </message>
+    <message>
+        <source>Search rows</source>
+        <translation>Zeilen suchen</translation>
+    </message>
+    <message>
+        <source>Text, or field &gt; 5</source>
+        <translation>Text, Feld &gt; 5</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>Probleme</translation>
+    </message>
+    <message>
+        <source>&amp;Open Key</source>
+        <translation>Schlüssel ö&amp;ffnen</translation>
+    </message>
+    <message>
+        <source>&amp;Follow Link</source>
+        <translation>Link &amp;folgen</translation>
+    </message>
+    <message>
+        <source>&amp;Edit Cell</source>
+        <translation>Zelle &amp;bearbeiten</translation>
+    </message>
+    <message>
+        <source>This cell cannot be edited here. Open the key instead.</source>
+        <translation>Diese Zelle lässt sich hier nicht bearbeiten. Öffnen Sie den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>&amp;Undo Staging</source>
+        <translation>Vormerken &amp;rückgängig</translation>
+    </message>
+    <message>
+        <source>&amp;Redo Staging</source>
+        <translation>Vormerken &amp;wiederholen</translation>
+    </message>
+    <message>
+        <source>&amp;Copy Rows</source>
+        <translation>Zeilen &amp;kopieren</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s) copied</source>
+        <translation>
+            <numerusform>%Ln Zeile kopiert</numerusform>
+            <numerusform>%Ln Zeilen kopiert</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Sort by This Column</source>
+        <translation>Nach dieser Spalte &amp;sortieren</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>an app, its table</comment>
+        <translation>%1-%2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 von %2</translation>
+    </message>
+    <message>
+        <source>%1 key</source>
+        <translation>%1 Schlüssel</translation>
+    </message>
+    <message>
+        <source>%1 keys</source>
+        <translation>%1 Schlüssel</translation>
+    </message>
+    <message>
+        <source>%1 problem</source>
+        <translation>%1 Problem</translation>
+    </message>
+    <message>
+        <source>%1 problems</source>
+        <translation>%1 Probleme</translation>
+    </message>
+    <message>
+        <source>%1 not checked</source>
+        <translation>%1 nicht geprüft</translation>
+    </message>
+    <message>
+        <source>loading…</source>
+        <translation>lädt…</translation>
+    </message>
+    <message>
+        <source>incomplete</source>
+        <translation>unvollständig</translation>
+    </message>
+    <message>
+        <source>Some rows may be outdated or missing. %1</source>
+        <translation>Manche Zeilen sind vielleicht veraltet oder fehlen. %1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>The filter is invalid. %1</source>
+        <translation>Der Filter ist ungültig. %1</translation>
+    </message>
+    <message>
+        <source>This table cannot be filtered by @ttl. Use the table of keys instead.</source>
+        <translation>Diese Tabelle lässt sich nicht nach @ttl filtern. Verwenden Sie stattdessen die Tabelle der Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Some keys of this app were not read. They are outside your permissions or this view, or beyond the limit of %1 keys and %2.</source>
+        <translation>Einige Schlüssel dieser App wurden nicht gelesen. Sie liegen außerhalb Ihrer Berechtigungen oder dieser Ansicht oder jenseits der Grenze von %1 Schlüsseln und %2.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) staged, not written yet.</source>
+        <translation>
+            <numerusform>%Ln Änderung vorgemerkt, noch nicht geschrieben.</numerusform>
+            <numerusform>%Ln Änderungen vorgemerkt, noch nicht geschrieben.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Review and Apply</source>
+        <translation>Prüfen und anwenden</translation>
+    </message>
+    <message>
+        <source>This cell has no link.</source>
+        <translation>Diese Zelle enthält keinen Link.</translation>
+    </message>
+    <message>
+        <source>TTLs are only loaded for visible rows, so they cannot be sorted</source>
+        <translation>TTLs werden nur für sichtbare Zeilen geladen und sind daher nicht sortierbar</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. At most %1 rows can be changed at once.</source>
+        <translation>Nichts wurde vorgemerkt. Höchstens %1 Zeilen lassen sich auf einmal ändern.</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. This cell cannot be edited in all selected rows.</source>
+        <translation>Nichts wurde vorgemerkt. Diese Zelle lässt sich nicht in allen ausgewählten Zeilen bearbeiten.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::AppTableModel</name>
+    <message>
+        <source>Link to %1</source>
+        <translation>Link zu %1</translation>
+    </message>
+    <message>
+        <source>staged</source>
+        <translation>vorgemerkt</translation>
     </message>
 </context>
 <context>
@@ -17197,6 +17936,10 @@ Nicht verfügbar: %2</translation>
         <source>Its value (%2) was written at %1. If it changes first, nothing is deleted.</source>
         <translation>Sein Wert (%2) wurde bei %1 geschrieben. Ändert er sich vorher, wird nichts gelöscht.</translation>
     </message>
+    <message>
+        <source>Delete Anyway</source>
+        <translation>Trotzdem löschen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DeleteSheet</name>
@@ -17349,6 +18092,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Deleted in one transaction, unless keys change in the meantime.</source>
         <translation>Wird in einer Transaktion gelöscht, sofern sich inzwischen kein Schlüssel ändert.</translation>
+    </message>
+    <message>
+        <source>Delete Anyway</source>
+        <translation>Trotzdem löschen</translation>
     </message>
 </context>
 <context>
@@ -18480,6 +19227,10 @@ Nicht verfügbar: %2</translation>
         <source>Set TTL…</source>
         <translation>TTL setzen…</translation>
     </message>
+    <message>
+        <source>Change TTL Anyway</source>
+        <translation>TTL trotzdem ändern</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ExportPage</name>
@@ -19116,6 +19867,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>loading…</source>
         <translation>lädt…</translation>
+    </message>
+    <message>
+        <source>Recognize the App in This Folder</source>
+        <translation>App in diesem Ordner erkennen</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>No app was found in this folder.</source>
+        <translation>In diesem Ordner wurde keine App gefunden.</translation>
     </message>
 </context>
 <context>
@@ -21328,6 +22091,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Show</source>
         <translation>Anzeigen</translation>
+    </message>
+    <message>
+        <source>Recognize Apps in This Connection</source>
+        <translation>Apps in dieser Verbindung erkennen</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>Schlüssel</translation>
     </message>
 </context>
 <context>
@@ -25891,6 +26662,14 @@ Nicht verfügbar: %2</translation>
         <source>Ignore</source>
         <translation>Ignorieren</translation>
     </message>
+    <message>
+        <source>Stage Fix</source>
+        <translation>Korrektur vormerken</translation>
+    </message>
+    <message>
+        <source>Open Key</source>
+        <translation>Schlüssel öffnen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ProductionOffer</name>
@@ -26907,6 +27686,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Applied in one transaction.</source>
         <translation>Wird in einer Transaktion angewendet.</translation>
+    </message>
+    <message>
+        <source>Rename Anyway</source>
+        <translation>Trotzdem umbenennen</translation>
+    </message>
+    <message>
+        <source>Duplicate Anyway</source>
+        <translation>Trotzdem duplizieren</translation>
+    </message>
+    <message>
+        <source>Move Anyway</source>
+        <translation>Trotzdem verschieben</translation>
     </message>
 </context>
 <context>
@@ -28213,6 +29004,10 @@ Nicht verfügbar: %2</translation>
         <source>Nothing was deleted: more keys were attached in the meantime, so review them first.</source>
         <translation>Nichts wurde gelöscht: Inzwischen wurden weitere Schlüssel angehängt, prüfen Sie diese zuerst.</translation>
     </message>
+    <message>
+        <source>Revoke Anyway</source>
+        <translation>Trotzdem widerrufen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RowCopying</name>
@@ -28223,6 +29018,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Nothing was copied: only folders are selected</source>
         <translation>Nichts kopiert: Es sind nur Ordner ausgewählt</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RowModel</name>
+    <message>
+        <source>not known</source>
+        <comment>the time left of a key in a snapshot</comment>
+        <translation>unbekannt</translation>
     </message>
 </context>
 <context>
@@ -29371,6 +30174,26 @@ Nicht verfügbar: %2</translation>
         <source>This cannot be undone. Open tabs, saved connections, favorites and clusters are not affected.</source>
         <translation>Das lässt sich nicht rückgängig machen. Offene Tabs, gespeicherte Verbindungen, Favoriten und Cluster bleiben unverändert.</translation>
     </message>
+    <message>
+        <source>Open Folder</source>
+        <translation>Ordner öffnen</translation>
+    </message>
+    <message>
+        <source>Open the folder of app definitions</source>
+        <translation>Ordner der App-Definitionen öffnen</translation>
+    </message>
+    <message>
+        <source>App definitions:</source>
+        <translation>App-Definitionen:</translation>
+    </message>
+    <message>
+        <source>Your own YAML files in %1.</source>
+        <translation>Ihre eigenen YAML-Dateien in %1.</translation>
+    </message>
+    <message>
+        <source>%1 could not be opened.</source>
+        <translation>%1 konnte nicht geöffnet werden.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SettleSheet</name>
@@ -29420,6 +30243,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Stages this in Changes. Nothing is written yet.</source>
         <translation>Merkt dies in „Änderungen“ vor. Noch wird nichts geschrieben.</translation>
+    </message>
+    <message>
+        <source>The keys are still being checked.</source>
+        <translation>Die Schlüssel werden noch geprüft.</translation>
     </message>
 </context>
 <context>
@@ -30582,11 +31409,6 @@ Diese Schritte stellen sie wieder her:</translation>
     <message>
         <source>not %1, %2</source>
         <translation>kein %1, %2</translation>
-    </message>
-    <message>
-        <source>not known</source>
-        <comment>the time left of a key in a snapshot</comment>
-        <translation>unbekannt</translation>
     </message>
     <message>
         <source>(no name)</source>

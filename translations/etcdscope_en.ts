@@ -128,6 +128,13 @@
             <numerusform>%1 slow fsyncs on %2</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 more app event(s)</source>
+        <translation>
+            <numerusform>%1 more app event</numerusform>
+            <numerusform>%1 more app events</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>FilterFacts</name>
@@ -428,6 +435,13 @@
             <numerusform>%Ln keys were not checked.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1 and %n more</source>
+        <translation>
+            <numerusform>%1 and %n more</numerusform>
+            <numerusform>%1 and %n more</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ProfileServices</name>
@@ -499,6 +513,13 @@
         <translation>
             <numerusform>%Ln key was skipped, because the queried metadata is not known here.</numerusform>
             <numerusform>%Ln keys were skipped, because the queried metadata is not known here.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were not checked, because other keys of their app were not read.</source>
+        <translation>
+            <numerusform>%Ln key was not checked, because other keys of its app were not read.</numerusform>
+            <numerusform>%Ln keys were not checked, because other keys of their app were not read.</numerusform>
         </translation>
     </message>
 </context>
@@ -962,6 +983,34 @@
         <translation>
             <numerusform>%n alarm</numerusform>
             <numerusform>%n alarms</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::AppLinks</name>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <comment>links</comment>
+        <translation>
+            <numerusform>%Ln more</numerusform>
+            <numerusform>%Ln more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::AppPanel</name>
+    <message numerus="yes">
+        <source>%Ln row(s) copied</source>
+        <translation>
+            <numerusform>%Ln row copied</numerusform>
+            <numerusform>%Ln rows copied</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) staged, not written yet.</source>
+        <translation>
+            <numerusform>%Ln change staged, not written yet.</numerusform>
+            <numerusform>%Ln changes staged, not written yet.</numerusform>
         </translation>
     </message>
 </context>

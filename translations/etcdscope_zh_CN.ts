@@ -278,6 +278,409 @@
     </message>
 </context>
 <context>
+    <name>AppText</name>
+    <message>
+        <source>Address</source>
+        <translation>地址</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>证书</translation>
+    </message>
+    <message>
+        <source>Certificates</source>
+        <translation>证书</translation>
+    </message>
+    <message>
+        <source>Consumer</source>
+        <translation>消费者</translation>
+    </message>
+    <message>
+        <source>Consumer group</source>
+        <translation>消费者组</translation>
+    </message>
+    <message>
+        <source>Consumers</source>
+        <translation>消费者</translation>
+    </message>
+    <message>
+        <source>Entry Points</source>
+        <translation>入口点</translation>
+    </message>
+    <message>
+        <source>Expires</source>
+        <translation>到期</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>组</translation>
+    </message>
+    <message>
+        <source>Host</source>
+        <translation>主机</translation>
+    </message>
+    <message>
+        <source>Instance</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>Instances</source>
+        <translation>实例</translation>
+    </message>
+    <message>
+        <source>Lag (Bytes)</source>
+        <translation>延迟（字节）</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Members</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Middleware</source>
+        <translation>中间件</translation>
+    </message>
+    <message>
+        <source>Middlewares</source>
+        <translation>中间件</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>名称</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Pending Restart</source>
+        <translation>等待重启</translation>
+    </message>
+    <message>
+        <source>Plugin configuration</source>
+        <translation>插件配置</translation>
+    </message>
+    <message>
+        <source>Plugins</source>
+        <translation>插件</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>端口</translation>
+    </message>
+    <message>
+        <source>Priority</source>
+        <translation>优先级</translation>
+    </message>
+    <message>
+        <source>Record</source>
+        <translation>记录</translation>
+    </message>
+    <message>
+        <source>Record TTL</source>
+        <translation>记录 TTL</translation>
+    </message>
+    <message>
+        <source>Records</source>
+        <translation>记录</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>角色</translation>
+    </message>
+    <message>
+        <source>Route</source>
+        <translation>路由</translation>
+    </message>
+    <message>
+        <source>Router</source>
+        <translation>路由器</translation>
+    </message>
+    <message>
+        <source>Routers</source>
+        <translation>路由器</translation>
+    </message>
+    <message>
+        <source>Routes</source>
+        <translation>路由</translation>
+    </message>
+    <message>
+        <source>Rule</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Service</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>服务</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状态</translation>
+    </message>
+    <message>
+        <source>TCP Routers</source>
+        <translation>TCP 路由器</translation>
+    </message>
+    <message>
+        <source>TCP Services</source>
+        <translation>TCP 服务</translation>
+    </message>
+    <message>
+        <source>TTL</source>
+        <translation>TTL</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>目标</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>类型</translation>
+    </message>
+    <message>
+        <source>URI</source>
+        <translation>URI</translation>
+    </message>
+    <message>
+        <source>Upstream</source>
+        <translation>上游</translation>
+    </message>
+    <message>
+        <source>Upstreams</source>
+        <translation>上游</translation>
+    </message>
+    <message>
+        <source>Used By</source>
+        <translation>使用者</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>版本</translation>
+    </message>
+    <message>
+        <source>A host cannot contain whitespace.</source>
+        <translation>主机名不能包含空白字符。</translation>
+    </message>
+    <message>
+        <source>A route needs either uri or uris.</source>
+        <translation>路由需要 uri 或 uris 中的一个。</translation>
+    </message>
+    <message>
+        <source>A rule has the form Host(`name`), with backticks around each argument.</source>
+        <translation>规则的形式为 Host(`name`)，每个参数用反引号括起。</translation>
+    </message>
+    <message>
+        <source>A running instance does not register again while its lease lives.</source>
+        <translation>租约有效期间，运行中的实例不会重新注册。</translation>
+    </message>
+    <message>
+        <source>A running instance registers again at once.</source>
+        <translation>运行中的实例会立即重新注册。</translation>
+    </message>
+    <message>
+        <source>A server&apos;s URL has the form http://host:port.</source>
+        <translation>服务器 URL 的形式为 http://host:port。</translation>
+    </message>
+    <message>
+        <source>APISIX answers 404 for the route.</source>
+        <translation>APISIX 对该路由返回 404。</translation>
+    </message>
+    <message>
+        <source>APISIX answers 502 for the route.</source>
+        <translation>APISIX 对该路由返回 502。</translation>
+    </message>
+    <message>
+        <source>APISIX answers 503 for the consumer.</source>
+        <translation>APISIX 对该消费者返回 503。</translation>
+    </message>
+    <message>
+        <source>APISIX answers 503 for the route.</source>
+        <translation>APISIX 对该路由返回 503。</translation>
+    </message>
+    <message>
+        <source>APISIX keeps the old value until it restarts, and then drops it.</source>
+        <translation>APISIX 会保留旧值直到重启，之后将其丢弃。</translation>
+    </message>
+    <message>
+        <source>An address has the form host:port.</source>
+        <translation>地址的形式为 host:port。</translation>
+    </message>
+    <message>
+        <source>An upstream needs nodes, or service_name with discovery_type.</source>
+        <translation>上游需要 nodes，或者 service_name 加 discovery_type。</translation>
+    </message>
+    <message>
+        <source>Before Patroni 3.2, the primary can keep losing its leadership. Later versions use other values.</source>
+        <translation>在 Patroni 3.2 之前，主库可能反复失去 Leader 身份。之后的版本会改用其他值。</translation>
+    </message>
+    <message>
+        <source>Clients can no longer look up this service.</source>
+        <translation>客户端将无法再查找此服务。</translation>
+    </message>
+    <message>
+        <source>Clients cannot reach the instance.</source>
+        <translation>客户端无法访问该实例。</translation>
+    </message>
+    <message>
+        <source>Clients leave the instance out.</source>
+        <translation>客户端会忽略该实例。</translation>
+    </message>
+    <message>
+        <source>Clients skip the entry, and running clients keep the old address.</source>
+        <translation>客户端会跳过该条目，运行中的客户端保留旧地址。</translation>
+    </message>
+    <message>
+        <source>CoreDNS answers SERVFAIL for this name and the names above it.</source>
+        <translation>CoreDNS 对此名称及其上级名称返回 SERVFAIL。</translation>
+    </message>
+    <message>
+        <source>CoreDNS answers with a CNAME that leads nowhere.</source>
+        <translation>CoreDNS 会返回无法解析的 CNAME。</translation>
+    </message>
+    <message>
+        <source>CoreDNS answers with those records instead.</source>
+        <translation>CoreDNS 会改为返回那些记录。</translation>
+    </message>
+    <message>
+        <source>CoreDNS does not find the record.</source>
+        <translation>CoreDNS 找不到该记录。</translation>
+    </message>
+    <message>
+        <source>CoreDNS gives an empty answer.</source>
+        <translation>CoreDNS 会返回空应答。</translation>
+    </message>
+    <message>
+        <source>CoreDNS ignores the field.</source>
+        <translation>CoreDNS 会忽略该字段。</translation>
+    </message>
+    <message>
+        <source>It stays after its process has ended.</source>
+        <translation>进程结束后它仍会保留。</translation>
+    </message>
+    <message>
+        <source>Keys below this record hide it.</source>
+        <translation>此记录下的键会遮蔽它。</translation>
+    </message>
+    <message>
+        <source>Patroni does not apply this change.</source>
+        <translation>Patroni 不会应用此更改。</translation>
+    </message>
+    <message>
+        <source>Patroni then writes its configuration anew, from what the leader has.</source>
+        <translation>Patroni 随后会按 Leader 的配置重新写入。</translation>
+    </message>
+    <message>
+        <source>Patroni treats the setting as absent.</source>
+        <translation>Patroni 会视为没有该设置。</translation>
+    </message>
+    <message>
+        <source>The entry has no lease.</source>
+        <translation>该条目没有租约。</translation>
+    </message>
+    <message>
+        <source>The key has a capital letter.</source>
+        <translation>键中含有大写字母。</translation>
+    </message>
+    <message>
+        <source>The minimums are 20 for ttl, 1 for loop_wait and 3 for retry_timeout.</source>
+        <translation>最小值：ttl 为 20，loop_wait 为 1，retry_timeout 为 3。</translation>
+    </message>
+    <message>
+        <source>The name differs from the service&apos;s folder.</source>
+        <translation>名称与服务的文件夹不一致。</translation>
+    </message>
+    <message>
+        <source>The record has neither a host nor a text.</source>
+        <translation>该记录既没有 host 也没有 text。</translation>
+    </message>
+    <message>
+        <source>The router has no service.</source>
+        <translation>该路由器没有服务。</translation>
+    </message>
+    <message>
+        <source>The routers of this middleware fail.</source>
+        <translation>使用此中间件的路由器会失效。</translation>
+    </message>
+    <message>
+        <source>The routers of this service fail.</source>
+        <translation>使用此服务的路由器会失效。</translation>
+    </message>
+    <message>
+        <source>The value must be a number of seconds, without a unit.</source>
+        <translation>值必须是不带单位的秒数。</translation>
+    </message>
+    <message>
+        <source>This is PostgreSQL&apos;s system ID. Another number stops every member and its database.</source>
+        <translation>这是 PostgreSQL 的系统 ID。改成其他数字会停止每个成员及其数据库。</translation>
+    </message>
+    <message>
+        <source>This is PostgreSQL&apos;s system ID. Without a running leader, a member may then create a new, empty cluster.</source>
+        <translation>这是 PostgreSQL 的系统 ID。如果没有运行中的 Leader，成员随后可能创建一个新的空集群。</translation>
+    </message>
+    <message>
+        <source>This is the leader key. Changing it can cause a failover, and stops the primary at once.</source>
+        <translation>这是 Leader 键。修改它可能引发故障转移，并会立即停止主库。</translation>
+    </message>
+    <message>
+        <source>This is the leader key. Deleting it can cause a failover.</source>
+        <translation>这是 Leader 键。删除它可能引发故障转移。</translation>
+    </message>
+    <message>
+        <source>This key schedules a switchover.</source>
+        <translation>此键会安排一次主备切换。</translation>
+    </message>
+    <message>
+        <source>Traefik answers 404 for the router.</source>
+        <translation>Traefik 对该路由器返回 404。</translation>
+    </message>
+    <message>
+        <source>Traefik drops the router.</source>
+        <translation>Traefik 会丢弃该路由器。</translation>
+    </message>
+    <message>
+        <source>Traefik has no setting with this name.</source>
+        <translation>Traefik 没有此名称的设置。</translation>
+    </message>
+    <message>
+        <source>Traefik rejects the whole configuration.</source>
+        <translation>Traefik 会拒绝整个配置。</translation>
+    </message>
+    <message>
+        <source>ttl must be at least loop_wait + 2 × retry_timeout.</source>
+        <translation>ttl 必须至少为 loop_wait + 2 × retry_timeout。</translation>
+    </message>
+    <message>
+        <source>The app definition %1 was skipped. Line %2: %3</source>
+        <translation>已跳过应用定义 %1。第 %2 行：%3</translation>
+    </message>
+    <message>
+        <source>The app definition %1 was skipped: %2</source>
+        <translation>已跳过应用定义 %1：%2</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Enabled</source>
+        <translation>已启用</translation>
+    </message>
+</context>
+<context>
     <name>BulkText</name>
     <message>
         <source>%1 skipped (changed since the preview)</source>
@@ -2971,6 +3374,40 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>%1 started an election</source>
         <translation>%1 发起了竞选</translation>
+    </message>
+    <message>
+        <source>%1 leader elected</source>
+        <translation>%1 选出了 Leader</translation>
+    </message>
+    <message>
+        <source>%1 service lost its last instance</source>
+        <translation>%1 服务失去了最后一个实例</translation>
+    </message>
+    <message>
+        <source>The instance&apos;s key was deleted or has expired.</source>
+        <translation>该实例的键已被删除或已过期。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 more app event(s)</source>
+        <translation>
+            <numerusform>另有 %1 个应用事件</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Leaders or services changed too often to list each change.</source>
+        <translation>Leader 或服务变更过于频繁，未逐条列出。</translation>
+    </message>
+    <message>
+        <source>%1 leader lost</source>
+        <translation>%1 失去了 Leader</translation>
+    </message>
+    <message>
+        <source>The leader key was deleted or emptied, or has expired.</source>
+        <translation>Leader 键已被删除、清空或已过期。</translation>
+    </message>
+    <message>
+        <source>%1 leader changed</source>
+        <translation>%1 的 Leader 已变更</translation>
     </message>
 </context>
 <context>
@@ -7593,6 +8030,96 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
             <numerusform>%Ln 个键未检查。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>an integer</source>
+        <translation>整数</translation>
+    </message>
+    <message>
+        <source>true or false</source>
+        <translation>true 或 false</translation>
+    </message>
+    <message>
+        <source>%1 or %2</source>
+        <translation>%1 或 %2</translation>
+    </message>
+    <message>
+        <source>The value</source>
+        <translation>值</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <translation>“%1”</translation>
+    </message>
+    <message>
+        <source>%1 Did you mean “%2”?</source>
+        <translation>%1您是指“%2”吗？</translation>
+    </message>
+    <message>
+        <source>%1 must be %2.</source>
+        <translation>%1必须是%2。</translation>
+    </message>
+    <message>
+        <source>%1 is missing.</source>
+        <translation>缺少%1。</translation>
+    </message>
+    <message>
+        <source>Unknown field.</source>
+        <translation>未知字段。</translation>
+    </message>
+    <message>
+        <source>Unknown field “%1”.</source>
+        <translation>未知字段“%1”。</translation>
+    </message>
+    <message>
+        <source>%1 must be one of: %2.</source>
+        <translation>%1必须是以下之一：%2。</translation>
+    </message>
+    <message>
+        <source>%1 must be at least %2.</source>
+        <translation>%1不能小于 %2。</translation>
+    </message>
+    <message>
+        <source>%1 must be at most %2.</source>
+        <translation>%1不能大于 %2。</translation>
+    </message>
+    <message>
+        <source>%1 does not have the required form.</source>
+        <translation>%1不符合要求的格式。</translation>
+    </message>
+    <message>
+        <source>%1 “%2” does not exist.</source>
+        <translation>%1“%2”不存在。</translation>
+    </message>
+    <message>
+        <source>%1 “%2” is used by %3.</source>
+        <translation>%1“%2”正被 %3 使用。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %n more</source>
+        <translation>
+            <numerusform>%1 及另外 %n 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not checked against app rules: the change is too large.</source>
+        <translation>未按应用规则检查：更改过大。</translation>
+    </message>
+    <message>
+        <source>Not checked: some keys of %1 could not be read.</source>
+        <translation>未检查：无法读取 %1 的部分键。</translation>
+    </message>
+    <message>
+        <source>Not checked: %1 “%2” could not be read.</source>
+        <translation>未检查：无法读取%1“%2”。</translation>
+    </message>
+    <message>
+        <source>App rules</source>
+        <translation>应用规则</translation>
+    </message>
+    <message>
+        <source>App references</source>
+        <translation>应用引用</translation>
+    </message>
 </context>
 <context>
     <name>ProfileServices</name>
@@ -7961,6 +8488,12 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Expected a lease ID, not %1 (at character %2).</source>
         <translation>此处应为租约 ID，而不是 %1（第 %2 个字符）。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were not checked, because other keys of their app were not read.</source>
+        <translation>
+            <numerusform>%Ln 个键未检查，因为其应用的其他键尚未读取。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -11870,6 +12403,18 @@ Lists mask the password in /config/mail/smtp.ini.</source>
         <translation>给其中的数字加上引号，即可看到问题及其修复方法。
 列表会遮盖 /config/mail/smtp.ini 中的密码。</translation>
     </message>
+    <message>
+        <source>Under /traefik, a router names a missing middleware.</source>
+        <translation>/traefik 下有一个路由器引用了不存在的中间件。</translation>
+    </message>
+    <message>
+        <source>  /traefik    the routers and services of Traefik
+  /service    a Patroni cluster
+</source>
+        <translation>  /traefik    Traefik 的路由器和服务
+  /service    一个 Patroni 集群
+</translation>
+    </message>
 </context>
 <context>
     <name>TransferText</name>
@@ -14367,6 +14912,194 @@ Not available: %2</source>
     <message>
         <source>The v2 and v3 APIs have separate keys and users. The choice applies to this tab.</source>
         <translation>v2 和 v3 API 各有自己的键和用户。所选项适用于此标签页。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::AppCompleter</name>
+    <message>
+        <source>Completions</source>
+        <translation>补全建议</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::AppLinks</name>
+    <message>
+        <source>not checked</source>
+        <translation>未检查</translation>
+    </message>
+    <message>
+        <source>Used by:</source>
+        <translation>使用方：</translation>
+    </message>
+    <message>
+        <source>Refers to:</source>
+        <translation>引用：</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more</source>
+        <comment>links</comment>
+        <translation>
+            <numerusform>另外 %Ln 个</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>others not checked</source>
+        <translation>其余未检查</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::AppPanel</name>
+    <message>
+        <source>Enter opens the row. Ctrl+Enter follows a link. F2 edits the cell.</source>
+        <translation>按 Enter 打开该行。按 Ctrl+Enter 跟随链接。按 F2 编辑单元格。</translation>
+    </message>
+    <message>
+        <source>Search rows</source>
+        <translation>搜索行</translation>
+    </message>
+    <message>
+        <source>Text, or field &gt; 5</source>
+        <translation>文本，或 字段 &gt; 5</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>&amp;Open Key</source>
+        <translation>打开键(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Follow Link</source>
+        <translation>跟随链接(&amp;F)</translation>
+    </message>
+    <message>
+        <source>&amp;Edit Cell</source>
+        <translation>编辑单元格(&amp;E)</translation>
+    </message>
+    <message>
+        <source>This cell cannot be edited here. Open the key instead.</source>
+        <translation>无法在此编辑该单元格。请打开该键。</translation>
+    </message>
+    <message>
+        <source>&amp;Undo Staging</source>
+        <translation>撤销暂存(&amp;U)</translation>
+    </message>
+    <message>
+        <source>&amp;Redo Staging</source>
+        <translation>重做暂存(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Copy Rows</source>
+        <translation>复制行(&amp;C)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln row(s) copied</source>
+        <translation>
+            <numerusform>已复制 %Ln 行</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Sort by This Column</source>
+        <translation>按此列排序(&amp;S)</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>an app, its table</comment>
+        <translation>%1 %2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 / %2</translation>
+    </message>
+    <message>
+        <source>%1 key</source>
+        <translation>%1 个键</translation>
+    </message>
+    <message>
+        <source>%1 keys</source>
+        <translation>%1 个键</translation>
+    </message>
+    <message>
+        <source>%1 problem</source>
+        <translation>%1 个问题</translation>
+    </message>
+    <message>
+        <source>%1 problems</source>
+        <translation>%1 个问题</translation>
+    </message>
+    <message>
+        <source>%1 not checked</source>
+        <translation>%1 项未检查</translation>
+    </message>
+    <message>
+        <source>loading…</source>
+        <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>incomplete</source>
+        <translation>不完整</translation>
+    </message>
+    <message>
+        <source>Some rows may be outdated or missing. %1</source>
+        <translation>部分行可能已过时或缺失。%1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>The filter is invalid. %1</source>
+        <translation>筛选条件有误。%1</translation>
+    </message>
+    <message>
+        <source>This table cannot be filtered by @ttl. Use the table of keys instead.</source>
+        <translation>此表格无法按 @ttl 筛选。请改用键的表格。</translation>
+    </message>
+    <message>
+        <source>Some keys of this app were not read. They are outside your permissions or this view, or beyond the limit of %1 keys and %2.</source>
+        <translation>此应用的部分键未被读取。它们不在您的权限或此视图范围内，或超出了 %1 个键和 %2 的上限。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s) staged, not written yet.</source>
+        <translation>
+            <numerusform>已暂存 %Ln 项更改，尚未写入。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Review and Apply</source>
+        <translation>检查并应用</translation>
+    </message>
+    <message>
+        <source>This cell has no link.</source>
+        <translation>此单元格没有链接。</translation>
+    </message>
+    <message>
+        <source>TTLs are only loaded for visible rows, so they cannot be sorted</source>
+        <translation>只加载可见行的 TTL，因此无法排序</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. At most %1 rows can be changed at once.</source>
+        <translation>未暂存任何内容。一次最多修改 %1 行。</translation>
+    </message>
+    <message>
+        <source>Nothing was staged. This cell cannot be edited in all selected rows.</source>
+        <translation>未暂存任何内容。此单元格无法在所有选中的行中编辑。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::AppTableModel</name>
+    <message>
+        <source>Link to %1</source>
+        <translation>链接到 %1</translation>
+    </message>
+    <message>
+        <source>staged</source>
+        <translation>已暂存</translation>
     </message>
 </context>
 <context>
@@ -17038,6 +17771,10 @@ Not available: %2</source>
         <source>Its value (%2) was written at %1. If it changes first, nothing is deleted.</source>
         <translation>其值（%2）写入于%1。如果它先被更改，则不会删除。</translation>
     </message>
+    <message>
+        <source>Delete Anyway</source>
+        <translation>仍然删除</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::DeleteSheet</name>
@@ -17190,6 +17927,10 @@ Not available: %2</source>
     <message>
         <source>Deleted in one transaction, unless keys change in the meantime.</source>
         <translation>在一个事务中删除，除非其间有键被修改。</translation>
+    </message>
+    <message>
+        <source>Delete Anyway</source>
+        <translation>仍然删除</translation>
     </message>
 </context>
 <context>
@@ -18317,6 +19058,10 @@ Not available: %2</source>
         <source>Set TTL…</source>
         <translation>设置 TTL…</translation>
     </message>
+    <message>
+        <source>Change TTL Anyway</source>
+        <translation>仍然更改 TTL</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ExportPage</name>
@@ -18952,6 +19697,18 @@ Not available: %2</source>
     <message>
         <source>loading…</source>
         <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>Recognize the App in This Folder</source>
+        <translation>识别此文件夹中的应用</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>No app was found in this folder.</source>
+        <translation>此文件夹中未发现应用。</translation>
     </message>
 </context>
 <context>
@@ -21141,6 +21898,14 @@ Not available: %2</source>
     <message>
         <source>Show</source>
         <translation>显示</translation>
+    </message>
+    <message>
+        <source>Recognize Apps in This Connection</source>
+        <translation>识别此连接中的应用</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
     </message>
 </context>
 <context>
@@ -25681,6 +26446,14 @@ Not available: %2</source>
         <source>Ignore</source>
         <translation>忽略</translation>
     </message>
+    <message>
+        <source>Stage Fix</source>
+        <translation>暂存修复</translation>
+    </message>
+    <message>
+        <source>Open Key</source>
+        <translation>打开键</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ProductionOffer</name>
@@ -26683,6 +27456,18 @@ Not available: %2</source>
     <message>
         <source>Applied in one transaction.</source>
         <translation>在一个事务中应用。</translation>
+    </message>
+    <message>
+        <source>Rename Anyway</source>
+        <translation>仍然重命名</translation>
+    </message>
+    <message>
+        <source>Duplicate Anyway</source>
+        <translation>仍然克隆</translation>
+    </message>
+    <message>
+        <source>Move Anyway</source>
+        <translation>仍然移动</translation>
     </message>
 </context>
 <context>
@@ -27974,6 +28759,10 @@ Not available: %2</source>
         <source>Nothing was deleted: more keys were attached in the meantime, so review them first.</source>
         <translation>未删除任何内容：期间又绑定了更多的键，请先查看。</translation>
     </message>
+    <message>
+        <source>Revoke Anyway</source>
+        <translation>仍然吊销</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RowCopying</name>
@@ -27984,6 +28773,14 @@ Not available: %2</source>
     <message>
         <source>Nothing was copied: only folders are selected</source>
         <translation>未复制：选中的都是文件夹</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::RowModel</name>
+    <message>
+        <source>not known</source>
+        <comment>the time left of a key in a snapshot</comment>
+        <translation>未知</translation>
     </message>
 </context>
 <context>
@@ -29132,6 +29929,26 @@ Not available: %2</source>
         <source>This cannot be undone. Open tabs, saved connections, favorites and clusters are not affected.</source>
         <translation>此操作无法撤销。已打开的标签页、已保存的连接、收藏和集群不受影响。</translation>
     </message>
+    <message>
+        <source>Open Folder</source>
+        <translation>打开文件夹</translation>
+    </message>
+    <message>
+        <source>Open the folder of app definitions</source>
+        <translation>打开应用定义文件夹</translation>
+    </message>
+    <message>
+        <source>App definitions:</source>
+        <translation>应用定义：</translation>
+    </message>
+    <message>
+        <source>Your own YAML files in %1.</source>
+        <translation>您自己的 YAML 文件，位于 %1。</translation>
+    </message>
+    <message>
+        <source>%1 could not be opened.</source>
+        <translation>无法打开 %1。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SettleSheet</name>
@@ -29181,6 +29998,10 @@ Not available: %2</source>
     <message>
         <source>Stages this in Changes. Nothing is written yet.</source>
         <translation>暂存到“变更”，暂不写入。</translation>
+    </message>
+    <message>
+        <source>The keys are still being checked.</source>
+        <translation>仍在检查键。</translation>
     </message>
 </context>
 <context>
@@ -30333,11 +31154,6 @@ These steps restore it:</source>
     <message>
         <source>not %1, %2</source>
         <translation>不是 %1，%2</translation>
-    </message>
-    <message>
-        <source>not known</source>
-        <comment>the time left of a key in a snapshot</comment>
-        <translation>未知</translation>
     </message>
     <message>
         <source>(no name)</source>

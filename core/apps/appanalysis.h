@@ -77,7 +77,7 @@ struct AppAnalysis
     AppKeys keys = {};
     std::vector<AppObject> objects = {}; ///< in byte order
 
-    /// Takes about 2 microseconds for each key; call it on a worker. The last owner frees the result on a
+    /// Takes about 5 microseconds for each key; call it on a worker. The last owner frees the result on a
     /// worker. After `isCancelled`, the result is useless.
     [[nodiscard]] static std::shared_ptr<const AppAnalysis>
     of(AppInstallation installation, AppKeys keys, const FormatRules &rules,

@@ -12,19 +12,10 @@ using ChangedEntries = std::map<QByteArray, Entry>;
 ChangedEntries writtenBelow(const AppAnalysis &before, const AppChanges &changes)
 {
     ChangedEntries written;
-    const auto add = [&](const Entry &entry) {
+    for (const Entry &entry : changes.written) {
         if (entry.key.startsWith(before.installation.root))
             written[entry.key] = entry;
-    };
-    for (const AppChanges::Copy &copy : changes.copied) {
-        for (Entry entry : before.keys.below(copy.from)) {
-            if (copy.range.contains(entry.key)) {
-                entry.key.replace(0, copy.from.size(), copy.to);
-                add(entry);
-            }
-        }
     }
-    std::ranges::for_each(changes.written, add);
     return written;
 }
 
@@ -147,7 +138,7 @@ private:
 
     void addUser(const AppObject &target, const AppObject &user, const AppReference &reference)
     {
-        auto &[problem, lastUser] = m_inUse[firstKey(m_before, target)];
+        auto &[problem, lastUser] = m_inUse[target.path];
         if (problem.app.userCount == 0) {
             problem.kind = Problem::Kind::AppReference;
             problem.app = {Cause::InUse, m_definition.name, reference.field->effect,
@@ -200,9 +191,6 @@ bool isReferredTo(const AppDefinition &definition, const AppObjectType &type)
 bool touches(const AppChanges &changes, const QByteArray &prefix)
 {
     return !changes.removed.within(KeyRange::prefix(prefix)).isEmpty() ||
-           std::ranges::any_of(
-               changes.copied,
-               [&prefix](const AppChanges::Copy &copy) { return copy.to.startsWith(prefix); }) ||
            std::ranges::any_of(changes.written,
                                [&prefix](const Entry &entry) { return entry.key.startsWith(prefix); });
 }
@@ -230,17 +218,12 @@ AppProblems problemsOfChanges(const AppAnalysis &before, const AppChanges &chang
 {
     const SharedAnalysis after = withChanges(before, changes, rules, isCancelled);
     AppProblems problems = ChangeJudge(before, *after, rules).run(writtenBelow(before, changes));
-    // Keys that are removed or copied unread may be anything, such as a leader's.
-    const auto &[definition, root] = before.installation;
-    const Problems unchecked{
-        {.kind = Problem::Kind::NotChecked, .app = {AppFinding::Cause::Unread, definition->name}}};
+    // Keys that are removed unread may be anything, such as a leader's.
     if (const KeyRanges unknown = before.keys.unread.within(changes.removed); !unknown.isEmpty())
-        problems.try_emplace(unknown.front().begin, unchecked);
-    for (const AppChanges::Copy &copy : changes.copied) {
-        if (copy.to.startsWith(root) &&
-            (!copy.from.startsWith(root) || !before.keys.unread.within(copy.range).isEmpty()))
-            problems.try_emplace(copy.to, unchecked);
-    }
+        problems.try_emplace(
+            unknown.front().begin,
+            Problems{{.kind = Problem::Kind::NotChecked,
+                      .app = {AppFinding::Cause::Unread, before.installation.definition->name}}});
     return problems;
 }
 

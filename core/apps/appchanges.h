@@ -20,7 +20,7 @@ namespace etcdscope {
                                          const std::atomic<bool> *isCancelled = nullptr);
 
 /// Returns what AppChecker::check() answers for one installation. A target that is removed while it is in use
-/// has one problem, at its first key.
+/// has one problem, at its key or folder.
 [[nodiscard]] AppProblems problemsOfChanges(const AppAnalysis &before, const AppChanges &changes,
                                             const FormatRules &rules,
                                             const std::atomic<bool> *isCancelled = nullptr);

@@ -138,6 +138,7 @@ void AppReader::update()
                            [this, clock, isLoading](const std::pair<SharedAnalysis, SharedAnalysis> &made) {
                                std::tie(m_stored, m_staged) = made;
                                m_cost = clock.elapsed();
+                               ++m_analyses;
                                m_isLoading = isLoading;
                                if (m_isStale)
                                    schedule();
@@ -147,10 +148,15 @@ void AppReader::update()
 
 void AppReader::answerWaiters()
 {
-    const bool isCurrent = (m_reader.isSettled() || error()) && !m_isStale && !m_analyzing.isActive();
+    // Later changes are not waited for, or a busy app would hold up every write.
+    for (Waiter &waiter : m_waiters) {
+        if (!waiter.needed && (m_reader.isSettled() || error()))
+            waiter.needed = m_analyses + int(m_analyzing.isActive()) + int(m_isStale);
+    }
     std::vector<Promise<SharedAnalysis>> due;
     std::erase_if(m_waiters, [&](const Waiter &waiter) {
-        const bool isDue = isCurrent || waiter.deadline.hasExpired() || waiter.promise.ended();
+        const bool isDue = (waiter.needed && *waiter.needed <= m_analyses) || waiter.deadline.hasExpired() ||
+                           waiter.promise.ended();
         if (isDue)
             due.push_back(waiter.promise);
         return isDue;

@@ -48,6 +48,7 @@ private:
     {
         Promise<SharedAnalysis> promise;
         QDeadlineTimer deadline;
+        std::optional<qint64> needed = {}; ///< m_analyses that suffice; known once the reader has caught up
     };
 
     void schedule();
@@ -66,7 +67,8 @@ private:
     QTimer m_update;
     QTimer m_waiting;
     QElapsedTimer m_asked;
-    qint64 m_cost = 0; // milliseconds of the last analysis
+    qint64 m_cost = 0;     // milliseconds of the last analysis
+    qint64 m_analyses = 0; // that have finished
     bool m_isStale = false;
     bool m_isLoading = true;
 };

@@ -178,6 +178,7 @@ void AppRules::publishProblems()
         return m_keys.preferences().setAppProblems({});
     }
     const bool isFirst = !std::exchange(m_following, std::make_unique<QObject>());
+    apps().searchThoroughly();
     std::vector<SharedAnalysis> analyses;
     std::vector<KeyRange> roots;
     for (const AppInstallation &one : apps().installations()) {

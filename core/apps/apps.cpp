@@ -158,6 +158,15 @@ bool Apps::isSearching() const
     return m_soon.isActive() || m_slicer.isActive() || m_proving.isActive();
 }
 
+void Apps::searchThoroughly()
+{
+    if (std::exchange(m_isThorough, true))
+        return;
+    m_searchedKeys.reset();
+    m_sampledFolders.clear();
+    scheduleSearch();
+}
+
 void Apps::scheduleSearch()
 {
     // The pause grows with the number of folders, so that a busy cluster costs little.
@@ -198,7 +207,7 @@ bool Apps::searchNextFolder()
     for (AppCandidate &candidate : candidatesAt(index, *folder, m_definitions)) {
         if (candidate.samples.empty() && !isWaiting) {
             addInstallation(m_recognized, candidate.installation);
-        } else if (candidate.isLikely) {
+        } else if (candidate.isLikely || m_isThorough) {
             isWaiting = true;
             m_unproven.push_back(std::move(candidate));
         }
@@ -224,7 +233,8 @@ void Apps::proveNext()
         const auto more = std::ranges::count_if(
             next.samples, [&](const QByteArray &key) { return !samples.contains(key); });
         const bool isAffordable =
-            m_valuesRead + samples.size() + more <= maxValues && m_bytesRead < maxSampledBytes;
+            m_valuesRead + samples.size() + more <= (m_isThorough ? maxFolders : maxValues) &&
+            m_bytesRead < (m_isThorough ? AppReader::limit.bytes : maxSampledBytes);
         if ((next.samples.empty() || (isAffordable && !m_sampledFolders.contains(root))) &&
             std::ranges::count(std::as_const(m_recognized), root, &AppInstallation::root) == 0) {
             samples += QSet<QByteArray>(next.samples.begin(), next.samples.end());

@@ -47,6 +47,9 @@ public:
     /// Tries the folders above a key, or a folder and those above it, which the search may have left out. It
     /// reads a few values at most, and never fails. The result is in at().
     [[nodiscard]] Call<void> lookAt(const QByteArray &key);
+    /// From now on, searches also read a value of folders that nothing hints at, and up to maxFolders values.
+    /// It is for a query that reads all values anyway.
+    void searchThoroughly();
     /// Whether a search is under way or due.
     [[nodiscard]] bool isSearching() const;
     [[nodiscard]] int valuesRead() const { return m_valuesRead; } ///< by searches
@@ -88,6 +91,7 @@ private:
     int m_foldersSeen = 0;
     int m_valuesRead = 0;
     qint64 m_bytesRead = 0;
+    bool m_isThorough = false;
     std::optional<quint64> m_searchedKeys; // KeyIndex::keySet()
     Slicer m_slicer;
     Call<void> m_proving;

@@ -24,7 +24,7 @@ QString appFacts(const AppFinding &app)
         return QStringLiteral("unknown field");
     case AppFinding::Cause::TooSmall:
     case AppFinding::Cause::TooLarge:
-        return QStringLiteral("value out of range");
+        return QStringLiteral("value out of range for");
     case AppFinding::Cause::Rule:
     case AppFinding::Cause::Warning:
         return app.detail;
@@ -33,7 +33,7 @@ QString appFacts(const AppFinding &app)
     case AppFinding::Cause::InUse:
         return QStringLiteral("%1 %2 is in use").arg(app.noun, app.name);
     default:
-        return QStringLiteral("invalid value");
+        return QStringLiteral("invalid value for");
     }
 }
 
@@ -116,7 +116,10 @@ QString problemSummary(const Problem &problem)
         problem.kind == Problem::Kind::AppReference || problem.app.cause == AppFinding::Cause::Rule;
     if (!problem.field.isEmpty() && !isSentence)
         summary += u' ' + problem.field;
-    return problem.line > 0 ? summary + QStringLiteral(" in line %1").arg(problem.line) : summary;
+    if (summary.endsWith(QLatin1String(" for"))) // the whole value
+        summary.chop(4);
+    return problem.line > 0 && !isSentence ? summary + QStringLiteral(" in line %1").arg(problem.line)
+                                           : summary;
 }
 
 void ProblemReport::add(const QByteArray &key, const Problems &problems)

@@ -19,7 +19,7 @@ objects:
       Host: first(host, hosts)
       Upstream: upstream_id
       Service: service_id
-      Status: status
+      Enabled: same(first(status, 1), 1)
       Plugins: names(plugins)
     closed: true
     known: [id, name, desc, labels, create_time, update_time, methods, host, hosts, remote_addr, remote_addrs, timeout, vars,

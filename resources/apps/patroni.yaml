@@ -16,6 +16,7 @@ objects:
     columns:
       Member: "@name"
       Role: role
+      Leader: same(@name, other(leader, @value))
       State: first(replication_state, state)
       Timeline: timeline
       Lag (Bytes): lag

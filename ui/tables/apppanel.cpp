@@ -79,7 +79,7 @@ AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
         m_isEditing = isEditing;
         isEditing ? cancelBuild() : rebuild();
     });
-    connect(m_view, &TableView::linkClicked, this, &AppPanel::request, Qt::QueuedConnection);
+    connect(m_view, &TableView::linkClicked, this, &AppPanel::follow, Qt::QueuedConnection);
     connect(m_view->horizontalHeader(), &QHeaderView::sectionClicked, this, &AppPanel::sortBy);
     connect(m_model, &RowModel::typed, this, &AppPanel::stageCells);
     connect(&m_stager, &RowStager::refused, this,
@@ -278,6 +278,8 @@ void AppPanel::rebuild()
         [this, isLoading = m_reader->isLoading()](const SharedAppTable &table) {
             m_model->setTable(table);
             showFacts(isLoading);
+            if (const int row = table->places.value(std::exchange(m_awaited, {}), -1); row >= 0)
+                m_view->setCurrentIndex(m_model->index(row, 0));
             if (m_isStale)
                 QMetaObject::invokeMethod(this, &AppPanel::rebuild, Qt::QueuedConnection);
         });
@@ -348,6 +350,18 @@ void AppPanel::request(const QByteArray &path)
         emit path.endsWith('/') ? folderRequested(QByteArray(path)) : keyRequested(QByteArray(path));
 }
 
+/// A folder of keys is best shown as its row, which has its fields side by side.
+void AppPanel::follow(const QByteArray &target)
+{
+    const auto place = m_app ? m_app->placeOf(target) : std::nullopt;
+    if (!place || !place->type->path.isFolder || place->type->columns.empty())
+        return request(target);
+    m_awaited = target;
+    request(m_awaited.left(m_awaited.lastIndexOf('/', -2) + 1));
+    m_filter->clear();
+    rebuild();
+}
+
 void AppPanel::followLink()
 {
     QByteArrayList targets;
@@ -356,11 +370,11 @@ void AppPanel::followLink()
             targets += span.target;
     }
     if (targets.size() < 2)
-        return targets.isEmpty() ? warn(tr("This cell has no link.")) : request(targets[0]);
+        return targets.isEmpty() ? warn(tr("This cell has no link.")) : follow(targets[0]);
     auto *const menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     for (const QByteArray &target : std::as_const(targets))
-        menu->addAction(withPlainAmpersands(printable(target)), this, [this, target] { request(target); });
+        menu->addAction(withPlainAmpersands(printable(target)), this, [this, target] { follow(target); });
     menu->popup(m_view->viewport()->mapToGlobal(m_view->visualRect(m_view->currentIndex()).bottomLeft()));
 }
 

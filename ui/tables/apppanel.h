@@ -61,6 +61,7 @@ private:
     void cancelBuild();
     void showFacts(bool isLoading);
     void request(const QByteArray &path);
+    void follow(const QByteArray &target);
     void followLink();
     void sortBy(int column);
     void stageCells(const QModelIndex &cell, const QString &text);
@@ -84,6 +85,7 @@ private:
     NoteLine *m_staged;
     StagedProblems *m_stagedProblems;
     Call<void> m_building;
+    QByteArray m_awaited; // the row that a link leads to
     std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
     bool m_isStale = false;
     bool m_isEditing = false;

@@ -12,18 +12,9 @@
 
 namespace etcdscope {
 
-/// Changes that are judged together: first the copies, then the removals, then the written keys.
+/// Changes that are judged together: first the removals, then the written keys.
 struct AppChanges
 {
-    /// The keys in `range` get copies, in whose names `to` replaces the prefix `from`.
-    struct Copy
-    {
-        KeyRange range;
-        QByteArray from;
-        QByteArray to;
-    };
-
-    std::vector<Copy> copied = {};
     KeyRanges removed = {};
     std::vector<Entry> written = {}; ///< key, value and lease, in any order; the last one of a key counts
 };

@@ -61,11 +61,13 @@ private slots:
         QVERIFY(goTo("traefik/http/routers/") && w->select("appTable", "admin|"));
         const QRect link = rows()->visualRect(model().index(0, 2));
         QTest::mouseClick(rows()->viewport(), Qt::LeftButton, {}, {link.left() + 15, link.center().y()});
-        ETCDSCOPE_SOON(current() == "traefik/http/services/admin-svc/");
+        ETCDSCOPE_SOON(current() == "traefik/http/services/" &&
+                       rows()->currentIndex().siblingAtColumn(0).data() == u"admin-svc"_s);
         QVERIFY(goTo("traefik/http/routers/") && w->select("appTable", "admin|"));
         rows()->setCurrentIndex(model().index(0, 4));
         QTest::keyClick(rows(), Qt::Key_Return, Qt::ControlModifier);
-        QCOMPARE(current(), "traefik/http/middlewares/staff/");
+        ETCDSCOPE_SOON(current() == "traefik/http/middlewares/" &&
+                       rows()->currentIndex().siblingAtColumn(0).data() == u"staff"_s);
     }
 
     void rowsAreFilteredSortedAndCopied()
@@ -112,18 +114,18 @@ private slots:
     void membersHaveTheirLagNowAndInThePast()
     {
         QVERIFY(openWith(u"patroni-healthy"_s, "/service/orders/"));
-        ETCDSCOPE_SOON(has("pg2|replica|running|1|0||") && has(" min"));
+        ETCDSCOPE_SOON(has("pg2|replica|false|running|1|0||") && has(" min"));
         ctl("put /service/orders/status {\"optime\":50331940}");
         const qint64 revision = field("/service/orders/status", "ModRevision");
         ctl("put /service/orders/status {\"optime\":50332040}");
-        ETCDSCOPE_SOON(has("pg2|replica|running|1|200|"));
+        ETCDSCOPE_SOON(has("pg2|replica|false|running|1|200|"));
         QVERIFY(!model().index(1, 4).flags().testFlag(Qt::ItemIsEditable));
 
         Workspace::lead(w->view->workspace("keys"), {.workspace = "keys", .item = {}, .revision = revision});
         const auto past = [this] { return w->window.findChild<PastTree *>(); };
         ETCDSCOPE_SOON(past() && past()->keys().feed().isComplete());
         QVERIFY(past()->browser().openFolder("/service/orders/members/"));
-        ETCDSCOPE_SOON(has("pg2|replica|running|1|100||not known|"));
+        ETCDSCOPE_SOON(has("pg2|replica|false|running|1|100||not known|"));
         QVERIFY(!model().index(1, 1).flags().testFlag(Qt::ItemIsEditable));
     }
 
@@ -166,7 +168,8 @@ private slots:
         }
         ETCDSCOPE_SOON(keys().index().find("/service/orders/sync"));
         QVERIFY(goTo("/service/orders/members/"));
-        ETCDSCOPE_SOON(has("pg2|replica|running|1|0||") && has(" min") && w->says("appFacts", "0 problems"));
+        ETCDSCOPE_SOON(has("pg2|replica|false|running|1|0||") && has(" min") &&
+                       w->says("appFacts", "0 problems"));
         QVERIFY(w->click("folderKeys") && w->select("tableRows", "pg2|"));
     }
 

@@ -74,7 +74,10 @@ inline AppChanges changesOf(const AppAnalysis &before, const QByteArrayList &lin
         if (line.startsWith('-')) {
             changes.removed = changes.removed.with(rangeOf(line.mid(1)));
         } else if (line[cut] == '>') {
-            changes.copied.push_back({rangeOf(name), root + name, root + rest});
+            for (Entry moved : before.keys.below(root + name)) {
+                moved.key.replace(root.size(), name.size(), rest);
+                changes.written.push_back(moved);
+            }
             changes.removed = changes.removed.with(rangeOf(name));
         } else {
             const QByteArrayList edit = rest.split('~');

@@ -83,9 +83,9 @@ class TestBuiltInApps : public QObject
         slip("apostrophes", name, {"http/routers/shop/rule=Host(^shop.test^)"},
              "http/routers/shop/rule BadForm rule", "404");
         slip("deleted middleware", name, {"-http/middlewares/staff/"},
-             "http/middlewares/staff/basicAuth/users/0 InUse staff http/routers/admin/", "404");
+             "http/middlewares/staff/ InUse staff http/routers/admin/", "404");
         slip("renamed service", name, {"http/services/api-svc/>http/services/api/"},
-             "http/services/api-svc/loadBalancer/passHostHeader InUse api-svc http/routers/api/");
+             "http/services/api-svc/ InUse api-svc http/routers/api/");
 
         slip("line feed after rule", name, {"http/routers/shop/rule=Host(`shop.test`)\n"}, "");
         slip("a long rule", name,

@@ -247,11 +247,18 @@ void KeyTreeDelegate::paintName(QPainter &painter, QStyleOptionViewItem &item, c
     const int margin = style->pixelMetric(QStyle::PM_FocusFrameHMargin, &item, item.widget) + 1;
     QFont small = QApplication::font(item.widget);
     small.setPointSizeF(item.font.pointSizeF() * 8 / 9);
-    const int countWidth = count.isEmpty() ? 0 : gap + QFontMetrics(small).horizontalAdvance(count);
-    const int behind = countWidth + (hasDraft ? gap + dotSize : 0);
     const QFontMetrics metrics(item.font);
     const QString name = item.text;
     const QString whole = before + name;
+    // The name goes before the marks that follow the count.
+    const QFontMetrics smallMetrics(small);
+    const QString first = count.section(QStringLiteral(" · "), 0, 0);
+    const int room = item.rect.width() - 2 * margin - gap - metrics.horizontalAdvance(whole) -
+                     (hasDraft ? gap + dotSize : 0);
+    const QString cut = smallMetrics.elidedText(count, Qt::ElideRight, room);
+    const QString shown = cut.size() > first.size() + 4 || cut == count ? cut : first;
+    const int countWidth = shown.isEmpty() ? 0 : gap + smallMetrics.horizontalAdvance(shown);
+    const int behind = countWidth + (hasDraft ? gap + dotSize : 0);
     const QString text =
         metrics.elidedText(whole, item.textElideMode, std::max(item.rect.width() - 2 * margin - behind, 0));
     const bool isInParts = !before.isEmpty() && text == whole;
@@ -279,7 +286,7 @@ void KeyTreeDelegate::paintName(QPainter &painter, QStyleOptionViewItem &item, c
     if (!count.isEmpty()) {
         painter.setFont(small);
         painter.setPen(behindName(item));
-        drawInOwnDirection(painter, place(left, countWidth - gap), Qt::AlignCenter, count);
+        drawInOwnDirection(painter, place(left, countWidth - gap), Qt::AlignCenter, shown);
     }
     if (hasDraft) {
         dot.paint(&painter, place(left + countWidth, dotSize));
