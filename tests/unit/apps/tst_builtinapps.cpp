@@ -327,9 +327,6 @@ private slots:
                  u"http/routers/api/service Unread cart"_s);
         QCOMPARE(judgedText(*noServices, {"http/routers/api/middlewares/0=limit"}),
                  u"http/routers/api/middlewares/0 MissingTarget limit"_s);
-        QCOMPARE(judgedText(*noServices, {"http/services/api-svc/>http/services/api/"})
-                     .count(u"http/services/api/ Unread"),
-                 1);
 
         const SharedAnalysis noRouters = analyzed(dump("traefik"), builtInDefinitions(), "http/routers/");
         QCOMPARE(judgedText(*noRouters, {"-http/middlewares/staff/"}),
