@@ -119,7 +119,7 @@ private slots:
         const qint64 revision = field("/service/orders/status", "ModRevision");
         ctl("put /service/orders/status {\"optime\":50332040}");
         ETCDSCOPE_SOON(has("pg2|replica|false|running|1|200|"));
-        QVERIFY(!model().index(1, 4).flags().testFlag(Qt::ItemIsEditable));
+        QVERIFY(!model().index(1, 5).flags().testFlag(Qt::ItemIsEditable));
 
         Workspace::lead(w->view->workspace("keys"), {.workspace = "keys", .item = {}, .revision = revision});
         const auto past = [this] { return w->window.findChild<PastTree *>(); };
