@@ -288,7 +288,7 @@ private slots:
             LeaseChoice::attach(ctl("lease grant 600").split(' ').value(1).toLongLong(nullptr, 16)));
         ctl("del /svc/103");
         // Time travel starts one revision before that of the tree.
-        ETCDSCOPE_SOON(w->view->session().firstLink()->keys().feed().position().value >= 3);
+        ETCDSCOPE_SOON(w->view->session().firstLink()->keys().feed().position().value == 4);
         QVERIFY(run("team = red") && lineSays("3 key") && w->trigger("keys.travel"));
         ETCDSCOPE_SOON(w->part("timeTravelPage") && column().contains("/svc/103"));
         QVERIFY(w->type("keyFilter", "@ttl < 5 h"));
@@ -359,6 +359,7 @@ private slots:
     {
         show();
         ctl("del /svc/103");
+        ETCDSCOPE_SOON(keys().feed().position().value == 3);
         QVERIFY(run("team = red") && lineSays("3 key") && w->trigger("keys.travel"));
         ETCDSCOPE_SOON(w->part("timeTravelPage") && column() == "/svc/100 /svc/103 /svc/106 /svc/109");
         QVERIFY(!w->part("restoreTable") && !w->part("resultDelete") &&
