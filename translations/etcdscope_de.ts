@@ -628,7 +628,7 @@
         <translation>Dies ist die System-ID von PostgreSQL. Eine andere Zahl stoppt jeden Member und seine Datenbank.</translation>
     </message>
     <message>
-        <source>This is PostgreSQL&apos;s system ID. Without a running leader, a member may then create a new, empty cluster.</source>
+        <source>This is PostgreSQL&apos;s system ID. Without a leader, a member may create an empty cluster.</source>
         <translation>Dies ist die System-ID von PostgreSQL. Ohne laufenden Leader kann ein Member dann einen neuen, leeren Cluster anlegen.</translation>
     </message>
     <message>

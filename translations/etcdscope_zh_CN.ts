@@ -628,7 +628,7 @@
         <translation>这是 PostgreSQL 的系统 ID。改成其他数字会停止每个成员及其数据库。</translation>
     </message>
     <message>
-        <source>This is PostgreSQL&apos;s system ID. Without a running leader, a member may then create a new, empty cluster.</source>
+        <source>This is PostgreSQL&apos;s system ID. Without a leader, a member may create an empty cluster.</source>
         <translation>这是 PostgreSQL 的系统 ID。如果没有运行中的 Leader，成员随后可能创建一个新的空集群。</translation>
     </message>
     <message>

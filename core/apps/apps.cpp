@@ -51,7 +51,8 @@ Call<Analyses> gathered(const std::shared_ptr<std::vector<Call<SharedAnalysis>>>
 QList<AppInstallation> createdApps(std::vector<Entry> written, const AppDefinitions &definitions)
 {
     std::ranges::stable_sort(written, std::less(), &Entry::key);
-    written.erase(std::ranges::unique(written, {}, &Entry::key).begin(), written.end());
+    const auto isSameKey = [](const Entry &one, const Entry &other) { return one.key == other.key; };
+    written.erase(std::unique(written.begin(), written.end(), isSameKey), written.end());
     return recognizeApps(written, definitions, Apps::maxFolders);
 }
 

@@ -133,7 +133,7 @@ private:
     QRegularExpression expression(const Node &node)
     {
         // `$` alone would also match before a final line feed, which is the most common slip.
-        const QRegularExpression compiled(
+        QRegularExpression compiled(
             QString::fromUtf8(text(node))
                 .replace(QRegularExpression(QStringLiteral(R"((?<!\\)\$\z)")), QStringLiteral("\\z")));
         if (!compiled.isValid())

@@ -36,7 +36,7 @@ objects:
     path: initialize
     format: text
     on-change: This is PostgreSQL's system ID. Another number stops every member and its database.
-    on-delete: This is PostgreSQL's system ID. Without a running leader, a member may then create a new, empty cluster.
+    on-delete: This is PostgreSQL's system ID. Without a leader, a member may create an empty cluster.
   config:
     path: config
     format: json

@@ -102,8 +102,8 @@ namespace etcdscope {
     QT_TRANSLATE_NOOP("AppText", "The value must be a number of seconds, without a unit."),
     QT_TRANSLATE_NOOP("AppText",
                       "This is PostgreSQL's system ID. Another number stops every member and its database."),
-    QT_TRANSLATE_NOOP("AppText", "This is PostgreSQL's system ID. Without a running leader, a member may "
-                                 "then create a new, empty cluster."),
+    QT_TRANSLATE_NOOP(
+        "AppText", "This is PostgreSQL's system ID. Without a leader, a member may create an empty cluster."),
     QT_TRANSLATE_NOOP(
         "AppText",
         "This is the leader key. Changing it can cause a failover, and stops the primary at once."),

@@ -181,7 +181,7 @@ private:
             QJsonDocument::fromJson(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray())[u"kvs"]
                 .toArray();
         std::vector<Entry> entries;
-        for (const QJsonValue &pair : pairs)
+        for (const auto &pair : pairs)
             entries.push_back({.key = QByteArray::fromBase64(pair[u"key"].toString().toLatin1()),
                                .value = QByteArray::fromBase64(pair[u"value"].toString().toLatin1()),
                                .lease = pair[u"lease"].isUndefined() ? 0 : 1});

@@ -31,7 +31,7 @@ inline std::vector<Entry> dump(const char *name)
         QJsonDocument::fromJson(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray())[u"kvs"]
             .toArray();
     std::vector<Entry> entries;
-    for (const QJsonValue &one : stored) {
+    for (const auto &one : stored) {
         entries.push_back({.key = QByteArray::fromBase64(one[u"key"].toString().toLatin1()),
                            .value = QByteArray::fromBase64(one[u"value"].toString().toLatin1()),
                            .lease = one[u"lease"].toInteger()});

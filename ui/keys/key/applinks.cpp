@@ -57,6 +57,7 @@ void AppLinks::setKey(const QByteArray &key)
     if (!apps || std::exchange(m_key, key) == key)
         return;
     connect(apps, &Apps::changed, this, &AppLinks::followApp, Qt::UniqueConnection);
+    connect(apps, &Apps::changed, this, &AppLinks::appChanged, Qt::UniqueConnection);
     followApp();
 }
 
@@ -69,10 +70,7 @@ void AppLinks::followApp()
     m_reader = installation ? &apps.reader(*installation) : nullptr;
     if (m_reader)
         connect(m_reader, &AppReader::changed, this, &AppLinks::refresh);
-    if (m_reader || sender() == &apps)
-        refresh();
-    else
-        hide();
+    m_reader ? refresh() : hide();
 }
 
 void AppLinks::refresh()
