@@ -12,20 +12,28 @@ etcdscope_room(
   common/language.h
   common/processstart.cpp
   common/processstart.h
+  verbs/cliprogram.cpp
+  verbs/cliprogram.h
   verbs/console.cpp
   verbs/console.h
   verbs/endpointagreement.cpp
   verbs/endpointagreement.h
   verbs/find.cpp
   verbs/find.h
+  verbs/findfields.cpp
+  verbs/findfields.h
   verbs/findtext.cpp
   verbs/findtext.h
   verbs/manifests.cpp
   verbs/manifests.h
   verbs/report.cpp
   verbs/report.h
+  verbs/reportsaving.cpp
+  verbs/reportsaving.h
   verbs/sourceoptions.cpp
   verbs/sourceoptions.h
+  verbs/spool.cpp
+  verbs/spool.h
   verbs/streams.cpp
   verbs/streams.h
   verbs/streamswindows.cpp
@@ -214,7 +222,8 @@ target_link_libraries(
 etcdscope_quick_build(etcdscope_app)
 etcdscope_compile_together(etcdscope_app)
 
-set_source_files_properties(program.cpp PROPERTIES COMPILE_DEFINITIONS ETCDSCOPE_VERSION="${PROJECT_VERSION}")
+set_source_files_properties(program.cpp verbs/cliprogram.cpp
+                            PROPERTIES COMPILE_DEFINITIONS ETCDSCOPE_VERSION="${PROJECT_VERSION}")
 
 if(WIN32)
   etcdscope_windows_program()
@@ -223,7 +232,12 @@ else()
   set_target_properties(etcdscope PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")
   target_link_libraries(etcdscope PRIVATE etcdscope_options etcdscope_app Qt6::Core Qt6::Gui Qt6::Network Qt6::Widgets)
   etcdscope_quick_build(etcdscope)
+
+  add_executable(etcdscope-cli main.cpp)
+  set_target_properties(etcdscope-cli PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}" AUTOMOC OFF AUTORCC OFF)
+  target_link_libraries(etcdscope-cli PRIVATE etcdscope_options etcdscope_verbs Qt6::Core)
 endif()
+target_compile_definitions(etcdscope-cli PRIVATE ETCDSCOPE_CLI)
 
 # `ninja update_translations` brings new texts into the files. English has plural forms alone.
 file(GLOB_RECURSE TRANSLATABLE CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/app/*.cpp" "${CMAKE_SOURCE_DIR}/app/*.h"
@@ -236,6 +250,9 @@ qt_add_lupdate(etcdscope_app TS_FILES "${TRANSLATIONS}/etcdscope_en.ts" SOURCES 
 qt_add_lrelease(etcdscope_app TS_FILES "${TRANSLATIONS}/etcdscope_en.ts" ${LANGUAGES} QM_FILES_OUTPUT_VARIABLE RELEASED
                 OPTIONS -silent)
 qt_add_resources(etcdscope_app translations PREFIX /i18n BASE "${CMAKE_CURRENT_BINARY_DIR}" FILES ${RELEASED})
+if(NOT WIN32)
+  qt_add_resources(etcdscope-cli cli_translations PREFIX /i18n BASE "${CMAKE_CURRENT_BINARY_DIR}" FILES ${RELEASED})
+endif()
 
 set(MANUAL "${CMAKE_SOURCE_DIR}/docs/manual")
 file(GLOB MANUAL_FILES CONFIGURE_DEPENDS "${MANUAL}/*/*.md" "${MANUAL}/pictures/*.png")

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/program.h"
+#include "app/verbs/cliprogram.h"
 
 #ifdef _WIN32
 extern "C" {
@@ -9,5 +10,9 @@ int _dowildcard = 0; // MSYS2's runtime would expand *, and so visit a share tha
 
 int main(int argc, char **argv)
 {
+#ifdef ETCDSCOPE_CLI
+    return etcdscope::runCli(argc, argv);
+#else
     return etcdscope::runProgram(argc, argv);
+#endif
 }

@@ -11,18 +11,14 @@
 #include "core/base/owneronly.h"
 #include "core/keychain/keychainsecretstore.h"
 #include "core/net/tlsidentity.h"
-#include "core/tunnel/askpass.h"
 #include "ui/settings/programsettings.h"
 
 #include <QApplication>
 #include <QByteArrayList>
-#include <QDir>
 #include <QIcon>
 #include <QSettings>
 #include <QStandardPaths>
 #include <QTemporaryDir>
-
-#include <openssl/crypto.h>
 
 #include <cstdio>
 
@@ -64,11 +60,6 @@ QIcon applicationIcon()
     return icon;
 }
 
-QString settingsFileIn(const QString &folder)
-{
-    return QDir(folder).filePath(QStringLiteral("window.ini"));
-}
-
 /// An errand does not depend on what a person has arranged.
 ProgramSettings savedSettings(const CommandLine &commandLine)
 {
@@ -103,26 +94,19 @@ int run(QApplication &application, const CommandLine &commandLine)
 
 int runAsAsked(int argc, char **argv)
 {
-    excludeCurrentFolderFromSearch();
-    if (const std::optional<int> status = runAsAskpass(argc, argv))
+    if (const std::optional<int> status = prepareProcess("etcdscope", argc, argv))
         return *status;
-    // OpenSSL would clean up at exit while a worker's thread is still ending, which crashes that thread.
-    OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
-    QCoreApplication::setApplicationName(QStringLiteral("etcdscope"));
     const QStringList arguments = takeArguments(argc, argv);
-    const auto parse = [&arguments] {
-        return parseCommandLine(arguments, QStringLiteral(ETCDSCOPE_VERSION));
-    };
-    const ParsedCommandLine parsed = parse();
-    const ProgramSettings saved = savedSettings(parsed.commandLine);
+    const QString version = QStringLiteral(ETCDSCOPE_VERSION);
+    const ParsedCommandLine parsed = parseCommandLine(arguments, version);
     if (parsed.exitCode || parsed.commandLine.runsAnErrand())
         borrowParentConsole();
     if (parsed.exitCode) { // once more, in the user's language
         const QCoreApplication application(argc, argv);
-        const Language language(saved.language);
+        const Language language(savedLanguage());
         if (isForVerb(arguments, parsed))
-            return runVerb(arguments);
-        printOrShow(*parsed.exitCode == 0 ? stdout : stderr, parse().text);
+            return runVerbOrHelp(arguments, version);
+        printOrShow(*parsed.exitCode == 0 ? stdout : stderr, parseCommandLine(arguments, version).text);
         return *parsed.exitCode;
     }
     if (!chooseDisplay(parsed.commandLine)) {
@@ -131,12 +115,13 @@ int runAsAsked(int argc, char **argv)
             QStringLiteral("etcdscope: there is no display (neither DISPLAY nor WAYLAND_DISPLAY is set)\n"));
         return 1;
     }
+    const ProgramSettings saved = savedSettings(parsed.commandLine);
     if (saved.scale != 100)
         qputenv("QT_SCALE_FACTOR", QByteArray::number(saved.scale / 100.0));
     QApplication application(argc, argv);
     prepareTls();
     QApplication::setApplicationDisplayName(QStringLiteral("Etcdscope"));
-    QApplication::setApplicationVersion(QStringLiteral(ETCDSCOPE_VERSION));
+    QApplication::setApplicationVersion(version);
     QApplication::setDesktopFileName(QStringLiteral("io.github.etcdscope.Etcdscope"));
     QApplication::setWindowIcon(applicationIcon());
     const Language language(saved.language);

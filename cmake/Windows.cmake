@@ -28,6 +28,7 @@ endfunction()
 
 # A file is either a program with a window or one that a console waits for. So the program is etcdscope.dll, and two
 # small files call it: etcdscope.exe, and etcdscope.com, which cmd and PowerShell find first.
+# etcdscope-cli.exe is a third, so that the packages do not hold the core twice.
 function(etcdscope_windows_program)
   set(folder "${CMAKE_SOURCE_DIR}/packaging/windows")
   set(ICON "${CMAKE_SOURCE_DIR}/resources/icons/etcdscope.ico")
@@ -38,7 +39,7 @@ function(etcdscope_windows_program)
 
   add_library(etcdscope_library SHARED "${folder}/etcdscope.def" "${CMAKE_SOURCE_DIR}/resources/appicon.qrc")
   target_link_libraries(etcdscope_library PRIVATE etcdscope_options etcdscope_app Qt6::Core Qt6::Gui Qt6::Network Qt6::Widgets)
-  foreach(starter etcdscope etcdscope_console)
+  foreach(starter etcdscope etcdscope_console etcdscope-cli)
     add_executable(${starter} main.cpp "${resources}")
     set_target_properties(${starter} PROPERTIES AUTOMOC OFF AUTORCC OFF)
     target_compile_features(${starter} PRIVATE cxx_std_20)
@@ -50,5 +51,6 @@ function(etcdscope_windows_program)
                         PROPERTIES OUTPUT_NAME etcdscope PREFIX "" RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")
   set_target_properties(etcdscope PROPERTIES WIN32_EXECUTABLE ON)
   set_target_properties(etcdscope_console PROPERTIES SUFFIX .com)
-  add_dependencies(etcdscope etcdscope_console)
+  set_target_properties(etcdscope-cli PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")
+  add_dependencies(etcdscope etcdscope_console etcdscope-cli)
 endfunction()

@@ -391,7 +391,7 @@ QString helpText(const QCommandLineParser &parser, const QString &program)
     const QString name = qApp ? QCoreApplication::arguments().value(0) : QStringLiteral("<executable_name>");
     if (const qsizetype at = text.indexOf(name + QLatin1String(" [")); at >= 0)
         text.replace(at, name.size(), program);
-    return text + verbsHelp();
+    return text.insert(text.indexOf(u"\n\n") + 1, verbsHelp()); // before the options
 }
 
 } // namespace
@@ -421,7 +421,9 @@ ParsedCommandLine parseCommandLine(const QStringList &arguments, const QString &
             CommandLineText::tr("%1: %2\nTry '%1 --help'.\n", "program, what is wrong").arg(program, why);
     };
     const bool understood = parser.parse(arguments.isEmpty() ? QStringList{program} : arguments);
-    if (understood && parser.isSet(options.help)) {
+    const bool isHelpWord = arguments.size() == 2 && arguments.last() == u"help" &&
+                            !QFileInfo::exists(arguments.last()); // a file of that name is opened
+    if (isHelpWord || (understood && parser.isSet(options.help))) {
         parsed.exitCode = 0;
         parsed.text = helpText(parser, program);
         return parsed;

@@ -2,7 +2,10 @@
 #include "app/common/language.h"
 
 #include <QCoreApplication>
+#include <QDir>
 #include <QLibraryInfo>
+#include <QSettings>
+#include <QStandardPaths>
 #include <QTranslator>
 
 namespace etcdscope {
@@ -25,6 +28,18 @@ QLocale localeOfTexts(const QLocale &system, const QString &language)
 {
     const QLocale texts(language);
     return system.language() == texts.language() && system.script() == texts.script() ? system : texts;
+}
+
+QString settingsFileIn(const QString &folder)
+{
+    return QDir(folder).filePath(QStringLiteral("window.ini"));
+}
+
+QString savedLanguage()
+{
+    const QString folder = QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation);
+    const QSettings settings(settingsFileIn(folder), QSettings::IniFormat);
+    return settings.value(QStringLiteral("look/language")).toString();
 }
 
 Language::Language(const QString &chosen)

@@ -15,6 +15,11 @@ namespace etcdscope {
 /// used if it has that language.
 [[nodiscard]] QLocale localeOfTexts(const QLocale &system, const QString &language);
 
+/// The file in `folder` that has the program's settings.
+[[nodiscard]] QString settingsFileIn(const QString &folder);
+/// The user's ProgramSettings::language, for code that cannot use the modules of the window.
+[[nodiscard]] QString savedLanguage();
+
 /// While this object lives, the program speaks this language. Create it before the windows.
 class Language final : public QObject
 {

@@ -2,6 +2,11 @@
 #include "app/common/processstart.h"
 
 #include "app/verbs/streams.h"
+#include "core/tunnel/askpass.h"
+
+#include <QCoreApplication>
+
+#include <openssl/crypto.h>
 
 #ifdef Q_OS_WIN
 #include "app/verbs/streamswindows.h"
@@ -12,6 +17,35 @@
 #endif
 
 namespace etcdscope {
+
+namespace {
+
+const char *nameOfProgram = "etcdscope";
+
+} // namespace
+
+std::optional<int> prepareProcess(const char *name, int argc, char **argv)
+{
+#ifdef Q_OS_WIN
+    // Load no DLL from the current folder. A double click on a file makes its folder the current one, and
+    // anybody may have put a DLL there. SetDefaultDllDirectories() would drop PATH too, where a build that is
+    // not installed has its libraries.
+    SetDllDirectoryW(L"");
+    SetSearchPathMode(BASE_SEARCH_PATH_ENABLE_SAFE_SEARCHMODE | BASE_SEARCH_PATH_PERMANENT);
+#endif
+    if (const std::optional<int> status = runAsAskpass(argc, argv))
+        return status;
+    // OpenSSL would clean up at exit while a worker's thread is still ending, which crashes that thread.
+    OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
+    QCoreApplication::setApplicationName(QStringLiteral("etcdscope")); // both programs share its folders
+    nameOfProgram = name;
+    return std::nullopt;
+}
+
+QString programName()
+{
+    return QString::fromLatin1(nameOfProgram);
+}
 
 #ifdef Q_OS_WIN
 namespace {
@@ -36,17 +70,10 @@ bool isProgramWithWindows()
 
 } // namespace
 
-void excludeCurrentFolderFromSearch()
-{
-    // SetDefaultDllDirectories() would drop PATH too, where a build that is not installed has its libraries.
-    SetDllDirectoryW(L"");
-    SetSearchPathMode(BASE_SEARCH_PATH_ENABLE_SAFE_SEARCHMODE | BASE_SEARCH_PATH_PERMANENT);
-}
-
 QStringList takeArguments(int &argc, char **)
 {
     argc = qMin(argc, 1);
-    QStringList arguments{QStringLiteral("etcdscope")}; // messages name what to type, not the .exe
+    QStringList arguments{programName()}; // messages name what to type, not the .exe
     int count = 0;
     wchar_t **const words = CommandLineToArgvW(GetCommandLineW(), &count);
     for (int i = 1; words && i < count; ++i)
@@ -92,8 +119,6 @@ void endWithoutUnloading(int status)
     TerminateProcess(GetCurrentProcess(), UINT(status));
 }
 #else
-void excludeCurrentFolderFromSearch() {}
-
 QStringList takeArguments(int &argc, char **argv)
 {
     QStringList arguments;

@@ -5,12 +5,15 @@
 #include <QStringList>
 
 #include <cstdio>
+#include <optional>
 
 namespace etcdscope {
 
-/// On Windows, no DLL is loaded from the current folder after this. A double click on a file makes its
-/// folder the current one, and anybody may have put a DLL there.
-void excludeCurrentFolderFromSearch();
+/// The first step of both programs. `name` is a literal, which programName() then returns. If ssh has started
+/// this process for a prompt, the prompt is handled here, and the result is the exit status.
+[[nodiscard]] std::optional<int> prepareProcess(const char *name, int argc, char **argv);
+/// "etcdscope" or "etcdscope-cli", for messages and examples.
+[[nodiscard]] QString programName();
 
 /// The arguments of the process, with the name of the program first.
 ///

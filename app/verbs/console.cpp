@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/verbs/console.h"
 
+#include "app/common/processstart.h"
 #include "app/verbs/streams.h"
 #include "app/verbs/terminal.h"
 #include "core/base/onworker.h"
@@ -56,7 +57,7 @@ void Console::say(const QString &text)
     if (text.isEmpty())
         return;
     clearProgress();
-    QString line = QStringLiteral("etcdscope: ");
+    QString line = programName() + QLatin1String(": ");
     for (const QChar character : text) { // a server and the values have a say in messages
         const bool isControl = character != u'\n' && character.category() == QChar::Other_Control;
         line += isControl ? printable(QString(character).toUtf8()) : QString(character);
@@ -91,8 +92,10 @@ void Console::drawProgress()
 {
     if (!m_progress || m_isWriting || m_quiet.elapsed() < progressDelay)
         return;
-    showProgressLine(m_progress());
-    m_hasProgressLine = true;
+    if (const QString text = m_progress(); !text.isEmpty()) {
+        showProgressLine(text);
+        m_hasProgressLine = true;
+    }
 }
 
 void Console::clearProgress()

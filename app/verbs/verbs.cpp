@@ -2,6 +2,7 @@
 #include "app/verbs/verbs.h"
 
 #include "app/common/commandline.h"
+#include "app/common/processstart.h"
 #include "app/verbs/console.h"
 #include "app/verbs/find.h"
 #include "app/verbs/manifests.h"
@@ -16,7 +17,9 @@
 #include <QCommandLineParser>
 #include <QCoreApplication>
 #include <QLocale>
+#include <QRegularExpression>
 
+#include <algorithm>
 #include <cstdio>
 #include <optional>
 #include <vector>
@@ -44,8 +47,16 @@ struct VerbCall
     [[nodiscard]] bool wantsHelp() const { return parser->isSet(QStringLiteral("help")); }
 };
 
+QCommandLineOption verbHelpOption()
+{
+    return {{QStringLiteral("h"), QStringLiteral("help")}, VerbText::tr("Shows this help.")};
+}
+
+/// In `--namespace usage manifests`, the parser of usage does not know the option, and takes its value for
+/// the subcommand. So a subcommand that understands all arguments wins over one that does not.
 std::optional<VerbCall> verbCallIn(const QStringList &arguments)
 {
+    std::optional<VerbCall> call;
     for (const Verb &verb : allVerbs()) {
         const qsizetype place = arguments.indexOf(verb.name);
         if (place < 0 || arguments.value(place - 1) == u"--workspace") // one has the name of a verb
@@ -53,20 +64,63 @@ std::optional<VerbCall> verbCallIn(const QStringList &arguments)
         auto parser = std::make_unique<QCommandLineParser>();
         parser->setApplicationDescription(verb.summary);
         parser->addOptions(verb.options);
-        parser->addOption({{QStringLiteral("h"), QStringLiteral("help")}, VerbText::tr("Shows this help.")});
+        parser->addOption(verbHelpOption());
         const bool isUnderstood = parser->parse(withValuesOfSwitches(arguments));
-        if (parser->positionalArguments().value(0) == verb.name)
-            return VerbCall{verb, std::move(parser), isUnderstood};
+        if (parser->positionalArguments().value(0) == verb.name && (!call || isUnderstood))
+            call = VerbCall{verb, std::move(parser), isUnderstood};
+        if (call && call->isUnderstood)
+            break;
     }
-    return std::nullopt;
+    return call;
+}
+
+QString helpWithUsage(const QString &verb, const QString &arguments, const QString &rest)
+{
+    return VerbText::tr("Usage: %1 %2 [options] %3", "the program, a subcommand, its arguments")
+               .arg(programName(), verb, arguments)
+               .trimmed() +
+           u'\n' + rest;
 }
 
 QString helpOfVerb(const VerbCall &call)
 {
-    return VerbText::tr("Usage: etcdscope %1 [options] %2", "a verb, its arguments")
-               .arg(call.verb.name, call.verb.arguments)
-               .trimmed() +
-           u'\n' + call.parser->helpText().section(u'\n', 1) + u'\n' + call.verb.details + u'\n';
+    const QString examples =
+        QString(call.verb.details).replace(QLatin1String("etcdscope "), programName() + u' ');
+    return helpWithUsage(call.verb.name, call.verb.arguments,
+                         call.parser->helpText().section(u'\n', 1) + u'\n' + examples + u'\n');
+}
+
+/// For arguments that name no subcommand. Returns the exit status.
+int printOverview(const QStringList &arguments, const QString &version)
+{
+    QCommandLineParser parser;
+    parser.addOption(verbHelpOption());
+    parser.addOption({{QStringLiteral("v"), QStringLiteral("version")}, VerbText::tr("Shows the version.")});
+    const bool isBare = parser.parse(arguments) && parser.positionalArguments().isEmpty();
+    const QString help =
+        helpWithUsage(QStringLiteral("SUBCOMMAND"), {}, verbsHelp() + parser.helpText().section(u'\n', 1));
+    if (isBare && !parser.optionNames().isEmpty()) {
+        printText(stdout,
+                  parser.isSet(QStringLiteral("help")) ? help : programName() + u' ' + version + u'\n');
+        return int(ExitStatus::Success);
+    }
+    // Any other argument is not repeated, because it may contain a password.
+    static const QRegularExpression word(QStringLiteral(R"(\A\w[\w-]*\z)"));
+    const QString problem = arguments.value(1).contains(word)
+                                ? VerbText::tr("Unknown subcommand “%1”.").arg(arguments.at(1))
+                                : VerbText::tr("Give one of the subcommands below.");
+    printText(stderr, programName() + QLatin1String(": ") + problem + u'\n' + help);
+    return int(ExitStatus::Error);
+}
+
+/// `help find` becomes `find --help`.
+QStringList withHelpAsOption(QStringList arguments)
+{
+    if (arguments.value(1) == u"help") {
+        arguments.removeAll(u"help");
+        arguments.insert(std::min<qsizetype>(2, arguments.size()), QStringLiteral("--help"));
+    }
+    return arguments;
 }
 
 QString parsingProblem(const QCommandLineParser &parser)
@@ -85,25 +139,39 @@ QString parsingProblem(const QCommandLineParser &parser)
 
 QString verbsHelp()
 {
-    constexpr qsizetype width = 11; // of "wal [QUERY]"
+    const std::vector<Verb> verbs = allVerbs();
+    const auto synopsis = [](const Verb &verb) { return QString(verb.name + u' ' + verb.arguments); };
+    qsizetype width = 0;
+    for (const Verb &verb : verbs)
+        width = std::max(width, synopsis(verb).size());
     QString text =
-        u'\n' + VerbText::tr("Subcommands, which need no display (see etcdscope SUBCOMMAND --help):") + u'\n';
-    for (const Verb &verb : allVerbs())
-        text += QStringLiteral("  %1  %2\n")
-                    .arg(QString(verb.name + u' ' + verb.arguments).leftJustified(width), verb.summary);
+        u'\n' +
+        VerbText::tr("Subcommands, which need no display (see %1 help SUBCOMMAND):").arg(programName()) +
+        u'\n';
+    for (const Verb &verb : verbs)
+        text += QStringLiteral("  %1  %2\n").arg(synopsis(verb).leftJustified(width), verb.summary);
     return text;
 }
 
 bool isForVerb(const QStringList &arguments, const ParsedCommandLine &forWindow)
 {
-    const std::optional<VerbCall> call = forWindow.exitCode ? verbCallIn(arguments) : std::nullopt;
-    return call && (*forWindow.exitCode != 0 || call->wantsHelp());
+    if (!forWindow.exitCode)
+        return false;
+    const bool isRefused = *forWindow.exitCode != 0;
+    if (arguments.value(1) == u"help")
+        return isRefused;
+    const std::optional<VerbCall> call = verbCallIn(arguments);
+    return call && (isRefused || call->wantsHelp());
 }
 
-int runVerb(const QStringList &arguments)
+int runVerbOrHelp(const QStringList &given, const QString &version)
 {
     QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); // as the numbers of its queries
-    const VerbCall call = *verbCallIn(arguments);
+    const QStringList arguments = withHelpAsOption(given);
+    const std::optional<VerbCall> found = verbCallIn(arguments);
+    if (!found)
+        return printOverview(arguments, version);
+    const VerbCall &call = *found;
     if (call.isUnderstood && call.wantsHelp()) {
         printText(stdout, helpOfVerb(call));
         return int(ExitStatus::Success);
@@ -126,8 +194,9 @@ int runVerb(const QStringList &arguments)
 
 void refuseUsage(Console &console, const QCommandLineParser &parser, const QString &why)
 {
-    console.fail(why + u'\n' +
-                 VerbText::tr("Try 'etcdscope %1 --help'.").arg(parser.positionalArguments().value(0)));
+    console.fail(
+        why + u'\n' +
+        VerbText::tr("Try '%1 %2 --help'.").arg(programName(), parser.positionalArguments().value(0)));
 }
 
 } // namespace etcdscope

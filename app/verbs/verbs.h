@@ -34,10 +34,11 @@ struct Verb
 struct ParsedCommandLine;
 
 /// Whether the arguments are for a verb. Options may stand before its name, as for etcdctl. What the window
-/// takes is not for a verb: `etcdscope find` opens a file of that name if there is one.
+/// takes is not for a verb: `etcdscope find` and `etcdscope help` open a file of that name if there is one.
 [[nodiscard]] bool isForVerb(const QStringList &arguments, const ParsedCommandLine &forWindow);
-/// Returns the exit status. Requires isForVerb() and a QCoreApplication.
-[[nodiscard]] int runVerb(const QStringList &arguments);
+/// Runs the subcommand that the arguments name, and returns the exit status. Without one, it prints the
+/// version or lists the subcommands. Requires a QCoreApplication.
+[[nodiscard]] int runVerbOrHelp(const QStringList &given, const QString &version);
 
 /// Ends a verb whose command line is wrong.
 void refuseUsage(Console &console, const QCommandLineParser &parser, const QString &why);

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/verbs/verbsource.h"
 
+#include "app/common/processstart.h"
 #include "app/common/connectionnames.h"
 #include "app/common/filekind.h"
 #include "app/verbs/console.h"
 #include "app/verbs/endpointagreement.h"
+#include "app/verbs/spool.h"
+#include "app/verbs/terminal.h"
 #include "app/verbs/terminalsecrets.h"
 #include "core/base/printable.h"
 #include "core/base/result.h"
@@ -19,6 +22,7 @@
 #include "core/session/profilesettings.h"
 #include "core/session/session.h"
 #include "core/session/v2finder.h"
+#include "core/snapshot/scratchfile.h"
 #include "core/store/snapshotinfo.h"
 #include "core/tunnel/tunnelfailure.h"
 #include "ui/text/connections/tunneltext.h"
@@ -62,6 +66,21 @@ QString describeRanges(const KeyRanges &ranges)
     return names.join(QStringLiteral(", "));
 }
 
+QString pipeFaultSentence(const SnapshotFault &fault, const QString &name)
+{
+    if (fault.content == SnapshotFault::Content::Empty)
+        return VerbSource::tr("%1 is empty. The command that writes to it may have failed.").arg(name);
+    if (fault.kind == SnapshotFault::Kind::NotAFile && isTerminalStream(stdin))
+        return VerbSource::tr("Standard input is a terminal. Pipe a snapshot into it, or name a file.");
+    if (fault.kind == SnapshotFault::Kind::NotUnpacked)
+        return VerbSource::tr("%1 cannot be copied into a temporary file: %2").arg(name, fault.detail);
+    if (fault.kind == SnapshotFault::Kind::NoSpace)
+        return VerbSource::tr("%1 needs a temporary file, but only %2 are free in %3, and %4 must stay free. "
+                              "Free up space, or set TMPDIR to a folder on a larger disk.")
+            .arg(name, formatSize(fault.freeBytes), fault.detail, formatSize(ScratchFile::usualReserve));
+    return faultSentence(fault, name);
+}
+
 } // namespace
 
 VerbSource::VerbSource(SourceRequest request, Console &console)
@@ -93,8 +112,10 @@ void VerbSource::openSnapshot()
     // Salvage finds damage that the strict reader accepts, and verifies the checksum before any output.
     RecoveryChoice choice = m_request.choice;
     choice.salvages = true;
-    m_snapshot = std::make_unique<SnapshotOpening>(m_request.snapshot, choice);
+    m_snapshot = std::make_unique<SnapshotOpening>(m_request.snapshot, choice, nullptr, spoolingOf(m_request.snapshot));
     m_console.showProgress([this] {
+        if (m_snapshot->progress() == 0) // the writer of a pipe, such as ssh, may be asking for a password
+            return QString();
         return (m_snapshot->isUnpacking() ? tr("Unpacking the snapshot: %1%")
                                           : tr("Reading the snapshot: %1%"))
             .arg(int(m_snapshot->progress() * 100));
@@ -124,7 +145,7 @@ void VerbSource::takeSnapshot()
         m_console.say(LossText::logBeside() + u' ' +
                       tr("To read it too, give the data directory: %1").arg(folder));
     if (!member && m_request.choice.apply != RecoveryChoice::Apply::None)
-        return refuseSnapshot(tr("--apply needs a data directory. %1 has no WAL.").arg(m_request.snapshot));
+        return refuseSnapshot(tr("--apply needs a data directory. %1 has no WAL.").arg(nameOfInput(m_request.snapshot)));
     m_settings.loadsKeys = false;
     m_session = std::make_unique<Session>(m_settings, m_snapshot->services());
     const std::optional<DatabaseLoss> &loss = m_session->snapshot()->facts().loss;
@@ -136,8 +157,8 @@ void VerbSource::takeSnapshot()
         else if (member->replay->reachOf(RecoveryChoice::Apply::Agreed).requests > 0)
             sentences += u' ' + tr("To rebuild the keys from the WAL, add --apply agreed.");
         else
-            sentences += u' ' + tr("etcdscope wal prints the requests in the WAL.");
-        return refuseSnapshot(m_request.snapshot + QStringLiteral(": ") + sentences);
+            sentences += u' ' + tr("%1 wal prints the requests in the WAL.").arg(programName());
+        return refuseSnapshot(nameOfInput(m_request.snapshot) + QStringLiteral(": ") + sentences);
     }
     if (!loss && m_request.choice.keys == RecoveryChoice::Keys::Uncertain)
         return refuseSnapshot(tr("The database is intact, so it has no uncertain keys."));
@@ -423,7 +444,7 @@ QString VerbSource::refusalText(const Error &error) const
 QString VerbSource::failureText(const Error &error) const
 {
     if (m_session->snapshot())
-        return m_request.snapshot + QStringLiteral(": ") + errorSentence(error);
+        return nameOfInput(m_request.snapshot) + QStringLiteral(": ") + errorSentence(error);
     if (const TunnelFailure *failure = tunnelFailure(*m_session))
         return failure->cause == TunnelFailure::Cause::NeedsAnswer
                    ? tr("ssh has a question, but there is no terminal to ask on.")
@@ -470,6 +491,8 @@ void VerbSource::whenApisAreKnown(const std::function<void()> &proceed)
 
 QString verbFaultSentence(const SnapshotFault &fault, const QString &path)
 {
+    if (spoolingOf(path))
+        return pipeFaultSentence(fault, nameOfInput(path));
     using enum RecognisedFile::Kind;
     // The only files that are recognised as a data directory are its segments.
     const RecognisedFile file =

@@ -10,3 +10,5 @@ add_test(NAME verb_releases COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/releases" "$<TA
 add_test(NAME query_agreement COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/agreement" "$<TARGET_FILE:etcdscope>")
 set_tests_properties(verb_find verb_usage verb_manifests verb_recovery verb_report verb_wal verb_releases query_agreement
                      verb_backups PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 400)
+add_test(NAME verb_cli COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/cli" "$<TARGET_FILE:etcdscope-cli>" "$<TARGET_FILE:etcdscope>")
+set_tests_properties(verb_cli PROPERTIES LABELS integration TIMEOUT 400)
