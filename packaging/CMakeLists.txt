@@ -1,6 +1,6 @@
 # What `cmake --install` puts into a prefix. packaging/make builds every package from that.
 include(GNUInstallDirs)
-install(TARGETS etcdscope)
+install(TARGETS etcdscope etcdscope-cli)
 if(WIN32)
   install(TARGETS etcdscope_console etcdscope_library RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}")
 endif()
@@ -24,8 +24,10 @@ configure_file(etcdscope.1.in etcdscope.1 @ONLY)
 
 install(FILES ${ID}.desktop DESTINATION "${CMAKE_INSTALL_DATADIR}/applications")
 install(FILES "${CMAKE_CURRENT_BINARY_DIR}/${ID}.metainfo.xml" DESTINATION "${CMAKE_INSTALL_DATADIR}/metainfo")
-install(FILES "${CMAKE_CURRENT_BINARY_DIR}/etcdscope.1" DESTINATION "${CMAKE_INSTALL_MANDIR}/man1")
-install(FILES etcdscope.bash RENAME etcdscope DESTINATION "${CMAKE_INSTALL_DATADIR}/bash-completion/completions")
+foreach(program etcdscope etcdscope-cli)
+  install(FILES "${CMAKE_CURRENT_BINARY_DIR}/etcdscope.1" RENAME ${program}.1 DESTINATION "${CMAKE_INSTALL_MANDIR}/man1")
+  install(FILES etcdscope.bash RENAME ${program} DESTINATION "${CMAKE_INSTALL_DATADIR}/bash-completion/completions")
+endforeach()
 install(FILES ${ID}.svg DESTINATION "${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps")
 foreach(size 16 22 24 32 48 64 128 256 512)
   install(FILES "${CMAKE_SOURCE_DIR}/resources/icons/etcdscope-${size}.png" RENAME ${ID}.png

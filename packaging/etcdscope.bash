@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # shellcheck shell=bash
-# Completion of etcdscope for bash. The options and the verbs come from its help, so they are never out of date.
+# Completion of etcdscope and etcdscope-cli for bash. The options and the subcommands come from their help.
 
 # Offers those lines of standard input that begin with $1.
 _etcdscope_offer() {
@@ -24,7 +24,7 @@ _etcdscope() {
     fi
 
     help=$("$program" --help 2>/dev/null) || return
-    verbs=$(sed -n '/etcdscope SUBCOMMAND --help/,$s/^  \([a-z][a-z]*\) .*/\1/p' <<<"$help")
+    verbs=$(sed -n '/ help SUBCOMMAND/,/^$/s/^  \([a-z][a-z]*\) .*/\1/p' <<<"$help")
     for word in "${COMP_WORDS[@]:1:COMP_CWORD-1}"; do
         if [[ -z $verb && $before != --workspace && $'\n'$verbs$'\n' == *$'\n'"$word"$'\n'* ]]; then
             verb=$word
@@ -53,11 +53,13 @@ _etcdscope() {
         return # a value that only the user knows
     elif [[ $current == -* ]]; then
         _etcdscope_offer "$current" < <(sed -n 's/^  \(-[^ ]*\( -[^ ]*\)*\).*/\1/p' <<<"$help" | grep -o -- '--[a-z-]*')
+    elif [[ -z $verb && ($program == *-cli || $previous == help) ]]; then
+        _etcdscope_offer "$current" <<<"$verbs"$'\nhelp'
     elif [[ -z $verb ]]; then
-        [[ -n $current ]] && _etcdscope_offer "$current" <<<"$verbs"
+        [[ -n $current ]] && _etcdscope_offer "$current" <<<"$verbs"$'\nhelp'
         compopt -o default 2>/dev/null
     fi
     return 0
 }
 
-complete -F _etcdscope etcdscope
+complete -F _etcdscope etcdscope etcdscope-cli

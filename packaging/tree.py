@@ -14,6 +14,7 @@ from pathlib import Path
 
 SOURCE = Path(__file__).resolve().parent.parent
 ID = "io.github.etcdscope.Etcdscope"
+PROGRAMS = ("etcdscope", "etcdscope-cli")
 
 # The archive takes these libraries from the system. They have to match its fonts, its display server or its libsecret,
 # and every desktop has them. The values are their packages in Debian 12.
@@ -35,6 +36,8 @@ FROM_THE_SYSTEM = {
     "libwayland-client.so.0": "libwayland-client0",
     "libwayland-cursor.so.0": "libwayland-cursor0",
 }
+# The archive of etcdscope-cli takes only these. apt needs them, so even a minimal Debian has them.
+CLI_FROM_THE_SYSTEM = ("libstdc++.so.6", "libgcc_s.so.1", "libz.so.1", "libsystemd.so.0")
 GLIBC = re.compile(r"(libc|libm|libdl|libpthread|libresolv|librt|ld-linux.*)\.so\.\d+")
 
 # No plugin for OpenGL: widgets do not need one, and it would load the system's drivers beside our libraries.
@@ -43,6 +46,7 @@ PLUGINS = ("platforms/libqxcb.so", "platforms/libqwayland*.so", "platforms/libqo
            "platforminputcontexts/libcompose*.so", "platforminputcontexts/libibus*.so", "tls/libqopensslbackend.so",
            "networkinformation/libqnetworkmanager.so", "imageformats/libqgif.so", "imageformats/libqico.so",
            "imageformats/libqjpeg.so")
+CLI_PLUGINS = ("tls/libqopensslbackend.so",)
 LANGUAGES = ("de", "zh_CN")
 
 
@@ -113,15 +117,29 @@ def add_licences_of_modules(prefix, package, cache):
 def install(build, prefix, cache):
     """Fills `prefix` with what all packages share. The program there uses the libraries of the system."""
     run("cmake", "--install", build, "--prefix", prefix)
-    run("strip", "--remove-section=.comment", prefix / "bin/etcdscope")
-    manual = prefix / "share/man/man1/etcdscope.1"
-    put(manual.with_suffix(".1.gz"), compressed(manual.read_bytes()))
-    manual.unlink()
+    for name in PROGRAMS:
+        run("strip", "--remove-section=.comment", prefix / "bin" / name)
+        manual = prefix / f"share/man/man1/{name}.1"
+        put(manual.with_suffix(".1.gz"), compressed(manual.read_bytes()))
+        manual.unlink()
     put(prefix / "share/doc/etcdscope/changelog.gz", compressed((SOURCE / "CHANGELOG.md").read_bytes()))
     put(prefix / "libexec/etcdscope/etcd", Path("/usr/bin/etcd"))
     add_licence(prefix, "etcd-server")
     add_licences_of_modules(prefix, "etcd-server", cache)
-    add_licence(prefix, "libflatbuffers-dev")  # linked statically
+    add_licences_of_compiled_in(prefix)
+
+
+def add_licences_of_compiled_in(prefix):
+    for package in ("libflatbuffers-dev", "libtomlplusplus-dev"):
+        add_licence(prefix, package)
+
+
+def install_cli(installed, prefix):
+    """Fills `prefix` with etcdscope-cli and its libraries. `installed` is a tree that is not bundled yet."""
+    for name in ("bin/etcdscope-cli", "share/man/man1/etcdscope-cli.1.gz", "share/bash-completion/completions/etcdscope-cli"):
+        put(prefix / name, installed / name)
+    add_licences_of_compiled_in(prefix)
+    bundle(prefix, CLI_PLUGINS, CLI_FROM_THE_SYSTEM)
 
 
 def needs_of(file):
@@ -134,7 +152,7 @@ def programs_in(prefix):
             if file.is_file() and file.suffix != ".conf"]
 
 
-def bundle(prefix):
+def bundle(prefix, plugin_patterns=PLUGINS, from_the_system=FROM_THE_SYSTEM):
     """Adds Qt and the other libraries to an installed `prefix`, which can then be moved.
 
     Each file finds its libraries by a path relative to itself. No variable of the environment is needed, so etcd, ssh
@@ -143,7 +161,7 @@ def bundle(prefix):
     qt = dict(line.split(":", 1) for line in run("qmake6", "-query").splitlines())
     plugins = Path(qt["QT_INSTALL_PLUGINS"])
     copies = {}
-    for pattern in PLUGINS:
+    for pattern in plugin_patterns:
         found = [file for file in plugins.glob(pattern) if "egl" not in file.name]
         if not found:
             sys.exit(f"package: Qt has no plugin {pattern}")
@@ -151,18 +169,18 @@ def bundle(prefix):
     copies[prefix / "lib/libssl.so.3"] = Path(qt["QT_INSTALL_LIBS"], "libssl.so.3")  # Qt loads it by name
     # The ciphers of old PKCS#12 files; see core/net/tlspkcs12.cpp.
     copies[prefix / "lib/etcdscope-ossl/legacy.so"] = Path(qt["QT_INSTALL_LIBS"], "ossl-modules/legacy.so")
-    program = prefix / "bin/etcdscope"
-    unread = [program, *copies.values()]
+    programs = list((prefix / "bin").iterdir())
+    unread = [*programs, *copies.values()]
     while unread:
         file = unread.pop()
         places = dict(re.findall(r"(\S+) => (/\S+)", run("ldd", file)))
         for name in needs_of(file):
-            if name not in FROM_THE_SYSTEM and not GLIBC.fullmatch(name) and prefix / "lib" / name not in copies:
+            if name not in from_the_system and not GLIBC.fullmatch(name) and prefix / "lib" / name not in copies:
                 copies[prefix / "lib" / name] = Path(places[name])
                 unread.append(Path(places[name]))
     for copy, original in copies.items():
         put(copy, original)
-    for file in (program, *copies):
+    for file in (*programs, *copies):
         run("patchelf", "--set-rpath", "$ORIGIN/" + os.path.relpath(prefix / "lib", file.parent), file)
     for language in LANGUAGES:
         copy = prefix / f"translations/qtbase_{language}.qm"

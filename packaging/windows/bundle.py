@@ -21,7 +21,7 @@ OF_WINDOWS = re.compile(
 
 def fill(tree: Path, build: Path, cache: Cache) -> None:
     """Makes the folder `tree` from a build of the preset `windows-cross`."""
-    copies = {tree / f"etcdscope.{ending}": build / f"etcdscope.{ending}" for ending in ("exe", "com", "dll")}
+    copies = {tree / name: build / name for name in ("etcdscope.exe", "etcdscope.com", "etcdscope-cli.exe", "etcdscope.dll")}
     copies |= {tree / f"plugins/{plugin}.dll": cache.prefix / f"plugins/{plugin}.dll" for plugin in PLUGINS}
     copies |= {tree / library.name: library for library in libraries_of(list(copies.values()), cache)}
     for copy, original in copies.items():

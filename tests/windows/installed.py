@@ -153,7 +153,7 @@ class Installed:
         self.wine.sees_window("备份 1.db")
         self.picture("snapshot")
         self.quits()
-        found = self.wine.run(self.home / "etcdscope.com", "find", "--snapshot", self.file("备份 1.db"), "lines")
+        found = self.wine.run(self.home / "etcdscope-cli.exe", "find", "--snapshot", self.file("备份 1.db"), "lines")
         assert found == b"/shop/lines\n"
 
     def a_link_opens(self):
