@@ -36,6 +36,7 @@ public:
     /// Writes a line to standard error, unless `text` is empty.
     void say(const QString &text);
     /// On a terminal, shows what `text` returns while nothing else is printed. Null = no progress.
+    /// While the text is empty, the terminal is left alone.
     void showProgress(std::function<QString()> text);
 
     /// Both end the event loop. Only the first call counts. After any output, fail() calls it incomplete.

@@ -26,7 +26,7 @@ class EncryptionKeys;
 /// Which keys a verb shall read. It may have a secret.
 struct SourceRequest
 {
-    QString snapshot = {};                ///< a file or a folder; empty = the cluster of `profile`
+    QString snapshot = {};                ///< a file, a folder or a pipe; empty = the cluster of `profile`
     Profile profile = {};                 ///< without an id, unless it is a saved one
     std::optional<QString> password = {}; ///< or the token, see Profile::usesToken
     QByteArrayList prefixes = {};         ///< empty = all keys of the source

@@ -88,7 +88,9 @@ QString cutToColumns(const QString &text, int columns)
 
 Qt::HANDLE streamHandle(std::FILE *stream)
 {
-    return GetStdHandle(stream == stdout ? STD_OUTPUT_HANDLE : STD_ERROR_HANDLE);
+    return GetStdHandle(stream == stdin    ? STD_INPUT_HANDLE
+                        : stream == stdout ? STD_OUTPUT_HANDLE
+                                           : STD_ERROR_HANDLE);
 }
 
 Qt::HANDLE openConsole(const wchar_t *name)

@@ -9,7 +9,7 @@
 #ifdef Q_OS_WIN
 namespace etcdscope {
 
-/// The handle of stdout or stderr as it is now. The C runtime knows only those of the start.
+/// The handle of a standard stream as it is now. The C runtime knows only those of the start.
 [[nodiscard]] Qt::HANDLE streamHandle(std::FILE *stream);
 
 /// Opens CONIN$ or CONOUT$. The caller closes the handle. Null if the process has no console.

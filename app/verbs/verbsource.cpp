@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/verbs/verbsource.h"
 
-#include "app/common/processstart.h"
 #include "app/common/connectionnames.h"
 #include "app/common/filekind.h"
+#include "app/common/processstart.h"
 #include "app/verbs/console.h"
 #include "app/verbs/endpointagreement.h"
 #include "app/verbs/spool.h"
-#include "app/verbs/terminal.h"
 #include "app/verbs/terminalsecrets.h"
 #include "core/base/printable.h"
 #include "core/base/result.h"
@@ -70,7 +69,7 @@ QString pipeFaultSentence(const SnapshotFault &fault, const QString &name)
 {
     if (fault.content == SnapshotFault::Content::Empty)
         return VerbSource::tr("%1 is empty. The command that writes to it may have failed.").arg(name);
-    if (fault.kind == SnapshotFault::Kind::NotAFile && isTerminalStream(stdin))
+    if (fault.kind == SnapshotFault::Kind::NotAFile && !fault.detail.isEmpty())
         return VerbSource::tr("Standard input is a terminal. Pipe a snapshot into it, or name a file.");
     if (fault.kind == SnapshotFault::Kind::NotUnpacked)
         return VerbSource::tr("%1 cannot be copied into a temporary file: %2").arg(name, fault.detail);
@@ -112,7 +111,8 @@ void VerbSource::openSnapshot()
     // Salvage finds damage that the strict reader accepts, and verifies the checksum before any output.
     RecoveryChoice choice = m_request.choice;
     choice.salvages = true;
-    m_snapshot = std::make_unique<SnapshotOpening>(m_request.snapshot, choice, nullptr, spoolingOf(m_request.snapshot));
+    m_snapshot = std::make_unique<SnapshotOpening>(m_request.snapshot, choice, nullptr,
+                                                   spoolingOf(m_request.snapshot));
     m_console.showProgress([this] {
         if (m_snapshot->progress() == 0) // the writer of a pipe, such as ssh, may be asking for a password
             return QString();
@@ -145,7 +145,8 @@ void VerbSource::takeSnapshot()
         m_console.say(LossText::logBeside() + u' ' +
                       tr("To read it too, give the data directory: %1").arg(folder));
     if (!member && m_request.choice.apply != RecoveryChoice::Apply::None)
-        return refuseSnapshot(tr("--apply needs a data directory. %1 has no WAL.").arg(nameOfInput(m_request.snapshot)));
+        return refuseSnapshot(
+            tr("--apply needs a data directory. %1 has no WAL.").arg(nameOfInput(m_request.snapshot)));
     m_settings.loadsKeys = false;
     m_session = std::make_unique<Session>(m_settings, m_snapshot->services());
     const std::optional<DatabaseLoss> &loss = m_session->snapshot()->facts().loss;

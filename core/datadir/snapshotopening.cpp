@@ -7,12 +7,16 @@
 
 namespace etcdscope {
 
-SnapshotOpening::SnapshotOpening(const QString &path, const RecoveryChoice &choice, QObject *parent)
+SnapshotOpening::SnapshotOpening(const QString &path, const RecoveryChoice &choice, QObject *parent,
+                                 FileOpening open)
     : QObject(parent)
     , m_progress(std::make_shared<SnapshotProgress>())
 {
     inBackground(
-        this, [path, choice, progress = m_progress] { return readStoredFiles(path, choice, *progress); },
+        this,
+        [path, choice, open, progress = m_progress] {
+            return readStoredFiles(path, choice, *progress, open);
+        },
         [this](const StoredFiles &files) {
             m_files = files;
             emit finished();

@@ -29,7 +29,7 @@ class SnapshotOpening final : public QObject
 
 public:
     explicit SnapshotOpening(const QString &path, const RecoveryChoice &choice = {},
-                             QObject *parent = nullptr);
+                             QObject *parent = nullptr, FileOpening open = nullptr);
     ~SnapshotOpening() override;
 
     /// How much of the file is read, from 0 to 1.

@@ -318,16 +318,17 @@ StoredFiles readFoundMember(FoundMember found, const SnapshotFacts &facts, Snaps
 
 } // namespace
 
-StoredFiles readStoredFiles(const QString &path, const RecoveryChoice &choice, SnapshotProgress &progress)
+StoredFiles readStoredFiles(const QString &path, const RecoveryChoice &choice, SnapshotProgress &progress,
+                            FileOpening open)
 {
     const std::shared_ptr<SnapshotContents> contents = SnapshotContents::create();
     SnapshotFacts &facts = contents->facts;
     facts.path = path;
     facts.choice = choice;
-    if (QFileInfo(path).isDir())
+    if (!open && QFileInfo(path).isDir())
         return readFoundMember(findMemberIn(path), facts, progress);
 
-    if (auto fault = contents->file.open(path))
+    if (auto fault = open ? open(path, contents->file, progress) : contents->file.open(path))
         return {.fault = std::move(fault)};
     facts.modified = contents->file.modified() / 1'000'000;
     MemberArchive archive;

@@ -11,6 +11,7 @@
 
 namespace etcdscope {
 
+class RawFile;
 struct MemberFiles;
 struct SnapshotContents;
 struct SnapshotProgress;
@@ -23,6 +24,10 @@ struct StoredFiles
     std::shared_ptr<const MemberFiles> member = {}; ///< null for a snapshot
 };
 
+/// Takes the place of RawFile::open() for a path that names no file, such as a pipe. It may block.
+using FileOpening = std::optional<SnapshotFault> (*)(const QString &path, RawFile &file,
+                                                     const SnapshotProgress &progress);
+
 /// Reads a snapshot or a database, a data directory or its folder "member", or an archive of one of them.
 /// Writes nothing there, and takes no lock in a data directory. Blocks.
 ///
@@ -30,7 +35,7 @@ struct StoredFiles
 /// damaged database gives its fault unless `choice` salvages. With a log beside it, a database that is
 /// missing or of no use is a MemberFault, and the contents begin empty.
 [[nodiscard]] StoredFiles readStoredFiles(const QString &path, const RecoveryChoice &choice,
-                                          SnapshotProgress &progress);
+                                          SnapshotProgress &progress, FileOpening open = nullptr);
 
 /// Whether readStoredFiles() takes this folder for a data directory. It lists a few folders and opens no
 /// file. Also true for a folder that may not be read, so that the opening names the cause. For an archive,

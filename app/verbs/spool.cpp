@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/verbs/spool.h"
+
+#include "app/verbs/terminal.h"
+#include "core/snapshot/scratchfile.h"
+#include "core/snapshot/snapshotcontents.h"
+
+#include <QFile>
+#include <QFileInfo>
+
+#include <cerrno>
+#include <fcntl.h>
+#ifdef Q_OS_WIN
+#include <io.h>
+#else
+#include <poll.h>
+#include <sys/stat.h>
+#include <unistd.h>
+#endif
+
+namespace etcdscope {
+
+namespace {
+
+/// Opening /dev/stdin again fails for a socket, and for the pipe of another user, as under sudo.
+bool namesStandardInput(const QString &path)
+{
+    return path == u"-" || (path == u"/dev/stdin" && !QFileInfo(path).isFile());
+}
+
+std::optional<SnapshotFault> spoolDescriptor(int input, RawFile &file, const SnapshotProgress &progress)
+{
+    ScratchFile scratch;
+    std::optional<SnapshotFault> fault = scratch.create(0);
+    QByteArray piece(1 << 20, Qt::Uninitialized);
+    while (!fault && !progress.isCancelled) {
+#ifdef Q_OS_WIN
+        const qint64 size = ::_read(input, piece.data(), unsigned(piece.size()));
+#else
+        // A silent writer must not keep the program from ending.
+        if (pollfd waiting{.fd = input, .events = POLLIN, .revents = 0}; ::poll(&waiting, 1, 100) <= 0)
+            continue;
+        const qint64 size = ::read(input, piece.data(), size_t(piece.size()));
+#endif
+        if (size == 0) {
+            scratch.moveTo(file);
+            return std::nullopt;
+        }
+        if (size > 0)
+            fault = scratch.append({piece.constData(), size});
+        else if (errno != EINTR && errno != EAGAIN)
+            fault = SnapshotFault{SnapshotFault::Kind::Unreadable, qt_error_string()};
+    }
+    return fault.value_or(SnapshotFault{SnapshotFault::Kind::Cancelled});
+}
+
+std::optional<SnapshotFault> spoolStandardInput(const QString &, RawFile &file,
+                                                const SnapshotProgress &progress)
+{
+    if (isTerminalStream(stdin))
+        return SnapshotFault{SnapshotFault::Kind::NotAFile, QStringLiteral("a terminal")};
+#ifdef Q_OS_WIN
+    ::_setmode(0, _O_BINARY);
+#endif
+    return spoolDescriptor(0, file, progress);
+}
+
+#ifndef Q_OS_WIN
+std::optional<SnapshotFault> spoolPipe(const QString &path, RawFile &file, const SnapshotProgress &progress)
+{
+    const int input = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    if (input < 0)
+        return SnapshotFault{SnapshotFault::Kind::Unreadable, qt_error_string()};
+    std::optional<SnapshotFault> fault = spoolDescriptor(input, file, progress);
+    ::close(input);
+    return fault;
+}
+#endif
+
+} // namespace
+
+FileOpening spoolingOf(const QString &path)
+{
+    if (namesStandardInput(path))
+        return spoolStandardInput;
+#ifndef Q_OS_WIN
+    if (struct stat status = {};
+        ::stat(QFile::encodeName(path).constData(), &status) == 0 && S_ISFIFO(status.st_mode))
+        return spoolPipe;
+#endif
+    return nullptr;
+}
+
+QString nameOfInput(const QString &path)
+{
+    return path == u"-" ? QStringLiteral("stdin") : path;
+}
+
+} // namespace etcdscope
