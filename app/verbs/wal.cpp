@@ -4,6 +4,8 @@
 #include "app/verbs/console.h"
 #include "app/verbs/findtext.h"
 #include "app/verbs/sourceoptions.h"
+#include "app/verbs/spool.h"
+#include "app/verbs/streams.h"
 #include "app/verbs/terminaltext.h"
 #include "app/verbs/verbsource.h"
 #include "app/verbs/waloutput.h"
@@ -26,8 +28,11 @@
 #include <QByteArray>
 #include <QCommandLineParser>
 #include <QCoreApplication>
+#include <QLocale>
 #include <QObject>
+#include <QTimer>
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -50,10 +55,18 @@ public:
         , m_filter(std::move(filter))
         , m_isJson(isJson)
         , m_console(console)
-        , m_opening(m_path, {.salvages = true})
+        , m_opening(m_path, {.salvages = true}, nullptr, spoolingOf(m_path))
     {
-        m_console.showProgress(
-            [this] { return tr("Reading the files: %1%").arg(int(m_opening.progress() * 100)); });
+        m_console.showProgress([this] {
+            const double done = m_opening.progress();
+            return done == 0 ? QString() : tr("Reading the files: %1%").arg(int(done * 100));
+        });
+        // No write notices a closed pipe while the files are read and searched.
+        connect(&m_pipeCheck, &QTimer::timeout, this, [this] {
+            if (const auto reader = writeToStandardOutput({}); reader && *reader == Console::Reader::Gone)
+                m_console.finish(ExitStatus::Success);
+        });
+        m_pipeCheck.start(50);
         connect(&m_opening, &SnapshotOpening::finished, this, &WalRun::search);
     }
 
@@ -71,7 +84,7 @@ private:
         m_files = m_opening.member();
         if (!m_files || m_files->log->facts().segments == 0)
             return m_console.fail(
-                tr("%1 has no WAL. Name a data directory, which has member/wal.").arg(m_path));
+                tr("%1 has no WAL. Name a data directory, which has member/wal.").arg(nameOfInput(m_path)));
         m_reader.emplace(*m_files->log);
         m_console.showProgress([this] {
             return tr("Searched %1, found %2…", "numbers of requests")
@@ -87,6 +100,7 @@ private:
                 return std::pair(std::move(found).value_or(FilteredRequests()), std::move(outcomes));
             },
             [this](auto result) {
+                m_pipeCheck.stop();
                 m_found = std::move(result.first);
                 m_outcomes = std::move(result.second);
                 printNext();
@@ -137,13 +151,18 @@ private:
     {
         const Query &query = m_filter.query;
         const RaftLog::Facts &facts = m_files->log->facts();
+        const qint64 first = std::max(facts.firstIndex, m_filter.firstIndex);
+        const qint64 last = std::min(facts.lastIndex, m_filter.lastIndex);
         if (m_files->log->size() == 0) {
             m_console.say(tr("The WAL has no readable entries."));
-        } else if (m_found.rows.empty()) {
-            m_console.say(tr("Nothing found in the entries %1 to %2.")
+        } else if (m_found.rows.empty() && first > last) {
+            m_console.say(tr("The WAL has only the entries %1 to %2.")
                               .arg(formatNumber(facts.firstIndex), formatNumber(facts.lastIndex)));
+        } else if (m_found.rows.empty()) {
+            m_console.say(
+                tr("Nothing found in the entries %1 to %2.").arg(formatNumber(first), formatNumber(last)));
             m_console.say(unfoundLeasesText(*m_files->log, m_filter));
-            if (facts.firstIndex > 1)
+            if (facts.firstIndex > std::max<qint64>(1, m_filter.firstIndex))
                 m_console.say(tr("Older entries are not in the WAL."));
             if (query.kind() != Query::Kind::Empty)
                 m_console.say(tr("The query means: %1.").arg(requestQueryMeaning(query)));
@@ -175,6 +194,7 @@ private:
     std::shared_ptr<const RequestOutcomes> m_outcomes;
     size_t m_printed = 0; // of m_found
     bool m_hasUser = false;
+    QTimer m_pipeCheck;
     Call<void> m_searching;
     Call<Console::Reader> m_writing;
 };
@@ -187,12 +207,27 @@ std::optional<RequestGroup> requestGroupIn(const QCommandLineParser &parser)
     return place < 0 ? std::nullopt : std::optional(RequestGroup(place));
 }
 
+/// The folder, and then the query if there is one.
+QStringList walArguments(const QCommandLineParser &parser)
+{
+    return parser.values(u"snapshot"_s) + parser.positionalArguments().mid(1);
+}
+
+/// Returns false unless the option is absent or an index.
+bool readIndexOption(const QCommandLineParser &parser, const QString &name, qint64 &index)
+{
+    bool isNumber = true;
+    if (parser.isSet(name))
+        index = QLocale(QLocale::English).toLongLong(parser.value(name), &isNumber);
+    return isNumber && index >= 0;
+}
+
 /// Why the arguments and the options do not fit; empty if they do.
 QString walUsageProblem(const QCommandLineParser &parser)
 {
-    if (parser.values(u"snapshot"_s).size() != 1 || parser.value(u"snapshot"_s).isEmpty())
-        return WalRun::tr("--snapshot needs the name of one data directory.");
-    if (parser.positionalArguments().size() > 2)
+    if (parser.values(u"snapshot"_s).size() > 1 || walArguments(parser).value(0).isEmpty())
+        return WalRun::tr("Name one data directory, as the first argument or with --snapshot.");
+    if (walArguments(parser).size() > 2)
         return withShellQuotes(WalRun::tr("Only one query can be given. Put it in quotes: 'kind = Pod'"));
     if (parser.isSet(u"text"_s) && parser.isSet(u"regex"_s))
         return WalRun::tr("%1 cannot be used together with %2.", "two options")
@@ -210,12 +245,18 @@ std::unique_ptr<QObject> startWal(const QCommandLineParser &parser, Console &con
     }
     using enum KeyPattern::Kind;
     RequestFilter filter{
-        .query = Query({.pattern = {.text = parser.positionalArguments().value(1),
+        .query = Query({.pattern = {.text = walArguments(parser).value(1),
                                     .kind = parser.isSet(u"regex"_s) ? RegularExpression : Substring,
                                     .matchCase = parser.isSet(u"match-case"_s)},
                         .inValues = parser.isSet(u"values"_s),
                         .isLiteral = parser.isSet(u"text"_s)}),
         .group = *requestGroupIn(parser)};
+    if (!readIndexOption(parser, u"from-index"_s, filter.firstIndex) ||
+        !readIndexOption(parser, u"to-index"_s, filter.lastIndex) || filter.firstIndex > filter.lastIndex) {
+        refuseUsage(console, parser,
+                    WalRun::tr("--from-index and --to-index need entry indexes, the lower one first."));
+        return nullptr;
+    }
     if (filter.query.mistake()) {
         console.fail(markedMistake(filter.query));
         return nullptr;
@@ -229,7 +270,7 @@ std::unique_ptr<QObject> startWal(const QCommandLineParser &parser, Console &con
         }
         filter.rules.setEncryptionKeys(reading.keys);
     }
-    return std::make_unique<WalRun>(pathOfArgument(parser.value(u"snapshot"_s)), std::move(filter),
+    return std::make_unique<WalRun>(pathOfArgument(walArguments(parser).constFirst()), std::move(filter),
                                     parser.isSet(u"json"_s), console);
 }
 
@@ -237,18 +278,21 @@ std::unique_ptr<QObject> startWal(const QCommandLineParser &parser, Console &con
 
 Verb walVerb()
 {
-    const QString examples = u"  etcdscope wal --snapshot /var/lib/etcd --only deletes /config/limits.json\n"
-                             u"  etcdscope wal --snapshot member.tar.gz --json '@kind = Secret'\n"_s;
+    const QString examples = u"  etcdscope wal /var/lib/etcd --only deletes /config/limits.json\n"
+                             u"  etcdscope wal member.tar.gz --json '@kind = Secret'\n"_s;
     return {
         .name = u"wal"_s,
-        .arguments = u"[QUERY]"_s,
+        .arguments = u"FOLDER [QUERY]"_s,
         .summary = WalRun::tr("Prints the requests in the write-ahead log of a member."),
         .details = WalRun::tr("The query is that of find. Plain text also finds a user:") + u'\n' +
                    withShellQuotes(examples) + u'\n' +
                    WalRun::tr("Passwords, their hashes and tokens are never printed.\n"
                               "Exit status: 0 if a request was found, 1 if none was, 2 after an error."),
         .options =
-            {{u"snapshot"_s, WalRun::tr("Reads this data directory, or an archive of it."), u"FOLDER"_s},
+            {{u"snapshot"_s, WalRun::tr("Another way to give FOLDER: a data directory, or an archive of it."),
+              u"FOLDER"_s},
+             {u"from-index"_s, WalRun::tr("Only prints entries with this index or a higher one."), u"N"_s},
+             {u"to-index"_s, WalRun::tr("Only prints entries with this index or a lower one."), u"N"_s},
              {u"only"_s, WalRun::tr("Only prints deletes, writes, leases, members or access."), u"GROUP"_s},
              {u"values"_s, WalRun::tr("Searches plain text in the values too, not only in the names.")},
              {u"text"_s, WalRun::tr("Treats the query as plain text, even if it looks like a condition.")},

@@ -5,7 +5,7 @@
 
 namespace etcdscope {
 
-/// `etcdscope wal --snapshot FOLDER [QUERY]` prints the requests in a member's write-ahead log.
+/// `etcdscope wal FOLDER [QUERY]` prints the requests in a member's write-ahead log.
 /// docs/command-line.md describes it.
 [[nodiscard]] Verb walVerb();
 

@@ -226,13 +226,21 @@ std::optional<FilteredRequests> filterRequests(const RaftLog &log, const Request
     const bool hasDeletes = filter.group == RequestGroup::All || filter.group == RequestGroup::Deletes;
     const bool hasRevocations = hasDeletes || filter.group == RequestGroup::Leases;
     const auto judge = [&](qsizetype row) -> std::optional<QueryVerdict> {
+        const qint64 index = log.at(row).index;
+        const bool isInRange = index >= filter.firstIndex && index <= filter.lastIndex;
+        if (isInRange && takesAll)
+            return QueryVerdict::Yes;
+        if (!isInRange && filter.query.kind() == Query::Kind::Empty)
+            return std::nullopt;
         const std::optional<QByteArrayView> data = reader.dataOf(row);
         const LoggedRequest request = data ? decodeRequest(*data, log.at(row).isConfChange) : LoggedRequest();
-        found.unreadable += int(request.kind == LoggedRequest::Kind::Unknown);
+        found.unreadable += int(isInRange && request.kind == LoggedRequest::Kind::Unknown);
         if (hasDeletes)
             matcher.learnNames(request);
         if (hasRevocations && !log.at(row).isOverwritten)
             matcher.learnLeases(request);
+        if (!isInRange)
+            return std::nullopt;
         if (matcher.endsMatchingKey(request))
             return QueryVerdict::Yes;
         if (request.kind == LoggedRequest::Kind::Unknown || !isInRequestGroup(request, filter.group))
@@ -240,7 +248,7 @@ std::optional<FilteredRequests> filterRequests(const RaftLog &log, const Request
         return matcher.judge(request);
     };
     for (qsizetype row = 0; row < log.size() && !progress->isCancelled; ++row) {
-        const std::optional<QueryVerdict> verdict = takesAll ? QueryVerdict::Yes : judge(row);
+        const std::optional<QueryVerdict> verdict = judge(row);
         if (verdict)
             found.tally.count(*verdict);
         if (verdict == QueryVerdict::Yes)

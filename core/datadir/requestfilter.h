@@ -11,6 +11,7 @@
 
 #include <atomic>
 #include <functional>
+#include <limits>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -40,7 +41,11 @@ struct RequestFilter
     Query query = {};
     RequestGroup group = RequestGroup::All;
     FormatRules rules = {};
+    /// Only entries from this index to `lastIndex` are chosen. Earlier ones still tell of names and leases.
+    qint64 firstIndex = 0;
+    qint64 lastIndex = std::numeric_limits<qint64>::max();
 
+    /// Between the two indexes.
     [[nodiscard]] bool takesAll() const
     {
         return query.kind() == Query::Kind::Empty && group == RequestGroup::All;
