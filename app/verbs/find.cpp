@@ -2,6 +2,7 @@
 #include "app/verbs/find.h"
 
 #include "app/verbs/console.h"
+#include "app/verbs/findfields.h"
 #include "app/verbs/findtext.h"
 #include "app/verbs/sourceoptions.h"
 #include "app/verbs/terminaltext.h"
@@ -16,6 +17,7 @@
 #include "core/session/link.h"
 #include "core/transfer/exportlines.h"
 #include "core/transfer/keysource.h"
+#include "core/values/secretrules.h"
 #include "ui/text/apptexts.h"
 #include "ui/text/format.h"
 #include "ui/text/query/keptqueries.h"
@@ -32,6 +34,7 @@
 #include <algorithm>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <utility>
 
 namespace etcdscope {
@@ -42,6 +45,12 @@ namespace {
 
 enum class FindOutput { Lines, Null, Json, Count };
 
+bool comesWithName(const QuerySubject &column)
+{
+    return column.kind != QuerySubject::Kind::Lease && column.kind != QuerySubject::Kind::TimeToLive &&
+           !column.needsValue();
+}
+
 /// Prints the matches part by part. The next part is taken when the last is written, so a slow reader holds
 /// the server back.
 class FindRun final : public QObject
@@ -51,10 +60,12 @@ class FindRun final : public QObject
 
 public:
     /// A kept query with the name `kept` takes the place of `query`, unless the name is empty.
-    FindRun(Query query, QString kept, FindOutput output, SourceRequest request, Console &console)
+    FindRun(Query query, QString kept, FindOutput output, QList<QuerySubject> columns, SourceRequest request,
+            Console &console)
         : m_query(std::move(query))
         , m_kept(std::move(kept))
         , m_output(output)
+        , m_columns(std::move(columns))
         , m_console(console)
         , m_source(std::move(request), console)
     {
@@ -84,20 +95,29 @@ private:
     {
         if (!m_kept.isEmpty() && !takeKeptQuery())
             return;
-        FormatRules rules = m_source.link().keys().preferences().rules();
-        if (m_query.uses(QuerySubject::Kind::Problem)) {
+        KeySpace &keys = m_source.link().keys();
+        FormatRules rules = keys.preferences().rules();
+        const bool showsProblems = m_columns.contains(QuerySubject{QuerySubject::Kind::Problem});
+        if (showsProblems || m_query.uses(QuerySubject::Kind::Problem)) {
             const DefinitionFiles files = readDefinitionFiles(
                 QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation) + u"/apps"_s);
             for (const DefinitionError &error : files.errors)
                 m_console.say(skippedDefinitionText(error));
             rules.setApps(files.definitions);
         }
-        m_keys = KeySource::open({.ranges = m_source.ranges(),
-                                  .at = m_source.at(),
-                                  .query = m_query.text(),
-                                  .rules = rules,
-                                  .namesOnly = m_output != FindOutput::Json},
-                                 &m_source.link().keys());
+        m_keys = KeySource::open(
+            {.ranges = m_source.ranges(),
+             .at = m_source.at(),
+             .query = m_query.text(),
+             .rules = rules,
+             .namesOnly = m_output != FindOutput::Json && std::ranges::all_of(m_columns, comesWithName),
+             .findsAppProblems = showsProblems},
+            &keys);
+        if (!m_columns.isEmpty()) {
+            rules.setSecrets(std::make_shared<const SecretRules>(keys.preferences().secretPatterns()));
+            // Leases only know the present.
+            m_fields.emplace(m_columns, rules, m_source.at().isValid() ? nullptr : keys.leases());
+        }
         m_console.showProgress([this] {
             return tr("Searched %1, found %2…", "numbers of keys")
                 .arg(formatNumber(m_keys->facts().lookedAt(m_matches)), formatNumber(m_matches));
@@ -111,6 +131,8 @@ private:
         m_reading.then(this, [this](const Result<SharedPart> &part) {
             if (!part)
                 return m_console.fail(m_source.failureText(part.error()));
+            if (*part && m_fields)
+                return printFields(*part);
             if (*part)
                 return print(textOf(**part), [this] { readNext(); });
             const QByteArray rest =
@@ -120,6 +142,16 @@ private:
                     m_matches > 0 ? conclude() : m_source.whenApisAreKnown([this] { conclude(); });
                 });
             });
+        });
+    }
+
+    void printFields(const SharedPart &part)
+    {
+        m_matches += part->keys.size();
+        m_formatting = m_fields->linesOf(part);
+        m_formatting.then(this, [this](const Result<QByteArray> &lines) {
+            lines ? print(*lines, [this] { readNext(); })
+                  : m_console.fail(m_source.failureText(lines.error()));
         });
     }
 
@@ -189,6 +221,8 @@ private:
                                   : nothingFoundSentence(m_query, facts.tally, facts.position));
             sentences << m_source.omissions() << adviceSentences(m_query);
         }
+        if (m_fields)
+            sentences += m_fields->remarks();
         if (m_brokenKeys > 0)
             sentences +=
                 m_output == FindOutput::Null
@@ -204,10 +238,13 @@ private:
     Query m_query;
     const QString m_kept;
     const FindOutput m_output;
+    const QList<QuerySubject> m_columns;
     Console &m_console;
     VerbSource m_source;
     std::unique_ptr<KeySource> m_keys;
+    std::optional<FindFields> m_fields;
     Call<SharedPart> m_reading;
+    Call<QByteArray> m_formatting;
     Call<Console::Reader> m_writing;
     qint64 m_matches = 0;
     int m_brokenKeys = 0; // they contain what ends a key in the output
@@ -230,8 +267,8 @@ QString findUsageProblem(const QCommandLineParser &parser)
     }
     if (queries > 1) // not repeated: one may be a password that has lost its option
         return withShellQuotes(FindRun::tr("Only one query can be given. Put it in quotes: 'kind = Pod'"));
-    for (const QStringList &group :
-         {QStringList{u"text"_s, u"regex"_s, u"fuzzy"_s}, QStringList{u"json"_s, u"count"_s, u"null"_s}}) {
+    for (const QStringList &group : {QStringList{u"text"_s, u"regex"_s, u"fuzzy"_s},
+                                     QStringList{u"json"_s, u"count"_s, u"null"_s, u"fields"_s}}) {
         QStringList given = group;
         given.removeIf([&parser](const QString &name) { return !parser.isSet(name); });
         if (given.size() > 1)
@@ -264,6 +301,13 @@ std::unique_ptr<QObject> startFind(const QCommandLineParser &parser, Console &co
         console.fail(markedMistake(query));
         return nullptr;
     }
+    const Result<QList<QuerySubject>> columns = parser.isSet(u"fields"_s)
+                                                    ? FindFields::read(parser.values(u"fields"_s).join(u','))
+                                                    : QList<QuerySubject>();
+    if (!columns) {
+        refuseUsage(console, parser, columns.error().detail);
+        return nullptr;
+    }
     Result<SourceRequest> request = readSourceOptions(parser, QProcessEnvironment::systemEnvironment());
     if (!request) {
         refuseUsage(console, parser, request.error().detail);
@@ -273,8 +317,8 @@ std::unique_ptr<QObject> startFind(const QCommandLineParser &parser, Console &co
                               : parser.isSet(u"count"_s) ? FindOutput::Count
                               : parser.isSet(u"null"_s)  ? FindOutput::Null
                                                          : FindOutput::Lines;
-    return std::make_unique<FindRun>(std::move(query), parser.value(u"kept"_s), output, std::move(*request),
-                                     console);
+    return std::make_unique<FindRun>(std::move(query), parser.value(u"kept"_s), output, *columns,
+                                     std::move(*request), console);
 }
 
 } // namespace
@@ -288,6 +332,8 @@ Verb findVerb()
         {u"fuzzy"_s, FindRun::tr("Uses fuzzy matching.")},
         {u"match-case"_s, FindRun::tr("Makes the search case-sensitive.")},
         {u"kept"_s, FindRun::tr("Runs the connection's saved query with this name."), u"NAME"_s},
+        {u"fields"_s, FindRun::tr("Prints these fields after each key, separated by tabs: a,b,@modified"),
+         u"LIST"_s},
         {u"json"_s, FindRun::tr("Prints the keys with their values, as the lines of an export.")},
         {u"count"_s, FindRun::tr("Only prints the number of keys.")},
         {{u"0"_s, u"null"_s}, FindRun::tr("Ends each key with a null byte instead of a line break.")}};

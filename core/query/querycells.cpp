@@ -35,14 +35,14 @@ QueryCell cellOfNumber(std::optional<qint64> number)
     return number ? QueryCell{QByteArray::number(*number), true} : unknownCell();
 }
 
-QueryCell cellOfText(const QByteArray &text)
+QueryCell cellOfText(const QByteArray &text, qsizetype maxBytes)
 {
-    if (text.size() > QueryCell::mostBytes)
-        return {QByteArray(utf8Prefix(text, QueryCell::mostBytes - 3).toByteArray() + "…")};
+    if (text.size() > maxBytes)
+        return {QByteArray(utf8Prefix(text, maxBytes - 3).toByteArray() + "…")};
     return {text, ExactDecimal::read(asStdView(text)).has_value()};
 }
 
-QueryCell cellOfProblems(QueriedValue &value)
+QueryCell cellOfProblems(QueriedValue &value, qsizetype maxBytes)
 {
     if (const std::optional<QueryVerdict> obstacle = value.problemObstacle()) {
         const bool isUnchecked = obstacle == QueryVerdict::NotChecked || obstacle == QueryVerdict::Template;
@@ -53,10 +53,10 @@ QueryCell cellOfProblems(QueriedValue &value)
         summaries += problemSummary(problem).toUtf8();
     if (summaries.isEmpty() && value.isAppUnread())
         return {.obstacle = QueryVerdict::LacksFact};
-    return summaries.isEmpty() ? QueryCell() : cellOfText(summaries.join("; "));
+    return summaries.isEmpty() ? QueryCell() : cellOfText(summaries.join("; "), maxBytes);
 }
 
-QueryCell cellOfFact(QueriedValue &value, QuerySubject::Kind fact)
+QueryCell cellOfFact(QueriedValue &value, QuerySubject::Kind fact, qsizetype maxBytes)
 {
     using enum QuerySubject::Kind;
     const QueriedKey &key = value.key();
@@ -79,13 +79,13 @@ QueryCell cellOfFact(QueriedValue &value, QuerySubject::Kind fact)
     case Format:
         return value.isKnown() ? QueryCell{encodingName(value.encoding()).toUtf8()} : unknownCell();
     case Problem:
-        return cellOfProblems(value);
+        return cellOfProblems(value, maxBytes);
     case ObjectKind:
     case Name:
     case Namespace:
     case Manager: {
         QueryCell cell = objectFact(value, fact);
-        return cell.text ? cellOfText(*cell.text) : cell;
+        return cell.text ? cellOfText(*cell.text, maxBytes) : cell;
     }
     default:
         return {printable(key.key).toUtf8()};
@@ -94,7 +94,7 @@ QueryCell cellOfFact(QueriedValue &value, QuerySubject::Kind fact)
 
 /// `field` is the path of `finder`. Without `hasTypes`, the value is plain text, and so is no string.
 QueryCell cellOfField(const FieldTree &tree, FieldFinder &finder, const QueriedValue &value,
-                      const FieldPath &field, bool hasTypes)
+                      const FieldPath &field, bool hasTypes, qsizetype maxBytes)
 {
     const std::vector<quint32> &found = finder.find(tree, true);
     if (found.empty() && finder.metAlias())
@@ -103,16 +103,16 @@ QueryCell cellOfField(const FieldTree &tree, FieldFinder &finder, const QueriedV
         return finder.find(tree, false).empty() ? QueryCell() : QueryCell{QByteArray("[]")};
     const SecretRules *const secrets = value.secrets();
     // A secret is masked before the text is cut, because the end of a URL's password tells that it is one.
-    const qsizetype maxBytes = secrets ? 8 * 1024 : QueryCell::mostBytes + 4;
+    const qsizetype readBytes = std::max<qsizetype>(secrets ? 8 * 1024 : 0, maxBytes + 4);
     QByteArray text("");
     QByteArray shown;
-    for (size_t i = 0; i < found.size() && text.size() <= QueryCell::mostBytes; ++i) {
+    for (size_t i = 0; i < found.size() && text.size() <= maxBytes; ++i) {
         const FieldTree::Node &node = tree[found[i]];
-        QByteArray part = node.hasItems() ? tree.notation(found[i], maxBytes)
-                                          : utf8Prefix(node.text, maxBytes).toByteArray();
+        QByteArray part = node.hasItems() ? tree.notation(found[i], readBytes)
+                                          : utf8Prefix(node.text, readBytes).toByteArray();
         if (secrets)
             part = secrets->maskedField(value.key().key.toByteArray(), field.join('.'), part);
-        part.truncate(utf8Prefix(part, QueryCell::mostBytes + 4).size());
+        part.truncate(utf8Prefix(part, maxBytes + 4).size());
         const char *const comma = i > 0 ? ", " : "";
         text.append(comma).append(part);
         if (node.isString) {
@@ -121,14 +121,14 @@ QueryCell cellOfField(const FieldTree &tree, FieldFinder &finder, const QueriedV
         }
         shown.append(comma).append(part);
     }
-    QueryCell cell = cellOfText(text);
+    QueryCell cell = cellOfText(text, maxBytes);
     if (shown != text)
-        cell.shown = cellOfText(shown).text.value_or(QByteArray());
+        cell.shown = cellOfText(shown, maxBytes).text.value_or(QByteArray());
     return cell;
 }
 
 /// In `{name: PASSWORD, value: x}`, only the member beside it tells that the value is a secret.
-QueryCell cellOfNamedValue(QueriedValue &value, const FieldPath &field)
+QueryCell cellOfNamedValue(QueriedValue &value, const FieldPath &field, qsizetype maxBytes)
 {
     std::optional<DecodedValue> expanded =
         expandedFields(value.decoded(), value.chosenFormat().format.isEmpty(), {});
@@ -137,12 +137,12 @@ QueryCell cellOfNamedValue(QueriedValue &value, const FieldPath &field)
     FieldTree tree;
     tree.read(masked.datum, masked.encoding.format == "xml");
     FieldFinder finder(field);
-    return cellOfField(tree, finder, value, field, true);
+    return cellOfField(tree, finder, value, field, true, maxBytes);
 }
 
 } // namespace
 
-std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject> &columns)
+std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject> &columns, qsizetype maxBytes)
 {
     const auto isField = [](const QuerySubject &column) {
         return column.kind == QuerySubject::Kind::Field || column.kind == QuerySubject::Kind::Value;
@@ -157,22 +157,22 @@ std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject>
     for (const QuerySubject &column : columns) {
         QueryCell &cell = cells.emplace_back();
         if (!isField(column)) {
-            cell = cellOfFact(value, column.kind);
+            cell = cellOfFact(value, column.kind, maxBytes);
         } else if (const auto obstacle = column.kind == QuerySubject::Kind::Field ? value.obstacleToFields()
                                                                                   : value.obstacle()) {
             cell.obstacle = obstacle;
         } else if (!kubectlHeading(column.path).isEmpty()) {
             const std::optional<QByteArray> text = kubectlCell(secret ? *secret : value.datum(), column.path);
-            cell = text ? cellOfText(*text) : QueryCell();
+            cell = text ? cellOfText(*text, maxBytes) : QueryCell();
         } else if (!masked && value.secrets() &&
                    column.path.value(column.path.size() - 1).toLower() == "value") {
-            cell = cellOfNamedValue(value, column.path);
+            cell = cellOfNamedValue(value, column.path, maxBytes);
         } else {
             FieldFinder finder(column.path);
             const FieldTree &tree = masked ? *masked : column.path.isEmpty() ? value.tree() : value.fields();
             const bool hasTypes = !column.path.isEmpty() || !tree[0].isString ||
                                   (value.encoding().format != "text" && value.encoding().format != "binary");
-            cell = cellOfField(tree, finder, value, column.path, hasTypes);
+            cell = cellOfField(tree, finder, value, column.path, hasTypes, maxBytes);
             // A rule may read a Secret in another format, with other fields.
             if (masked && !cell.text && !finder.find(value.tree(), false).empty())
                 cell.text = QByteArray(secretMask);

@@ -12,7 +12,8 @@ namespace etcdscope {
 
 class QueriedValue;
 
-/// See QueryMatcher::cells().
-[[nodiscard]] std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject> &columns);
+/// See QueryMatcher::cells(). A text is cut at `maxBytes`.
+[[nodiscard]] std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject> &columns,
+                                                qsizetype maxBytes = QueryCell::mostBytes);
 
 } // namespace etcdscope

@@ -42,10 +42,11 @@ struct SourceChoice
     /// the same position or stamp.
     std::optional<QBitArray> picks = {};
     std::shared_ptr<const std::set<QByteArray>> names = {}; ///< in place of the query: only these keys
-    bool namesOnly = false;    ///< the values, leases and seconds of the parts need not be right
-    bool listsLeftOut = false; ///< see SourcePart::leftOut
+    bool namesOnly = false;        ///< the values, leases and seconds of the parts need not be right
+    bool listsLeftOut = false;     ///< see SourcePart::leftOut
+    bool findsAppProblems = false; ///< see SourcePart::appProblems; not with `namesOnly`
 
-    [[nodiscard]] bool isFiltered() const { return !query.isEmpty() || picks || names; }
+    [[nodiscard]] bool isFiltered() const { return !query.isEmpty() || picks || names || findsAppProblems; }
 };
 
 /// Where and when the keys of a source were read.
@@ -90,6 +91,8 @@ struct SourcePart
     std::vector<qsizetype> withoutValue = {};
     QByteArrayList leftOut = {}; ///< with SourceChoice::listsLeftOut: keys that exist, but do not match
     bool mayLackLeases = false;  ///< of a damaged database, where `ended` may be a lease that is lost
+    /// With SourceChoice::findsAppProblems: what FormatRules::withAppProblems() needs for these keys.
+    std::shared_ptr<const StoredAppProblems> appProblems = {};
 
     /// Whether the key has a lease of which the source knows nothing, not even that it has ended.
     [[nodiscard]] bool isTtlUnknown(qsizetype i) const
@@ -124,8 +127,8 @@ struct TransferFailure
 
 /// Hands out keys with their values, a part of about 1 MiB at a time, and reads only a little ahead. A key
 /// space gives them in byte order and at one position, as far as it has a history. A file gives them as they
-/// stand, each once, and fails at a key that stands twice with different values. Destroying the source
-/// cancels its work.
+/// stand, each once, and fails at a key that stands twice with different values, unless
+/// ImportChoice::lastWins is set. Destroying the source cancels its work.
 class KeySource : public QObject
 {
     Q_OBJECT

@@ -79,7 +79,8 @@ MatchingSource::MatchingSource(const SourceChoice &choice, KeySpace *keys)
             m_matcher = std::make_shared<BatchMatcher>(m_query, m_rules, m_leases);
         const StoreFeatures features = keys->store().features();
         const bool wantsMany = choice.picks && choice.picks->count(true) > choice.picks->size() / 4;
-        if (!choice.namesOnly && !wantsMany && features.history && !readsValues(m_query, features)) {
+        if (!choice.namesOnly && !choice.findsAppProblems && !wantsMany && features.history &&
+            !readsValues(m_query, features)) {
             m_pass = Pass::Names;
             all.namesOnly = true;
         }
@@ -90,7 +91,7 @@ MatchingSource::MatchingSource(const SourceChoice &choice, KeySpace *keys)
 void MatchingSource::readFrom(std::unique_ptr<KeySource> all)
 {
     m_all = std::move(all);
-    if (m_query.uses(QuerySubject::Kind::Problem))
+    if (m_choice.findsAppProblems || m_query.uses(QuerySubject::Kind::Problem))
         m_all = std::make_unique<AppSource>(std::move(m_all), m_choice, m_keys, m_rules);
 }
 
@@ -144,6 +145,8 @@ void MatchingSource::take(const SharedPart &part)
         if (m_matcher)
             m_matcher = std::make_shared<BatchMatcher>(m_query, m_rules, m_leases);
     }
+    if (m_choice.findsAppProblems)
+        one.appProblems = m_rules.appProblems();
     if (m_matcher) {
         one.matcher = m_matcher;
         one.judging = m_matcher->match(std::shared_ptr<const EntryBatch>(part, &part->keys));
@@ -235,10 +238,12 @@ SharedPart MatchingSource::wantedOf(const Waiting &one) const
 {
     const SourcePart &all = *one.part;
     const std::vector<QueryVerdict> &verdicts = one.judged->verdicts;
-    if (m_pass != Pass::Names && std::ranges::count(verdicts, QueryVerdict::Yes) == all.keys.size())
+    if (m_pass != Pass::Names && !one.appProblems &&
+        std::ranges::count(verdicts, QueryVerdict::Yes) == all.keys.size())
         return one.part;
     const auto wanted = std::make_shared<SourcePart>();
     wanted->mayLackLeases = all.mayLackLeases;
+    wanted->appProblems = one.appProblems;
     for (qsizetype i = 0; i < all.keys.size(); ++i) {
         if (verdicts[std::size_t(i)] != QueryVerdict::Yes) {
             if (m_choice.listsLeftOut && m_pass != Pass::Values)

@@ -42,6 +42,7 @@ private:
         std::optional<MatchedBatch> judged = {};
         std::shared_ptr<BatchMatcher> matcher = {};
         Call<MatchedBatch> judging = {};
+        std::shared_ptr<const StoredAppProblems> appProblems = {};
     };
 
     void readFrom(std::unique_ptr<KeySource> all);

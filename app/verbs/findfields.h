@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/result.h"
+#include "core/preferences/formatrules.h"
+#include "core/query/leasedeadlines.h"
+#include "core/query/matcherpool.h"
+#include "core/transfer/keysource.h"
+
+#include <QCoreApplication>
+#include <QStringList>
+
+namespace etcdscope {
+
+/// Makes the lines of `find --fields`: a key and its cells, with tabs between them, all as by printable().
+class FindFields final
+{
+    Q_DECLARE_TR_FUNCTIONS(FindFields)
+
+public:
+    /// Reads names with commas between them. The detail of an error is a sentence for the user.
+    [[nodiscard]] static Result<QList<QuerySubject>> read(const QString &names);
+
+    /// `leases` is for @ttl; null = the times are not known.
+    FindFields(const QList<QuerySubject> &columns, FormatRules rules, Leases *leases);
+
+    /// Works on another thread. Only one call at a time.
+    [[nodiscard]] Call<QByteArray> linesOf(const SharedPart &part);
+    /// After the last lines: sentences about fields that no key has, and about unknown and masked cells.
+    [[nodiscard]] QStringList remarks() const;
+
+private:
+    struct Counts
+    {
+        QList<QuerySubject> absent; // fields that no value has had so far
+        bool hasKnownField = false;
+        int unknown = 0;
+        int masked = 0;
+    };
+
+    const QList<QuerySubject> m_columns;
+    const FormatRules m_rules;
+    const std::shared_ptr<Counts> m_counts;
+    LeaseDeadlines m_deadlines;
+    MatcherPool m_pool;
+};
+
+} // namespace etcdscope
