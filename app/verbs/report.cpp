@@ -2,6 +2,7 @@
 #include "app/verbs/report.h"
 
 #include "app/verbs/console.h"
+#include "app/verbs/reportsaving.h"
 #include "app/verbs/sourceoptions.h"
 #include "app/verbs/terminaltext.h"
 #include "app/verbs/verbsource.h"
@@ -337,6 +338,8 @@ Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
 
 std::unique_ptr<QObject> startReport(const QCommandLineParser &parser, Console &console)
 {
+    if (parser.isSet(saveSnapshotOption()))
+        return startSavingSnapshot(parser, console);
     Result<ReportRun::Choice> choice = readReportChoice(parser);
     if (!choice) {
         refuseUsage(console, parser, choice.error().detail);
@@ -357,6 +360,7 @@ Verb reportVerb()
         {u"compare-hashes"_s,
          ReportRun::tr("Compares the members' data. Each member reads its whole database.")},
         {u"json"_s, ReportRun::tr("Prints one JSON object with the health checks and the findings.")}};
+    options += saveSnapshotOption();
     const QStringList refused{u"prefix"_s, u"rev"_s}; // known, to be refused clearly
     for (QCommandLineOption option : sourceOptions()) {
         if (refused.contains(option.names().constFirst()))

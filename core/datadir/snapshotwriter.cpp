@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/datadir/snapshotwriter.h"
 
+#include "core/base/fileaccess.h"
 #include "core/base/varint.h"
 #include "core/base/wholefile.h"
 #include "core/datadir/boltwriter.h"
 #include "core/snapshot/snapshotcontents.h"
 
+#include <QUuid>
 #include <QtEndian>
 
 #include <openssl/evp.h>
@@ -275,6 +277,26 @@ Result<WrittenSnapshot> writeSnapshot(const SnapshotContents &contents,
         result = file.commit();
     if (!result)
         return result.error();
+    return written;
+}
+
+Result<WrittenSnapshot> writeNewSnapshot(const SnapshotContents &contents,
+                                         const QByteArrayList &usersWithoutPassword, const QString &path,
+                                         SnapshotProgress &progress)
+{
+    const QString unchecked =
+        path + QLatin1String(".unchecked-") + QUuid::createUuid().toString(QUuid::Id128).left(8);
+    Result<WrittenSnapshot> written = writeSnapshot(contents, usersWithoutPassword, unchecked, progress);
+    if (!written)
+        return written;
+    Result<void> result = checkWrittenSnapshot(unchecked, *written, progress);
+    if (result)
+        result = renameFile(unchecked, path);
+    if (!result) {
+        removeFile(unchecked);
+        return result.error();
+    }
+    synchronizeFolderOf(path);
     return written;
 }
 

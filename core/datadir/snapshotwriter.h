@@ -45,6 +45,12 @@ struct WrittenSnapshot
                                                     const QByteArrayList &usersWithoutPassword,
                                                     const QString &path, SnapshotProgress &progress);
 
+/// Writes and checks a snapshot under another name, and then renames it. So it never replaces a file, and
+/// after an error there is none. Blocks.
+[[nodiscard]] Result<WrittenSnapshot> writeNewSnapshot(const SnapshotContents &contents,
+                                                       const QByteArrayList &usersWithoutPassword,
+                                                       const QString &path, SnapshotProgress &progress);
+
 /// Reads the file again, and compares it with its checksum and with what was written. Blocks.
 [[nodiscard]] Result<void> checkWrittenSnapshot(const QString &path, const WrittenSnapshot &written,
                                                 SnapshotProgress &progress);

@@ -9,6 +9,7 @@
 #include "ui/datadir/restorecommandsview.h"
 #include "ui/datadir/sentences.h"
 #include "ui/text/datadir/losstext.h"
+#include "ui/text/datadir/savetext.h"
 #include "ui/text/format.h"
 #include "ui/widgets/jobbar.h"
 #include "ui/widgets/messagebar.h"
@@ -352,32 +353,11 @@ void SaveSnapshotDialog::showOutcome()
 void SaveSnapshotDialog::showSaved()
 {
     const WrittenSnapshot &written = m_saving->outcome().written;
-    const std::optional<DatabaseLoss> &loss = m_saving->outcome().source.loss;
-    m_status->setText(tr("%1 is saved and checked (%2). Keys: %3. Revision: %4. Leases: %5. Users: %6.")
-                          .arg(QDir::toNativeSeparators(m_path), formatSize(written.bytes),
-                               formatNumber(written.keys), formatNumber(written.revision),
-                               formatNumber(written.leases), formatNumber(written.users)));
+    m_status->setText(SavedSnapshotText::summary(written, m_path));
     QStringList sentences;
     if (const QString exposed = driveRightsWarning(m_path); !exposed.isEmpty())
         sentences += exposed;
-    if (loss && !(m_member && m_member->areGapsFilled))
-        sentences += tr("It is made from a damaged database, so keys may be missing.");
-    if (written.isAuthenticationTurnedOff)
-        sentences += tr("Authentication is disabled in it, because root could not sign in. Set the root "
-                        "password and enable authentication before clients can reach the cluster.");
-    else if (loss && !written.hasAuthentication && loss->damagedBuckets.contains("auth"))
-        sentences +=
-            tr("Authentication is disabled in it. Whether it was enabled on the member is not known.");
-    if (loss && (loss->damagedBuckets.contains("authUsers") || loss->damagedBuckets.contains("authRoles")))
-        sentences += tr("Users and roles may be missing.");
-    if (!written.usersWithoutPassword.isEmpty())
-        sentences += tr("These users need a new password: %1.")
-                         .arg(QString::fromUtf8(written.usersWithoutPassword.join(", ")));
-    if (written.keysWithoutLease > 0)
-        sentences +=
-            tr("Keys whose lease is lost will not expire (%1).").arg(formatNumber(written.keysWithoutLease));
-    if (written.droppedAlarms > 0)
-        sentences += tr("Alarms are omitted, so that the restored cluster accepts requests.");
+    sentences += SavedSnapshotText::notes(written, m_saving->outcome().source, m_member.get());
     if (!sentences.isEmpty())
         m_message->showMessage(Severity::Warning, joinSentences(sentences));
 

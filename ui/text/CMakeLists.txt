@@ -36,6 +36,8 @@ etcdscope_room(
   datadir/membertext.h
   datadir/requesttext.cpp
   datadir/requesttext.h
+  datadir/savetext.cpp
+  datadir/savetext.h
   decodingtext.cpp
   decodingtext.h
   destination.h
@@ -55,6 +57,8 @@ etcdscope_room(
   marks.h
   objects/manifestsentences.cpp
   objects/manifestsentences.h
+  objects/objectfaulttext.cpp
+  objects/objectfaulttext.h
   objects/remarktext.cpp
   objects/remarktext.h
   problemtext.cpp

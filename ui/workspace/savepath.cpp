@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/savepath.h"
 
-#include "core/base/filepaths.h"
 #include "core/session/session.h"
 #include "core/store/snapshotinfo.h"
+#include "ui/text/datadir/savetext.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/opentabs.h"
 
@@ -13,7 +13,6 @@
 #include <QFileInfo>
 #include <QMessageBox>
 #include <QPushButton>
-#include <QStringList>
 
 #include <utility>
 
@@ -25,35 +24,6 @@ struct SavePathText
 {
     Q_DECLARE_TR_FUNCTIONS(SavePath)
 };
-
-/// Where the bytes would land. Unlike a canonical path, it need not exist, and a link may lead nowhere yet.
-QString resolvedPath(const QString &path)
-{
-    constexpr int maxLinks = 40;
-    QFileInfo info(path);
-    for (int links = 0; links < maxLinks && info.isSymLink() && !info.exists(); ++links)
-        info.setFile(info.symLinkTarget());
-    QString rest;
-    while (!info.exists() && info.path() != info.filePath()) {
-        rest.prepend(u'/' + info.fileName());
-        info.setFile(info.path());
-    }
-    return QDir::cleanPath(realPath(info.filePath()) + rest);
-}
-
-QStringList protectedPaths(const SnapshotFacts &opened)
-{
-    const QLatin1String database("/snap/db");
-    if (const QString end = QLatin1String("/member") + database;
-        isSamePath(opened.path.right(end.size()), end) && !opened.isDataDirectory)
-        return {opened.path.chopped(database.size())};
-    if (!opened.isDataDirectory)
-        return opened.loss ? QStringList{opened.path} : QStringList();
-    QStringList paths{opened.path};
-    for (const char *inside : {"member", "member/wal", "member/snap", "member/snap/db", "wal", "snap"})
-        paths += opened.path + u'/' + QLatin1String(inside); // each may be a link to another disk
-    return paths;
-}
 
 QFileDialog &newFileDialog(QWidget *parent, const QString &title)
 {
@@ -83,15 +53,7 @@ QPushButton *askToReplace(const QFileDialog &dialog, const QString &path)
 
 QString savePathRefusal(const SnapshotFacts &opened, const QString &path)
 {
-    const QString target = resolvedPath(path);
-    for (const QString &kept : protectedPaths(opened)) {
-        if (const QString real = realPath(kept);
-            !real.isEmpty() && (isPathInside(target, real) || isPathInside(real, target)))
-            return SavePathText::tr("Nothing was saved at %1, because that could change %2. Etcdscope never "
-                                    "writes into files that it recovers from. Choose another place.")
-                .arg(QDir::toNativeSeparators(path), QDir::toNativeSeparators(kept));
-    }
-    return {};
+    return recoveredFilesRefusal(opened, path);
 }
 
 QString savePathRefusal(const QWidget &part, const QString &path)

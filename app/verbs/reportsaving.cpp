@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "app/verbs/reportsaving.h"
+
+#include "app/verbs/console.h"
+#include "app/verbs/verbs.h"
+#include "app/verbs/verbsource.h"
+#include "core/base/filepaths.h"
+#include "core/base/onworker.h"
+#include "core/base/owneronly.h"
+#include "core/datadir/lonefile.h"
+#include "core/datadir/memberfiles.h"
+#include "core/datadir/snapshotwriter.h"
+#include "core/session/session.h"
+#include "core/snapshot/checkedsnapshot.h"
+#include "core/snapshot/snapshotcontents.h"
+#include "ui/text/datadir/savetext.h"
+
+#include <QCommandLineParser>
+#include <QFileInfo>
+#include <QProcessEnvironment>
+#include <QThreadPool>
+
+namespace etcdscope {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Saves the contents that VerbSource has read, because a pipe cannot be read again.
+class SavingRun final : public QObject
+{
+    Q_DECLARE_TR_FUNCTIONS(etcdscope::SaveSnapshotDialog)
+    Q_DISABLE_COPY_MOVE(SavingRun)
+
+public:
+    SavingRun(SourceRequest request, QString path, Console &console)
+        : m_path(std::move(path))
+        , m_console(console)
+        , m_source(std::move(request), console)
+    {
+        connect(&m_source, &VerbSource::opened, this, &SavingRun::save);
+    }
+
+    ~SavingRun() override
+    {
+        m_progress->isCancelled = true;
+        if (m_saving.isActive()) // a signal ends the process next, so the worker has to remove its file first
+            QThreadPool::globalInstance()->waitForDone();
+    }
+
+private:
+    void save()
+    {
+        const auto &files = dynamic_cast<const CheckedSnapshot &>(*m_source.session().snapshot());
+        if (const QString refusal = recoveredFilesRefusal(files.facts(), m_path); !refusal.isEmpty())
+            return m_console.fail(refusal);
+        // Restoring it would replace a cluster's keys with nothing.
+        if (const std::optional<DatabaseLoss> &loss = files.facts().loss; loss && storedKeyCount(files) == 0)
+            return m_console.fail(
+                loss->uncertainKeys > 0
+                    ? tr("No key is certain. Without the uncertain keys, there is nothing to save.")
+                    : tr("No key could be read, so there is nothing to save."));
+        m_console.showProgress([] { return tr("Writing the snapshot…"); });
+        m_saving = onWorker<WrittenSnapshot>(this, [contents = files.contents(), member = files.member(),
+                                                    path = m_path, progress = m_progress] {
+            return writeNewSnapshot(*contents,
+                                    member ? member->replay->usersWithoutPassword() : QByteArrayList(), path,
+                                    *progress);
+        });
+        m_saving.then(this, [this, &files](const Result<WrittenSnapshot> &written) {
+            written ? conclude(*written, files)
+                    : m_console.fail(tr("%1 cannot be written: %2").arg(m_path, written.error().detail));
+        });
+    }
+
+    void conclude(const WrittenSnapshot &written, const CheckedSnapshot &files)
+    {
+        QStringList sentences = SavedSnapshotText::notes(written, files.facts(), files.member().get());
+        if (files.facts().loss)
+            sentences += tr("The snapshot has no history.");
+        if (files.facts().completeness() == Completeness::Uncertain)
+            sentences +=
+                tr("An uncertain key may be outdated or deleted. The snapshot cannot mark these keys.");
+        if (files.member() && files.member()->mayHaveV2Keys)
+            sentences += tr("This member may have v2 keys. They are not saved in a snapshot, so keep the "
+                            "data directory.");
+        if (driveIgnoresRights(m_path))
+            sentences += QCoreApplication::translate(
+                "DriveRights", "This drive does not restrict access, so others can read what was saved.");
+        sentences += SavedSnapshotText::summary(written, m_path);
+        for (const QString &sentence : std::as_const(sentences))
+            m_console.say(sentence);
+        m_console.finish(ExitStatus::Success);
+    }
+
+    const QString m_path;
+    Console &m_console;
+    VerbSource m_source;
+    const std::shared_ptr<SnapshotProgress> m_progress = std::make_shared<SnapshotProgress>();
+    Call<WrittenSnapshot> m_saving;
+};
+
+/// The detail of an error is a sentence for the user.
+Result<SourceRequest> readSavingOptions(const QCommandLineParser &parser, const QString &path)
+{
+    const QStringList allowed = u"save-snapshot snapshot salvage unused-pages apply"_s.split(u' ');
+    const auto isAllowed = [&allowed](const QString &name) { return allowed.contains(name); };
+    if (parser.values(u"snapshot"_s).size() != 1 || parser.positionalArguments().size() > 1 ||
+        !std::ranges::all_of(parser.optionNames(), isAllowed))
+        return Error::local(SavingRun::tr("--save-snapshot needs one --snapshot, and goes only with "
+                                          "--salvage, --unused-pages and --apply."));
+    if (path.isEmpty() || path == u"-")
+        return Error::local(SavingRun::tr("--save-snapshot needs the name of a new file."));
+    if (const QFileInfo target(path); target.exists() || target.isSymLink())
+        return Error::local(SavingRun::tr("%1 already exists. Choose a new name.").arg(path));
+    return readSourceOptions(parser, QProcessEnvironment());
+}
+
+} // namespace
+
+QCommandLineOption saveSnapshotOption()
+{
+    return {u"save-snapshot"_s,
+            SavingRun::tr("Saves what --snapshot reads as a new snapshot, in place of the report. With "
+                          "--salvage=uncertain, it has the certain and the uncertain keys."),
+            u"FILE"_s};
+}
+
+std::unique_ptr<QObject> startSavingSnapshot(const QCommandLineParser &parser, Console &console)
+{
+    const QString path = pathOfArgument(parser.value(saveSnapshotOption()));
+    Result<SourceRequest> request = readSavingOptions(parser, path);
+    if (!request) {
+        refuseUsage(console, parser, request.error().detail);
+        return nullptr;
+    }
+    request->readsKeys = false;
+    if (request->choice.keys == RecoveryChoice::Keys::Uncertain) // alone, they would lack the newest keys
+        request->choice.keys = RecoveryChoice::Keys::Both;
+    return std::make_unique<SavingRun>(std::move(*request), path, console);
+}
+
+} // namespace etcdscope
