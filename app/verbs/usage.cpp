@@ -132,6 +132,7 @@ private:
         if (m_member.memberId != 0)
             choice.member = m_member;
         choice.members = m_source.link().members();
+        choice.leases = m_source.link().leases();
         choice.askMember = [this] { return m_source.link().maintenance()->status(); };
         follow(std::make_unique<EstimatedUsage>(keys, std::move(choice)));
     }

@@ -158,6 +158,7 @@ QString usageAsText(const UsageReport &report, const UsageOutput &output)
         head.join(u'\n'),
         usageOriginLine(report, output) + u'\n' + usageFileLine(report, output) + u'\n' +
             usagePartsTable(report),
+        leaseUsageSentence(report),
         compactionSentence(report, revision) + u'\n' + defragmentationSentence(report, revision),
         usageRowsTable(listedRows(report.largestFolders, output), UsageOutputText::tr("Largest folders")),
         usageRowsTable(listedRows(report.largestKeys, output), UsageOutputText::tr("Largest keys"))};
@@ -191,7 +192,10 @@ QByteArray usageAsJson(const UsageReport &report, const UsageOutput &output)
         integerMember("compactedAndDefragmentedBytes",
                       report.isPartial ? std::nullopt : report.sizeAfterDefragmenting(revision)),
         rowsMember("folders", listedRows(report.largestFolders, output)),
-        rowsMember("keys", listedRows(report.largestKeys, output))};
+        rowsMember("keys", listedRows(report.largestKeys, output)),
+        integerMember("leases", report.leases),
+        integerMember("leaseBytes", report.leases && report.fileBytes > 0 ? std::optional(report.leaseBytes)
+                                                                          : std::nullopt)};
     return '{' + members.join(',') + "}\n";
 }
 

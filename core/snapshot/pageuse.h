@@ -18,9 +18,10 @@ struct PageUse
     };
 
     qint64 pageSize = 0;
-    qint64 allBytes = 0;  ///< up to the last page; the file may be longer
-    qint64 usedBytes = 0; ///< the two meta pages, and the trees of all buckets
-    qint64 keyBytes = 0;  ///< the tree of the bucket "key"
+    qint64 allBytes = 0;   ///< up to the last page; the file may be longer
+    qint64 usedBytes = 0;  ///< the two meta pages, and the trees of all buckets
+    qint64 keyBytes = 0;   ///< the tree of the bucket "key"
+    qint64 leaseBytes = 0; ///< the tree of the bucket "lease"; a few leases need none
     std::vector<Leaf> leaves = {};
 };
 

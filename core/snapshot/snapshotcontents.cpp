@@ -115,6 +115,8 @@ std::optional<SnapshotFault> readBuckets(BoltReader &reader, SnapshotContents &c
             return fault;
         if (hasKeys)
             contents.pages.keyBytes = reader.bytesRead() - readBefore;
+        else if (found.key() == "lease")
+            contents.pages.leaseBytes = reader.bytesRead() - readBefore;
     }
     readOthers(reader, buckets, contents);
     contents.pages.pageSize = reader.pageSize();

@@ -101,6 +101,8 @@ std::optional<SnapshotFault> TreeSurvey::read()
             return SnapshotFault{SnapshotFault::Kind::Cancelled};
         if (hasKeys)
             m_read.pages.keyBytes = m_salvager.bytesRead() - readBefore;
+        else if (found && found.key() == "lease")
+            m_read.pages.leaseBytes = m_salvager.bytesRead() - readBefore;
     }
     for (const auto &[name, bucket] : buckets) {
         if (!readRecords(name, bucket))

@@ -8,6 +8,7 @@
 #include "core/edit/keyspace.h"
 #include "core/history/historyspan.h"
 #include "core/keys/rangescan.h"
+#include "core/store/leases.h"
 #include "core/usage/deletedsearch.h"
 #include "core/usage/historyestimate.h"
 #include "core/usage/pastversions.h"
@@ -191,8 +192,23 @@ private:
                                      estimate->addHotKeys();
                                      return Result<void>();
                                  }),
-                  [this] { checkNamespace(); });
+                  [this] { countLeases(); });
         });
+    }
+
+    /// One request, whose answer is a sixth of what the leases take in the file. A refusal is no failure.
+    void countLeases()
+    {
+        if (!m_choice.leases) {
+            checkNamespace();
+            return;
+        }
+        await(m_choice.leases->list().transform([this](const Result<std::vector<qint64>> &ids) {
+            if (ids)
+                m_estimate->addLeases(std::ssize(*ids));
+            return Result<void>();
+        }),
+              [this] { checkNamespace(); });
     }
 
     /// Other namespaces look like deleted keys: they take bytes and revisions that no key explains.

@@ -15,6 +15,7 @@
 namespace etcdscope {
 
 class KeySpace;
+class Leases;
 class Members;
 
 /// Reads the current values of a store, and estimates its history from the versions of each key now and at
@@ -42,6 +43,7 @@ public:
         /// is ignored.
         qint64 assumedOldest = 0;
         Members *members = nullptr; ///< borrowed; tells whether a proxy is in the way. Null = none is.
+        Leases *leases = nullptr;   ///< borrowed; null = they are not counted
     };
 
     /// `keys` is borrowed. Its index may be empty.

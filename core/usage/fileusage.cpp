@@ -116,8 +116,9 @@ public:
             gain = {report.at.value, gain.bytes + keptBytes};
         }
         noteGain(report.gains, gain, true);
-        report.defragmentedBytes = fileBytesWith(whole, report.fileBytes);
-        report.compactedBytes = fileBytesWith(compacted, report.defragmentedBytes);
+        report.defragmentedBytes = fileBytesWith(whole, report.fileBytes) - report.spareLeaseBytes();
+        report.compactedBytes = std::min(
+            fileBytesWith(compacted, report.fileBytes) - report.spareLeaseBytes(), report.defragmentedBytes);
     }
 
 private:
@@ -169,7 +170,7 @@ private:
         gains.push_back(gain);
     }
 
-    /// The size of the file with this tree of keys. The other buckets are small, and taken as they are.
+    /// The size of the file with this tree of keys. The other buckets are taken as they are.
     [[nodiscard]] qint64 fileBytesWith(const DefragmentedTree &tree, qint64 limit) const
     {
         constexpr qint64 leftFreePages = 2; // those with which bbolt begins a file
@@ -199,6 +200,8 @@ std::optional<SnapshotFault> measureFile(const SnapshotContents &contents, Usage
     report.oldest = facts.compacted.isValid() ? facts.compacted : Position{1};
     report.time = facts.modified;
     report.fileBytes = facts.fileSize;
+    report.leases = std::ssize(contents.leases);
+    report.leaseBytes = contents.pages.leaseBytes;
     const qint64 behindPages = facts.fileSize - contents.pages.allBytes;
     report.reservedBytes = behindPages - (contents.hasChecksum() ? SnapshotStream::checksumSize : 0);
     report.freeBytes = contents.pages.allBytes - contents.pages.usedBytes + report.reservedBytes;

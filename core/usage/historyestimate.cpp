@@ -167,6 +167,12 @@ void HistoryEstimate::addHotKeys()
     m_survivors.finish();
 }
 
+void HistoryEstimate::addLeases(qint64 count)
+{
+    m_leases = count;
+    m_leaseBytes = std::clamp(unexplained(), 0.0, double(count * UsageReport::bytesPerLease));
+}
+
 void HistoryEstimate::addKey(const QueriedKey &key, std::span<const PastVersion> past)
 {
     const auto nameSize = double(key.key.size());
@@ -235,7 +241,7 @@ void HistoryEstimate::addDeleted(const DeletedFolder &folder)
 
 double HistoryEstimate::unexplained() const
 {
-    return double(m_usedBytes) - emptyFileBytes - m_current - m_history;
+    return double(m_usedBytes) - emptyFileBytes - m_current - m_history - m_leaseBytes;
 }
 
 double HistoryEstimate::spareRevisions() const
@@ -316,9 +322,11 @@ UsageReport HistoryEstimate::finish(std::vector<DeletedFolder> found)
         if (m_member.databaseInUse > 0)
             report.freeBytes = report.fileBytes - used;
     }
+    report.leases = m_leases;
+    report.leaseBytes = std::clamp<qint64>(report.unexplainedBytes(), 0, qint64(m_leaseBytes));
     report.gains = gains(report);
     if (slack() > 0 && report.freeBytes) {
-        report.defragmentedBytes = m_usedBytes - qint64(slack());
+        report.defragmentedBytes = m_usedBytes - qint64(slack()) - report.spareLeaseBytes();
         report.compactedBytes = report.defragmentedBytes - report.gains.back().bytes;
     }
     return report;

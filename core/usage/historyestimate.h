@@ -39,6 +39,8 @@ public:
     /// Call this once. Afterwards survivors() is finished.
     void addHotKeys();
     [[nodiscard]] const SurvivorCounts &survivors() const { return m_survivors; }
+    /// Call this after addHotKeys(), and before lacksMuch() and finish().
+    void addLeases(qint64 count);
     /// The file has other keys than the store shows. Call this before lacksMuch() and finish().
     void markNamespaced() { m_isPartial = m_isNamespaced = true; }
     /// Whether more than a fifth of the used file is unexplained, with all keys counted.
@@ -77,6 +79,8 @@ private:
     double m_history = 0;                       // likewise
     double m_leastOverhead = 0;                 // if all pages were full
     double m_revisionsExplained = 0;
+    std::optional<qint64> m_leases;
+    double m_leaseBytes = 0;
     qint64 m_unreadRevisions = 0; // old ones whose size is assumed
 };
 

@@ -235,7 +235,8 @@ public:
                                       .member = member ? member->status : link.pulse().status(),
                                       .deleted = rates->deletedAfter({oldest}),
                                       .assumedOldest = oldest,
-                                      .members = link.members()};
+                                      .members = link.members(),
+                                      .leases = link.leases()};
         if (Maintenance *const maintenance = link.maintenance()) {
             choice.askMember = [maintenance, address] {
                 return address.isEmpty() ? maintenance->status() : maintenance->probe(address);

@@ -71,9 +71,10 @@ UsageCulprit culpritOf(const UsageReport &report)
             culprit = {.kind = kind, .bytes = bytes};
     };
     consider(UsageCulprit::Kind::FreePages, report.freeBytes.value_or(0) - report.reservedBytes);
+    consider(UsageCulprit::Kind::Leases, report.leaseBytes);
     if (!report.isExact)
         consider(report.isPartial ? UsageCulprit::Kind::Uncounted : UsageCulprit::Kind::Unexplained,
-                 report.overheadBytes() - report.total.overheadBytes);
+                 report.unexplainedBytes());
     culprit.share = whole > 0 ? std::min(1.0, double(culprit.bytes) / double(whole)) : 0;
     return culprit;
 }

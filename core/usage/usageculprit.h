@@ -17,6 +17,7 @@ struct UsageCulprit
         DeletedKeys,
         ManyKeys, ///< their names and records take more than their values
         FreePages,
+        Leases,
         Unexplained, ///< an estimate cannot tell; often deleted keys
         Uncounted,   ///< keys outside the ranges of a partial report
     };

@@ -37,6 +37,14 @@ qint64 UsageReport::overheadBytes() const
     return std::max<qint64>(0, fileBytes - freeBytes.value_or(0) - total.valueBytes());
 }
 
+qint64 UsageReport::spareLeaseBytes() const
+{
+    constexpr qint64 leastBytes = qint64(64) * 1024; // for fewer leases, the size of a page matters more
+    return leaseBytes < leastBytes
+               ? 0
+               : std::max<qint64>(0, leaseBytes - leases.value_or(0) * bytesPerPackedLease);
+}
+
 qint64 UsageReport::compactionGain(qint64 revision) const
 {
     Gain before{.revision = oldest.value};
@@ -62,7 +70,7 @@ std::optional<qint64> UsageReport::sizeAfterDefragmenting(qint64 revision) const
     }
     if (fileBytes == 0 || !freeBytes)
         return std::nullopt;
-    const qint64 inUse = fileBytes - *freeBytes;
+    const qint64 inUse = fileBytes - *freeBytes - spareLeaseBytes();
     // An estimated gain can be too high, but the current values stay in any case.
     return std::max(inUse - (revision > 0 ? compactionGain(revision) : 0),
                     std::min(inUse, total.currentBytes));

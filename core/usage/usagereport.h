@@ -95,6 +95,10 @@ struct UsageRequest
 struct UsageReport
 {
     static constexpr size_t mostLeaders = 100;
+    /// What a lease takes of the file. Its record has 38 bytes. etcd leaves the pages of leases half full,
+    /// and a defragmentation fills them to 90 %.
+    static constexpr qint64 bytesPerLease = 78;
+    static constexpr qint64 bytesPerPackedLease = 43;
 
     /// A compaction to `revision` frees `bytes` inside the file, with their overhead.
     struct Gain
@@ -123,6 +127,8 @@ struct UsageReport
     /// known.
     qint64 defragmentedBytes = 0;
     qint64 compactedBytes = 0;
+    std::optional<qint64> leases = {}; ///< their number; std::nullopt = the member does not list them
+    qint64 leaseBytes = 0;             ///< the part of overheadBytes() that they take
     UsageFigures total = {};
     std::vector<Gain> gains = {}; ///< by revision; the last is for `at`
     // The most valueBytes() first, without children. Folders are of any depth.
@@ -141,6 +147,13 @@ struct UsageReport
     /// All of the file that is neither a value nor free. In an estimate that includes unseen deleted keys,
     /// and with isPartial the keys that are not counted.
     [[nodiscard]] qint64 overheadBytes() const;
+    /// The part of overheadBytes() that belongs neither to a counted key nor to a lease.
+    [[nodiscard]] qint64 unexplainedBytes() const
+    {
+        return overheadBytes() - total.overheadBytes - leaseBytes;
+    }
+    /// What a defragmentation frees of leaseBytes.
+    [[nodiscard]] qint64 spareLeaseBytes() const;
     /// What a compaction to `revision` frees inside the file.
     [[nodiscard]] qint64 compactionGain(qint64 revision) const;
     /// The size of the file after a defragmentation; std::nullopt = not known. With a revision above 0, a

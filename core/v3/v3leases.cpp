@@ -3,6 +3,7 @@
 
 #include "core/base/chained.h"
 #include "core/net/callpermit.h"
+#include "core/rpc/fieldscanner.h"
 #include "core/rpc/methods.h"
 #include "core/v3/v3keepalive.h"
 #include "core/v3/v3messages.h"
@@ -99,19 +100,44 @@ Call<LeaseState> V3Leases::state(qint64 id, bool withKeys)
 
 Call<std::vector<qint64>> V3Leases::list()
 {
-    using Response = etcdserverpb::LeaseLeasesResponse;
+    // The generated message allocates an object for each lease, which stalls the window at a million.
+    struct Response
+    {
+        bool ParseFromArray(const char *data, int size)
+        {
+            const auto scan = [](QByteArrayView message, auto element, auto number) {
+                FieldScanner scanner;
+                scanner.start(message.size());
+                const auto problem = scanner.feed(
+                    message, [](quint32) { return true; }, element, number);
+                return problem ? problem : scanner.finish();
+            };
+            const auto skip = [](auto...) { return std::optional<QString>(); };
+            const auto takeId = [this](quint32 field, quint64 id) {
+                ids.back() = field == 1 ? qint64(id) : ids.back();
+            };
+            const auto take = [&](quint32 field, QByteArrayView bytes) {
+                hasHeader = hasHeader || field == 1;
+                if (field != 2)
+                    return skip();
+                ids.push_back(0);
+                return scan(bytes, skip, takeId);
+            };
+            return !scan({data, size}, take, skip);
+        }
+
+        bool hasHeader = false;
+        std::vector<qint64> ids;
+    };
     CallOptions options;
     options.isAutomatic = true;
     return m_channel->call<Response>(methods::leaseLeases, etcdserverpb::LeaseLeasesRequest(), options)
-        .transform([](const Result<Response> &response) -> Result<std::vector<qint64>> {
+        .transform([](Result<Response> response) -> Result<std::vector<qint64>> {
             if (!response)
                 return response.error();
-            if (!response->has_header())
+            if (!response->hasHeader)
                 return v3messages::incomplete(RequestFate::Answered);
-            std::vector<qint64> ids;
-            for (const auto &lease : response->leases())
-                ids.push_back(lease.id());
-            return ids;
+            return std::move(response->ids);
         });
 }
 

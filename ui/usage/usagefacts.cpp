@@ -98,6 +98,8 @@ QList<Fact> usageFacts(SessionUsage &usage)
 {
     QList<Fact> facts = usage.rates() ? writeFacts(usage, *usage.rates()) : QList<Fact>();
     facts += compactionFacts(usage);
+    if (const std::shared_ptr<const UsageReport> report = usage.whole(); report && report->leases > 0)
+        facts += Fact{UsageFacts::tr("leases: %1"), formatNumber(report->leases.value_or(0))};
     if (!usage.cluster())
         return facts;
     QStringList calls;

@@ -23,7 +23,7 @@ struct CulpritText
 enum class CulpritName { None, Folder, Key, Object };
 
 /// %1 is the share, %2 the name, and %3 the kind of a Kubernetes object.
-QString culpritPattern(UsageCulprit::Kind kind, CulpritName name)
+QString culpritPattern(UsageCulprit::Kind kind, CulpritName name, std::optional<qint64> leases)
 {
     using enum UsageCulprit::Kind;
     using enum CulpritName;
@@ -49,12 +49,18 @@ QString culpritPattern(UsageCulprit::Kind kind, CulpritName name)
                                 : CulpritText::tr("The overhead of %2 fills %1.");
     case FreePages:
         return CulpritText::tr("Free pages take %1.");
+    case Leases:
+        return CulpritText::tr("%Ln lease(s) fill %1. They remain until they expire or are revoked.", nullptr,
+                               int(leases.value_or(0)));
     case Uncounted:
         return CulpritText::tr("What is not counted here takes %1.");
     case Unexplained:
     case Nothing:
         break;
     }
+    if (!leases)
+        return CulpritText::tr("The estimate cannot explain %1. That may be deleted keys, space that a "
+                               "compaction has just freed, or leases, which could not be counted.");
     return CulpritText::tr("The estimate cannot explain %1. That may be deleted keys, or space that a "
                            "compaction has just freed.");
 }
@@ -98,7 +104,7 @@ CulpritSentence culpritSentence(const UsageReport &report, const UsageCulprit &c
                              : object               ? CulpritName::Object
                                                     : CulpritName::Key;
     // The name never passes through arg(), since it may contain placeholders.
-    QString text = culpritPattern(culprit.kind, name).arg(culpritShare(report, culprit));
+    QString text = culpritPattern(culprit.kind, name, report.leases).arg(culpritShare(report, culprit));
     if (object)
         text.replace(QStringLiteral("%3"), QString::fromLatin1(object->kind));
     const qsizetype place = text.indexOf(u"%2");

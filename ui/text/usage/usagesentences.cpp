@@ -26,6 +26,8 @@ QString overheadExplanation(const UsageReport &report)
     if (report.fileBytes == 0)
         return UsageSentences::tr("The member does not report its DB size.");
     QString text = UsageSentences::tr("Key names, metadata, unfilled pages, leases and users.");
+    if (report.leaseBytes > 0)
+        text = leaseUsageSentence(report) + u' ' + text;
     if (report.isPartial)
         text += u' ' + UsageSentences::tr("This includes the keys that are not counted.");
     else if (!report.isExact)
@@ -39,7 +41,7 @@ qint64 bytesInDoubt(const UsageReport &report)
 {
     if (report.isExact || report.isPartial || report.defragmentedBytes > 0 || report.at <= report.oldest)
         return 0;
-    const qint64 unexplained = report.overheadBytes() - report.total.overheadBytes;
+    const qint64 unexplained = report.unexplainedBytes();
     return unexplained * 10 > report.fileBytes ? unexplained : 0;
 }
 
@@ -197,6 +199,17 @@ QString defragmentationSentence(const UsageReport &report, qint64 revision)
     if (!report.isPartial && both < *alone && formatSize(both) != formatSize(*alone))
         text += u' ' + UsageSentences::tr("Compact first, and it shrinks to about %1.").arg(formatSize(both));
     return text;
+}
+
+QString leaseUsageSentence(const UsageReport &report)
+{
+    if (report.leaseBytes == 0)
+        return {};
+    const int count = int(report.leases.value_or(0));
+    return (report.isExact ? UsageSentences::tr("The overhead includes %1 for %Ln lease(s).", nullptr, count)
+                           : UsageSentences::tr("The overhead includes an estimated %1 for %Ln lease(s).",
+                                                nullptr, count))
+        .arg(formatSize(report.leaseBytes));
 }
 
 QString partialUsageSentence(const UsageReport &report, const QString &user)

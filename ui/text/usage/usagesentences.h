@@ -36,6 +36,8 @@ enum class UsagePart { Current, Old, Deleted, Overhead, Free };
 [[nodiscard]] std::optional<qint64> usagePartBytes(const UsageReport &report, UsagePart part);
 /// What belongs to the part, and what an estimate cannot know of it.
 [[nodiscard]] QString usagePartExplanation(const UsageReport &report, UsagePart part);
+/// What the leases take of the overhead. Empty if they take nothing, or are not counted.
+[[nodiscard]] QString leaseUsageSentence(const UsageReport &report);
 
 /// "45 more keys", "not known", or the name without `parent`, which is a prefix of it or empty.
 [[nodiscard]] QString usageRowName(const UsageRow &row, const QByteArray &parent = {});
