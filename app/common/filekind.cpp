@@ -139,8 +139,9 @@ bool holdsConnections(const QByteArray &content)
 bool holdsCommands(const QByteArray &text, std::optional<ImportFormat> format)
 {
     using enum ImportFormat;
-    if (text.size() > fileHeadSize || (format && format != Env && format != Properties && format != Yaml &&
-                                       format != Csv && format != EtcdctlPlain))
+    if (text.size() > fileHeadSize ||
+        (format && format != Env && format != Properties && format != Yaml && format != Csv &&
+         format != Ini && format != Toml && format != EtcdctlPlain))
         return false;
     return headMatches(format == Csv ? text.split('\n').first() : text,
                        R"(\bETCDCTL_\w+\s*=|\betcdctl(\.exe)?\s|\bETCD_(LISTEN|ADVERTISE)_CLIENT_URLS=)"

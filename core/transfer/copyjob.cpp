@@ -12,7 +12,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int jobVersion = 3; // 2 has no query, and 1 no ImportChoice either
+constexpr int jobVersion = 4; // 3 lacks takesTtl and lastWins, 2 also the query, and 1 all of ImportChoice
 
 /// The one list of the fields, for writing and for reading. The ImportChoice, the query and the ranges
 /// follow.
@@ -59,7 +59,7 @@ bool readImportChoice(QDataStream &in, ImportChoice &choice)
     choice.charset = charsetNamed(charset);
     choice.joiner = char(joiner);
     choice.separator = char(separator);
-    return format <= int(ImportFormat::Folder) && (choice.charset || charset.isEmpty());
+    return format <= int(ImportFormat::Apisix) && (choice.charset || charset.isEmpty());
 }
 
 void writeJobQuery(QDataStream &out, const CopyJob &job)
@@ -98,12 +98,20 @@ QByteArray CopyJob::toBytes() const
     out.setVersion(QDataStream::Qt_6_4);
     forEachField(*this, [&out](const auto &...fields) { (out << ... << fields); });
     writeImportChoice(out, source.import);
-    const bool hasQuery = !source.query.isEmpty(); // without one, the file stays at version 2
+    // A job has the lowest version that can hold it.
+    const ImportChoice &chosen = source.import;
+    const bool hasQuery = !source.query.isEmpty();
+    const int version = chosen.takesTtl || chosen.lastWins || chosen.format > ImportFormat::Folder
+                            ? jobVersion
+                        : hasQuery ? 3
+                                   : 2;
+    if (version >= 4)
+        out << chosen.takesTtl << chosen.lastWins << hasQuery;
     if (hasQuery)
         writeJobQuery(out, *this);
     for (const KeyRange &range : source.ranges)
         out << range.begin << range.end << range.extent;
-    return headOf(hasQuery ? jobVersion : 2, body) + body;
+    return headOf(version, body) + body;
 }
 
 std::optional<CopyJob> CopyJob::fromBytes(const QByteArray &bytes)
@@ -118,8 +126,12 @@ std::optional<CopyJob> CopyJob::fromBytes(const QByteArray &bytes)
     QDataStream in(body);
     in.setVersion(QDataStream::Qt_6_4);
     forEachField(job, [&in](auto &...fields) { (readJobField(in, fields), ...); });
-    if ((version >= 2 && !readImportChoice(in, job.source.import)) ||
-        (version >= 3 && !readJobQuery(in, job)))
+    if (version >= 2 && !readImportChoice(in, job.source.import))
+        return std::nullopt;
+    bool hasQuery = version == 3;
+    if (version >= 4)
+        in >> job.source.import.takesTtl >> job.source.import.lastWins >> hasQuery;
+    if (hasQuery && !readJobQuery(in, job))
         return std::nullopt;
     std::vector<KeyRange> ranges;
     while (!in.atEnd() && in.status() == QDataStream::Ok) {

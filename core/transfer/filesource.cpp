@@ -8,6 +8,7 @@
 
 #include <QDateTime>
 #include <QFileInfo>
+#include <QHash>
 #include <QThreadPool>
 
 #include <algorithm>
@@ -32,6 +33,11 @@ struct FileSource::Reading
             start();
         while (!isFirst && key && part->keys.size() < partKeys && part->keys.byteSize() < partBytes &&
                !*isCancelled) {
+            if (choice.import.lastWins) {
+                appendIfLast(*key, *part);
+                key = reader->next();
+                continue;
+            }
             const RepeatCheck::Verdict verdict = repeats->note(*key);
             if (verdict == RepeatCheck::Verdict::Conflicting)
                 return fail(
@@ -74,14 +80,33 @@ struct FileSource::Reading
     /// a file that was appended, and a copy leaves out what lies outside of its prefix.
     static bool mayChange(const ImportFacts &known)
     {
-        const bool canNest =
-            known.used.format == ImportFormat::Json || known.used.format == ImportFormat::Yaml;
+        using enum ImportFormat;
+        const std::optional<ImportFormat> format = known.used.format;
+        const bool canNest = format == Json || format == Yaml || format == Toml || format == Ini;
         return !known.head.prefix.isEmpty() || (canNest && !known.hasNested);
     }
 
     [[nodiscard]] std::unique_ptr<KeyReader> open() const
     {
         return openKeyReader(choice.file, choice.import, isCancelled);
+    }
+
+    /// The first call reads the whole file, to learn which keys come again.
+    void appendIfLast(const ImportedKey &one, SourcePart &part)
+    {
+        if (passedKeys == 0) {
+            QHash<QByteArray, size_t> places;
+            const std::unique_ptr<KeyReader> scout = open();
+            for (auto found = scout->next(); found && !*isCancelled; found = scout->next()) {
+                isReplaced.push_back(false);
+                if (const size_t earlier = std::exchange(places[found->key], isReplaced.size()); earlier > 0)
+                    isReplaced[earlier - 1] = true;
+            }
+        }
+        if (const size_t place = passedKeys++; place < isReplaced.size() && isReplaced[place])
+            ++replacedKeys;
+        else
+            append(one, part);
     }
 
     static void append(const ImportedKey &one, SourcePart &part)
@@ -98,6 +123,7 @@ struct FileSource::Reading
     {
         facts.import = reader->facts();
         facts.import.repeatedKeys = repeatedKeys;
+        facts.import.replacedKeys = replacedKeys;
         facts.import.hasNested = facts.import.hasNested || (ahead && ahead->hasNested);
         const FileHead &head = ahead ? ahead->head : facts.import.head;
         facts.api = head.isV2 ? Api::V2 : Api::V3;
@@ -106,7 +132,7 @@ struct FileSource::Reading
         facts.prefix = head.prefix;
         facts.completeness = std::max(head.completeness, facts.import.head.completeness);
         const qint64 announced = facts.import.head.keys;
-        facts.keys = announced < 0 ? -1 : std::max<qint64>(announced - repeatedKeys, 0);
+        facts.keys = announced < 0 ? -1 : std::max<qint64>(announced - repeatedKeys - replacedKeys, 0);
     }
 
     [[nodiscard]] QByteArray stampNow() const
@@ -139,6 +165,9 @@ struct FileSource::Reading
     std::optional<ImportFacts> ahead;
     std::optional<RepeatCheck> repeats;
     qint64 repeatedKeys = 0;
+    std::vector<bool> isReplaced; // with ImportChoice::lastWins, for each key of the file
+    size_t passedKeys = 0;
+    qint64 replacedKeys = 0;
     bool isFolder = false;
     bool hasEnded = false;
 };

@@ -127,11 +127,10 @@ bool restoreTtl(ImportedKey &key, QByteArrayView seconds, qint64 &unknownTtls)
         ++unknownTtls;
         return true;
     }
-    constexpr qint64 maxSeconds = 9'000'000'000; // etcd grants no longer lease
     bool isNumber = false;
     const qint64 number = seconds.toByteArray().toLongLong(&isNumber);
     key.seconds = number == 0 ? SourcePart::ended : number;
-    return isNumber && number >= 0 && number <= maxSeconds;
+    return isNumber && number >= 0 && number <= ImportedKey::maxTtl;
 }
 
 YamlNote YamlNote::of(const DecodedValue &value)

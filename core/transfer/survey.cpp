@@ -257,6 +257,9 @@ void Survey::take(std::vector<KeyPair> &pairs)
         const qsizetype before = pair.there ? pair.there->value.size() : 0;
         m_suspectValues +=
             m_pairing->sourceFacts().api == Api::V2 && pair.source.value.contains("\xef\xbf\xbd");
+        const qint64 bytes = pair.name.size() + pair.source.value.size();
+        if (const qint64 limit = m_to ? m_to->store().features().requestLimit : bytes; bytes > limit)
+            m_oversized.push_back({pair.name, bytes, limit, pair.standing, pair.sort});
         m_journalBytes += Journal::bytesFor(pair.name.size(), before, pair.source.value.size());
         keepRow(std::move(pair));
     }

@@ -12,6 +12,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <vector>
 
 namespace etcdscope {
 
@@ -75,6 +76,16 @@ public:
     }
     /// Keys that expire in the destination, and that an overwriting copy would make permanent.
     [[nodiscard]] qint64 madePermanent(const CopyChoices &choices) const;
+    /// A key that differs, and does not fit into a request of StoreFeatures::requestLimit bytes.
+    struct Oversized
+    {
+        QByteArray name;
+        qint64 bytes = 0; ///< of name and value
+        qint64 limit = 0;
+        KeyPair::Standing standing = KeyPair::Standing::New;
+        KeyPair::Sort sort = KeyPair::Sort::Plain;
+    };
+    [[nodiscard]] const std::vector<Oversized> &oversized() const { return m_oversized; }
     /// How much of the journal's limit writing all that differs would take.
     [[nodiscard]] qint64 journalBytes() const { return m_journalBytes; }
     /// The pairs that are not the Same. Once finished, those of key spaces are in byte order.
@@ -150,6 +161,7 @@ private:
     PairCounts m_madeExpiring;
     PairCounts m_expiringThere;
     QList<SharedPair> m_rows;
+    std::vector<Oversized> m_oversized;
     Pass m_pass = Pass::Source;
     qsizetype m_earlierRows = 0; // of the passes before
     qint64 m_rowBytes = 0;

@@ -243,8 +243,10 @@ private slots:
         CopyJob withQuery = CopyJob::fromBytes(released).value();
         withQuery.source.query = {{u"a = 1"_s}};
         withQuery.source.picks = QBitArray(100, true);
-        for (const QByteArray &file :
-             {released, CopyJob::fromBytes(released).value().toBytes(), withQuery.toBytes()}) {
+        CopyJob withChoice = withQuery;
+        withChoice.source.import.lastWins = true;
+        for (const QByteArray &file : {released, CopyJob::fromBytes(released).value().toBytes(),
+                                       withQuery.toBytes(), withChoice.toBytes()}) {
             const QByteArray head = firstLine(file);
             parseMutations(file.mid(head.size() + sha256Size), [&](const QByteArray &body) {
                 return CopyJob::fromBytes(head + withSha256(body)).has_value();

@@ -78,6 +78,13 @@ private slots:
             "{'encoding':'base64','data':'eA=='},'revision':{'lease':'5'}}],'namespace':'/some/namespace/'}");
     }
 
+    void apisix()
+    {
+        mutate(ImportFormat::Apisix,
+               "{'total':2,'list':[{'key':'/apisix/routes/1','value':{'uri':'/some/path'}}]}\n"
+               "{'key':'/apisix/upstreams/1','modifiedIndex':7,'value':{'id':'an upstream'}}{'list':{}}");
+    }
+
     void plain()
     {
         mutate(ImportFormat::Json,

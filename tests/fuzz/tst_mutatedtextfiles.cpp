@@ -46,6 +46,7 @@ private slots:
                "key,value,format,revision,ttl\r\n/a\\x00,\"x,\"\"y\"\"\r\nz\",Text,2,\r\n"
                "/b,'=1,Text,3,60\r\n/c,h'00ff',Binary,4,\r\n",
                {.removesGuards = true});
+        mutate(csvReader, "key,value,ttl,note\n/a,1,90,x\n/b,2,0\n/c,3\n/d,4,,y\n", {.takesTtl = true});
         mutate(csvReader, "sep=;\nReport;\n\nName; Wert; Notiz\n/a; \"1\"; x\n;;\n/b; 2,5;\n");
         mutate(csvReader, "/a\t1\n/b\t\"2\n3\"\n/c\t\n/d\tsome longer text\n");
     }
@@ -63,10 +64,18 @@ private slots:
 
     void settings()
     {
-        mutate(envReader, "# c\nexport A=1 # c\nB=\"x\\n\\\ny\nz\"\nC='it'\\''s'\n");
+        mutate(envReader, "# c\nexport A=`1` # c\nB=\"x\\n\\\ny\nz\"\nC='it'\\''s'\n");
         mutate(propertiesReader, "! c\na.b = x\\\n  y\nc\\ d:\\u00fc\\ud83d\\ude00\ne\n",
                {.format = ImportFormat::Properties});
         mutate(propertiesReader, "a.b=one\nc.d=two and three\n");
+    }
+
+    void sections()
+    {
+        mutate(tomlReader,
+               "v = 1.10\n[a.\"b\"]\nc = '''x\ny''' # c\nd = {e = [1, {f = 2}]}\n[[g]]\nh = true\n");
+        mutate(iniReader, "; c\na=1\n[b]\nc = \"x\" ; c\nd: y\\\n z\ne\nf=\n  g\n[b]\nh=-1.5");
+        mutate(iniReader, "[a]\nb=1\nc=two and three\n[d]\ne=\n", {.splitsNested = false});
     }
 
     void workbench() { mutate(workbenchReader, "2F612F62\n00FF\n2F612F63\n\n2F612F64\n31323334\n"); }

@@ -163,9 +163,8 @@ void CopyPage::surveyEnded(const Survey &ended)
     const std::optional<TransferFailure> &failure = ended.failure();
     if (!failure && m_destination->keys())
         followIgnoredChecks(ended);
-    if (failure && failure->cause == TransferFailure::Cause::Import &&
-        message().severity() == Severity::Critical)
-        offerAnswers(failure->import);
+    if (failure && message().severity() == Severity::Critical)
+        offerAnswers(*failure);
 }
 
 /// The preview is repeated when the user turns a check off, because it does not keep all values.
@@ -180,8 +179,12 @@ void CopyPage::followIgnoredChecks(const Survey &ended)
 }
 
 /// Where a fault is a question with few answers, each is a button of the message.
-void CopyPage::offerAnswers(const ImportFault &fault)
+void CopyPage::offerAnswers(const TransferFailure &failure)
 {
+    const bool isRepeat = failure.cause == TransferFailure::Cause::RepeatedKey;
+    if (!isRepeat && failure.cause != TransferFailure::Cause::Import)
+        return;
+    const ImportFault &fault = failure.import;
     ImportOptions &options = *m_source->options();
     const auto offer = [this, &options](const QString &text, const char *name, const auto &change) {
         ImportChoice answer = options.choice();
@@ -198,6 +201,8 @@ void CopyPage::offerAnswers(const ImportFault &fault)
     if (fault.cause == ImportFault::Cause::Text && fault.text.proposed) {
         offer(tr("Read as %1").arg(charsetName(*fault.text.proposed)), "copyProposedCharset",
               [&fault](ImportChoice &choice) { choice.charset = fault.text.proposed; });
+    } else if (isRepeat || fault.cause == ImportFault::Cause::NameTwice) {
+        offer(tr("Last One Wins"), "copyLastWins", [](ImportChoice &choice) { choice.lastWins = true; });
     } else if (fault.cause == ImportFault::Cause::UnclearHeader) {
         offer(tr("Use as Header"), "copyIsHeader",
               [&fault](ImportChoice &choice) { choice.headerRow = fault.line; });

@@ -49,7 +49,7 @@ private:
     void showNoRows(const Survey &found);
     void surveyEnded(const Survey &ended) override;
     void followIgnoredChecks(const Survey &ended);
-    void offerAnswers(const ImportFault &fault);
+    void offerAnswers(const TransferFailure &failure);
     [[nodiscard]] QString question() const;
     [[nodiscard]] QString sourceName() const;
     [[nodiscard]] qint64 overwrittenKeys() const;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/importfaulttext.h"
 
-#include "core/transfer/import/importchoice.h"
+#include "core/transfer/import/keyreader.h"
+#include "ui/text/decodingtext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/textfaultsentence.h"
@@ -53,6 +54,11 @@ QString ImportFaultText::of(const ImportFault &fault)
         return tr("Plain etcdctl output does not distinguish keys from values. Run etcdctl get with -w json "
                   "and import that.");
 
+    case LongTtl:
+        return tr("Line %1 has a TTL above etcd’s limit of %2 seconds.")
+            .arg(line, formatNumber(ImportedKey::maxTtl));
+    case Undecodable:
+        return DecodingText::notDecoded(fault.decoding);
     case JsonSyntax:
         return tr("Line %1 is not valid JSON: unexpected “%2”. Look for a missing comma, quote or bracket.")
             .arg(line, name);

@@ -21,23 +21,6 @@
 
 namespace etcdscope {
 
-namespace {
-
-/// "B: price". The letter is that of a spreadsheet, and tells apart columns without a name.
-QString columnChoiceText(qsizetype column, const QString &name)
-{
-    constexpr int letters = 26;
-    constexpr qsizetype longestName = 24;
-    QString text;
-    for (qsizetype rest = column + 1; rest > 0; rest = (rest - 1) / letters)
-        text.prepend(QLatin1Char(char('A' + (rest - 1) % letters)));
-    const QString shown =
-        name.size() > longestName ? QString(name.first(longestName).simplified() + u'…') : name.simplified();
-    return shown.isEmpty() ? text : QStringLiteral("%1: %2").arg(text, shown);
-}
-
-} // namespace
-
 ImportOptions::ImportOptions(const QString &name, QWidget *parent)
     : QWidget(parent)
 {
@@ -91,8 +74,8 @@ void ImportOptions::addGeneralFields(QBoxLayout &line, const QString &name)
         });
     };
     m_format = addField<QComboBox>(line, name + QLatin1String("Format"), tr("Format"));
-    for (const ImportFormat format :
-         {Export, EtcdctlJson, Json, Yaml, Csv, Env, Properties, V2Dump, Consul, Workbench, Dbx, TableCraft})
+    for (const ImportFormat format : {Export, EtcdctlJson, Json, Yaml, Toml, Ini, Csv, Env, Properties,
+                                      V2Dump, Consul, Apisix, Workbench, Dbx, TableCraft})
         m_format->addItem(ImportText::formatName(format), int(format));
     m_format->setMaxVisibleItems(m_format->count());
     whenChosen(m_format, &QComboBox::currentIndexChanged,
@@ -129,6 +112,10 @@ void ImportOptions::addCheckBoxes(QBoxLayout &line, const QString &name)
     m_guards = addBox("Guards", tr("Remove apostrophes before formulas"), &ImportChoice::removesGuards);
     m_escapes = addBox("Escapes", tr("Backslashes are escapes"), &ImportChoice::unescapes);
     m_literal = addBox("Literal", tr("Keep # and backslashes"), &ImportChoice::isLiteral);
+    m_ttl = addBox("Ttl", tr("Use the TTL column"), &ImportChoice::takesTtl);
+    m_ttl->setToolTip(tr("Each key expires after the seconds in its row. An empty cell or 0 means never."));
+    m_lastWins = addBox("LastWins", tr("Last one wins"), &ImportChoice::lastWins);
+    m_lastWins->setToolTip(tr("A key that appears more than once gets its last value."));
     m_empties = addBox("Empties", tr("Import empty values"), &ImportChoice::emptiesKeys);
     m_empties->setToolTip(tr("Existing keys count as changed, and overwriting empties them."));
 }
@@ -266,6 +253,10 @@ void ImportOptions::arrange()
     m_escapes->setChecked(m_choice.unescapes);
     offer(m_literal, format == ImportFormat::Env && (m_facts.doubtfulLine > 0 || m_choice.isLiteral));
     m_literal->setChecked(m_choice.isLiteral);
+    offer(m_ttl, m_facts.hasTtlColumn || m_choice.takesTtl);
+    m_ttl->setChecked(m_choice.takesTtl);
+    offer(m_lastWins, m_choice.lastWins); // the message about a repeated key turns it on
+    m_lastWins->setChecked(m_choice.lastWins);
     offer(m_empties, m_facts.hasNoValues || m_choice.emptiesKeys);
     m_empties->setChecked(m_choice.emptiesKeys);
     const bool isUnread = m_needsCharset && !m_choice.charset && m_facts.columns.isEmpty();
@@ -288,7 +279,7 @@ void ImportOptions::arrangeTable(bool isTable)
 
     QStringList names;
     for (const QString &name : std::as_const(m_facts.columns))
-        names += columnChoiceText(names.size(), name);
+        names += ImportText::columnName(names.size(), name);
     for (const auto &[box, column] :
          {std::pair{m_keyColumn, &ImportChoice::keyColumn}, {m_valueColumn, &ImportChoice::valueColumn}}) {
         offer(box, isTable && !names.isEmpty());

@@ -27,7 +27,8 @@ class ImportOptions final : public QWidget
 
 public:
     /// The object names of its parts are `name` + "Format", "Charset", "Nesting", "Joiner", "Guards",
-    /// "Empties", "Escapes", "Literal", "Separator", "HeaderRow", "KeyColumn" and "ValueColumn".
+    /// "Empties", "Escapes", "Literal", "Ttl", "LastWins", "Separator", "HeaderRow", "KeyColumn" and
+    /// "ValueColumn".
     ImportOptions(const QString &name, QWidget *parent);
 
     /// Has only what the user chose; the reader recognises the rest again.
@@ -71,6 +72,8 @@ private:
     QCheckBox *m_empties = nullptr;
     QCheckBox *m_escapes = nullptr;
     QCheckBox *m_literal = nullptr;
+    QCheckBox *m_ttl = nullptr;
+    QCheckBox *m_lastWins = nullptr;
     QComboBox *m_separator = nullptr;
     QSpinBox *m_headerRow = nullptr;
     QComboBox *m_keyColumn = nullptr;

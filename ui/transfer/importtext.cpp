@@ -36,6 +36,12 @@ QString ImportText::formatName(ImportFormat format)
         return QStringLiteral(".env");
     case ImportFormat::Properties:
         return QStringLiteral(".properties");
+    case ImportFormat::Toml:
+        return QStringLiteral("TOML");
+    case ImportFormat::Ini:
+        return QStringLiteral("INI");
+    case ImportFormat::Apisix:
+        return QStringLiteral("APISIX 3");
     case ImportFormat::Folder:
         break;
     }
@@ -58,6 +64,18 @@ QString ImportText::separatorName(char separator)
     }
 }
 
+QString ImportText::columnName(qsizetype column, const QString &name)
+{
+    constexpr int letters = 26;
+    constexpr qsizetype longestName = 24;
+    QString text;
+    for (qsizetype rest = column + 1; rest > 0; rest = (rest - 1) / letters)
+        text.prepend(QLatin1Char(char('A' + (rest - 1) % letters)));
+    const QString shown =
+        name.size() > longestName ? QString(name.first(longestName).simplified() + u'…') : name.simplified();
+    return shown.isEmpty() ? text : QStringLiteral("%1: %2").arg(text, shown);
+}
+
 QString ImportText::reading(const ImportFacts &facts)
 {
     if (!facts.used.format || facts.used.format == ImportFormat::Folder)
@@ -78,6 +96,9 @@ QString ImportText::reading(const ImportFacts &facts)
         sentences += tr("Skipped %Ln title row(s) above the header.", nullptr, int(facts.titleRows));
     if (facts.repeatedKeys > 0)
         sentences += tr("Skipped %Ln exact duplicate(s).", nullptr, int(facts.repeatedKeys));
+    if (facts.replacedKeys > 0)
+        sentences +=
+            tr("Replaced %Ln value(s) with a later one for the same key.", nullptr, int(facts.replacedKeys));
     return sentences.join(u' ');
 }
 
@@ -94,7 +115,9 @@ QStringList ImportText::warnings(const ImportFacts &facts)
                          : tr("The values were decoded from Base64, and some are binary. If jq already "
                               "decoded them, import etcdctl’s own output instead.");
     if (facts.isPartial)
-        sentences += tr("etcd had more keys than the file has, as after --limit.");
+        sentences += facts.used.format == ImportFormat::Apisix
+                         ? tr("The list has fewer items than its total. Some pages may be missing.")
+                         : tr("etcd had more keys than the file has, as after --limit.");
     if (facts.guardedCells > 0 && !facts.used.removesGuards)
         sentences += tr("%Ln cell(s) will keep an apostrophe that guards against formulas.", nullptr,
                         int(facts.guardedCells));
@@ -106,6 +129,19 @@ QStringList ImportText::warnings(const ImportFacts &facts)
         sentences += tr("In line %1, # begins a comment or a backslash an escape, as for Docker Compose. "
                         "docker run keeps both in the value.")
                          .arg(formatNumber(facts.doubtfulLine));
+    if (facts.doubtfulLine > 0 && facts.used.format == ImportFormat::Ini)
+        sentences += tr("In line %1, a comment ends the value or the next line continues it. Programs differ "
+                        "here, so check that value.")
+                         .arg(formatNumber(facts.doubtfulLine));
+    if (facts.backtickLine > 0)
+        sentences += tr("Line %1 has backticks, which are kept in the value. Programs differ here: some read "
+                        "them as quotes, and a shell runs a command.")
+                         .arg(formatNumber(facts.backtickLine));
+    QStringList columns;
+    for (const int column : facts.unusedColumns) // without a header, `columns` has values
+        columns += columnName(column, facts.used.headerRow > 0 ? facts.columns.value(column) : QString());
+    if (!columns.isEmpty())
+        sentences += tr("Columns not imported: %1.").arg(columns.join(tr(", ")));
     QStringList members;
     for (const QString &name : facts.unusedMembers)
         members += QStringLiteral("“%1”").arg(shortName(name.toUtf8()));

@@ -167,6 +167,15 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
         sentences +=
             tr("%Ln key(s) will be skipped, because the destination cannot store the name or the value.",
                nullptr, int(counts.of(Unfit)));
+    std::vector<Survey::Oversized> large = survey.oversized();
+    std::erase_if(large,
+                  [&](const Survey::Oversized &key) { return !choices.takes(key.standing, key.sort); });
+    if (!large.empty())
+        sentences +=
+            tr("%Ln key(s) exceed etcd’s default request limit of %1 bytes, and may be refused. The first is "
+               "%2, with %3 bytes.",
+               nullptr, int(large.size()))
+                .arg(formatNumber(large[0].limit), shortName(large[0].name), formatNumber(large[0].bytes));
     const qint64 differing = counts.all() - counts.of(Same);
     if (differing > 0 && survey.journalBytes() / differing * counts.taken(choices) > journalLimit)
         sentences += tr("This can only be partly undone: at most %1 of previous values are kept.")

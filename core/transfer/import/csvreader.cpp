@@ -124,9 +124,14 @@ private:
         };
         m_isExport = key == named("key") && named("format") >= 0 && named("revision") >= 0;
         m_formatColumn = value == named("value") ? named("format") : -1;
-        m_ttlColumn = m_isExport ? named("ttl") : -1; // in other tables, it may be that of a DNS record
-        if (m_isExport)
+        const qsizetype ttl = named("ttl");
+        m_facts.hasTtlColumn = !m_isExport && ttl >= 0 && ttl != key && ttl != value;
+        m_ttlColumn = m_isExport || (m_facts.hasTtlColumn && m_facts.used.takesTtl) ? ttl : -1;
+        m_usedColumns = {key, value, m_ttlColumn};
+        if (m_isExport) {
+            m_usedColumns += {named("format"), named("revision")};
             m_needed = std::max(m_needed, m_formatColumn + 1);
+        }
         return true;
     }
 
@@ -208,10 +213,23 @@ private:
             if (!restoreExported(key, format) && (m_isExport || isDecodedFormat(format)))
                 return fail({Cause::DecodedValue, line, QString::fromUtf8(format).left(80)});
         }
-        if (const QByteArrayView ttl = m_ttlColumn < 0 ? QByteArrayView() : m_row.cell(m_ttlColumn).trimmed();
-            !ttl.isEmpty() && !restoreTtl(key, ttl, m_facts.unknownTtls))
-            return fail({Cause::BadTtl, line, m_header[m_ttlColumn]});
+        // Only our export has leases that have ended, which it writes as 0, or whose time is unknown.
+        const QByteArrayView ttl = m_ttlColumn < 0 ? QByteArrayView() : m_row.cell(m_ttlColumn).trimmed();
+        const bool hasTtl = !ttl.isEmpty() && (m_isExport || ttl != QByteArrayView("0"));
+        if (hasTtl && (!restoreTtl(key, ttl, m_facts.unknownTtls) || (!m_isExport && key.seconds < 0)))
+            return fail({causeOfBadTtl(ttl.toByteArray(), Cause::BadTtl), line, m_header[m_ttlColumn]});
+        noteUnusedColumns();
         return key;
+    }
+
+    void noteUnusedColumns()
+    {
+        QList<int> &unused = m_facts.unusedColumns;
+        for (int column = 0; column < std::ssize(m_row.cells) && unused.size() < 10; ++column) {
+            if (!m_usedColumns.contains(column) && !unused.contains(column) &&
+                !m_row.cell(column).trimmed().isEmpty())
+                unused.insert(std::ranges::lower_bound(std::as_const(unused), column), column);
+        }
     }
 
     const QString m_path;
@@ -227,6 +245,7 @@ private:
     bool m_isExport = false;
     qsizetype m_formatColumn = -1;
     qsizetype m_ttlColumn = -1;
+    QList<qsizetype> m_usedColumns;
 };
 
 } // namespace

@@ -94,7 +94,7 @@ private:
         if (const JsonRecord::Member *const ttl = m_record.find("ttl")) {
             const qint64 seconds = wholeJsonNumber(ttl->text).value_or(-1);
             if (seconds < 0 || seconds > maxTtl)
-                m_record.fail(ImportFault::Cause::BadMember, "ttl");
+                m_record.fail(causeOfBadTtl(ttl->text, ImportFault::Cause::BadMember), "ttl");
             key.seconds = seconds == 0 ? ended : seconds;
         } else if (key.lease != 0) {
             key.seconds = ended;
@@ -161,7 +161,75 @@ private:
                         {"LockIndex", "CreateIndex", "ModifyIndex", "Session", "namespace", "partition"}};
 };
 
+/// Answers of APISIX 3's Admin API: an item with a key and its value, or a `list` of items.
+class ApisixReader final : public JsonKeyReader
+{
+public:
+    ApisixReader(const JsonOrigin &origin, const ImportChoice &choice)
+        : JsonKeyReader(origin, choice)
+    {
+    }
+
+private:
+    std::optional<ImportedKey> read() override
+    {
+        while (!m_json.fault()) {
+            if (m_place == Place::Outside) {
+                if (!nextRecord(m_json))
+                    break;
+                m_answer.begin();
+                m_hasList = false;
+                m_place = Place::InAnswer;
+            } else if (m_place == Place::InList) {
+                if (m_json.next())
+                    return m_item.read() ? keyOf(m_item) : std::nullopt;
+                m_place = Place::InAnswer;
+            } else if (!m_json.next()) {
+                m_place = Place::Outside;
+                if (!m_hasList)
+                    return keyOf(m_answer);
+                m_total = std::max(m_total, wholeJsonNumber(m_answer.text("total")).value_or(0));
+            } else if (m_json.name() == "list") {
+                m_hasList = true;
+                // Lua writes an empty list as an object.
+                const bool isEmpty = m_json.kind() == JsonStream::Kind::Object && m_json.take() == "{}";
+                m_place = !isEmpty && enterList() ? Place::InList : Place::InAnswer;
+            } else {
+                m_answer.add();
+            }
+        }
+        m_facts.isPartial = m_keys < m_total; // pages are missing
+        return std::nullopt;
+    }
+
+    std::optional<ImportedKey> keyOf(JsonRecord &item)
+    {
+        const JsonRecord::Member *const name = item.find("key");
+        if (!name || !item.find("value"))
+            return item.failWithout(name ? "value" : "key");
+        if (name->kind != JsonStream::Kind::String)
+            return item.fail(ImportFault::Cause::BadMember, "key");
+        noteUnused(item.unused());
+        ++m_keys;
+        return ImportedKey{.key = name->text, .value = item.text("value"), .line = item.line()};
+    }
+
+    enum class Place { Outside, InAnswer, InList };
+
+    JsonRecord m_answer{m_json, {"key", "value", "total"}, {"createdIndex", "modifiedIndex"}};
+    JsonRecord m_item{m_json, {"key", "value"}, {"createdIndex", "modifiedIndex"}};
+    Place m_place = Place::Outside;
+    bool m_hasList = false;
+    qint64 m_keys = 0;
+    qint64 m_total = 0;
+};
+
 } // namespace
+
+std::unique_ptr<KeyReader> apisixReader(const JsonOrigin &origin, const ImportChoice &choice)
+{
+    return std::make_unique<ApisixReader>(origin, choice);
+}
 
 std::unique_ptr<KeyReader> exportReader(const JsonOrigin &origin, const ImportChoice &choice)
 {

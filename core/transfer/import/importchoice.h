@@ -3,6 +3,7 @@
 
 #include "core/store/completeness.h"
 #include "core/text/textinput.h"
+#include "core/values/decodingerror.h"
 
 #include <QByteArray>
 #include <QStringList>
@@ -27,6 +28,9 @@ enum class ImportFormat {
     Env,
     Properties,
     Folder, ///< a file for each key
+    Toml,
+    Ini,
+    Apisix, ///< a list or an item from the Admin API of APISIX 3
 };
 
 /// How a file is read. What is not chosen is recognised; ImportFacts::used says as what.
@@ -35,7 +39,7 @@ struct ImportChoice
     std::optional<ImportFormat> format = {};
     std::optional<Charset> charset = {};
 
-    // Json and Yaml.
+    // Json, Yaml, Toml and Ini.
     bool splitsNested = true; ///< a key for each leaf; false = one key for each name of the top level
     char joiner = '/';        ///< between the names on the way to a leaf
 
@@ -53,6 +57,10 @@ struct ImportChoice
     /// EtcdctlJson: where no key has a value, empty values are written all the same. Otherwise such keys are
     /// only created where they are missing.
     bool emptiesKeys = false;
+    /// Csv: the column "ttl" has the seconds after which each key expires. That must be chosen, because the
+    /// column may mean something else, such as the TTL of a DNS record.
+    bool takesTtl = false;
+    bool lastWins = false; ///< a repeated key gets its last value, and is no fault
 
     bool operator==(const ImportChoice &) const = default;
 };
@@ -83,12 +91,16 @@ struct ImportFacts
 {
     ImportChoice used = {}; ///< with everything filled in that applies to the format
     TextFacts text = {};
-    bool hasNested = false;   ///< Json, Yaml: ImportChoice::splitsNested makes a difference
-    QStringList columns = {}; ///< Csv: the names of the columns, or the first row where there are none
-    qint64 titleRows = 0;     ///< Csv: rows with text above the header, which are not imported
-    qint64 guardedCells = 0;  ///< Csv: cells for which ImportChoice::removesGuards makes a difference
-    /// The first line for which ImportChoice::unescapes or isLiteral makes a difference; 0 = none.
+    bool hasNested = false;        ///< ImportChoice::splitsNested makes a difference
+    QStringList columns = {};      ///< Csv: the names of the columns, or the first row where there are none
+    qint64 titleRows = 0;          ///< Csv: rows with text above the header, which are not imported
+    qint64 guardedCells = 0;       ///< Csv: cells for which ImportChoice::removesGuards makes a difference
+    bool hasTtlColumn = false;     ///< Csv: ImportChoice::takesTtl makes a difference
+    QList<int> unusedColumns = {}; ///< Csv: those with text that is not imported, from 0; at most 10
+    /// The first line for which ImportChoice::unescapes or isLiteral makes a difference; 0 = none. Ini: the
+    /// first value that has a comment after it, or continues in the next line.
     qint64 doubtfulLine = 0;
+    qint64 backtickLine = 0; ///< Env: the first with a backtick outside of quotes; 0 = none
     /// EtcdctlJson: an answer is as from `--keys-only`. Known before the first key of that answer is given.
     bool hasNoValues = false;
     /// jq may have decoded only the keys or only the values of etcdctl's JSON. Export without a head: all
@@ -99,6 +111,7 @@ struct ImportFacts
     /// Keys with a lease whose time is not in the file. They are KeyPair::Sort::Ended: only copied for ever.
     qint64 unknownTtls = 0;
     qint64 repeatedKeys = 0; ///< passed over, because the same key with the same value stood before
+    qint64 replacedKeys = 0; ///< passed over, because the key comes again and ImportChoice::lastWins is set
     FileHead head = {};
     QStringList unusedMembers = {};  ///< names of members that were passed over; at most 10
     QList<SkippedFile> skipped = {}; ///< Folder: at most 1,000
@@ -117,6 +130,7 @@ struct ImportFault
         UnknownFormat, ///< it looks like none of the formats
         PlainOutput,   ///< of etcdctl, where a line may be a key or belong to a value
 
+        LongTtl, ///< more than ImportedKey::maxTtl seconds
         // JSON. `detail` is empty unless it is named.
         JsonSyntax,    ///< the character `detail` cannot stand here, as when a comma or a bracket is missing
         JsonCutOff,    ///< the file ends inside of a string, an object or an array
@@ -169,6 +183,7 @@ struct ImportFault
         NoAssignment,     ///< the line of a .env file is not NAME=value
         EnvOrProperties,  ///< .env and .properties read `line` differently; choose the format
         BadUnicodeEscape, ///< `\u` without four hex digits, or half a character
+        Undecodable,      ///< TOML or INI; see `decoding`
         NotHex,           ///< the line is not pairs of hex digits
         KeyWithoutValue,  ///< the file ends after the line of a key
 
@@ -189,6 +204,7 @@ struct ImportFault
     TextFault text = {};
     QString otherPath = {};
     QString systemReason = {};
+    DecodingError decoding = {};
 };
 
 } // namespace etcdscope

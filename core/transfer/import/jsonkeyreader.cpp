@@ -110,6 +110,8 @@ std::unique_ptr<KeyReader> jsonReader(ImportFormat format, const JsonOrigin &ori
         return v2DumpReader(origin, used);
     case ImportFormat::Consul:
         return consulReader(origin, used);
+    case ImportFormat::Apisix:
+        return apisixReader(origin, used);
     case ImportFormat::Dbx:
     case ImportFormat::TableCraft:
         return bundleReader(origin, used);

@@ -16,8 +16,8 @@ public:
     [[nodiscard]] std::optional<ImportedKey> next() final;
 
 protected:
-    static constexpr qint64 maxTtl = 9'000'000'000; ///< seconds; etcd grants no longer lease
-    static constexpr qint64 ended = -1;             ///< as SourcePart::ended
+    static constexpr qint64 maxTtl = ImportedKey::maxTtl;
+    static constexpr qint64 ended = -1; ///< as SourcePart::ended
 
     JsonKeyReader(JsonOrigin origin, const ImportChoice &choice);
 
@@ -56,6 +56,7 @@ private:
 [[nodiscard]] std::unique_ptr<KeyReader> consulReader(const JsonOrigin &origin, const ImportChoice &choice);
 [[nodiscard]] std::unique_ptr<KeyReader> etcdctlReader(const JsonOrigin &origin, const ImportChoice &choice);
 [[nodiscard]] std::unique_ptr<KeyReader> v2DumpReader(const JsonOrigin &origin, const ImportChoice &choice);
+[[nodiscard]] std::unique_ptr<KeyReader> apisixReader(const JsonOrigin &origin, const ImportChoice &choice);
 /// Of dbx or of TableCraft, as ImportChoice::format says.
 [[nodiscard]] std::unique_ptr<KeyReader> bundleReader(const JsonOrigin &origin, const ImportChoice &choice);
 [[nodiscard]] std::unique_ptr<KeyReader> plainJsonReader(const JsonOrigin &origin,

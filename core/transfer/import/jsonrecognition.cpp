@@ -112,6 +112,15 @@ bool isV2Shape(const JsonShape &shape)
            (shape.has("key") && shape.has("modifiedindex") && shape.has("createdindex"));
 }
 
+bool isApisixShape(const JsonShape &shape)
+{
+    if (shape.has("list") && shape.hasOnly({"list", "total"}))
+        return shape.has("list > key") ? shape.text("list > key").startsWith('/') && shape.has("list > value")
+                                       : shape.text("total") == "0";
+    // The value of a v2 node is a string.
+    return shape.has("key") && shape.is("value", JsonStream::Kind::Object) && shape.has("modifiedindex");
+}
+
 /// A name alone proves nothing: settings may be called "key", "node" or "header" too.
 ImportFormat formatOfShapes(const std::vector<JsonShape> &shapes, bool isList)
 {
@@ -128,6 +137,8 @@ ImportFormat formatOfShapes(const std::vector<JsonShape> &shapes, bool isList)
         return TableCraft;
     if (std::ranges::any_of(shapes, isRangeAnswer)) // etcdctl's warnings before it are JSON too
         return EtcdctlJson;
+    if (isApisixShape(first))
+        return Apisix;
     if (isV2Shape(first))
         return V2Dump;
     const bool isPair = first.has("key") || first.has("keybase64");

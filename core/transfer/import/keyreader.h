@@ -13,6 +13,8 @@ namespace etcdscope {
 
 struct ImportedKey
 {
+    static constexpr qint64 maxTtl = 9'000'000'000; ///< seconds; etcd grants no longer lease
+
     QByteArray key = {};
     QByteArray value = {};
     bool isDirectory = false; ///< an empty one of v2; its key ends with '/'
@@ -21,6 +23,12 @@ struct ImportedKey
     qint64 line = 0;         ///< where it begins, from 1; 0 in a folder
     bool lacksValue = false; ///< the file does not say what the value is; see ImportChoice::emptiesKeys
 };
+
+/// Why `seconds` was refused as a TTL: LongTtl, or else `otherwise`.
+[[nodiscard]] inline ImportFault::Cause causeOfBadTtl(const QByteArray &seconds, ImportFault::Cause otherwise)
+{
+    return seconds.toDouble() > double(ImportedKey::maxTtl) ? ImportFault::Cause::LongTtl : otherwise;
+}
 
 /// Reads the keys of one file or folder, as they stand. It blocks; one worker at a time uses it.
 class KeyReader

@@ -2,11 +2,14 @@
 #include "core/text/textinput.h"
 #include "core/transfer/import/settingstext.h"
 #include "core/transfer/import/textreaders.h"
+#include "core/values/formats/formats.h"
+#include "core/values/notation.h"
 
 #include <algorithm>
 #include <cctype>
 #include <limits>
 #include <utility>
+#include <vector>
 
 namespace etcdscope {
 
@@ -33,6 +36,7 @@ public:
         std::optional<ImportedKey> setting = isEnv ? m_settings->nextOfEnv() : m_settings->nextOfProperties();
         m_facts.bytesRead = m_text.size() - m_settings->bytesLeft();
         m_facts.doubtfulLine = m_settings->doubtfulLine();
+        m_facts.backtickLine = m_settings->backtickLine();
         if (m_other) {
             const std::optional<ImportedKey> other =
                 isEnv ? m_other->nextOfProperties() : m_other->nextOfEnv();
@@ -74,6 +78,106 @@ private:
     QByteArray m_text;
     std::optional<SettingsText> m_settings;
     std::optional<SettingsText> m_other; // by the rules of the other format, where nothing decides
+};
+
+/// TOML and INI, through the decoders of values. Tables and sections nest like the objects of JSON.
+class SectionsReader final : public KeyReader
+{
+public:
+    SectionsReader(QString path, const ImportChoice &choice, ImportFormat format)
+        : KeyReader(choice)
+        , m_path(std::move(path))
+        , m_isIni(format == ImportFormat::Ini)
+    {
+        m_facts.used.format = format;
+    }
+
+    std::optional<ImportedKey> next() override
+    {
+        if (m_lineStarts.empty())
+            begin();
+        while (!m_fault && !m_levels.empty()) {
+            Level &level = m_levels.back();
+            if (level.next == level.table->items.size()) {
+                m_levels.pop_back();
+                continue;
+            }
+            const Datum &name = level.table->items[level.next++];
+            const Datum &value = level.table->items[level.next++];
+            const char joiner = m_facts.used.joiner;
+            const bool isJoined =
+                level.path.isEmpty() || level.path.endsWith(joiner) || name.text.starts_with(joiner);
+            const QByteArray path = (isJoined ? level.path : QByteArray(level.path + joiner)) + name.bytes();
+            const qint64 line = std::ranges::upper_bound(m_lineStarts, name.begin) - m_lineStarts.begin();
+            const bool isTable = value.kind == Datum::Kind::Map && (m_isIni || !value.items.empty());
+            m_facts.hasNested = m_facts.hasNested || isTable;
+            if (path.isEmpty())
+                return fail({ImportFault::Cause::RowWithoutKey, line});
+            if (!isTable || !m_facts.used.splitsNested)
+                return ImportedKey{.key = path, .value = textOf(value, line), .line = line};
+            m_levels.push_back({&value, path});
+        }
+        return std::nullopt;
+    }
+
+private:
+    /// An item takes two bytes at least, so such a file stays within DecodingLimits.
+    static constexpr qint64 maxFileBytes = qint64(5) * 1024 * 1024;
+
+    struct Level
+    {
+        const Datum *table = nullptr;
+        QByteArray path = {};
+        size_t next = 0; ///< of its items
+    };
+
+    void begin()
+    {
+        const WholeText whole = readWholeText(
+            m_path, {.charset = m_facts.used.charset, .limit = maxFileBytes, .isCancelled = m_isCancelled});
+        m_facts.text = whole.facts;
+        m_facts.used.charset = whole.facts.charset;
+        m_text = whole.utf8;
+        m_lineStarts = {0};
+        for (qsizetype at = 0; (at = m_text.indexOf('\n', at) + 1) > 0;)
+            m_lineStarts.push_back(quint32(at));
+        const ValueDecoder &decoder = m_isIni ? iniDecoder : tomlDecoder;
+        Coding coding(m_text, {}, {.isCancelled = m_isCancelled});
+        m_root = decoder.decode(coding);
+        m_levels = {{&m_root}};
+        if (whole.fault) {
+            fail({.cause = ImportFault::Cause::Text, .line = whole.fault->line, .text = *whole.fault});
+        } else if (coding.error) {
+            coding.error->step = QString::fromLatin1(decoder.name);
+            const bool isDeep = coding.error->problem == DecodingProblem::TooDeep;
+            fail({.cause = isDeep ? ImportFault::Cause::JsonTooDeep : ImportFault::Cause::Undecodable,
+                  .line = errorInText(coding.error->problem, coding.error->offset, m_text).line,
+                  .limit = DecodingLimits::depth,
+                  .decoding = *coding.error});
+        }
+    }
+
+    /// A number stays as it is written, so that 1.10 does not become 1.1.
+    QByteArray textOf(const Datum &value, qint64 line)
+    {
+        if (!value.isScalar())
+            return notationLine(value);
+        if (m_isIni && m_facts.doubtfulLine == 0) {
+            const qsizetype lineEnd =
+                size_t(line) < m_lineStarts.size() ? m_lineStarts[size_t(line)] : m_text.size();
+            if (value.end > lineEnd ||
+                !QByteArrayView(m_text).first(lineEnd).sliced(value.end).trimmed().isEmpty())
+                m_facts.doubtfulLine = line;
+        }
+        return value.isNumber() ? m_text.mid(value.begin, value.end - value.begin) : value.bytes();
+    }
+
+    const QString m_path;
+    const bool m_isIni;
+    QByteArray m_text;
+    std::vector<quint32> m_lineStarts; // empty before begin()
+    Datum m_root;
+    std::vector<Level> m_levels;
 };
 
 /// Lines of hex: a key, its value, the next key. An empty value is an empty line.
@@ -141,6 +245,16 @@ std::unique_ptr<KeyReader> envReader(const QString &path, const ImportChoice &ch
 std::unique_ptr<KeyReader> propertiesReader(const QString &path, const ImportChoice &choice)
 {
     return std::make_unique<SettingsReader>(path, choice, ImportFormat::Properties);
+}
+
+std::unique_ptr<KeyReader> tomlReader(const QString &path, const ImportChoice &choice)
+{
+    return std::make_unique<SectionsReader>(path, choice, ImportFormat::Toml);
+}
+
+std::unique_ptr<KeyReader> iniReader(const QString &path, const ImportChoice &choice)
+{
+    return std::make_unique<SectionsReader>(path, choice, ImportFormat::Ini);
 }
 
 std::unique_ptr<KeyReader> workbenchReader(const QString &path, const ImportChoice &choice)

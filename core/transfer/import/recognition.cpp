@@ -65,6 +65,10 @@ std::unique_ptr<KeyReader> readerOfFile(const QString &path, ImportChoice choice
         return envReader(path, choice);
     case ImportFormat::Properties:
         return propertiesReader(path, choice);
+    case ImportFormat::Toml:
+        return tomlReader(path, choice);
+    case ImportFormat::Ini:
+        return iniReader(path, choice);
     default:
         return jsonReader(*format, path, choice);
     }
@@ -83,7 +87,7 @@ std::optional<ImportFormat> recogniseFormat(const QByteArray &start, const QStri
     const QString ending = QFileInfo(name).suffix().toLower();
     const bool isNamedOtherwise = ending == u"yaml" || ending == u"yml" || ending == u"csv" ||
                                   ending == u"tsv" || ending == u"env" || ending == u"properties" ||
-                                  ending == u"ini";
+                                  ending == u"ini" || ending == u"toml";
     return json->isWellFormed || !isNamedOtherwise ? json->format : recogniseTextFormat(start, name);
 }
 

@@ -98,6 +98,8 @@ std::optional<ImportedKey> SettingsText::nextOfEnv()
         if (const qsizetype at = value.indexOf(comment); at >= 0 && takesAsSyntax(setting.line))
             value = value.first(at);
     }
+    if (m_backtickLine == 0 && value.contains('`'))
+        m_backtickLine = setting.line;
     setting.value = afterBlanks(value).trimmed().toByteArray();
     return setting;
 }

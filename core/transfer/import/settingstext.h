@@ -29,6 +29,7 @@ public:
     [[nodiscard]] qsizetype bytesLeft() const { return m_rest.size(); }
     /// See ImportFacts.
     [[nodiscard]] qint64 doubtfulLine() const { return m_doubtfulLine; }
+    [[nodiscard]] qint64 backtickLine() const { return m_backtickLine; }
 
 private:
     [[nodiscard]] bool findSetting(QByteArrayView commentSigns);
@@ -41,6 +42,7 @@ private:
     QByteArrayView m_rest;
     const bool m_isLiteral;
     qint64 m_doubtfulLine = 0;
+    qint64 m_backtickLine = 0;
     qint64 m_line = 1; // at the start of m_rest
     std::optional<ImportFault> m_fault;
 };

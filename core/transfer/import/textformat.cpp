@@ -3,6 +3,7 @@
 #include "core/transfer/import/csvlayout.h"
 #include "core/transfer/import/textreaders.h"
 #include "core/transfer/readableexport.h"
+#include "core/values/formats/formats.h"
 
 #include <QFileInfo>
 #include <QHash>
@@ -63,6 +64,8 @@ struct LinePatterns
     const QRegularExpression upperCaseName{uR"(^\s*[A-Z_][A-Z\d_]*\s*=)"_s};
     const QRegularExpression otherName{uR"(^\s*[\w.-]*[a-z.-][\w.-]*\s*=(?!=*["']?\s*$))"_s};
     const QRegularExpression dottedName{uR"(^\s*[\w-]+\.[\w.-]+\s*[=:])"_s};
+    const QRegularExpression section{uR"(^\s*\[\[?[^\[\]=,{]+\]\]?\s*([#;].*)?$)"_s};
+    const QRegularExpression iniComment{uR"(^\s*;)"_s};
     const QRegularExpression hex{uR"(^([\da-fA-F]{2})*[\da-fA-F]?\s*$)"_s};
     const QRegularExpression word{uR"(^[\w.:@-]+$)"_s};
     const QRegularExpression path{uR"(^[\w.-]*/[^,;|\t]*$)"_s};
@@ -79,8 +82,9 @@ std::optional<ImportFormat> formatNamedBy(const QString &fileName)
 {
     using enum ImportFormat;
     static const QHash<QString, ImportFormat> endings{
-        {u"csv"_s, Csv},  {u"tsv"_s, Csv}, {u"tab"_s, Csv},        {u"yaml"_s, Yaml},
-        {u"yml"_s, Yaml}, {u"env"_s, Env}, {u"ewkv"_s, Workbench}, {u"properties"_s, Properties}};
+        {u"csv"_s, Csv},   {u"tsv"_s, Csv}, {u"tab"_s, Csv},        {u"yaml"_s, Yaml},
+        {u"yml"_s, Yaml},  {u"env"_s, Env}, {u"ewkv"_s, Workbench}, {u"properties"_s, Properties},
+        {u"toml"_s, Toml}, {u"ini"_s, Ini}};
     const QString name = fileName.section(u'/', -1).toLower();
     if (const auto found = endings.constFind(name.section(u'.', -1)); found != endings.constEnd())
         return *found;
@@ -113,6 +117,27 @@ std::optional<ImportFormat> certainSettings(const FirstLines &lines, std::option
     const bool isEnv =
         lines.count(is.exported) > 0 || (lines.begins(is.upperCaseName) && lines.count(is.otherName) == 0);
     return isEnv ? std::optional(ImportFormat::Env) : std::nullopt;
+}
+
+/// TOML or INI. Many files are both, and unless the name decides, they count as TOML.
+std::optional<ImportFormat> formatOfSections(QByteArrayView start, const FirstLines &lines,
+                                             std::optional<ImportFormat> named)
+{
+    using enum ImportFormat;
+    const LinePatterns &is = linePatterns();
+    if (named == Toml && !lines.begins(is.yamlEntry))
+        return Toml;
+    if (!lines.begins(is.section) && !lines.begins(is.assignment) && !lines.begins(is.iniComment))
+        return std::nullopt;
+    if (named == Toml || named == Ini)
+        return named;
+    if (named || lines.count(is.section) == 0 || lines.count(is.assignment) == 0 ||
+        (lines.begins(is.assignment) && certainSettings(lines, named)))
+        return std::nullopt;
+    constexpr qsizetype cutSize = 60'000; // a longer start may end anywhere
+    Coding coding(start.toByteArray());
+    tomlDecoder.decode(coding);
+    return coding.ok() || coding.error->offset > cutSize ? Toml : Ini;
 }
 
 /// YAML or settings, by the first line with content.
@@ -156,6 +181,8 @@ std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QStr
         return Csv;
     if (start.contains('\0')) // of the text formats, only a table may have one
         return std::nullopt;
+    if (const auto bySections = hasHeader && !named ? std::nullopt : formatOfSections(start, lines, named))
+        return bySections;
     const std::optional<ImportFormat> byNames = formatOfNames(lines, named);
     if (byNames && byNames == named)
         return byNames;

@@ -21,6 +21,8 @@ namespace etcdscope {
 /// that the other would read differently. So pass the user's choice, not the recognised format.
 [[nodiscard]] std::unique_ptr<KeyReader> envReader(const QString &path, const ImportChoice &choice);
 [[nodiscard]] std::unique_ptr<KeyReader> propertiesReader(const QString &path, const ImportChoice &choice);
+[[nodiscard]] std::unique_ptr<KeyReader> tomlReader(const QString &path, const ImportChoice &choice);
+[[nodiscard]] std::unique_ptr<KeyReader> iniReader(const QString &path, const ImportChoice &choice);
 /// etcd-workbench's `.ewkv`.
 [[nodiscard]] std::unique_ptr<KeyReader> workbenchReader(const QString &path, const ImportChoice &choice);
 

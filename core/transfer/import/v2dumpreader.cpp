@@ -123,7 +123,7 @@ private:
             return node.inherited;
         const std::optional<qint64> seconds = wholeJsonNumber(ttl->text);
         if (!seconds || *seconds > maxTtl)
-            node.record.fail(ImportFault::Cause::BadMember, "ttl");
+            node.record.fail(causeOfBadTtl(ttl->text, ImportFault::Cause::BadMember), "ttl");
         return shorter(node.inherited, seconds > 0 ? *seconds : ended);
     }
 

@@ -207,7 +207,7 @@ private:
         qint64 &firstLine = (*level.names)[name.text];
         if (firstLine > 0 && level.isMerged)
             return skipNode();
-        if (firstLine > 0) {
+        if (firstLine > 0 && !m_facts.used.lastWins) {
             fail({Cause::NameTwice, name.line, printable(name.text.left(200)), firstLine});
             return;
         }
@@ -269,7 +269,7 @@ private:
         else if (!isJson && (value.type != Type::Scalar || !restoreExported(key, note.format)))
             fail({Cause::DecodedValue, key.line, QString::fromUtf8(note.format).left(80)});
         else if (!note.ttl.isEmpty() && !restoreTtl(key, note.ttl, m_facts.unknownTtls))
-            fail({Cause::BadTtl, key.line, QStringLiteral("ttl")});
+            fail({causeOfBadTtl(note.ttl, Cause::BadTtl), key.line, QStringLiteral("ttl")});
         else
             give(std::move(key));
     }

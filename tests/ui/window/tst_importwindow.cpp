@@ -125,6 +125,10 @@ private slots:
             "TSV (UTF-16", "a=ü", table);
         add("t.env", "# tea\nexport A=\"1 2\"\n", ".env.", "A=1 2");
         add("t.properties", "t.a : 1\n", ".properties.", "t.a=1");
+        add("t.toml", "[t]\na = 'x'\n", "TOML.", "t/a=x", "Nesting Joiner");
+        add("t.ini", "[t]\na = x\n", "INI.", "t/a=x", "Nesting Joiner");
+        add("routes.json", "{\"total\":1,\"list\":[{\"key\":\"/t/a\",\"value\":{}}]}", "APISIX 3.",
+            "/t/a={}");
         add("v2.json", R"({"action":"get","node":{"dir":true,"nodes":[{"key":"/t/a","value":"1"}]}})",
             "v2 dump.", "/t/a=1");
         add("consul.json", R"([{"key":"t/a","flags":0,"value":"MQ=="}])", "Consul export.", "t/a=1");
@@ -194,6 +198,30 @@ private slots:
                 w->click("copyPreview") && tells("copyWarning", "apostrophe"));
         QVERIFY(w->click("fromGuards") && !w->part("copyStart") && w->click("copyPreview") && copyAll());
         QCOMPARE(stored(), "/a==2+2");
+    }
+
+    void anUnusedColumnIsNamedAndTheTtlCanBeTaken()
+    {
+        QVERIFY(previewOf("a.csv", "key,value,ttl\n/a,1,900\n/b,2,\n") &&
+                tells("copyWarning", "Columns not imported: C: ttl."));
+        QVERIFY(w->click("fromTtl") && w->click("copyPreview") &&
+                tells("copyEffect", "will get a new lease") && copyAll());
+        QVERIFY(ctl("get /a -w json").contains("\"lease\":") &&
+                !ctl("get /b -w json").contains("\"lease\":"));
+    }
+
+    void theLastOfRepeatedSettingsCanWin()
+    {
+        QVERIFY(previewOf("a.env", "A=1\nB=`2`\nA=3\n") && tells("copyMessage", "lines 1 and 3"));
+        QVERIFY(w->click("copyLastWins") && tells("copyEffect", "Replaced 1 value") &&
+                tells("copyWarning", "Line 2 has backticks") && w->part("fromLastWins") && copyAll());
+        QCOMPARE(stored(), "A=3 B=`2`");
+    }
+
+    void aValuePastTheRequestLimitIsNamed()
+    {
+        QVERIFY(previewOf("a.env", "A=1\nBIG=" + QByteArray(1'600'000, 'x')) &&
+                tells("copyWarning", "default request limit") && tells("copyWarning", "The first is BIG"));
     }
 
     void anAmbiguousFileIsAskedAbout()

@@ -382,6 +382,46 @@ private slots:
         QCOMPARE(lines("key,value\na,1\nb,2\na,3\n"), "a 2 4");
     }
 
+    void theLastValueWinsIfThatIsChosen()
+    {
+        const auto read = [this](const QByteArray &text) {
+            return outcomeOf({.file = saved(text), .import = {.lastWins = true}});
+        };
+        QCOMPARE(read("a: 1\nb: 2\na: 3\n").listing, "b=2;a=3;");
+        QCOMPARE(read("[s]\na=x\n[s]\na=y\n").listing, "s/a=y;");
+        QRandomGenerator random(3);
+        QByteArray text;
+        Pairs pairs;
+        for (int line = 0; line < 5'000; ++line) {
+            const QByteArray name = 'A' + QByteArray::number(random.bounded(2'000));
+            pairs[name] = QByteArray::number(line);
+            text += name + '=' + pairs[name] + '\n';
+        }
+        const Outcome outcome = read(text);
+        QVERIFY(!outcome.failure && outcome.pairs == pairs);
+        QCOMPARE(outcome.listing.count(';'), std::ssize(pairs));
+        QCOMPARE(outcome.last.import.replacedKeys, 5'000 - std::ssize(pairs));
+    }
+
+    void answersOfApisix()
+    {
+        const QByteArray item =
+            "{'createdIndex':7,'value':{'id':1},'key':'/apisix/routes/1','modifiedIndex':8}";
+        for (const QByteArray &text : {item, QByteArray("{'list':[" + item + "],'total':1}")}) {
+            const Outcome outcome = imported(text);
+            QCOMPARE(outcome.listing, json("/apisix/routes/1={'id':1};"));
+            const ImportFacts &facts = outcome.last.import;
+            QVERIFY(facts.used.format == ImportFormat::Apisix && !facts.isPartial &&
+                    facts.unusedMembers.isEmpty());
+        }
+        QVERIFY(imported("{'total':11,'list':[" + item + "]}").last.import.isPartial);
+        for (const char *empty : {"{'total':0,'list':[]}", "{'total':0,'list':{}}"})
+            QVERIFY(!imported(empty).failure && imported(empty).listing.isEmpty());
+        QCOMPARE(imported("{'list':[1],'total':1}").listing, "list=[1];total=1;");
+        const auto failure = imported("{'list':[" + item + ",\n{'key':'/b'}]}").failure;
+        QVERIFY(failure && failure->import.cause == Cause::MissingMember && failure->line == 2);
+    }
+
     void aChangedFileIsNotCopied()
     {
         const SourceFacts facts = imported("{'a':1}").first;
@@ -409,10 +449,14 @@ private slots:
     void aJobKeepsHowItsFileIsRead()
     {
         const ImportChoice choice{ImportFormat::Csv, Charset::Gbk, false, '.', ';', 3, 2, 0, true, true};
-        for (const ImportChoice &one : {choice, ImportChoice()}) {
-            const CopyJob job{.source = {.ranges = KeyRange::prefix("/a/"), .import = one}};
+        for (const ImportChoice &one : {choice, ImportChoice(), ImportChoice{.takesTtl = true},
+                                        ImportChoice{.lastWins = true}, ImportChoice{ImportFormat::Apisix}}) {
+            CopyJob job{.source = {.ranges = KeyRange::prefix("/a/"), .import = one}};
+            if (one.lastWins)
+                job.source.query = {{QStringLiteral("a = 1")}};
             const std::optional<CopyJob> again = CopyJob::fromBytes(job.toBytes());
             QVERIFY(again && again->source.import == one && again->source.ranges == job.source.ranges);
+            QVERIFY(again && again->source.query == job.source.query);
         }
     }
 

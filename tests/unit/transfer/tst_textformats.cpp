@@ -221,12 +221,96 @@ private slots:
         row("colons", "a: \"1\"\n", "a=\"1\"", "app.properties");
         row("the same in both", "a.b = 1\nc=x y\n", "a.b=1|c=x y");
         refused("different in both", "a.b=1\nc.d=\"2\"\n", Cause::EnvOrProperties, 2);
-        refused("a section", "a.b=1\n[more]\nc=2\n", Cause::EnvOrProperties, 2);
         refused("a path", "a=1\nb=C:\\users\n", Cause::BadUnicodeEscape, 2, "app.properties");
         refused("half a character", "a=\\ud83d\n", Cause::BadUnicodeEscape, 1, "app.properties");
     }
 
     void settings() { compareRow(); }
+
+    void sections_data()
+    {
+        addColumns();
+        row("TOML", "v = 1.10\n[a.b]\nc = 'x\\n' # c\nd = \"\\u00fc\"\ne = 1979-05-27\n[f]\n",
+            "v=1.10|a/b/c=x\\n|a/b/d=ü|a/b/e=1979-05-27|f={}");
+        row("TOML lists", "l = ['a',\n 2]\n[[s]]\nn = 1\n[[s]]\nn = 2\n",
+            "l=[\"a\", 2]|s=[{\"n\": 1}, {\"n\": 2}]");
+        row("TOML with paths", "\"/a\" = \"1,5\"\n\"/b\" = \"2,5\"\n", "/a=1,5|/b=2,5", "keys.toml");
+        row("INI", "; c\r\n[a.b]\r\nc = two words\r\nd: \"x ; y\"\r\nswitch\r\n[empty]\r\n[a.b]\r\ne=010\r\n",
+            "a.b/c=two words|a.b/d=x ; y|a.b/switch=|a.b/e=010");
+        row("INI by its name", "[a.b]\nc=1\n", "a.b/c=1", "shop.ini");
+        row("a late section", "a.b=x\n[more]\nc=2\n", "a.b=x|more/c=2");
+        row("a title in brackets", "[Report]\nkey,value\n/a,x=1\n", "/a=x=1");
+        row("a section in a value of .env", "A=\"\n[b]\nc\"\n", "A=\n[b]\nc");
+        refused("TOML without quotes", "[a]\nb = 1\nc = x\n", Cause::Undecodable, 3, "k.toml");
+        refused("TOML with a name twice", "a = 1\na = 2\n", Cause::Undecodable, 2, "k.toml");
+        refused("TOML without a name", "a = 1\n'' = 2\n", Cause::RowWithoutKey, 2, "k.toml");
+        refused("INI with an open section", "[a]\nb=1\n[c\n", Cause::Undecodable, 3, "k.ini");
+    }
+
+    void sections() { compareRow(); }
+
+    void sectionsAreReadAsChosen()
+    {
+        const QByteArray text = "[a]\nb = 1\n\nc = x ; y\n";
+        QCOMPARE(TextImport(text, "s", {.joiner = '.'}).text(), "a.b=1|a.c=x");
+        QCOMPARE(TextImport(text, "s", {.splitsNested = false}).text(), "a={\"b\": 1, \"c\": \"x\"}");
+        const TextImport read(text, "s");
+        QVERIFY(read.facts.hasNested && read.keys.size() == 2 && read.keys[1].line == 4);
+        QCOMPARE(read.facts.doubtfulLine, 4);
+        QCOMPARE(TextImport("[a]\nb=\"1\"\nc=C:\\x\\\nd=2", "s").facts.doubtfulLine, 3);
+        QCOMPARE(TextImport("[a]\nb=x\n; c\nd=\n", "s").facts.doubtfulLine, 0);
+    }
+
+    void aLimitIsNamed()
+    {
+        const TextImport deep("a = 1\nb = " + QByteArray(300, '['), "k.toml");
+        QCOMPARE(deep.text(), TextImport::refusal(Cause::JsonTooDeep, 2));
+        QCOMPARE(deep.fault.value_or(ImportFault()).limit, 200);
+        const TextImport large(QByteArray("a=1\n").repeated(1'400'000), "k.ini");
+        QCOMPARE(large.fault.value_or(ImportFault()).text.limit, 5 * 1024 * 1024);
+        QCOMPARE(TextImport("key,value,ttl\n/a,1,9000000001\n", "t", {.takesTtl = true}).text(),
+                 TextImport::refusal(Cause::LongTtl, 2));
+        QCOMPARE(TextImport("{\"key\":\"a\",\"value\":\"\",\"ttl\":1e10}", "t").text(),
+                 TextImport::refusal(Cause::LongTtl, 1));
+    }
+
+    void unusedColumnsAreNamedAndTheTtlIsChosen()
+    {
+        const QByteArray table = "note,key,blank,value,TTL\n,/a,,1,90\nx,/b,,2,\n,/c,,3,0\n";
+        const auto seconds = [](const TextImport &read) {
+            QList<qint64> all;
+            for (const ImportedKey &key : read.keys)
+                all += key.seconds;
+            return all;
+        };
+        const TextImport plain(table, "t");
+        QVERIFY(plain.facts.hasTtlColumn);
+        QCOMPARE(plain.facts.unusedColumns, (QList<int>{0, 4}));
+        QCOMPARE(seconds(plain), (QList<qint64>{0, 0, 0}));
+        const TextImport expiring(table, "t", {.takesTtl = true});
+        QCOMPARE(expiring.facts.unusedColumns, QList<int>{0});
+        QCOMPARE(seconds(expiring), (QList<qint64>{90, 0, 0}));
+        for (const char *cell : {"soon", "-1", "1.5", "unknown"})
+            QCOMPARE(TextImport(table + ",/d,,4," + cell, "t", {.takesTtl = true}).text(),
+                     TextImport::refusal(Cause::BadTtl, 5));
+        const TextImport ours("key,value,format,revision,ttl\n/a,1,Text,2,60\n", "t");
+        QVERIFY(ours.facts.unusedColumns.isEmpty() && !ours.facts.hasTtlColumn);
+    }
+
+    void filesOfOtherPrograms()
+    {
+        const auto read = [](const char *name, const ImportChoice &choice = {}) {
+            QFile file(dataPath(u"inputs/import/"_s + QString::fromUtf8(name)));
+            return TextImport(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray(), name, choice);
+        };
+        QCOMPARE(read("with-ttl.csv").facts.unusedColumns, QList<int>{2});
+        QCOMPARE(read("with-ttl.csv", {.takesTtl = true}).keys.at(0).seconds, 90);
+        QCOMPARE(read("backticks.env").text(), "GREETING=`good \"day\"`");
+        QCOMPARE(read("backticks.env").facts.backtickLine, 1);
+        QCOMPARE(TextImport("A='`x`'\nB=1 # `y`\n", ".env").facts.backtickLine, 0);
+        QCOMPARE(read("gateway-list.json").text(),
+                 "/apisix/routes/loans={\"id\":\"loans\",\"uri\":\"/loans/*\"}");
+    }
 
     void theChoiceSettlesSettings()
     {
@@ -251,7 +335,6 @@ private slots:
         refused("fields", "\"ClusterID\" : 1\n\"MemberID\" : 2\n\"Key\" : \"/a\"\n", Cause::PlainOutput, 0);
         refused("hex", "\\x2f\\x61\n\\x31\n", Cause::PlainOutput, 0);
         refused("prose", "Dear all\nhere are the keys\n", Cause::UnknownFormat, 0);
-        refused("INI", "[shop]\ncolour=green\n", Cause::UnknownFormat, 0, "shop.ini");
         refused("our script", "#!/bin/sh\n# {\"format\":\"etcdscope-export\"}\nlease=\n",
                 Cause::UnknownFormat, 0);
     }

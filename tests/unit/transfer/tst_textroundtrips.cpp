@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/exportformat.h"
+#include "core/values/notation.h"
 #include "core/values/valuedecoder.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/transfer/textimport.h"
@@ -230,6 +231,48 @@ private slots:
         compareWritten(
             randomKeys(4, randomText, randomText), "p.properties", "# settings\n",
             [&](const ImportedKey &key) { return escaped(key.key) + '=' + escaped(key.value) + '\n'; });
+    }
+
+    void tablesWithTtls()
+    {
+        Keys keys = randomKeys(6, randomText, randomText);
+        QRandomGenerator random(6);
+        QByteArray text = "ttl,key,value\n";
+        for (ImportedKey &key : keys) {
+            key.seconds = random.bounded(2) == 0 ? 0 : random.bounded(ImportedKey::maxTtl);
+            text += key.seconds == 0 ? QByteArray() : QByteArray::number(key.seconds);
+            for (QByteArray cell : {key.key, key.value})
+                text += ",\"" + cell.replace('"', "\"\"") + '"';
+            text += '\n';
+        }
+        compare(TextImport(text, "t", {.takesTtl = true}), keys);
+    }
+
+    void toml()
+    {
+        Keys keys = randomKeys(7, randomText, randomText);
+        QByteArray text;
+        for (size_t i = 0; i < keys.size(); ++i) {
+            const QByteArray table = 't' + QByteArray::number(qint64(i / 10));
+            if (i % 10 == 0)
+                text += '[' + table + "]\n";
+            text += jsonQuoted(keys[i].key) + " = " + jsonQuoted(keys[i].value) + '\n';
+            keys[i].key.prepend(table + '/');
+        }
+        compare(TextImport(text, "t.toml"), keys);
+    }
+
+    /// INI has no escapes, so a value has no line break and no double quote.
+    void ini()
+    {
+        const auto value = [](QRandomGenerator &random) {
+            return randomText(random).replace('"', "").replace('\n', "").replace('\r', "").append('.');
+        };
+        const Keys keys = randomKeys(
+            8, [](QRandomGenerator &) { return QByteArray("a"); }, value);
+        compareWritten(keys, "s.ini", "; settings\n", [](const ImportedKey &key) -> QByteArray {
+            return key.key + " = \"" + key.value + "\"\n";
+        });
     }
 
     void workbench()
