@@ -4,6 +4,7 @@
 #include "ui/text/encryptiontext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/objects/objectfaulttext.h"
 
 #include <QStringList>
 
@@ -94,25 +95,7 @@ ObjectAdvice ObjectAdvice::of(const EncryptionUse &use, const ObjectReport &repo
 
 ObjectAdvice ObjectAdvice::of(const EncryptionFileFlaw &flaw)
 {
-    QString cause;
-    switch (flaw.cause) {
-    case EncryptionFileFlaw::Cause::ApiVersion:
-        cause = tr("apiVersion must be apiserver.config.k8s.io/v1.");
-        break;
-    case EncryptionFileFlaw::Cause::EmptyList:
-        cause = tr("The list is empty.");
-        break;
-    case EncryptionFileFlaw::Cause::ResourceName:
-        cause =
-            tr("The resource name is not allowed. Valid examples are secrets, deployments.apps and *.apps.");
-        break;
-    case EncryptionFileFlaw::Cause::Overlap:
-        cause = tr("The resource is listed twice, or a wildcard in the same or an earlier entry covers it.");
-        break;
-    case EncryptionFileFlaw::Cause::ProviderCount:
-        cause = tr("Each item under providers must have exactly one provider.");
-        break;
-    }
+    const QString cause = ObjectFaultText::summary(flaw);
     const QString title = tr("EncryptionConfiguration, line %1").arg(flaw.line);
     return {.title = title,
             .summary = cause,

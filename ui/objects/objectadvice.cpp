@@ -9,10 +9,10 @@
 #include "ui/text/decodingtext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
+#include "ui/text/objects/objectfaulttext.h"
 #include "ui/workspace/chosenshell.h"
 
 #include <QDateTime>
-#include <QStringList>
 
 #include <algorithm>
 
@@ -33,29 +33,6 @@ QByteArray qualifiedObjectName(const QByteArray &nameSpace, const QByteArray &na
 }
 
 } // namespace
-
-QString ObjectAdvice::titleOf(ObjectFault fault)
-{
-    switch (fault) {
-    case ObjectFault::Undecodable:
-        return tr("Cannot be decoded");
-    case ObjectFault::WrongKind:
-        return tr("Kind does not match folder");
-    case ObjectFault::InvalidQuantity:
-        return tr("Invalid quantity");
-    case ObjectFault::NotDecryptable:
-        return tr("Cannot be decrypted");
-    case ObjectFault::RemovedVersion:
-        return tr("Stored in a removed API version");
-    case ObjectFault::Misnamed:
-        return tr("Name does not match key");
-    case ObjectFault::Stuck:
-        return tr("Stuck terminating");
-    case ObjectFault::NamespaceGone:
-        break;
-    }
-    return tr("Missing namespace");
-}
 
 QString ObjectAdvice::objectsText(qint64 objects)
 {
@@ -83,10 +60,12 @@ ObjectAdvice ObjectAdvice::of(const ObjectFinding &finding, const ObjectReport &
 {
     const bool breaksLists = finding.fault <= ObjectFault::RemovedVersion;
     ObjectAdvice advice{.title = shortName(finding.key),
+                        .summary = ObjectFaultText::summary(finding),
                         .glyph = breaksLists ? Glyph::Error : Glyph::Warning,
                         .heading = finding.key,
                         .key = finding.key,
-                        .facts = {{titleOf(finding.fault), {}}},
+                        .facts = {{ObjectFaultText::title(finding.fault), {}}},
+                        .cause = ObjectFaultText::summary(finding),
                         .objects = finding.contents,
                         .offersHistory = scope.hasHistory && finding.hasOlderVersions &&
                                          finding.fault <= ObjectFault::Misnamed};
@@ -150,7 +129,6 @@ void ObjectAdvice::explainUnreadable(const ObjectFinding &finding)
 {
     const ObjectDefect defect = finding.head.defect.value_or(ObjectDefect());
     if (finding.fault == ObjectFault::InvalidQuantity) {
-        summary = tr("%1 in %2", "a quantity, a field").arg(shortName(defect.text), shortName(defect.field));
         cause = tr("%1: %2.", "a field, its problem")
                     .arg(shortName(defect.field), DecodingText::problem(defect.error));
         nextStep =
@@ -158,15 +136,6 @@ void ObjectAdvice::explainUnreadable(const ObjectFinding &finding)
                "server must read an object to change it.");
         return;
     }
-    if (finding.fault == ObjectFault::WrongKind)
-        cause = tr("The value is of the kind %1 (%2), but the folder is for %3.")
-                    .arg(shortName(finding.head.kind), shortName(finding.head.apiVersion),
-                         shortName(finding.resource));
-    else if (finding.isNoObject)
-        cause = tr("The value is not a Kubernetes object, but it is in a folder of objects.");
-    else
-        cause = DecodingText::notDecoded(defect.error);
-    summary = cause;
     if (offersHistory)
         nextStep =
             tr("Show the history, and restore the newest version that is intact. If there is none, delete "
@@ -182,61 +151,41 @@ void ObjectAdvice::explainUnreadable(const ObjectFinding &finding)
 
 void ObjectAdvice::explainUndecryptable(const ObjectFinding &finding)
 {
-    const QString used = keyText(finding.encryptedBy);
     offersFile = !finding.isKeyProven;
     if (offersFile)
         effect += u'\n' + tr("This applies if the API servers run with the chosen file.");
     if (finding.problem == DecryptionProblem::MissingKey) {
         offersHistory = false;
-        cause = finding.encryptedBy
-                    ? tr("The file does not have %1 for this resource.", "an encryption key").arg(used)
-                    : tr("The object is not encrypted, and the file lacks the provider identity for this "
-                         "resource.");
         nextStep = missingKeyStep(finding.encryptedBy);
     } else if (finding.isKeyMisplaced) {
         offersHistory = false;
-        cause = tr("The file has several keys named %1. The one that decrypts this object is listed for "
-                   "another resource.")
-                    .arg(used);
         nextStep = tr("The object is intact. List that key first for this resource, on every API server, and "
                       "restart them.");
     } else if (finding.isKeyProven) {
-        cause = tr("%1 decrypts other objects, but not this one. The value is damaged, or it was copied from "
-                   "another etcd key.")
-                    .arg(used);
         nextStep = tr("If the key was renamed, rename it back. If it is a copy, delete it. If it is damaged, "
                       "restore an older version, or delete it and recreate the object.");
     } else {
-        cause =
-            tr("%1 decrypts no object of this resource. The file probably has another key of the same name. "
-               "Otherwise the value is damaged, or it was copied from another etcd key.")
-                .arg(used);
         nextStep =
             tr("Choose the EncryptionConfiguration that the object was written with. Delete nothing while "
                "the right file may still exist.");
     }
-    summary = cause;
 }
 
 void ObjectAdvice::explainRemovedVersion(const ObjectFinding &finding)
 {
-    const QString version = shortName(finding.head.apiVersion);
     const QString release =
         QString::fromLatin1(releaseThatRemoved(finding.head.apiVersion, finding.head.kind));
     if (release.isEmpty()) {
-        cause = tr("It is stored as %1, which its CRD no longer has.").arg(version);
         nextStep = tr("Add that version to the CRD again, with storage: false. Rewrite all objects with this "
                       "command. Then you can remove the version.");
     } else {
         glyph = Glyph::Warning;
-        cause = tr("It is stored as %1, which was removed in Kubernetes %2.").arg(version, release);
         effect += u'\n' +
                   tr("This applies from Kubernetes %1 on. The cluster's release is not known.").arg(release);
         nextStep = tr(
             "Rewrite all objects with this command on an older release that stores a newer version. If that "
             "is not possible, copy the object as a manifest, delete it, and create it in a current version.");
     }
-    summary = cause;
     command = rewriteCommand(finding.resource);
     offersHistory = false;
 }
@@ -244,8 +193,6 @@ void ObjectAdvice::explainRemovedVersion(const ObjectFinding &finding)
 void ObjectAdvice::explainMisnamed(const ObjectFinding &finding)
 {
     const QByteArray name = qualifiedObjectName(finding.head.nameSpace, finding.head.name);
-    summary = cause = finding.head.name.isEmpty() ? tr("The object has no name.")
-                                                  : tr("The object is named %1.").arg(shortName(name));
     effect = tr("An API server uses the name in the object, not the key. Watchers treat this key as the "
                 "object of that name, so deleting it tells them that the other object is gone.");
     nextStep =
@@ -262,11 +209,7 @@ void ObjectAdvice::explainMisnamed(const ObjectFinding &finding)
 
 void ObjectAdvice::explainStuck(const ObjectFinding &finding)
 {
-    QStringList finalizers;
-    for (const QByteArray &finalizer : finding.head.finalizers)
-        finalizers += shortName(finalizer);
-    summary = finalizers.isEmpty() ? tr("It has no finalizers.")
-                                   : tr("Blocked by finalizers: %1").arg(finalizers.join(tr(", ")));
+    summary = ObjectFaultText::summary(ObjectFinding{.fault = ObjectFault::Stuck, .head = finding.head});
     cause = tr("Its deletion has been due since %1.")
                 .arg(formatExactTime(QDateTime::fromSecsSinceEpoch(finding.head.deletedAt.value_or(0)))) +
             u'\n' + summary;
@@ -277,7 +220,7 @@ void ObjectAdvice::explainStuck(const ObjectFinding &finding)
     const bool isPowerShell = chosenShell() == Shell::PowerShell;
     if (!finding.nameSpace.isEmpty())
         target += QLatin1String(" -n ") + plainNameWord(finding.nameSpace);
-    if (!finalizers.isEmpty()) {
+    if (!finding.head.finalizers.isEmpty()) {
         nextStep =
             tr("Find out why the controller behind each finalizer does not finish. If that controller is "
                "gone for good, remove the finalizers.");
@@ -326,7 +269,7 @@ void ObjectAdvice::explainStuckNamespace(const ObjectFinding &finding, bool isCo
         caution = tr("Do not remove the finalizers of the namespace now. Its objects would stay behind.");
     }
     if (finding.contents.count > 0) {
-        summary = tr("Remaining: %1").arg(objectsText(finding.contents.count));
+        summary = ObjectFaultText::summary(finding);
         cause += u'\n' + summary;
     }
     if (!isPlainName(finding.name))
@@ -337,7 +280,6 @@ void ObjectAdvice::explainGone(const ObjectFinding &finding)
 {
     key.clear();
     title = shortName(finding.name);
-    summary = tr("Remaining: %1").arg(objectsText(finding.contents.count));
     effect = tr("Its objects still appear in lists of all namespaces, and controllers may act on them. They "
                 "cannot be changed.");
     cause =

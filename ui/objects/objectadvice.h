@@ -37,8 +37,6 @@ public:
     [[nodiscard]] static ObjectAdvice ofDeletion(const ObjectFinding &finding);
     [[nodiscard]] static ObjectAdvice ofUnusedKey(const EncryptedBy &key, Scope scope);
 
-    /// The head of a group: "Stuck in deletion".
-    [[nodiscard]] static QString titleOf(ObjectFault fault);
     /// "1 object", "37,412 objects".
     [[nodiscard]] static QString objectsText(qint64 objects);
 

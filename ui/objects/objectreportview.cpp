@@ -4,6 +4,7 @@
 #include "ui/objects/advicepage.h"
 #include "ui/text/encryptiontext.h"
 #include "ui/text/format.h"
+#include "ui/text/objects/objectfaulttext.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/widgets/palette.h"
@@ -106,7 +107,7 @@ void ObjectReportView::setReport(const ObjectReport &report, ObjectAdvice::Scope
     if (report.fileFlaw)
         addRow("file", [flaw = *report.fileFlaw] { return ObjectAdvice::of(flaw); });
     for (size_t fault = 0; fault < objectFaultCount; ++fault) {
-        groups.push_back({.title = ObjectAdvice::titleOf(ObjectFault(fault))});
+        groups.push_back({.title = ObjectFaultText::title(ObjectFault(fault))});
         const CappedList<ObjectFinding> &findings = m_report.faults.at(fault);
         for (const ObjectFinding &finding : findings.listed)
             addRow("finding " + finding.key,

@@ -49,6 +49,8 @@ etcdscope_room(
   format.h
   formatname.cpp
   formatname.h
+  importfaulttext.cpp
+  importfaulttext.h
   keytext.cpp
   keytext.h
   kinetext.cpp
@@ -132,6 +134,7 @@ etcdscope_room(
   store
   text
   timeline
+  transfer
   tunnel
   usage
   values

@@ -12,8 +12,6 @@ etcdscope_room(
   exportpagefolder.cpp
   folderplanview.cpp
   folderplanview.h
-  importfaulttext.cpp
-  importfaulttext.h
   importoptions.cpp
   importoptions.h
   importtext.cpp

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/importoptions.h"
 
+#include "ui/text/importfaulttext.h"
 #include "ui/transfer/importtext.h"
 #include "ui/widgets/charsetbox.h"
 #include "ui/widgets/formlayout.h"
@@ -129,7 +130,7 @@ void ImportOptions::addTableFields(QBoxLayout &line, const QString &name)
     };
     m_separator = addField<QComboBox>(line, name + QLatin1String("Separator"), tr("Separator"));
     for (const char separator : {',', ';', '\t', '|'})
-        m_separator->addItem(ImportText::separatorName(separator), int(separator));
+        m_separator->addItem(separatorName(separator), int(separator));
     connect(m_separator, &QComboBox::currentIndexChanged, this, [this, reshape] {
         if (m_isArranging)
             return;
@@ -269,7 +270,7 @@ void ImportOptions::arrangeTable(bool isTable)
     offer(m_separator, isTable);
     const char separator = m_choice.separator != 0 ? m_choice.separator : used.separator;
     if (separator != 0 && m_separator->findData(int(separator)) < 0)
-        m_separator->addItem(ImportText::separatorName(separator), int(separator));
+        m_separator->addItem(separatorName(separator), int(separator));
     m_separator->setCurrentIndex(m_separator->findData(int(separator)));
 
     offer(m_headerRow, isTable);

@@ -48,22 +48,6 @@ QString ImportText::formatName(ImportFormat format)
     return tr("Folder");
 }
 
-QString ImportText::separatorName(char separator)
-{
-    switch (separator) {
-    case ',':
-        return tr("Comma");
-    case ';':
-        return tr("Semicolon");
-    case '\t':
-        return tr("Tab", "the character");
-    case '|':
-        return tr("Vertical bar");
-    default:
-        return QStringLiteral("“%1”").arg(QLatin1Char(separator));
-    }
-}
-
 QString ImportText::columnName(qsizetype column, const QString &name)
 {
     constexpr int letters = 26;

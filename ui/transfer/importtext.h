@@ -16,7 +16,6 @@ struct ImportText
 
 public:
     [[nodiscard]] static QString formatName(ImportFormat format);
-    [[nodiscard]] static QString separatorName(char separator);
     /// "B: price". The letter is that of a spreadsheet, and tells apart columns without a name.
     [[nodiscard]] static QString columnName(qsizetype column, const QString &name);
     /// "Read as CSV (gzip, Windows-1252)." and what was rightly left out. Empty for a folder or a key space.

@@ -3,9 +3,9 @@
 
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
+#include "ui/text/importfaulttext.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
-#include "ui/transfer/importfaulttext.h"
 #include "ui/transfer/importtext.h"
 
 #include <QFileInfo>

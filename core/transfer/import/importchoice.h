@@ -121,7 +121,7 @@ struct ImportFacts
 };
 
 /// Why a file gives no more keys. A reader that needs another cause adds it here, and its sentence to
-/// ui/transfer/importfaulttext.cpp.
+/// ui/text/importfaulttext.cpp.
 struct ImportFault
 {
     enum class Cause {

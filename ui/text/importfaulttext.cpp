@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/transfer/importfaulttext.h"
+#include "ui/text/importfaulttext.h"
 
 #include "core/transfer/import/keyreader.h"
 #include "ui/text/decodingtext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/textfaultsentence.h"
-#include "ui/transfer/importtext.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -28,7 +27,7 @@ QString ImportFaultText::separators(const QString &characters)
 {
     QStringList names;
     for (const QChar separator : characters)
-        names += ImportText::separatorName(separator.toLatin1());
+        names += separatorName(separator.toLatin1());
     return names.join(tr(", "));
 }
 
@@ -206,6 +205,22 @@ QString ImportFaultText::of(const ImportFault &fault)
 }
 
 } // namespace
+
+QString separatorName(char separator)
+{
+    switch (separator) {
+    case ',':
+        return QCoreApplication::translate("ImportText", "Comma");
+    case ';':
+        return QCoreApplication::translate("ImportText", "Semicolon");
+    case '\t':
+        return QCoreApplication::translate("ImportText", "Tab", "the character");
+    case '|':
+        return QCoreApplication::translate("ImportText", "Vertical bar");
+    default:
+        return QStringLiteral("“%1”").arg(QLatin1Char(separator));
+    }
+}
 
 QString importFaultText(const ImportFault &fault)
 {

@@ -9,5 +9,7 @@ struct ImportFault;
 
 /// Why a file or folder gives no keys, with the line, and what to do. The sentences do not name the file.
 [[nodiscard]] QString importFaultText(const ImportFault &fault);
+/// "Comma", for a separator of CSV.
+[[nodiscard]] QString separatorName(char separator);
 
 } // namespace etcdscope
