@@ -17,9 +17,33 @@
 
 namespace etcdscope {
 
+QByteArray objectCheckId(ObjectFault fault)
+{
+    static constexpr std::array<const char *, objectFaultCount> ids{
+        "undecodable", "wrong-kind", "invalid-quantity", "not-decryptable", "removed-version",
+        "misnamed",    "stuck",      "missing-namespace"};
+    return QByteArray("kubernetes-") + ids.at(size_t(fault));
+}
+
 ObjectCheck::ObjectCheck(KeySpace &keys, const Options &options)
+    : ObjectCheck(Source{[&keys](const KeyRanges &ranges, Position at) {
+                             return KeySource::open({.ranges = ranges, .at = at}, &keys);
+                         },
+                         keys.feed().ranges(),
+                         keys.store().features().completeness != Completeness::Complete},
+                  options)
+{
+    for (const QByteArray &prefix : options.prefixes)
+        m_expected += estimatedKeys(keys, prefix);
+    connect(&keys, &KeySpace::closing, this, [this] {
+        if (isActive())
+            fail({TransferFailure::Cause::Closed});
+    });
+}
+
+ObjectCheck::ObjectCheck(const Source &source, const Options &options)
     : Job(Type::ObjectCheck, State::Running)
-    , m_keys(&keys)
+    , m_keys(source)
     , m_context(std::make_shared<CheckContext>(
           CheckContext{.prefixes = options.prefixes,
                        .encryptionKeys = options.encryptionKeys,
@@ -34,19 +58,12 @@ ObjectCheck::ObjectCheck(KeySpace &keys, const Options &options)
         all.push_back(KeyRange::prefix(prefix));
         containers.push_back(KeyRange::prefix(namespacesOf(prefix)));
         containers.push_back(KeyRange::prefix(definitionsOf(prefix)));
-        m_expected += estimatedKeys(keys, prefix);
     }
-    m_isSalvaged = keys.store().features().completeness != Completeness::Complete;
     const KeyRanges wanted(std::move(all));
-    m_readable = wanted.within(keys.feed().ranges());
+    m_readable = wanted.within(source.readable);
     m_unread = wanted.minus(m_readable);
     // With these known first, a worker can tell of each object where it belongs, and keeps nothing of it.
     m_containers = m_readable.within(KeyRanges(std::move(containers)));
-    connect(&keys, &KeySpace::closing, this, [this] {
-        m_keys = nullptr;
-        if (isActive())
-            fail({TransferFailure::Cause::Closed});
-    });
     open(m_containers);
 }
 
@@ -63,7 +80,7 @@ void ObjectCheck::stop()
 
 void ObjectCheck::open(const KeyRanges &ranges)
 {
-    m_source = KeySource::open({.ranges = ranges, .at = m_at}, m_keys);
+    m_source = m_keys.open(ranges, m_at);
     m_isRead = false;
     read();
 }
@@ -118,7 +135,7 @@ void ObjectCheck::learnContainers()
 {
     const QHash<QByteArray, bool> &found = m_context->containers = m_tally->containers();
     m_context->definedVersions = m_tally->definedVersions();
-    if (m_isSalvaged) // a Namespace that is not here need not be gone
+    if (m_keys.isSalvaged) // a Namespace that is not here need not be gone
         return;
     for (const QByteArray &prefix : std::as_const(m_context->prefixes)) {
         const QByteArray folder = namespacesOf(prefix);
@@ -141,7 +158,8 @@ void ObjectCheck::end(State state)
     m_reading.cancel();
     m_turns.clear();
     m_source.reset();
-    m_report = m_tally->report(*m_context, state == State::Finished && m_unread.isEmpty() && !m_isSalvaged);
+    m_report =
+        m_tally->report(*m_context, state == State::Finished && m_unread.isEmpty() && !m_keys.isSalvaged);
     m_report.at = m_at;
     m_report.unread = m_unread;
     setState(state);

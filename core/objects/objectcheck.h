@@ -10,6 +10,7 @@
 #include <QByteArrayList>
 
 #include <deque>
+#include <functional>
 #include <memory>
 #include <optional>
 
@@ -41,6 +42,14 @@ public:
     /// Starts at once; finished() never comes inside this call. `keys` may be closed at any time. It reads
     /// only within the ranges of their feed, which need not be loaded.
     ObjectCheck(KeySpace &keys, const Options &options);
+    /// Keys from anywhere else, such as a file.
+    struct Source
+    {
+        std::function<std::unique_ptr<KeySource>(const KeyRanges &ranges, Position at)> open;
+        KeyRanges readable;
+        bool isSalvaged = false;
+    };
+    ObjectCheck(const Source &source, const Options &options);
     ~ObjectCheck() override;
 
     /// Valid after finished(). After a stop or a failure it has what was found until then.
@@ -69,7 +78,7 @@ private:
     void fail(const TransferFailure &failure);
     void end(State state);
 
-    KeySpace *m_keys;                              // null once it is closed
+    const Source m_keys;
     const std::shared_ptr<CheckContext> m_context; // changes only while no worker has it
     const std::unique_ptr<ObjectTally> m_tally;
     KeyRanges m_readable;
@@ -84,8 +93,10 @@ private:
     qint64 m_judged = 0;
     qint64 m_expected = 0;
     bool m_isRead = false; // the present source has ended
-    bool m_isSalvaged = false;
     bool m_hasContainers = false;
 };
+
+/// The name under which a fault is printed, such as "kubernetes-stuck".
+[[nodiscard]] QByteArray objectCheckId(ObjectFault fault);
 
 } // namespace etcdscope

@@ -279,4 +279,21 @@ Call<QByteArrayList> scanForPrefixes(KeyStore &store, const KeyIndex *index, con
     return (new PrefixScan(store, index, ranges))->start();
 }
 
+QByteArrayList withPrefixesIn(const EntryBatch &keys, QByteArrayList prefixes)
+{
+    for (qsizetype i = 0; i < keys.size(); ++i) {
+        if (!beginsLikeObject(keys.value(i)) || ResourcePath::belowAny(prefixes, keys.key(i)))
+            continue;
+        const std::optional<ResourcePath> path = ResourcePath::guessed(keys.key(i));
+        const QByteArray prefix = prefixShownBy(keys.key(i), keys.value(i).toByteArray(),
+                                                path ? path->prefix.toByteArray() : QByteArray());
+        const auto overlaps = [&prefix](const QByteArray &one) {
+            return one.startsWith(prefix) || prefix.startsWith(one);
+        };
+        if (!prefix.isEmpty() && std::ranges::none_of(std::as_const(prefixes), overlaps))
+            prefixes += prefix;
+    }
+    return prefixes;
+}
+
 } // namespace etcdscope

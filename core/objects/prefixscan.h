@@ -8,6 +8,7 @@
 
 namespace etcdscope {
 
+class EntryBatch;
 class KeyIndex;
 class KeyStore;
 
@@ -18,5 +19,8 @@ class KeyStore;
 /// the store if that is null. Both are borrowed until the call ends.
 [[nodiscard]] Call<QByteArrayList> scanForPrefixes(KeyStore &store, const KeyIndex *index,
                                                    const KeyRanges &ranges);
+
+/// For a reader of all values: adds the prefixes that the objects in `keys` show, unless they overlap.
+[[nodiscard]] QByteArrayList withPrefixesIn(const EntryBatch &keys, QByteArrayList prefixes);
 
 } // namespace etcdscope
