@@ -76,8 +76,14 @@ etcdscope_room(
   matchingsource.h
   pairing.cpp
   pairing.h
+  problemscan.cpp
+  problemscan.h
   readableexport.cpp
   readableexport.h
+  sortedfilesource.cpp
+  sortedfilesource.h
+  sourcediff.cpp
+  sourcediff.h
   storesource.cpp
   storesource.h
   survey.cpp

@@ -23,7 +23,9 @@ AppSource::AppSource(std::unique_ptr<KeySource> all, const SourceChoice &choice,
     , m_rules(std::move(rules))
     , m_apps(keys ? &Apps::of(*keys) : nullptr)
     , m_isFile(!keys)
-    , m_ranges(keys ? choice.ranges.within(keys->feed().ranges()) : KeyRanges(KeyRange::all()))
+    , m_ranges(keys                    ? choice.ranges.within(keys->feed().ranges())
+               : choice.file.isEmpty() ? choice.ranges
+                                       : KeyRanges(KeyRange::all()))
 {
 }
 

@@ -22,7 +22,8 @@ class AppSource final : public KeySource
     Q_DISABLE_COPY_MOVE(AppSource)
 
 public:
-    /// `all` reads the values of `choice`. `keys` is null for a file.
+    /// `all` reads the values of `choice`. `keys` is null for a file, which is read whole if `choice` names
+    /// it.
     AppSource(std::unique_ptr<KeySource> all, const SourceChoice &choice, KeySpace *keys, FormatRules rules);
 
     [[nodiscard]] Call<SharedPart> next() override;

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/transfer/keysource.h"
+
+#include <map>
+
+namespace etcdscope {
+
+/// The keys of a file or a folder in byte order, without their TTLs. A first pass finds any error before a
+/// key is returned. The second pass streams a file that is sorted, and holds any other in memory.
+class SortedFileSource final : public KeySource
+{
+public:
+    /// `prefix` is put before each name. Keys outside of `ranges` are then skipped.
+    SortedFileSource(QString path, QByteArray prefix, KeyRanges ranges);
+
+    [[nodiscard]] Call<SharedPart> next() override;
+
+private:
+    [[nodiscard]] SharedPart take(const SharedPart &part);
+
+    const QString m_path;
+    const QByteArray m_prefix;
+    const KeyRanges m_ranges;
+    std::unique_ptr<KeySource> m_file;
+    std::map<QByteArray, std::pair<SharedPart, qsizetype>> m_held;
+    QByteArray m_lastKey;
+    int m_startedPasses = 0;
+    int m_finishedPasses = 0;
+    bool m_isSorted = true;
+};
+
+} // namespace etcdscope

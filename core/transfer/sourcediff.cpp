@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/transfer/sourcediff.h"
+
+#include "core/values/secret.h"
+
+namespace etcdscope {
+
+namespace {
+
+QByteArray unifiedHunks(const Difference &diff)
+{
+    const auto range = [](LineRange lines) -> QByteArray {
+        return QByteArray::number(lines.first + (lines.count > 0 ? 1 : 0)) + ',' +
+               QByteArray::number(lines.count);
+    };
+    // Most values lack the last line feed, so that is only worth a line where the sides disagree.
+    const bool marksEnd = !diff.left.isEmpty() && !diff.right.isEmpty() &&
+                          diff.left.endsWith('\n') != diff.right.endsWith('\n');
+    QByteArray text;
+    for (const DifferenceHunk &hunk : hunksOf(diff)) {
+        text += "@@ -" + range(hunk.left) + " +" + range(hunk.right) + " @@\n";
+        for (const DifferenceLine &line : hunk.lines) {
+            text.append(line.left < 0 ? '+' : line.right < 0 ? '-' : ' ').append(lineBytes(diff, line));
+            if (!text.endsWith('\n'))
+                text += marksEnd ? "\n\\ No newline at end of file\n" : "\n";
+        }
+    }
+    return text;
+}
+
+} // namespace
+
+void SourceDiff::Side::moveTo(qsizetype index)
+{
+    for (next = index; part && next < part->keys.size() && part->keys.at(next).kind != Entry::Kind::Value;)
+        ++next;
+}
+
+std::optional<size_t> SourceDiff::neededSide() const
+{
+    for (size_t side = 0; side < m_sides.size(); ++side) {
+        if (m_sides[side].part && m_sides[side].next == m_sides[side].part->keys.size())
+            return side;
+    }
+    return std::nullopt;
+}
+
+std::vector<UnequalKey> SourceDiff::add(size_t side, SharedPart part)
+{
+    m_sides[side].part = std::move(part);
+    m_sides[side].moveTo(0);
+    const auto key = [](const Side &one) { return one.part->keys.key(one.next); };
+    const auto value = [](const Side &one) { return one.part->keys.value(one.next); };
+    std::vector<UnequalKey> found;
+    for (auto &[left, right] = m_sides; (left.part || right.part) && !neededSide();) {
+        const int order = !left.part ? 1 : !right.part ? -1 : key(left).compare(key(right));
+        if (order != 0 || value(left) != value(right))
+            found.push_back({key(order <= 0 ? left : right).toByteArray(),
+                             {order <= 0 ? std::optional(value(left).toByteArray()) : std::nullopt,
+                              order >= 0 ? std::optional(value(right).toByteArray()) : std::nullopt}});
+        left.moveTo(left.next + (order <= 0 ? 1 : 0));
+        right.moveTo(right.next + (order >= 0 ? 1 : 0));
+    }
+    return found;
+}
+
+UnifiedDiff UnifiedDiff::of(const UnequalKey &key, const FormatRules &rules)
+{
+    const Encoding encoding = rules.ruleOf(key.key).encoding;
+    ValuePair pair;
+    for (size_t side = 0; side < key.values.size(); ++side) {
+        pair.values[side] = key.values[side].value_or(QByteArray());
+        pair.encodings[side] = pair.values[side].isEmpty() ? Encoding() : encoding; // it fits no format
+    }
+    const Difference plain = pair.difference();
+    if (plain.isEmpty())
+        return {.isSameText = key.values[0] && key.values[1]};
+    const std::optional<Difference> masked = coveredVersions({pair.values[0], pair.values[1]}, encoding)
+                                                 ? coveredDifference(pair.values[0], pair.values[1], encoding)
+                                                 : maskedDifference(plain, pair);
+    const Difference &shown = masked ? *masked : plain;
+    return {.hunks = unifiedHunks(shown), .isBinary = shown.binary, .isMasked = masked.has_value()};
+}
+
+} // namespace etcdscope

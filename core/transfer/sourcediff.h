@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/transfer/keysource.h"
+
+#include <array>
+
+namespace etcdscope {
+
+/// A key whose bytes differ between two sources.
+struct UnequalKey
+{
+    QByteArray key;
+    std::array<std::optional<QByteArray>, 2> values = {}; ///< old and new; std::nullopt = no such key
+};
+
+/// Compares two sources that are in byte order, and holds one part of each. The side 0 is the old one. It
+/// ignores leases, TTLs and directories.
+class SourceDiff final
+{
+public:
+    /// The side whose next part is needed; std::nullopt after both have ended.
+    [[nodiscard]] std::optional<size_t> neededSide() const;
+    /// Takes the next part of neededSide(), or null at its end. Returns the differences that it reveals.
+    [[nodiscard]] std::vector<UnequalKey> add(size_t side, SharedPart part);
+
+private:
+    struct Side
+    {
+        SharedPart part = std::make_shared<SourcePart>(); ///< null after the end
+        qsizetype next = 0;
+
+        void moveTo(qsizetype index);
+    };
+    std::array<Side, 2> m_sides;
+};
+
+/// The difference between the decoded values of a key.
+struct UnifiedDiff
+{
+    QByteArray hunks = {}; ///< UTF-8; empty if either of the next two is set
+    bool isBinary = false;
+    bool isSameText = false; ///< only the bytes differ
+    bool isMasked = false;
+
+    /// Masks what FormatRules::secrets() asks for. A changed secret is a changed line. Call it on a worker.
+    [[nodiscard]] static UnifiedDiff of(const UnequalKey &key, const FormatRules &rules);
+};
+
+} // namespace etcdscope
