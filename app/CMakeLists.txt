@@ -12,10 +12,12 @@ etcdscope_room(
   common/language.h
   common/processstart.cpp
   common/processstart.h
+  verbs/check.cpp
   verbs/cliprogram.cpp
   verbs/cliprogram.h
   verbs/console.cpp
   verbs/console.h
+  verbs/diff.cpp
   verbs/endpointagreement.cpp
   verbs/endpointagreement.h
   verbs/find.cpp
@@ -24,6 +26,9 @@ etcdscope_room(
   verbs/findfields.h
   verbs/findtext.cpp
   verbs/findtext.h
+  verbs/get.cpp
+  verbs/keyverbs.cpp
+  verbs/keyverbs.h
   verbs/manifests.cpp
   verbs/manifests.h
   verbs/report.cpp
@@ -79,6 +84,7 @@ etcdscope_room(
   transfer
   tunnel
   usage
+  validation
   values
   ui_text
   LIBRARIES

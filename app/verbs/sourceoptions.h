@@ -31,6 +31,7 @@ struct SourceRequest
     std::optional<QString> password = {}; ///< or the token, see Profile::usesToken
     QByteArrayList prefixes = {};         ///< empty = all keys of the source
     Position at = {};                     ///< invalid = now
+    bool isOneKey = false; ///< the only prefix is a whole key, so the user's rights are not looked up
     bool needsV3 = false;
     bool readsKeys = true; ///< false = the verb only asks the members about themselves
     std::shared_ptr<const EncryptionKeys> encryptionKeys = {};       ///< see encryptionOption()

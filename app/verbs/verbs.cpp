@@ -5,6 +5,7 @@
 #include "app/common/processstart.h"
 #include "app/verbs/console.h"
 #include "app/verbs/find.h"
+#include "app/verbs/keyverbs.h"
 #include "app/verbs/manifests.h"
 #include "app/verbs/report.h"
 #include "app/verbs/sourceoptions.h"
@@ -35,7 +36,8 @@ struct VerbText
 
 std::vector<Verb> allVerbs()
 {
-    return {findVerb(), usageVerb(), manifestsVerb(), reportVerb(), walVerb()};
+    return {findVerb(),  getVerb(),       diffVerb(),   checkVerb(),
+            usageVerb(), manifestsVerb(), reportVerb(), walVerb()};
 }
 
 struct VerbCall

@@ -328,7 +328,9 @@ void VerbSource::chooseRanges()
     const auto rangesOf = [this](const QByteArrayList &prefixes) {
         return KeyRanges::prefixes(link().api() == Api::V2 ? V2Finder::rooted(prefixes) : prefixes);
     };
-    const KeyRanges requested = rangesOf(m_request.prefixes);
+    KeyRanges requested = rangesOf(m_request.prefixes);
+    if (m_request.isOneKey)
+        requested = KeyRange::single(requested.front().begin);
     const KeyRanges shown = rangesOf(m_settings.prefixes);
     m_ranges = requested.within(shown);
     if (m_ranges != requested && !m_request.prefixes.isEmpty()) {
@@ -337,7 +339,7 @@ void VerbSource::chooseRanges()
             return m_console.fail(limit);
         m_console.say(limit);
     }
-    if (link().access() && !m_session->user().isEmpty())
+    if (link().access() && !m_session->user().isEmpty() && !m_request.isOneKey)
         m_rights = link().access()->rightsOf(m_session->user());
     if (!m_rights.isActive())
         return checkRevision();

@@ -13,3 +13,5 @@ set_tests_properties(verb_find verb_usage verb_manifests verb_recovery verb_repo
                      verb_backups verb_options PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 400)
 add_test(NAME verb_cli COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/cli" "$<TARGET_FILE:etcdscope-cli>" "$<TARGET_FILE:etcdscope>")
 set_tests_properties(verb_cli PROPERTIES LABELS integration TIMEOUT 400)
+add_test(NAME verb_keys COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/keys" "$<TARGET_FILE:etcdscope>")
+set_tests_properties(verb_keys PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 400)
