@@ -28,10 +28,12 @@
 #include "ui/text/report/reportmarkdown.h"
 #include "ui/text/report/reportoutput.h"
 #include "ui/text/textfaultsentence.h"
+#include "ui/text/timeline/eventtext.h"
 
 #include <QCommandLineParser>
 #include <QCoreApplication>
 #include <QElapsedTimer>
+#include <QFileInfo>
 #include <QObject>
 #include <QProcessEnvironment>
 
@@ -85,8 +87,12 @@ private:
         const LogOptions options{.bytesRead = std::make_shared<std::atomic<qint64>>(0)};
         m_console.showProgress(
             [read = options.bytesRead] { return tr("Logs read: %1").arg(formatSize(read->load())); });
+        std::vector<LogSource> sources;
+        for (const QString &path : std::as_const(m_choice.logs))
+            sources.push_back(
+                {.path = path, .isStream = path == TextOptions::standardInput || !QFileInfo(path).isFile()});
         m_reading = onWorker(
-            this, [paths = m_choice.logs, options] { return digestOfLogs(paths, options); },
+            this, [sources, options] { return digestOfSources(sources, options); },
             [this](LogDigest logs) { takeLogs(std::move(logs)); });
     }
 
@@ -96,6 +102,9 @@ private:
         m_facts.logCopies = m_choice.logs;
         for (const LogFileFacts &file : logs.files) {
             m_facts.logCopies.removeOne(file.path);
+            if (!file.fault && file.notUnderstood == file.lines && file.cutLines > 0)
+                return m_console.fail(
+                    EventText::damagedLinesOf(printable(file.path.toUtf8()), file.cutLines, 0));
             if (file.fault || file.notUnderstood == file.lines)
                 return m_console.fail(
                     printable(file.path.toUtf8()) + u": "_s +
@@ -298,7 +307,7 @@ Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
 {
     QStringList logs = parser.values(u"log"_s);
     for (QString &log : logs)
-        log = pathOfArgument(log);
+        log = log == u"-" ? TextOptions::standardInput.toString() : pathOfArgument(log);
     ReportRun::Choice choice{.logs = logs,
                              .withUsage = parser.isSet(u"usage"_s),
                              .isJson = parser.isSet(u"json"_s),
@@ -309,6 +318,8 @@ Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
     if (parser.isSet(u"prefix"_s) || parser.isSet(u"rev"_s))
         return Error::local(
             ReportRun::tr("--prefix and --rev do not apply: a report is about the whole cluster, now."));
+    if (choice.logs.contains(TextOptions::standardInput) && parser.values(u"snapshot"_s).contains(u"-"))
+        return Error::local(ReportRun::tr("--log and --snapshot cannot both read standard input."));
     if (choice.logs.contains(QString()))
         return Error::local(ReportRun::tr("--log needs the name of a file."));
     if (parser.isSet(u"key-levels"_s)) {
@@ -353,7 +364,10 @@ std::unique_ptr<QObject> startReport(const QCommandLineParser &parser, Console &
 Verb reportVerb()
 {
     QList<QCommandLineOption> options{
-        {u"log"_s, ReportRun::tr("Adds this etcd log, which may be compressed. Can be repeated."), u"FILE"_s},
+        {u"log"_s,
+         ReportRun::tr(
+             "Adds this etcd log, which may be compressed or a pipe; - is standard input. Can be repeated."),
+         u"FILE"_s},
         {u"key-levels"_s,
          ReportRun::tr("Names keys down to this many levels. The default is 2, and 0 names none."), u"N"_s},
         {u"usage"_s, ReportRun::tr("Adds an estimate of what fills the database. That reads all keys.")},

@@ -19,9 +19,13 @@ etcdscope_room(
   logmessage.h
   logquote.cpp
   logquote.h
+  logrecord.cpp
+  logrecord.h
   logscan.h
   logtime.cpp
   logtime.h
+  logwarning.cpp
+  logwarning.h
   logwriters.cpp
   logwriters.h
   requesthistory.cpp

@@ -3,6 +3,7 @@
 
 #include "core/logs/logjson.h"
 #include "core/logs/logscan.h"
+#include "core/logs/logwarning.h"
 
 #include <algorithm>
 #include <array>
@@ -27,9 +28,24 @@ template<typename... Names> auto valuesOfMembers(JsonMembers &members, const Nam
     return values;
 }
 
+void readJsonWarning(std::string_view level, std::string_view message, JsonMembers members, Buffers &buffers,
+                     LogLine &line)
+{
+    const LogLevel known = line.kind == LogLine::Kind::Panic       ? LogLevel::Critical
+                           : level == "error" || level == "dpanic" ? LogLevel::Error
+                           : level == "warn"                       ? LogLevel::Warning
+                                                                   : LogLevel::Other;
+    if (known == LogLevel::Other && !message.starts_with("db file is flocked"))
+        return;
+    const auto [error, variable] = valuesOfMembers(members, "error", "environment-variable");
+    readWarning(known, unescaped(message, buffers.request),
+                unescaped(error.empty() ? variable : error, buffers.key), buffers, line);
+}
+
 void readJsonMessage(std::string_view level, std::string_view message, JsonMembers &members, Buffers &buffers,
                      LogLine &line)
 {
+    const JsonMembers details = members;
     line.kind = LogLine::Kind::Other;
     if (level == "panic" || level == "fatal") {
         const auto [error] = valuesOfMembers(members, "error");
@@ -71,6 +87,9 @@ void readJsonMessage(std::string_view level, std::string_view message, JsonMembe
         line.kind = LogLine::Kind::Started;
         line.version = wordsOf(version);
         line.member = wordsOf(unescaped(name, buffers.request));
+    } else if (message == "Running: ") { // names the member of a start that fails early
+        line.member = wordsOf(before(after(valuesOfMembers(members, "args")[0], "\"--name="), "\""));
+        line.kind = line.member.isEmpty() ? LogLine::Kind::Other : LogLine::Kind::Identity;
     } else if (message == "received signal; shutting down") {
         line.kind = LogLine::Kind::Stopping;
         line.words = wordsOf(valuesOfMembers(members, "signal")[0]);
@@ -85,6 +104,9 @@ void readJsonMessage(std::string_view level, std::string_view message, JsonMembe
         line.kind = LogLine::Kind::Identity;
         line.memberId = idOf(members.value());
     }
+    if (line.kind == LogLine::Kind::Other || line.kind == LogLine::Kind::Identity ||
+        line.kind == LogLine::Kind::Panic)
+        readJsonWarning(level, message, details, buffers, line);
 }
 
 /// For a line whose members a collector of logs has sorted.

@@ -9,7 +9,10 @@
 #include <QByteArrayList>
 
 #include <algorithm>
+#include <array>
+#include <functional>
 #include <future>
+#include <map>
 #include <utility>
 
 namespace etcdscope {
@@ -17,6 +20,7 @@ namespace etcdscope {
 namespace {
 
 constexpr size_t maxIdsOfFile = 64;
+constexpr size_t maxWarningGroups = 1'000; // of each level
 constexpr size_t linesInBatch = 4'096;
 constexpr qsizetype bytesInBatch = 2 * 1024 * 1024;
 
@@ -64,6 +68,7 @@ public:
         LogFileFacts facts{.path = source.path};
         LogLineReader reader(source.utcOffset.value_or(m_options.utcOffset), source.year);
         m_writers.beginFile(source.path, source.member);
+        m_followsCut = false;
         // Summing up costs as much as parsing, so one batch is summed up while the next is parsed.
         std::vector<LogLine> parsed;
         std::vector<LogLine> summed;
@@ -80,12 +85,18 @@ public:
                     add(line, facts);
             });
         };
-        const std::optional<TextFault> fault =
-            readLogFile(source, m_options, [&](std::optional<QByteArrayView> line) {
+        const std::optional<TextFault> fault = readLogFile(
+            source, m_options,
+            [&](std::optional<QByteArrayView> line) {
                 parsed.push_back(line ? reader.read(*line) : LogLine());
                 bytes += line ? line->size() : 0;
                 if (parsed.size() >= linesInBatch || bytes >= bytesInBatch)
                     handOn();
+            },
+            [&] {
+                handOn();
+                summing.get();
+                m_requests.endFile();
             });
         handOn();
         summing.get();
@@ -100,6 +111,16 @@ public:
         m_writers.resolve();
         m_requests.finish(m_writers, digest);
         m_events.finish(m_writers, digest);
+        for (auto &groups : m_warnings) {
+            for (auto &[key, counted] : groups) {
+                counted.group.member = m_writers.nameOf(counted.writer);
+                digest.warnings.push_back(std::move(counted.group));
+            }
+        }
+        std::ranges::stable_sort(digest.warnings, std::greater(), [](const LogWarningGroup &group) {
+            return std::pair(group.warning.level, group.count);
+        });
+        digest.otherWarnings = m_otherWarnings;
         for (size_t file = 0; file < digest.files.size(); ++file)
             digest.files[file].members = m_writers.membersIn(int(file));
         for (const auto &[later, earlier] : m_writers.overlappingFiles())
@@ -107,11 +128,49 @@ public:
     }
 
 private:
+    struct CountedWarning
+    {
+        LogWarningGroup group = {};
+        int writer = 0;
+    };
+
+    void addWarning(const LogLine &line, qint64 time, int writer)
+    {
+        const LogWarning &warning = *line.warning;
+        if (!warning.problem.isEmpty())
+            return m_events.add({.kind = LogEvent::Kind::Problem,
+                                 .writer = writer,
+                                 .begin = time,
+                                 .end = time,
+                                 .words = warning.problem,
+                                 .cause = warning.cause});
+        // Go's panic has no level, and often repeats a logged one.
+        if (warning.level == LogLevel::Other &&
+            (warning.cause.isEmpty() || line.kind == LogLine::Kind::Panic))
+            return;
+        auto &groups = m_warnings[size_t(warning.level)];
+        const std::pair key(warning.message, warning.cause);
+        if (groups.size() >= maxWarningGroups && !groups.contains(key)) {
+            ++m_otherWarnings;
+            return;
+        }
+        CountedWarning &counted = groups[key];
+        if (counted.group.count++ == 0)
+            counted.group.warning = warning;
+        counted.writer = time >= counted.group.last ? writer : counted.writer;
+        counted.group.last = std::max(counted.group.last, time);
+    }
+
     void add(const LogLine &line, LogFileFacts &facts)
     {
         if (line.kind == LogLine::Kind::Blank)
             return;
-        ++facts.lines;
+        facts.lines += 1 - line.joinedLines;
+        facts.notUnderstood -= line.joinedLines;
+        const int wrapped = line.joinedLines > 0 && m_followsCut ? 1 : 0;
+        facts.wrappedLines += wrapped;
+        facts.cutLines += (line.isCut ? 1 : 0) - wrapped;
+        m_followsCut = line.isCut || (m_followsCut && line.kind == LogLine::Kind::NotUnderstood);
         if (line.kind == LogLine::Kind::NotUnderstood) {
             ++facts.notUnderstood;
             return;
@@ -129,6 +188,8 @@ private:
                 facts.memberIds.push_back(id);
         }
         const int writer = m_writers.writerOf(line);
+        if (line.warning)
+            addWarning(line, time, writer);
         if (line.kind == LogLine::Kind::SlowApply || line.kind == LogLine::Kind::SlowRequest) {
             m_requests.add(line, writer);
         } else if (const std::optional<LogEvent::Kind> kind = eventKindOf(line.kind)) {
@@ -143,7 +204,9 @@ private:
                           .words = (kind == LogEvent::Kind::Started ? line.version : line.words).left(200),
                           .revision = line.revision,
                           .bytes = line.bytes,
-                          .hasFraction = line.hasFraction});
+                          .hasFraction = line.hasFraction,
+                          .cause = line.warning && line.warning->problem.isEmpty() ? line.warning->cause
+                                                                                   : QByteArray()});
         }
     }
 
@@ -151,6 +214,9 @@ private:
     LogWriters m_writers;
     LogEvents m_events;
     SlowRequests m_requests;
+    std::array<std::map<std::pair<QByteArray, QByteArray>, CountedWarning>, 4> m_warnings; // by level
+    qint64 m_otherWarnings = 0;
+    bool m_followsCut = false;
 };
 
 } // namespace
@@ -171,10 +237,12 @@ LogDigest digestOfSources(const std::vector<LogSource> &sources, const LogOption
     QByteArrayList heads; // they spare opening each log again for each other one
     const auto isCancelled = [&options] { return options.isCancelled && *options.isCancelled; };
     for (const LogSource &source : sources)
-        heads.append(sources.size() > 1 && !isCancelled() ? headOfLog(source, 1'024) : QByteArray());
+        heads.append(sources.size() > 1 && !source.isStream && !isCancelled() ? headOfLog(source, 1'024)
+                                                                              : QByteArray());
     const auto isInAnother = [&](size_t one) {
         for (size_t other = 0; other < sources.size() && !isCancelled(); ++other) {
-            if (other == one || !heads[qsizetype(other)].startsWith(heads[qsizetype(one)]))
+            if (other == one || sources[one].isStream || sources[other].isStream ||
+                !heads[qsizetype(other)].startsWith(heads[qsizetype(one)]))
                 continue;
             const LogLikeness likeness = likenessOfLogs(sources[one], sources[other], options);
             if (likeness == LogLikeness::Start || (likeness == LogLikeness::Same && other < one))

@@ -31,6 +31,7 @@ struct LogEvent
         AlarmCleared, ///< the same
         Compacted,    ///< at `revision`
         Defragmented, ///< the file has shrunk by `bytes`
+        Problem,      ///< `words` is as LogWarning::problem
     };
 
     Kind kind = Kind::Started;
@@ -51,6 +52,16 @@ struct LogEvent
     size_t fileIndex = 0; ///< of `file`, in LogDigest::files
     /// Of a LeaderElected that the leader's own log does not tell: the member that learned of it at `begin`.
     QString learnedBy = {};
+    QString cause = {}; ///< of a Panic or a Problem, as LogWarning::cause
+};
+
+/// The warnings or errors with one level, message and cause, of all members.
+struct LogWarningGroup
+{
+    LogWarning warning = {};
+    qint64 count = 0;
+    qint64 last = 0;     ///< the time of the newest; 0 = none
+    QString member = {}; ///< of the newest, as LogEvent::member
 };
 
 /// The slow requests of one client, call and folder.
@@ -109,6 +120,7 @@ struct LogSource
     QString member = {};                 ///< for lines whose writer is not known
     std::optional<int> utcOffset = {};   ///< for times without a zone, in place of LogOptions::utcOffset
     int year = 0;                        ///< of the first line, if that has none
+    bool isStream = false; ///< a pipe or TextOptions::standardInput, which can be read only once
 };
 
 struct LogFileFacts
@@ -127,6 +139,8 @@ struct LogFileFacts
     /// one of them names none. What both tell of counts twice.
     QString overlaps = {};
     std::vector<quint64> memberIds = {}; ///< of its writers and of the leaders that they name; at most 64
+    qint64 cutLines = 0;                 ///< those of `notUnderstood` that lack their end
+    qint64 wrappedLines = 0;             ///< were joined from several, and count once in `lines`
 };
 
 /// What some logs say together. Its size is bounded, whatever theirs is.
@@ -134,12 +148,16 @@ struct LogDigest
 {
     std::vector<LogFileFacts> files = {};
     std::vector<LogEvent> events = {}; ///< oldest first
-    qint64 droppedEvents = 0;          ///< the oldest, beyond the limit
+    qint64 droppedEvents = 0;          ///< the oldest, beyond the limit; panics and problems go last
     /// The most time first. A request that has both kinds of line counts once.
     std::vector<SlowRequestGroup> slowRequests = {};
     SlowRequestGroup otherRequests = {};         ///< the sum of those beyond the limit of groups
     std::vector<SlowRequestSeries> slowest = {}; ///< by name; none is empty; about 20,000 points in all
     KeptRequests kept = {};
+    /// Panics, and the warnings and errors that are no event. The highest level first, then the most
+    /// frequent.
+    std::vector<LogWarningGroup> warnings = {};
+    qint64 otherWarnings = 0; ///< lines beyond the limit of groups
 };
 
 /// Which slow requests or lines are meant. Both times are included; 0 stands for lines without a time.
@@ -163,7 +181,7 @@ struct LogOptions
 };
 
 /// Reads files, packed or not. No line is fatal, whatever its bytes or its length. A log is left out if
-/// its text is that of an earlier one, or the start of a longer one. Blocks.
+/// its text is that of an earlier one, or the start of a longer one; streams are not compared. Blocks.
 [[nodiscard]] LogDigest digestOfLogs(const QStringList &paths, const LogOptions &options = {});
 [[nodiscard]] LogDigest digestOfSources(const std::vector<LogSource> &sources,
                                         const LogOptions &options = {});

@@ -25,6 +25,11 @@ bool isSlowness(EventKind kind)
     return kind == EventKind::SlowSyncs || kind == EventKind::SlowRequests;
 }
 
+bool isFailure(EventKind kind)
+{
+    return kind == EventKind::Panic || kind == EventKind::Problem;
+}
+
 bool isOfAlarm(EventKind kind)
 {
     return kind == EventKind::AlarmRaised || kind == EventKind::AlarmCleared;
@@ -247,12 +252,16 @@ private:
 
 void LogEvents::add(Entry entry)
 {
-    if (isSlowness(entry.kind) || entry.kind == EventKind::Stopping || entry.kind == EventKind::Panic) {
-        const std::pair key(entry.writer, int(entry.kind));
+    if (isSlowness(entry.kind) || isFailure(entry.kind) || entry.kind == EventKind::Stopping) {
+        const std::pair key(entry.writer, entry.kind == EventKind::Problem
+                                              ? qHashMulti(0, entry.words, entry.cause)
+                                              : size_t(entry.kind));
         if (const auto found = m_latest.constFind(key); found != m_latest.cend()) {
             Entry &latest = m_entries[*found];
-            // Go repeats the logged message of a panic, without a time.
-            if (entry.kind == EventKind::Panic && entry.begin == 0 && entry.words.startsWith(latest.words))
+            // Go repeats the logged message of a panic, without its error and without a time of its own.
+            if (entry.kind == EventKind::Panic &&
+                (entry.begin == 0 || (areNear(latest, entry) && latest.words != entry.words)) &&
+                (entry.words.startsWith(latest.words) || latest.words.startsWith(entry.words)))
                 return;
             if (areNear(latest, entry) && latest.words == entry.words)
                 return extendEvent(latest, entry);
@@ -268,9 +277,18 @@ void LogEvents::keepNewest(size_t count)
 {
     std::ranges::stable_sort(m_entries, {},
                              [](const Entry &entry) { return std::pair(entry.begin, raftOrderOf(entry)); });
-    const auto excess = qint64(m_entries.size() - std::min(count, m_entries.size()));
-    m_entries.erase(m_entries.begin(), m_entries.begin() + excess);
-    m_dropped += excess;
+    size_t excess = m_entries.size() - std::min(count, m_entries.size());
+    m_dropped += qint64(excess);
+    // Routine events must not push out the reason for an outage. Each kind of failure has a quarter for
+    // itself.
+    std::map<EventKind, size_t> left;
+    for (const Entry &entry : m_entries)
+        ++left[entry.kind];
+    std::erase_if(m_entries, [&](const Entry &entry) {
+        const bool isDropped = excess > 0 && (!isFailure(entry.kind) || left[entry.kind]-- > count / 4);
+        excess -= isDropped ? 1 : 0;
+        return isDropped;
+    });
     m_latest.clear();
 }
 
@@ -302,7 +320,8 @@ void LogEvents::finish(const LogWriters &writers, LogDigest &digest)
                                  .revision = entry.revision,
                                  .bytes = entry.bytes,
                                  .fileIndex = size_t(writers.fileOf(entry.writer)),
-                                 .learnedBy = isLearned ? writers.nameOf(entry.writer) : QString()});
+                                 .learnedBy = isLearned ? writers.nameOf(entry.writer) : QString(),
+                                 .cause = QString::fromUtf8(entry.cause)});
     }
 }
 

@@ -32,6 +32,7 @@ public:
         qint64 bytes = 0;
         bool hasFraction = false; ///< see LogLine
         bool isInOwnTerm = false; ///< a leader is lost in the term in which it was elected
+        QByteArray cause = {};
     };
 
     void add(Entry entry);
@@ -42,7 +43,7 @@ private:
     void keepNewest(size_t count);
 
     std::vector<Entry> m_entries;
-    QHash<std::pair<int, int>, size_t> m_latest; // by writer and kind
+    QHash<std::pair<int, size_t>, size_t> m_latest; // by writer, and kind or hash of the problem
     qint64 m_dropped = 0;
 };
 

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cstring>
 #include <future>
+#include <optional>
 #include <utility>
 
 namespace etcdscope {
@@ -18,11 +19,14 @@ namespace {
 constexpr qsizetype maxLogLine = 4 * 1024 * 1024;
 constexpr qsizetype recognisedHead = 256 * 1024;
 constexpr size_t piecesInBatch = 16;
+constexpr qsizetype maxReversedBytes = 32 * 1024 * 1024;
 
 TextInput inputOfLog(const LogSource &source, const LogOptions &options)
 {
-    const TextOptions text{
-        .keepsLineEnds = true, .isCancelled = options.isCancelled, .acceptsAnyBytes = true};
+    const TextOptions text{.keepsLineEnds = true,
+                           .isCancelled = options.isCancelled,
+                           .acceptsAnyBytes = true,
+                           .acceptsPipes = source.isStream};
     return source.text ? TextInput(*source.text, text) : TextInput(source.path, text);
 }
 
@@ -48,6 +52,8 @@ bool isTellingLine(const LogLine &line, QByteArrayView bytes)
     using enum LogLine::Kind;
     static const QRegularExpression mark(QStringLiteral(
         R"(etcd|(caller\\?":\\?"| \| )(embed|mvcc|rafthttp|v3rpc|traceutil|wal|backend|membership|fileutil)[/:])"));
+    if (line.isCut)
+        return QString::fromLatin1(bytes).contains(mark);
     if (line.kind == Blank || line.kind == NotUnderstood)
         return false;
     if (line.kind != Other && line.kind != Identity && line.kind != Panic)
@@ -139,14 +145,74 @@ private:
     bool m_isInNuls = false;
 };
 
+void readLogHead(QByteArrayView head, const std::function<void(const LogLine &, QByteArrayView)> &take)
+{
+    LogLineReader reader(0, 2000); // any leap year orders the lines that have none
+    const std::function<void(std::optional<QByteArrayView>)> read = [&](std::optional<QByteArrayView> line) {
+        if (line)
+            take(reader.read(*line), *line);
+    };
+    LogSplitter splitter(read);
+    splitter.add(head);
+    splitter.finish(true);
+}
+
+struct LogOrder
+{
+    bool isNewestFirst = false;
+    bool isWrapped = false;
+};
+
+LogOrder orderOfLog(const std::vector<QByteArray> &pieces)
+{
+    QByteArray head;
+    for (size_t i = 0; i < pieces.size() && head.size() < recognisedHead; ++i)
+        head += pieces[i];
+    LogOrder order;
+    qint64 score = 0; // the lines of several members are never quite in order
+    std::optional<qint64> last;
+    readLogHead(head, [&](const LogLine &line, QByteArrayView) {
+        order.isWrapped = order.isWrapped || line.joinedLines > 0;
+        if (line.time && last)
+            score += *line.time < *last ? 1 : *line.time > *last ? -2 : 0;
+        last = line.time ? line.time : last;
+    });
+    order.isNewestFirst = score > 0;
+    return order;
+}
+
 } // namespace
 
 std::optional<TextFault> readLogFile(const LogSource &source, const LogOptions &options,
-                                     const std::function<void(std::optional<QByteArrayView>)> &take)
+                                     const std::function<void(std::optional<QByteArrayView>)> &take,
+                                     const std::function<void()> &endPart)
 {
     TextInput input = inputOfLog(source, options);
-    LogSplitter splitter(take);
-    for (std::vector<QByteArray> batch = readLogBatch(input, options); !batch.empty();) {
+    std::vector<QByteArray> batch = readLogBatch(input, options);
+    const LogOrder order = orderOfLog(batch);
+    std::vector<QByteArray> held;
+    qsizetype heldBytes = 0;
+    LogLineReader joiner;
+    const auto release = [&] {
+        for (heldBytes = 0; !held.empty(); held.pop_back())
+            take(QByteArrayView(held.back()));
+    };
+    const std::function<void(std::optional<QByteArrayView>)> hold = [&](std::optional<QByteArrayView> line) {
+        if (!line)
+            return take(line);
+        held.push_back(line->toByteArray());
+        heldBytes += line->size() + 64; // with the overhead of an array
+        // The parts of a wrapped line keep their order.
+        const qsizetype parts = order.isWrapped ? joiner.read(*line).joinedLines + 1 : 1;
+        std::reverse(held.end() - std::min(parts, qsizetype(held.size())), held.end());
+        if (heldBytes >= maxReversedBytes) {
+            release();
+            if (endPart)
+                endPart();
+        }
+    };
+    LogSplitter splitter(order.isNewestFirst ? hold : take);
+    while (!batch.empty()) {
         // Unpacking costs as much as parsing. The caller may hold the last thread of the pool.
         auto next = std::async(std::launch::async, [&] { return readLogBatch(input, options); });
         for (const QByteArray &piece : batch)
@@ -154,6 +220,7 @@ std::optional<TextFault> readLogFile(const LogSource &source, const LogOptions &
         batch = next.get();
     }
     splitter.finish(!input.fault());
+    release();
     return input.fault();
 }
 
@@ -195,15 +262,15 @@ qint64 sizeOfLog(const LogSource &source)
 
 bool isLogOfEtcd(const LogSource &source)
 {
-    LogLineReader reader;
-    bool isFound = false;
-    const std::function<void(std::optional<QByteArrayView>)> take = [&](std::optional<QByteArrayView> line) {
-        isFound = isFound || (line && isTellingLine(reader.read(*line), *line));
-    };
-    LogSplitter splitter(take);
-    splitter.add(headOfLog(source, recognisedHead));
-    splitter.finish(true);
-    return isFound;
+    const QByteArray head = headOfLog(source, recognisedHead);
+    const bool hasUsage = head.contains("etcd [flags]"); // follows an error of its flags
+    int signs = 0;
+    readLogHead(head, [&](const LogLine &line, QByteArrayView bytes) {
+        // One quoted line may be a value in a file of keys.
+        if (signs < 2 && (isTellingLine(line, bytes) || (hasUsage && line.warning)))
+            signs += line.isQuoted ? 1 : 2;
+    });
+    return signs >= 2;
 }
 
 } // namespace etcdscope

@@ -2,17 +2,18 @@
 #include "core/logs/logframe.h"
 
 #include "core/logs/logjson.h"
+#include "core/logs/logrecord.h"
 #include "core/logs/logscan.h"
 
 namespace etcdscope::logscan {
 namespace {
 
 constexpr size_t maxJoinedSize = 4 * 1024 * 1024;
+constexpr size_t dockerPartSize = 16 * 1024;
 
 std::string_view takeHostName(std::string_view &text)
 {
-    return takeWhile(text,
-                     [](char c) { return isLetter(c) || isDigit(c) || c == '.' || c == '-' || c == '_'; });
+    return takeWhile(text, isNameByte);
 }
 
 void takeColours(std::string_view &text)
@@ -32,10 +33,7 @@ void readNameFrame(Frame &frame)
     const std::string_view name = takeHostName(rest);
     if (name.empty() || beginsWithLevel(frame.text))
         return;
-    if (isOfPod) {
-        take(rest, "/");
-        takeHostName(rest);
-    }
+    const std::string_view program = isOfPod && take(rest, "/") ? takeHostName(rest) : name;
     takeSpaces(rest);
     if (!take(rest, isOfPod ? "]" : "|"))
         return;
@@ -43,6 +41,7 @@ void readNameFrame(Frame &frame)
     take(rest, " ");
     takeColours(rest);
     frame.origin = name;
+    frame.program = program;
     frame.text = rest;
 }
 
@@ -60,6 +59,7 @@ void readSyslogFrame(Frame &frame, bool needsProcessId)
         return;
     take(rest, " ");
     frame.origin = host;
+    frame.program = program;
     frame.isOfEtcd = program == "etcd";
     frame.text = rest;
 }
@@ -93,11 +93,6 @@ bool isRemarkOfJournalctl(std::string_view text)
     return text.starts_with("-- ") && text.ends_with(" --");
 }
 
-std::string_view withoutTrailingSpace(std::string_view text)
-{
-    return text.substr(0, text.find_last_not_of(" \t\r\n") + 1);
-}
-
 } // namespace
 
 bool beginsWithLevel(std::string_view text)
@@ -110,6 +105,9 @@ Frame FrameReader::read(std::string_view line)
     take(line, "\xef\xbb\xbf");
     if (line.ends_with('\r'))
         line.remove_suffix(1);
+    // Pastes are indented or quoted. Go indents a panic that occurs during another one with a tab.
+    if (!line.starts_with("\tpanic: "))
+        takeWhile(line, [](char c) { return c == ' ' || c == '\t' || c == '>'; });
     Frame frame{.text = line};
     if (!line.starts_with('{')) {
         readNameFrame(frame);
@@ -120,6 +118,7 @@ Frame FrameReader::read(std::string_view line)
     } else if (!line.starts_with("{\"level\"")) {
         readJsonFrame(frame);
     }
+    takeWhile(frame.text, [](char c) { return c == ' '; });
     frame.text = isRemarkOfJournalctl(frame.text) ? std::string_view() : withoutTrailingSpace(frame.text);
     return frame;
 }
@@ -128,8 +127,10 @@ void FrameReader::readTimeFrame(Frame &frame)
 {
     std::string_view rest = frame.text;
     // A time without a zone is the line's own.
-    if (const std::optional<Time> time = takeTime(rest); time && time->hasZone) {
-        take(rest, " ");
+    if (const std::optional<Time> time = takeTime(rest);
+        time && time->hasZone && !isConsoleLine(frame.text)) {
+        if (!take(rest, " "))
+            take(rest, "\t");
         frame.time = time;
         frame.text = rest;
         const bool isStandardError = take(rest, "stderr ");
@@ -153,6 +154,7 @@ void FrameReader::readJsonFrame(Frame &frame)
     std::string_view priority;
     bool isOfJournal = false;
     bool hasText = false;
+    bool isPartial = false;
     for (JsonMembers members(frame.text); members.next();) {
         const std::string_view name = members.name();
         std::string_view value = members.value();
@@ -169,7 +171,13 @@ void FrameReader::readJsonFrame(Frame &frame)
             found.time = timeOfMicroseconds(value);
         } else if (name == "CONTAINER_NAME" || (name == "_HOSTNAME" && found.origin.empty())) {
             found.origin = value;
+            found.program = name == "CONTAINER_NAME" ? value : found.program;
+        } else if (name == "kubernetes") {
+            readCollectorFields(value, found);
+        } else if (name == "_p" || name == "logtag") {
+            isPartial = value == "P";
         } else if (name == "SYSLOG_IDENTIFIER") {
+            found.program = found.program.empty() ? value : found.program;
             found.isOfEtcd = value == "etcd";
         } else if (name == "PRIORITY") {
             priority = value;
@@ -180,9 +188,15 @@ void FrameReader::readJsonFrame(Frame &frame)
     frame = found;
     frame.isUnreadable = !hasText;
     if (frame.isOfEtcd)
-        frame.level = priority == "2" ? Level::Critical : priority == "4" ? Level::Warning : Level::Other;
+        frame.level = priority == "2"   ? Level::Critical
+                      : priority == "3" ? Level::Error
+                      : priority == "4" ? Level::Warning
+                                        : Level::Other;
+    // Docker ends the last part with a line end. Collectors such as Fluent Bit remove that from whole lines.
+    isPartial = isPartial || (frame.text.size() >= dockerPartSize && !frame.text.ends_with('\n') &&
+                              objectAt(frame.text).size() != frame.text.size());
     if (!isOfJournal)
-        joinPart(frame, stream == "stderr", frame.text.ends_with('\n'));
+        joinPart(frame, stream == "stderr", !isPartial);
 }
 
 void FrameReader::joinPart(Frame &frame, bool isStandardError, bool isLast)

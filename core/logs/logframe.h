@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/logs/logline.h"
 #include "core/logs/logtime.h"
 
 #include <array>
@@ -10,18 +11,20 @@
 
 namespace etcdscope::logscan {
 
-enum class Level { Other, Warning, Critical };
+using Level = LogLevel;
 
 /// A line as its program wrote it, and what journald, kubectl or a container runtime has added.
 struct Frame
 {
     std::string_view text = {}; ///< empty also for a part of a split line that is not the last
     std::string_view origin = {};
+    std::string_view program = {}; ///< or its container
     std::optional<Time> time = {};
     std::optional<YearlessTime> yearlessTime = {};
     bool isOfEtcd = false;      ///< the journal names etcd as the writer
     Level level = Level::Other; ///< the journal's priority, for a line of etcd
     bool isUnreadable = false;  ///< the text is missing, or its parts are too long together
+    bool isQuoted = false;      ///< see LogLine
 };
 
 /// Removes the frames from the lines of one file, and joins the parts of split lines.

@@ -109,6 +109,28 @@ bool JsonMembers::next()
     return true;
 }
 
+std::string_view objectAt(std::string_view text)
+{
+    std::string_view rest = text;
+    for (qint64 depth = 0; text.starts_with('{') && !rest.empty();) {
+        if (rest.front() == '"') {
+            if (!takeQuoted(rest))
+                break;
+            continue;
+        }
+        depth += rest.front() == '{' ? 1 : rest.front() == '}' ? -1 : 0;
+        rest.remove_prefix(1);
+        if (depth == 0)
+            return text.substr(0, text.size() - rest.size());
+    }
+    return {};
+}
+
+bool isCutRecord(std::string_view text)
+{
+    return text.starts_with(R"({"level")") && objectAt(text).empty();
+}
+
 std::string_view unescaped(std::string_view text, std::string &buffer)
 {
     size_t at = text.find('\\');

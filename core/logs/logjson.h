@@ -26,6 +26,11 @@ private:
     bool m_isString = false;
 };
 
+/// The JSON object at the start of `text`; empty if it has no end.
+[[nodiscard]] std::string_view objectAt(std::string_view text);
+/// Whether `text` begins like a line of zap, but lacks its end.
+[[nodiscard]] bool isCutRecord(std::string_view text);
+
 /// Resolves the escapes of JSON, of Go's %q and of protobuf's text format, which do not contradict each
 /// other. The result is `text` itself or lies in `buffer`, which must not hold `text`.
 [[nodiscard]] std::string_view unescaped(std::string_view text, std::string &buffer);

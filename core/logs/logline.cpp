@@ -3,11 +3,16 @@
 
 #include "core/logs/jsonlogline.h"
 #include "core/logs/logframe.h"
+#include "core/logs/logjson.h"
+#include "core/logs/logrecord.h"
 #include "core/logs/logscan.h"
 #include "core/logs/textlogline.h"
 
+#include <algorithm>
 #include <cmath>
 #include <cstdlib>
+#include <functional>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -50,6 +55,22 @@ std::string_view withoutDecoration(std::string_view text, std::string &buffer)
     return buffer;
 }
 
+/// "etcd", "etcd-2" or "my-etcd", but not "etcdctl" or "etcd-backup".
+bool isNameOfEtcd(std::string_view program)
+{
+    return program.substr(0, program.find_last_not_of("0123456789-_") + 1).ends_with("etcd");
+}
+
+/// Whether only etcd's server writes this record. Its clients and many other programs use zap too.
+bool isRecordOfServer(const LogLine &line, std::string_view text)
+{
+    using namespace logscan;
+    std::string_view caller = after(text, text.starts_with('{') ? R"("caller":")" : " | ");
+    return (line.kind != LogLine::Kind::Other && line.kind != LogLine::Kind::Panic) ||
+           isOneOf(takeWhile(caller, isLetter),
+                   {"etcdmain", "etcdserver", "embed", "rafthttp", "mvcc", "wal"});
+}
+
 } // namespace
 
 struct LogLineReader::State
@@ -61,7 +82,16 @@ struct LogLineReader::State
     logscan::FrameReader frames = {};
     logscan::Buffers buffers = {};
     std::optional<qint64> lastTime = {};
+    logscan::RecordFinder finder = {};
+    std::string json = {};
+    std::set<std::string, std::less<>> servers = {}; // programs that run etcd under another name, such as k3s
+    bool hasProgram = false;                         // the last line has a known frame that names one
+    std::string wrapped = {};                        // a line without an end, and the lines after it
+    int wrappedLines = 0;
+    size_t indentation = 0; // of `wrapped`
 
+    LogLine read(std::string_view line);
+    bool isOfServer(const logscan::Frame &frame, const LogLine &line, bool hasOwnTime);
     void setTime(std::optional<logscan::Time> time, const logscan::Frame &frame, LogLine &line);
 };
 
@@ -96,24 +126,74 @@ LogLineReader::LogLineReader(int utcOffset, int year)
 
 LogLineReader::~LogLineReader() = default;
 
-LogLine LogLineReader::read(QByteArrayView line)
+bool LogLineReader::State::isOfServer(const logscan::Frame &frame, const LogLine &line, bool hasOwnTime)
+{
+    constexpr size_t maxServers = 1'000;
+    if (frame.program.empty() || isNameOfEtcd(frame.program) || servers.contains(frame.program))
+        return true;
+    const bool isServer = hasOwnTime && isRecordOfServer(line, frame.text);
+    if (isServer && servers.size() < maxServers && frame.program.size() < 256)
+        servers.emplace(frame.program);
+    return isServer;
+}
+
+LogLine LogLineReader::State::read(std::string_view line)
 {
     LogLine result;
-    const logscan::Frame frame =
-        m_state->frames.read(withoutDecoration({line.data(), size_t(line.size())}, m_state->plainLine));
-    m_state->text = frame.text;
+    logscan::Frame frame = frames.read(withoutDecoration(line, plainLine));
+    text = frame.text;
+    hasProgram = !frame.program.empty();
     if (frame.isUnreadable)
         return result;
     if (frame.text.empty()) {
         result.kind = LogLine::Kind::Blank;
         return result;
     }
-    const std::optional<logscan::Time> time =
-        frame.text.starts_with('{') ? logscan::readJsonLine(frame.text, m_state->buffers, result)
-                                    : logscan::readTextLine(frame, m_state->buffers, result);
-    if (result.kind != LogLine::Kind::NotUnderstood) {
-        m_state->setTime(time, frame, result);
+    const auto parse = [&] {
+        text = frame.text = logscan::asJsonRecord(frame.text, json);
+        return text.starts_with('{') ? logscan::readJsonLine(text, buffers, result)
+                                     : logscan::readTextLine(frame, buffers, result);
+    };
+    std::optional<logscan::Time> time = parse();
+    if (result.kind == LogLine::Kind::NotUnderstood && finder.find(frame))
+        time = parse();
+    if (result.kind == LogLine::Kind::NotUnderstood) {
+        result.isCut = logscan::isCutRecord(text);
+    } else if (!isOfServer(frame, result, time.has_value()) && result.warning) {
+        result = {};
+    } else {
+        setTime(time, frame, result);
         result.origin = logscan::wordsOf(frame.origin);
+        result.isQuoted = frame.isQuoted;
+    }
+    return result;
+}
+
+LogLine LogLineReader::read(QByteArrayView line)
+{
+    using enum LogLine::Kind;
+    constexpr int maxWrappedLines = 300;
+    constexpr size_t maxWrappedSize = 64 * 1024;
+    State &state = *m_state;
+    std::string_view bytes(line.data(), size_t(line.size()));
+    LogLine result = state.read(bytes);
+    // A part of a wrapped line can look like a line of a stack trace.
+    if (state.wrappedLines > 0 && state.wrappedLines < maxWrappedLines && !result.isCut &&
+        !state.hasProgram &&
+        (result.kind == NotUnderstood || (result.kind == Other && !result.time && !result.warning)) &&
+        state.wrapped.size() + bytes.size() <= maxWrappedSize) {
+        state.wrapped += bytes.substr(std::min(state.indentation, bytes.find_first_not_of(' ')));
+        result = bytes.find_first_of("}]") == std::string_view::npos ? LogLine() : state.read(state.wrapped);
+        result.isCut = false;
+        result.joinedLines = result.kind == NotUnderstood ? 0 : state.wrappedLines;
+        state.wrappedLines = result.kind == NotUnderstood ? state.wrappedLines + 1 : 0;
+        state.text = result.kind == NotUnderstood ? bytes : state.text;
+    } else if (result.isCut || state.text == "{") { // jq prints one field per line
+        state.wrapped = bytes;
+        state.wrappedLines = 1;
+        state.indentation = logscan::takeWhile(bytes, [](char c) { return c == ' '; }).size();
+    } else if (result.kind != Blank) {
+        state.wrappedLines = 0;
     }
     return result;
 }

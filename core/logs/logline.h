@@ -9,6 +9,19 @@
 
 namespace etcdscope {
 
+enum class LogLevel { Other, Warning, Error, Critical };
+
+/// The part of a warning or an error that a report may have.
+struct LogWarning
+{
+    LogLevel level = LogLevel::Other; ///< Other also if the line has no level
+    QByteArray message = {};          ///< with "…" in place of numbers, paths, addresses and quoted data
+    QByteArray cause = {};            ///< a known phrase such as "permission denied", or a flag's error
+    /// Empty, or "member-removed", "cluster-mismatch", "peer-certificate", "clock-drift", "bad-flags" or
+    /// "data-locked". The IDs of findings are made of these.
+    QByteArray problem = {};
+};
+
 /// What one line of etcd's own log says. What the line does not tell is empty or 0.
 struct LogLine
 {
@@ -47,16 +60,20 @@ struct LogLine
     qint64 term = 0;
     qint64 revision = 0;
     double seconds = 0;
-    QByteArray client = {};   ///< the address without its port
-    QByteArray call = {};     ///< as in gRPC: "Range", "Put", "Txn"
-    QByteArray key = {};      ///< the first key of the request; never a value
-    bool hasRangeEnd = false; ///< `key` is the start of a range
-    qint64 bytes = 0;         ///< of request and answer together
-    QByteArray words = {};    ///< at most 200 bytes
+    QByteArray client = {};                         ///< the address without its port
+    QByteArray call = {};                           ///< as in gRPC: "Range", "Put", "Txn"
+    QByteArray key = {};                            ///< the first key of the request; never a value
+    bool hasRangeEnd = false;                       ///< `key` is the start of a range
+    qint64 bytes = 0;                               ///< of request and answer together
+    QByteArray words = {};                          ///< at most 200 bytes
+    std::shared_ptr<const LogWarning> warning = {}; ///< only for Other, Identity and Panic; may be null
+    bool isQuoted = false; ///< it was found inside a quoted string of an unknown format
+    bool isCut = false;    ///< NotUnderstood because its end is missing, or is in the next lines
+    int joinedLines = 0;   ///< so many lines before it, which were NotUnderstood, are its first parts
 };
 
-/// Reads the lines of one file in their order: JSON of etcd 3.4 to 3.7 and the older text, bare or as
-/// journalctl, kubectl logs and container runtimes frame them.
+/// Reads the lines of one file in their order: etcd's JSON, console and older text formats, and PD's. A
+/// line may have any prefix or quoting. Another program's panic is NotUnderstood, if the prefix names it.
 class LogLineReader final
 {
     Q_DISABLE_COPY_MOVE(LogLineReader)
@@ -69,8 +86,8 @@ public:
 
     /// `line` has no line end. A runtime may split a long line; then all parts but the last are Blank.
     [[nodiscard]] LogLine read(QByteArrayView line);
-    /// The line of the last read() without its frame, and with its earlier parts. Valid as long as that line,
-    /// and until the next read().
+    /// The line of the last read() without its frame, and with its earlier parts. The console format and PD's
+    /// come as JSON. Valid as long as that line, and until the next read().
     [[nodiscard]] QByteArrayView text() const;
 
 private:

@@ -23,11 +23,11 @@ struct ProtoField
 /// Takes the next field at any depth, and keeps `depth` at that of the field.
 std::optional<ProtoField> takeProtoField(std::string_view &text, qint64 &depth)
 {
-    const auto isNameByte = [](char c) { return isLetter(c) || isDigit(c) || c == '_'; };
+    const auto isFieldByte = [](char c) { return isLetter(c) || isDigit(c) || c == '_'; };
     while (!text.empty()) {
         const char c = text.front();
-        if (isNameByte(c)) {
-            const std::string_view name = takeWhile(text, isNameByte);
+        if (isFieldByte(c)) {
+            const std::string_view name = takeWhile(text, isFieldByte);
             if (!take(text, ":"))
                 continue;
             takeSpaces(text);

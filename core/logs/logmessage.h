@@ -3,17 +3,21 @@
 
 #include "core/logs/logline.h"
 
+#include <memory>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 
 /// The parts of messages that are the same in JSON and in text.
 namespace etcdscope::logscan {
 
-/// Memory for unescaping, which is reused from line to line.
+/// Memory that is reused from line to line.
 struct Buffers
 {
     std::string request;
     std::string key;
+    std::string warning; ///< a key of `warnings`
+    std::unordered_map<std::string, std::shared_ptr<const LogWarning>> warnings;
 };
 
 struct RequestStats

@@ -3,8 +3,11 @@
 
 #include <QByteArray>
 
+#include <algorithm>
 #include <charconv>
+#include <initializer_list>
 #include <optional>
+#include <string>
 #include <string_view>
 
 /// The steps from which the readers of log lines are made. A function named take… removes what it has read
@@ -19,6 +22,30 @@ namespace etcdscope::logscan {
 [[nodiscard]] constexpr bool isLetter(char c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+}
+
+/// Of a host, a program or a flag.
+[[nodiscard]] constexpr bool isNameByte(char c)
+{
+    return isLetter(c) || isDigit(c) || c == '.' || c == '-' || c == '_';
+}
+
+[[nodiscard]] inline bool isOneOf(std::string_view word, std::initializer_list<std::string_view> words)
+{
+    return std::ranges::find(words, word) != words.end();
+}
+
+[[nodiscard]] inline std::string lowerCase(std::string_view text)
+{
+    std::string lower(text);
+    for (char &c : lower)
+        c = isLetter(c) ? char(c | 0x20) : c;
+    return lower;
+}
+
+[[nodiscard]] inline std::string_view withoutTrailingSpace(std::string_view text)
+{
+    return text.substr(0, text.find_last_not_of(" \t\r\n") + 1);
 }
 
 [[nodiscard]] inline bool contains(std::string_view text, std::string_view part)
@@ -52,6 +79,13 @@ template<typename Predicate> std::string_view takeWhile(std::string_view &text, 
 inline void takeSpaces(std::string_view &text)
 {
     takeWhile(text, [](char c) { return c == ' ' || c == '\t'; });
+}
+
+/// Also takes the spaces before the word.
+inline std::string_view takeWord(std::string_view &text)
+{
+    takeSpaces(text);
+    return takeWhile(text, [](char c) { return c != ' ' && c != '\t'; });
 }
 
 /// Fails also for a number that is too large for `Number`.

@@ -57,7 +57,8 @@ void SlowRequests::add(const LogLine &line, int writer)
                     .subject = qHashMulti(0, line.call, line.key),
                     .time = line.time.value_or(0),
                     .writer = writer,
-                    .isApply = line.kind == LogLine::Kind::SlowApply};
+                    .isApply = line.kind == LogLine::Kind::SlowApply,
+                    .part = m_part};
     ++m_linesOfFile;
     const bool isPaired = takeOtherLineOf(request);
     while (!m_arrivals.empty() &&
@@ -142,13 +143,15 @@ void SlowRequests::endFile()
         endOldestWait();
     }
     m_linesOfFile = 0;
+    ++m_part;
 }
 
 void SlowRequests::finish(const LogWriters &writers, LogDigest &digest)
 {
     for (const Request &apply : m_lastApplies) {
         const auto same = std::ranges::find_if(m_firstRequests, [&](const Request &request) {
-            return request.subject == apply.subject && request.writer != apply.writer &&
+            return request.subject == apply.subject &&
+                   (request.writer != apply.writer || request.part != apply.part) &&
                    writers.memberOf(request.writer) == writers.memberOf(apply.writer) &&
                    areOne(apply, request);
         });

@@ -26,6 +26,7 @@ public:
 
     /// A SlowApply or a SlowRequest.
     void add(const LogLine &line, int writer);
+    /// Also between the parts of a file that come out of order.
     void endFile();
     /// Once, with resolved writers, and before the events are finished.
     void finish(const LogWriters &writers, LogDigest &digest);
@@ -38,6 +39,7 @@ private:
         qint64 time = 0;
         int writer = 0;
         bool isApply = false; ///< then it is not counted yet
+        int part = 0;         ///< how often endFile() was called before
     };
     using Place = std::tuple<int, size_t, bool, double, qint64>; // writer, subject, isApply, seconds, serial
 
@@ -58,6 +60,7 @@ private:
     std::vector<Request> m_firstRequests;
     std::vector<Request> m_lastApplies;
     size_t m_linesOfFile = 0;
+    int m_part = 0;
 };
 
 } // namespace etcdscope

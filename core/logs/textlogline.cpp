@@ -3,6 +3,7 @@
 
 #include "core/logs/logjson.h"
 #include "core/logs/logscan.h"
+#include "core/logs/logwarning.h"
 
 #include <algorithm>
 
@@ -16,7 +17,10 @@ std::optional<Level> takeLevel(std::string_view &text)
         return std::nullopt;
     const char letter = text.front();
     text.remove_prefix(std::min<size_t>(4, text.size()));
-    return letter == 'C' ? Level::Critical : letter == 'W' ? Level::Warning : Level::Other;
+    return letter == 'C'   ? Level::Critical
+           : letter == 'E' ? Level::Error
+           : letter == 'W' ? Level::Warning
+                           : Level::Other;
 }
 
 /// Takes "etcdserver/api: ".
@@ -117,7 +121,13 @@ std::optional<Time> readTextLine(const Frame &frame, Buffers &buffers, LogLine &
 {
     std::string_view text = frame.text;
     if (take(text, "panic: ") || take(text, "fatal error: ")) {
-        readPanic(text, line);
+        readPanic(before(text, " [recovered"), line);
+        readWarning(Level::Other, text, {}, buffers, line);
+        return std::nullopt;
+    }
+    if (isFlagError(text)) {
+        line.kind = LogLine::Kind::Other;
+        readWarning(Level::Error, text, {}, buffers, line);
         return std::nullopt;
     }
 
@@ -127,7 +137,10 @@ std::optional<Time> readTextLine(const Frame &frame, Buffers &buffers, LogLine &
         takeSpaces(text);
     std::optional<Level> level = takeLevel(text);
     if (time && isOfRaft)
-        level = text.starts_with("FATAL: ") ? Level::Critical : Level::Other;
+        level = text.starts_with("FATAL: ")   ? Level::Critical
+                : text.starts_with("ERROR: ") ? Level::Error
+                : text.starts_with("WARN: ")  ? Level::Warning
+                                              : Level::Other;
     // gRPC logs through Go's standard logger: "WARNING: 2020/01/02 15:04:05 grpc: …".
     std::string_view ofGrpc = text;
     const bool isOfGrpc =
@@ -142,6 +155,12 @@ std::optional<Time> readTextLine(const Frame &frame, Buffers &buffers, LogLine &
     const bool isRead = readTextMessage(message, level.value_or(frame.level), buffers, line);
     if (!isRead && (isOfEtcd || isLineOfStack(text)))
         line.kind = LogLine::Kind::Other;
+    if (isOfGrpc && !text.starts_with("INFO: "))
+        level = text.starts_with("ERROR: ") ? Level::Error : Level::Warning;
+    // etcd 3.4 logs a failed TLS handshake as information.
+    if (line.kind == LogLine::Kind::Panic ||
+        (!isRead && isOfEtcd && (level != Level::Other || message.starts_with("rejected connection"))))
+        readWarning(level.value_or(frame.level), isOfGrpc ? ofGrpc : message, {}, buffers, line);
     return time;
 }
 

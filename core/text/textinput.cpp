@@ -11,6 +11,11 @@
 #include <algorithm>
 #include <utility>
 
+#ifdef Q_OS_WIN
+#include <fcntl.h>
+#include <io.h>
+#endif
+
 namespace etcdscope {
 
 namespace {
@@ -31,6 +36,16 @@ bool isBlank(char c)
 qint64 lineEndsIn(const QByteArray &text)
 {
     return text.count('\n') + (text.contains('\r') ? text.count('\r') - text.count("\r\n") : 0);
+}
+
+bool openForText(QFile &file, bool isStandardInput)
+{
+    constexpr QIODevice::OpenMode mode = QIODevice::ReadOnly | QIODevice::Unbuffered;
+#ifdef Q_OS_WIN
+    if (isStandardInput)
+        _setmode(0, _O_BINARY);
+#endif
+    return isStandardInput ? file.open(0, mode) : file.open(mode);
 }
 
 /// Removes "```json" from the first line that has text. Returns the character of the fence, or 0.
@@ -101,7 +116,7 @@ struct TextInput::State
     {
         for (const qsizetype wanted = unpacked.size() + textPiece;
              unpacked.size() < wanted && !isDry && !stop;) {
-            const bool isStart = device->pos() == 0;
+            const bool isStart = bytesRead == 0;
             if (packedLeft.isEmpty()) {
                 packed.resize(textPiece);
                 const qint64 count = device->read(packed.data(), textPiece);
@@ -251,9 +266,10 @@ TextInput::TextInput(const QString &path, TextOptions options)
     state.device->moveToThread(nullptr); // any worker may be the last to hold it
     const QFileInfo file(path);
     // A pipe or a device could block for ever, and cannot be read twice.
-    if (file.exists() && !file.isFile())
+    if (file.exists() && !file.isFile() && (file.isDir() || !state.options.acceptsPipes))
         state.stop = {NotAFile};
-    else if (state.device->open(QIODevice::ReadOnly | QIODevice::Unbuffered))
+    else if (openForText(static_cast<QFile &>(*state.device),
+                         state.options.acceptsPipes && path == TextOptions::standardInput))
         state.refuseIfLarge();
     else if (const QFileInfo folder(file.path());
              !file.exists() && (!folder.isDir() || folder.isExecutable()))

@@ -47,6 +47,10 @@ struct TextOptions
     /// For UTF-8 and UTF-16: bytes outside the character set are no fault. UTF-8 comes unchecked, and may be
     /// cut inside a character. In UTF-16, they become U+FFFD.
     bool acceptsAnyBytes = false;
+    /// The path may be a pipe, a device or `standardInput`. Opening and reading may then block for ever.
+    bool acceptsPipes = false;
+
+    static constexpr QStringView standardInput = u"/dev/stdin"; ///< also on Windows
 };
 
 /// What was undone on the way in.

@@ -38,7 +38,7 @@ struct TimelineEvent
         Election,         ///< `member` stands in `count` terms from `term` on
         SlowSyncs,        ///< `count` on `member`, the slowest of `seconds`
         SlowRequests,     ///< `count` on `member`, the slowest of `seconds`
-        Panic,            ///< of `member`, with the message `words`
+        Panic,            ///< of `member`, with the message `words` and the cause `formerWords`
         CheckFailed,      ///< on `member`, which may be an endpoint; `words` is as Health::idOf(); lasts
         NamespaceDeleted, ///< `key` was that of a Kubernetes Namespace
         ChangesMissed, ///< the keys were polled through `count` revisions, which have no other events; lasts
@@ -47,6 +47,8 @@ struct TimelineEvent
         AppLeaderLost,    ///< likewise; `formerWords` led
         ServiceEmptied,   ///< the folder `key` of the app `words` has lost its last instance
         AppEventsOmitted, ///< `count` events of the four kinds before, below `key`; lasts
+        LoggedProblem, ///< of `member`; `words` and `formerWords` are a LogWarning's problem and cause; never
+                       ///< stored
     };
     /// How it became known. An event of the cluster that this tab has caused is there once, with You.
     enum class Source { Cluster, Watch, You, Log };

@@ -43,6 +43,8 @@ TimelineEvent::Kind timelineKindOf(LogEvent::Kind kind)
         return Compacted;
     case LogEvent::Kind::Defragmented:
         return Defragmented;
+    case LogEvent::Kind::Problem:
+        return LoggedProblem;
     case LogEvent::Kind::Panic:
         break;
     }
@@ -95,7 +97,8 @@ TimelineEvent timelineEventOf(const LogEvent &logged, size_t place, const Timeli
             .bytes = logged.bytes,
             .seconds = logged.slowestSeconds,
             .words = logged.words,
-            .formerWords = nameOfLogged(logged.learnedBy, sources.cluster),
+            .formerWords =
+                logged.cause.isEmpty() ? nameOfLogged(logged.learnedBy, sources.cluster) : logged.cause,
             .file = logged.file};
 }
 

@@ -28,7 +28,8 @@ etcdscope_sanitized_sources(edit journal savedwork secretfilter stage/stagedchan
 etcdscope_sanitized_sources(keys decodedkey fuzzypattern indexfile indexwalk keyblock keychanges keycursor keyindex
                             keymatcher keytree)
 etcdscope_sanitized_sources(kubernetes)
-etcdscope_sanitized_sources(logs jsonlogline logframe logjson logline logmessage logquote logtime textlogline)
+etcdscope_sanitized_sources(logs jsonlogline logframe logjson logline logmessage logquote logrecord logtime logwarning
+                            textlogline)
 etcdscope_sanitized_sources(net endpointset pathprefix tlsfile tlskey tlspem tlspkcs12 token unixendpoint)
 etcdscope_sanitized_sources(preferences formatrules)
 etcdscope_sanitized_sources(

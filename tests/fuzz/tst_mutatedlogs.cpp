@@ -28,6 +28,8 @@ class TestMutatedLogs : public QObject
             [&line, &reader] {
                 QVERIFY(coveredLogLine(reader.text(), line).size() <= 1'003);
                 QVERIFY(line.words.size() <= 200);
+                QVERIFY(!line.warning ||
+                        (line.warning->message.size() <= 200 && line.warning->cause.size() <= 401));
                 QVERIFY(std::isfinite(line.seconds) && line.seconds >= 0 && line.bytes >= 0 &&
                         line.term >= 0);
             }();
@@ -53,6 +55,21 @@ private slots:
               "W | etcdserver: alarm NOSPACE raised by peer a1",
               "I | mvcc: finished scheduled compaction at 7 (took 1s)",
               "{\"level\":\"info\",\"ts\":1,\"msg\":\"defragmented\",\"current-db-size-bytes-diff\":-4096}"})
+            parseMutations(seed, readLines);
+    }
+
+    void pastes()
+    {
+        for (const char *seed :
+             {"2020-01-02T15:04:05.1Z\twarn\traft\ta/b.go:1\tslow fdatasync\t{\"took\": \"2s\"}",
+              "[2020/01/02 15:04:05.100 +08:00] [WARN] [b.go:1] [\"slow fdatasync\"] [took=2s] [\"a "
+              "b\"=\"c\"]",
+              "10.0.0.1: a msg=\"{\\\"level\\\":\\\"warn\\\",\\\"ts\\\":1,\\\"msg\\\":\\\"x\\\"}\" "
+              "component=etcd",
+              "1,\"{\"\"level\"\":\"\"warn\"\",\"\"ts\"\":1,\"\"msg\"\":\"\"x\"\"}\"",
+              "  {\"level\":\"warn\",\"ts\":1,\"msg\":\"bad tok\n  en: 'a' (--b[1]\",\"error\":\"bad "
+              "certificate\"}",
+              "M\xc3\xa4r 11 09:10:00 h etcd[1]: invalid value \"x\" for flag -a: ETCD_A"})
             parseMutations(seed, readLines);
     }
 

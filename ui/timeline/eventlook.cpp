@@ -69,6 +69,7 @@ Glyph eventGlyph(const TimelineEvent &event, Severity severity)
     case QuotaPassed:
     case Stopping:
     case Panic:
+    case LoggedProblem:
     case CheckFailed:
     case ChangesMissed:
     case AppLeaderLost:

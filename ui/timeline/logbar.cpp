@@ -3,6 +3,7 @@
 
 #include "core/timeline/logset.h"
 #include "ui/text/textfaultsentence.h"
+#include "ui/text/timeline/eventtext.h"
 #include "ui/timeline/logdialog.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/menubutton.h"
@@ -299,6 +300,9 @@ void LogBar::showNextMessage()
             offerRemoval(file.path);
             return;
         }
+        if (tell(file.cutLines > 0 ? Severity::Warning : Severity::Note,
+                 EventText::damagedLinesOf(LogDialog::nameOf(file.path), file.cutLines, file.wrappedLines)))
+            return;
     }
     for (const QString &copy : m_logs.copies()) {
         if (tell(Severity::Note,

@@ -5,6 +5,7 @@
 #include "core/timeline/logset.h"
 #include "ui/text/format.h"
 #include "ui/text/textfaultsentence.h"
+#include "ui/text/timeline/eventtext.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/plaintext.h"
 
@@ -130,7 +131,9 @@ QString LogDialog::factsOf(const LogFileFacts &file)
         lines += tr("From %1 to %2", "two times")
                      .arg(formatExactTime(QDateTime::fromMSecsSinceEpoch(file.begin)),
                           formatExactTime(QDateTime::fromMSecsSinceEpoch(file.end)));
-    lines << problemOf(file) << questionOf(file);
+    lines << problemOf(file) << EventText::damagedLinesOf(nameOf(file.path), file.cutLines, file.wrappedLines)
+          << questionOf(file);
+    lines.removeDuplicates();
     lines.removeAll(QString());
     return lines.join(u'\n');
 }
@@ -142,6 +145,8 @@ QString LogDialog::problemOf(const LogFileFacts &file)
         return (file.lines > file.notUnderstood ? tr("Only the first part of %1 was read. %2")
                                                 : tr("%1 could not be read. %2"))
             .arg(name, textFaultSentence(*file.fault));
+    if (file.lines == file.notUnderstood && file.cutLines > 0)
+        return EventText::damagedLinesOf(name, file.cutLines, 0);
     return file.lines == file.notUnderstood ? tr("%1 contains no etcd log lines.").arg(name) : QString();
 }
 

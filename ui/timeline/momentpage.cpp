@@ -123,6 +123,7 @@ void MomentPage::presentEvent(const TimelineEvent &event, const TimelineEvent *n
     QStringList lines;
     // A key, a name and the words of a log stay as they are.
     const bool isVerbatim = event.kind == TimelineEvent::Kind::Panic ||
+                            event.kind == TimelineEvent::Kind::LoggedProblem ||
                             (!event.key.isEmpty() && !event.isFolder) ||
                             (!event.member.isEmpty() && text.detail.startsWith(event.member));
     if (!text.detail.isEmpty())

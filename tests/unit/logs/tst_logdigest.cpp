@@ -94,8 +94,9 @@ QByteArray raftTextAt(int second, const QByteArray &message)
 
 QStringList eventsIn(const LogDigest &digest)
 {
-    constexpr std::array kinds{"started",  "stopping", "election", "leader",  "lost",      "syncs",
-                               "requests", "panic",    "alarm",    "cleared", "compacted", "defragmented"};
+    constexpr std::array kinds{"started",   "stopping",     "election", "leader", "lost",
+                               "syncs",     "requests",     "panic",    "alarm",  "cleared",
+                               "compacted", "defragmented", "problem"};
     QStringList texts;
     for (const LogEvent &event : digest.events)
         texts << u"%1-%2 %3 %4 x%5"_s.arg((event.begin - digestEpoch) / 1000)
@@ -558,6 +559,9 @@ private Q_SLOTS:
                                 << true;
         QTest::newRow("CRI") << "2026-01-01T00:00:00Z stderr F " + line << true;
         QTest::newRow("kubectl") << "[pod/a/b] " + line << true;
+        QTest::newRow("quoted") << QByteArray("msg=\"" + escaped + "\"\n").repeated(2) << true;
+        QTest::newRow("cut") << line.chopped(9) << true;
+        QTest::newRow("flags") << "flag provided but not defined: -a\nUsage:\n  etcd [flags]\n"_ba << true;
         QTest::newRow("another program") << QByteArray(line).replace("etcdserver", "shop") << false;
         QTest::newRow("properties") << "name = etcd\n"_ba << false;
         QTest::newRow("a value") << "{\"/etcd/log\":\"" + escaped + "\"}" << false;
@@ -624,6 +628,69 @@ private Q_SLOTS:
         const LogDigest digest = digestOf(log);
         QCOMPARE(digest.droppedEvents, 5);
         QCOMPARE(digest.events.front().begin, digestEpoch + 300'000);
+    }
+
+    void aPanicCountsOnceAndOutlivesRoutineEvents()
+    {
+        QByteArray log =
+            startAt(0, "one", "a1") + lineAt(1, "gave up", ",'error':'no file'").replace("warn", "panic") +
+            "panic: gave up [recovered]\n\tpanic: gave up\n" + lineAt(2, "request cluster ID mismatch");
+        for (int i = 1; i <= 10'400; ++i)
+            log += lineAt(2 + i, "finished scheduled compaction",
+                          ",'compact-revision':" + QByteArray::number(i));
+        const LogDigest digest = digestOf(log);
+        QCOMPARE(eventsIn(digest).mid(0, 3), QStringList({u"1-1 panic one x1"_s, u"2-2 problem one x1"_s,
+                                                          u"405-405 compacted one x1"_s}));
+        QCOMPARE(digest.droppedEvents, 403);
+    }
+
+    void newestFirstGivesTheSameDigest_data()
+    {
+        QTest::addColumn<int>("count");
+        QTest::addColumn<int>("padding");
+        QTest::addColumn<int>("width");
+        QTest::newRow("short") << 300 << 0 << 9'999;
+        QTest::newRow("wrapped") << 300 << 0 << 80;
+        QTest::newRow("in several parts") << 600 << 60'000 << 99'999;
+    }
+
+    void newestFirstGivesTheSameDigest()
+    {
+        QFETCH(int, count);
+        QFETCH(int, padding);
+        QFETCH(int, width);
+        QRandomGenerator random(count + width);
+        QByteArray log = startAt(0, "one", "a1");
+        for (int i = 1; i <= count; ++i) {
+            const QByteArray key =
+                "/a/" + QByteArray::number(random.bounded(3)) + '/' + QByteArray(padding, 'k');
+            log += applyAt(10 * i, key) + requestAt(10 * i + 0.001, "c", key);
+            log += random.bounded(9) == 0 ? syncAt(10 * i + 1) : lineAt(10 * i + 1, "odd");
+        }
+        QByteArrayList lines = log.split('\n');
+        for (QByteArray &line : lines) {
+            for (qsizetype at = width; at < line.size(); at += width + 1)
+                line.insert(at, '\n');
+        }
+        std::reverse(lines.begin(), lines.end());
+        const LogDigest expected = digestOfSources({{.path = u"log"_s, .text = log}});
+        const LogDigest digest = digestOfSources({{.path = u"log"_s, .text = lines.join('\n')}});
+        QCOMPARE(eventsIn(digest), eventsIn(expected));
+        QCOMPARE(rankingIn(digest), rankingIn(expected));
+        QCOMPARE(digest.warnings.at(1).count, expected.warnings.at(1).count);
+        QCOMPARE(digest.files[0].lines, expected.files[0].lines);
+    }
+
+    void boundsTheWarningsOfEachLevel()
+    {
+        QByteArray log;
+        for (int i = 0; i < 1'200; ++i)
+            log += lineAt(1, QByteArray("odd ") + char('a' + i % 26) + char('a' + i / 26 % 26) +
+                                 char('a' + i / 676));
+        const LogDigest digest = digestOf(log + lineAt(2, "rare").replace("warn", "error"));
+        QCOMPARE(digest.warnings.size(), 1'001U);
+        QCOMPARE(digest.warnings[0].warning.message, "rare");
+        QCOMPARE(digest.otherWarnings, 200);
     }
 
     void readsPastDamage_data()

@@ -48,7 +48,7 @@ class TestLogLine : public QObject
         return QJsonDocument(object).toJson(QJsonDocument::Compact);
     }
 
-    static constexpr int frameCount = 12;
+    static constexpr int frameCount = 15;
     /// The frame's clock shows 15:04:05 UTC, like those of the samples.
     static QByteArray framed(const QByteArray &line, int frame, QRandomGenerator &random)
     {
@@ -61,7 +61,9 @@ class TestLogLine : public QObject
             return jsonOf({{"log", log}, {"stream", "stderr"}, {"time", time}});
         };
         const QByteArrayList frames{"Jan 02 15:04:05 host etcd[7]: " + line,
-                                    "Jan  2 15:04:05.123456 host bash[7]: " + line,
+                                    "Jan  2 15:04:00 host bash[7]: 2020-01-02 15:04:00.1 I | etcdmain: "
+                                    "x\nJan  2 15:04:05.123456 host bash[7]: " +
+                                        line,
                                     "2020-01-02T16:04:05+0100 host etcd[7]: " + line,
                                     jsonOf({{"MESSAGE", line}, {"__REALTIME_TIMESTAMP", "1577977445123456"}}),
                                     time + ' ' + line,
@@ -71,8 +73,12 @@ class TestLogLine : public QObject
                                     time + " stderr P " + line.left(cut) + '\n' + time + " stdout F x\n" +
                                         time + " stderr F " + line.mid(cut),
                                     docker(line + '\n'),
-                                    docker(line.left(cut)) + '\n' + docker(line.mid(cut) + '\n'),
-                                    "etcd-1" + QByteArray(random.bounded(4), ' ') + "| " + line};
+                                    docker(QByteArray(16'384, ' ') + line.left(cut)) + '\n' +
+                                        docker(line.mid(cut) + '\n'),
+                                    "etcd-1" + QByteArray(random.bounded(4), ' ') + "| " + line,
+                                    time + '\t' + line,
+                                    ">   " + line,
+                                    docker(line)};
         return frames[frame] + (random.bounded(2) == 0 ? "\r" : "");
     }
 
@@ -236,6 +242,115 @@ private slots:
                 }
             }
         }
+    }
+
+    void anyPrefixAndQuotingGiveTheSameLine()
+    {
+        const QByteArrayList prefixes{"",
+                                      "10.5.0.2: ",
+                                      "etcd-0 etcd ",
+                                      "12:",
+                                      "M\xc3\xa4r 11 09:10:00 h etcd[1]: ",
+                                      "\x1b[32m[INFO]\x1b[0m\t",
+                                      "at=\"a b\" line="};
+        const int seeds = std::max(20, qEnvironmentVariableIntValue("ETCDSCOPE_SEEDS"));
+        for (int seed = 1; seed <= seeds; ++seed) {
+            QRandomGenerator random(seed);
+            for (const LogSample &sample : logSamples()) {
+                const LogLine bare = lastOf(sample.line);
+                if (!bare.time && bare.kind != LogLine::Kind::Panic)
+                    continue;
+                QByteArray text = sample.line;
+                for (int depth = random.bounded(4); depth > 0; --depth)
+                    text = random.bounded(2) == 0
+                               ? jsonOf({{"line", text}, {"z", "1"}})
+                               : QByteArray("msg=" + jsonOf({{"a", text}}).mid(5).chopped(1) + " n=1");
+                text.prepend(prefixes[random.bounded(int(prefixes.size()))]);
+                // The journal says that the whole message is etcd's, so it is not searched.
+                if (text.contains("etcd[1]: ") && !text.endsWith("]: " + sample.line))
+                    continue;
+                const LogLine line = lastOf(text);
+                QVERIFY2(meaningOf(line) == meaningOf(bare) && line.time == bare.time, text.constData());
+            }
+        }
+    }
+
+    void wrappedRecordsAreRejoined()
+    {
+        for (const LogSample &sample : logSamples()) {
+            for (qsizetype width = 60; sample.line.startsWith('{') && width < sample.line.size();
+                 width += 7) {
+                QByteArrayList parts;
+                for (qsizetype at = 0; at < sample.line.size(); at += width)
+                    parts += sample.line.mid(at, width);
+                if (parts.first().trimmed().endsWith('}') || parts.last().trimmed().isEmpty())
+                    continue;
+                QVERIFY(lastOf(parts.first()).isCut);
+                QCOMPARE(meaningOf(lastOf(parts.join('\n'))), sample.meaning);
+            }
+        }
+        QCOMPARE(meaningOf(lastOf("{\n  \"level\": \"warn\",\n  \"ts\": 1,\n  \"msg\": \"slow fdatasync\",\n "
+                                  " \"took\": \"2s\"\n}")),
+                 "SlowSync seconds=2");
+    }
+
+    void panicsBelongToTheirProgram_data()
+    {
+        QTest::addColumn<QByteArray>("line");
+        QTest::addColumn<QByteArray>("expected");
+        const auto row = [](const char *name, const QByteArray &line, bool isEtcd) {
+            QTest::newRow(name) << line << QByteArray(isEtcd ? "Panic words=x" : "NotUnderstood");
+        };
+        const QByteArray journal = "Jan 02 15:04:05 h ";
+        const QByteArray start = "{\"level\":\"info\",\"ts\":1,\"msg\":\"starting an etcd server\"}\n";
+        row("etcdctl", journal + "etcdctl[1]: panic: x", false);
+        row("zap", journal + "shop[1]: {\"level\":\"fatal\",\"ts\":1,\"msg\":\"x\"}", false);
+        row("embedded", journal + "k3s[1]: " + start + journal + "k3s[1]: panic: x", true);
+        row("German", "M\xc3\xa4r 02 15:04:05 h shop[1]: panic: x", false);
+        row("sidecar", "[pod/etcd-0/backup] panic: x", false);
+        row("stern", "etcd-0 backup panic: x", false);
+        row("Talos", "hall-2: " + start + "hall-2: panic: x", true);
+        row("k0s", "level=info msg=\"panic: x\" component=etcd", true);
+        row("k0s, another", "level=info msg=\"panic: x\" component=kubelet", false);
+        row("a sentence", "E0102 15:04:05.1 1 a.go:7] Observed a panic: x", false);
+    }
+
+    void panicsBelongToTheirProgram() { readsEachFormat(); }
+
+    void warningsKeepOnlyFixedWords_data()
+    {
+        QTest::addColumn<QByteArray>("line");
+        QTest::addColumn<QString>("expected");
+        const auto row = [](const char *line, const char *expected) {
+            QTest::newRow(line) << QByteArray(line) << QString::fromUtf8(expected);
+        };
+        row("W | auth: simple token is not signed", "simple token is not signed||");
+        row("W | auth: invalid auth token: abc def", "invalid auth token: …|invalid auth token|");
+        row("W | a: bad password is abc", "bad password …||");
+        row("W | a: put \"a b\" failed: no space left on device", "put …|no space left on device|");
+        row("E | a: open /a/b https://u:p@h x=y [1 2] abc", "open …||");
+        row("W | a: put \"cluster ID mismatch\"", "put …||");
+        row("I | embed: rejected connection from \"a\" (bad certificate)",
+            "rejected connection from …|bad certificate|");
+        row("W | rafthttp: the clock difference against peer a1 is too high [2s > 1s]",
+            "the clock difference against peer … is too high …||clock-drift");
+        row("{\"level\":\"warn\",\"ts\":1,\"msg\":\"prober found high clock drift\"}",
+            "prober found high clock drift||clock-drift");
+        row("{\"level\":\"warn\",\"ts\":1,\"msg\":\"rejected connection on client endpoint\",\"error\":\"bad "
+            "certificate\"}",
+            "rejected connection on client endpoint|bad certificate|");
+        row("invalid value \"abc\" for flag -a2: bad abc", "invalid value …|invalid value … -a2|bad-flags");
+    }
+
+    void warningsKeepOnlyFixedWords()
+    {
+        QFETCH(QByteArray, line);
+        const LogLine read = lastOf(line);
+        QVERIFY(read.warning);
+        QTEST(
+            QString::fromUtf8(
+                QByteArrayList{read.warning->message, read.warning->cause, read.warning->problem}.join('|')),
+            "expected");
     }
 
     void understandsRealLogs_data() { newerServers(); }

@@ -21,6 +21,7 @@
 #include <QTimeZone>
 #include <QUrl>
 
+#include <algorithm>
 #include <cstdlib>
 
 namespace etcdscope {
@@ -147,6 +148,15 @@ QString zoneText(int utcOffset)
     return utcOffset == 0
                ? u"UTC"_s
                : QString::asprintf("UTC%c%02d:%02d", utcOffset < 0 ? '-' : '+', minutes / 60, minutes % 60);
+}
+
+QString ReportFacts::memberName(const QString &logged) const
+{
+    if (!cluster)
+        return logged;
+    const auto found = std::ranges::find(
+        cluster->members, logged, [](const MemberState &one) { return QString::number(one.member.id, 16); });
+    return found == cluster->members.end() || found->member.name.isEmpty() ? logged : found->member.name;
 }
 
 TimelineEvent ReportFacts::shown(TimelineEvent event) const

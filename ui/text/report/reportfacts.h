@@ -53,6 +53,8 @@ struct ReportFacts
     [[nodiscard]] QString timeText(qint64 moment) const;
     /// The same, or "between 2026-03-01 14:02:07 and 14:02:12".
     [[nodiscard]] QString timesText(qint64 earliest, qint64 latest) const;
+    /// The name of a member that a log knows only by its ID, if the cluster has it; otherwise `logged`.
+    [[nodiscard]] QString memberName(const QString &logged) const;
     /// The event with as much of its key as `keyLevel` allows.
     [[nodiscard]] TimelineEvent shown(TimelineEvent event) const;
 

@@ -5,11 +5,15 @@
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/format.h"
 #include "ui/text/report/reportfacts.h"
+#include "ui/text/timeline/eventtext.h"
 
 #include <QCoreApplication>
+#include <QFileInfo>
 
 #include <algorithm>
 #include <iterator>
+#include <set>
+#include <utility>
 
 namespace etcdscope {
 
@@ -146,10 +150,39 @@ struct ReportFindingText
     Q_DECLARE_TR_FUNCTIONS(ReportFindingText)
 };
 
-/// A panic is a warning. Slow syncs and slow requests are notes, because most logs have some.
-std::vector<ReportFinding> logFindings(const LogDigest &logs)
+/// The newest event of each member and problem, or the newest panic of each member.
+std::vector<std::pair<const LogEvent *, EventText>> newestFailures(const ReportFacts &facts, bool arePanics)
+{
+    constexpr size_t maxFailures = 50;
+    std::vector<std::pair<const LogEvent *, EventText>> failures;
+    std::set<std::pair<QString, QString>> seen;
+    for (auto one = facts.logs->events.rbegin();
+         one != facts.logs->events.rend() && seen.size() < maxFailures; ++one) {
+        if (one->kind != (arePanics ? LogEvent::Kind::Panic : LogEvent::Kind::Problem) ||
+            !seen.emplace(one->member, arePanics ? QString() : one->words).second)
+            continue;
+        failures.emplace_back(
+            &*one, EventText::of(facts.shown(
+                       {.kind = arePanics ? TimelineEvent::Kind::Panic : TimelineEvent::Kind::LoggedProblem,
+                        .member = facts.memberName(one->member),
+                        .words = one->words,
+                        .formerWords = one->cause})));
+    }
+    return failures;
+}
+
+QString failureSentence(const EventText &text)
+{
+    return text.detail.isEmpty()
+               ? ReportFindingText::tr("%1.", "a sentence").arg(text.title)
+               : ReportFindingText::tr("%1 (%2).", "an event, its detail").arg(text.title, text.detail);
+}
+
+/// A panic or a problem is a warning. Slow syncs and slow requests are notes, because most logs have some.
+std::vector<ReportFinding> logFindings(const ReportFacts &facts)
 {
     using enum Severity;
+    const LogDigest &logs = *facts.logs;
     qint64 panics = 0;
     qint64 syncs = 0;
     qint64 requests = logs.otherRequests.count;
@@ -165,6 +198,8 @@ std::vector<ReportFinding> logFindings(const LogDigest &logs)
         findings.push_back(
             {u"log-panic"_s, Warning,
              ReportFindingText::tr("Panics or fatal errors in the logs: %1.").arg(formatNumber(panics))});
+    for (const auto &[event, text] : newestFailures(facts, true))
+        findings.back().text += u' ' + failureSentence(text);
     if (syncs > 0)
         findings.push_back(
             {u"log-slow-syncs"_s, Note,
@@ -176,6 +211,19 @@ std::vector<ReportFinding> logFindings(const LogDigest &logs)
     if (!std::ranges::all_of(logs.files, &QString::isEmpty, &LogFileFacts::overlaps)) {
         for (ReportFinding &finding : findings)
             finding.text += u' ' + ReportFindingText::tr("Some may count twice, because logs overlap.");
+    }
+    auto place = findings.begin(); // before the panics, which they may explain
+    for (const auto &[event, text] : newestFailures(facts, false)) {
+        QStringList sentences{failureSentence(text), text.sentence};
+        if (event->end != 0)
+            sentences += ReportFindingText::tr("Last logged: %1.").arg(facts.timeText(event->end));
+        place = findings.insert(place, {u"log-"_s + event->words, Warning, sentences.join(u' ')}) + 1;
+    }
+    for (const LogFileFacts &file : logs.files) {
+        if (file.cutLines > 0 || file.wrappedLines > 0)
+            findings.push_back({u"log-lines-damaged"_s, Note,
+                                EventText::damagedLinesOf(publishedText(QFileInfo(file.path).fileName()),
+                                                          file.cutLines, file.wrappedLines)});
     }
     return findings;
 }
@@ -217,7 +265,7 @@ std::vector<ReportFinding> reportFindings(const ReportFacts &facts)
         findings.push_back({findingId(one.kind), one.severity, withoutLogins(words)});
     }
     if (facts.logs)
-        std::ranges::copy(logFindings(*facts.logs), std::back_inserter(findings));
+        std::ranges::copy(logFindings(facts), std::back_inserter(findings));
     std::ranges::stable_sort(findings, {}, &ReportFinding::severity);
     return findings;
 }

@@ -7,13 +7,17 @@
 #include "ui/text/report/reportfacts.h"
 #include "ui/text/report/reportsections.h"
 #include "ui/text/textfaultsentence.h"
+#include "ui/text/timeline/eventtext.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
+#include <QJsonArray>
+#include <QJsonObject>
 #include <QLocale>
 #include <QStringList>
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <cmath>
 #include <functional>
@@ -43,6 +47,15 @@ std::vector<SlowRequestGroup> groupsDownTo(const std::vector<SlowRequestGroup> &
     }
     std::ranges::stable_sort(merged, std::greater(), &SlowRequestGroup::seconds);
     return merged;
+}
+
+/// The level as etcd names it, the message, the cause and the member.
+std::array<QString, 4> textsOfWarning(const LogWarningGroup &group, const ReportFacts &facts)
+{
+    constexpr std::array levels{"", "warn", "error", "fatal"};
+    return {QString::fromLatin1(levels[size_t(group.warning.level)]),
+            facts.keyLevel.elidedMessage(QString::fromUtf8(group.warning.message)),
+            QString::fromUtf8(group.warning.cause), withoutLogins(facts.memberName(group.member))};
 }
 
 struct ReportLogText
@@ -93,6 +106,8 @@ public:
                 remarks += tr("%1 and %2 overlap in time and seem to be from the same member, so events may "
                               "count twice.")
                                .arg(shown(file.overlaps), path);
+            if (file.cutLines > 0 || file.wrappedLines > 0)
+                remarks += EventText::damagedLinesOf(path, file.cutLines, file.wrappedLines);
             if (file.fault)
                 remarks +=
                     tr("%1 was not read to its end.").arg(path) + u' ' + textFaultSentence(*file.fault);
@@ -111,10 +126,6 @@ public:
         document.addTable(table);
         for (const QString &remark : remarks)
             document.addParagraph(remark);
-        document.addParagraph(
-            tr("Logs are searched only for starts, stop signals, elections, changes of leader, alarms, "
-               "compactions, defragmentations, slow syncs to disk, slow requests, panics and fatal errors. "
-               "Anything else, such as timeouts and network errors, is not reported."));
         document.addParagraph(tr("etcd 3.6 and later log an alarm only in some cases, and never its end. A "
                                  "log does not tell whether an alarm is on now."));
     }
@@ -123,14 +134,43 @@ public:
     static QStringList membersOf(const ReportFacts &facts, const LogFileFacts &file)
     {
         QStringList members = file.members;
-        if (!facts.cluster)
-            return members;
-        for (const MemberState &one : facts.cluster->members) {
-            if (!one.member.name.isEmpty())
-                std::ranges::replace(members, QString::number(one.member.id, 16), one.member.name);
-        }
+        for (QString &member : members)
+            member = facts.memberName(member);
         members.removeDuplicates();
         return members;
+    }
+
+    static void addWarnings(ReportDocument &document, const ReportFacts &facts)
+    {
+        constexpr qsizetype maxRows = 50;
+        ReportDocument::Table table{{{tr("Level")},
+                                     {.title = tr("Message"), .isProse = true},
+                                     {tr("Cause")},
+                                     {tr("Count"), true},
+                                     {tr("Last logged")},
+                                     {tr("Member")}}};
+        qint64 rest = facts.logs->otherWarnings;
+        for (const LogWarningGroup &group : facts.logs->warnings) {
+            if (table.rows.size() == maxRows) {
+                rest += group.count;
+                continue;
+            }
+            const auto [level, message, cause, member] = textsOfWarning(group, facts);
+            table.rows += {level,
+                           message,
+                           cause,
+                           formatNumber(group.count),
+                           facts.timeText(group.last),
+                           name(member.toUtf8())};
+        }
+        if (table.rows.isEmpty())
+            return;
+        document.addHeading(3, tr("Other warnings and errors"));
+        document.addParagraph(tr("These are counted over the whole logs. Details are masked, except for "
+                                 "well-known causes. A healthy member also logs some warnings."));
+        document.addTable(table);
+        if (rest > 0)
+            document.addParagraph(tr("Lines with other messages: %1.").arg(formatNumber(rest)));
     }
 
     /// Single requests are kept only up to a limit, but the sums of the whole logs are complete.
@@ -212,8 +252,23 @@ void addLogSection(ReportDocument &document, const ReportFacts &facts)
         document.addParagraph(ReportLogText::tr("Logs that were still being read are left out."));
     if (facts.logs) {
         ReportLogText::addFiles(document, facts);
+        ReportLogText::addWarnings(document, facts);
         ReportLogText::addSlowRequests(document, facts);
     }
+}
+
+QJsonArray logWarningsAsJson(const ReportFacts &facts)
+{
+    QJsonArray list;
+    for (const LogWarningGroup &group : facts.logs->warnings) {
+        const auto [level, message, cause, member] = textsOfWarning(group, facts);
+        list += QJsonObject{{u"level"_s, level},
+                            {u"message"_s, message},
+                            {u"cause"_s, cause},
+                            {u"count"_s, group.count},
+                            {u"member"_s, member}};
+    }
+    return list;
 }
 
 } // namespace etcdscope

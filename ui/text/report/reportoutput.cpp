@@ -205,6 +205,8 @@ QByteArray reportAsJson(const ReportFacts &facts, const std::vector<ReportFindin
     }
     if (facts.snapshot)
         report.insert(u"snapshot"_s, snapshotAsJson(*facts.snapshot));
+    if (facts.logs)
+        report.insert(u"logWarnings"_s, logWarningsAsJson(facts));
     return QJsonDocument(report).toJson();
 }
 

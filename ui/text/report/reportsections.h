@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+class QJsonArray;
+
 namespace etcdscope {
 
 struct ReportDocument;
@@ -13,8 +15,11 @@ void addSnapshotSection(ReportDocument &document, const ReportFacts &facts);
 /// With their versions, the comparison of their data, and their certificates.
 void addMemberSection(ReportDocument &document, const ReportFacts &facts);
 void addTimelineSection(ReportDocument &document, const ReportFacts &facts);
-/// The files, and the slow requests in the span of the timeline.
+/// The files, their warnings, and the slow requests in the span of the timeline.
 void addLogSection(ReportDocument &document, const ReportFacts &facts);
 void addUsageSection(ReportDocument &document, const ReportFacts &facts);
+
+/// Requires `facts.logs`.
+[[nodiscard]] QJsonArray logWarningsAsJson(const ReportFacts &facts);
 
 } // namespace etcdscope

@@ -15,6 +15,7 @@
 #include <chrono>
 #include <climits>
 #include <cmath>
+#include <utility>
 
 namespace etcdscope {
 
@@ -174,8 +175,15 @@ public:
             return slow(tr("%1 slow request(s) on %2", nullptr, plural()), Note);
         case Panic:
             return {.title = tr("Panic or fatal error on %1").arg(m_member),
-                    .detail = printable(m_event.words.toUtf8()),
+                    .detail = printable(messageWithCause().toUtf8()),
                     .severity = Critical};
+        case LoggedProblem: {
+            const auto [title, remedy] = problem();
+            return {.title = title.arg(m_member),
+                    .detail = printable(m_event.formerWords.toUtf8()),
+                    .sentence = remedy,
+                    .severity = Warning};
+        }
         }
         return {};
     }
@@ -185,6 +193,43 @@ private:
     {
         parts.removeAll(QString());
         return parts.join(tr(", "));
+    }
+
+    /// The message may have been cut before its cause.
+    [[nodiscard]] QString messageWithCause() const
+    {
+        if (m_event.words.contains(m_event.formerWords))
+            return m_event.words;
+        return m_event.words + (m_event.words.endsWith(u'…') ? u" "_s : u" … "_s) + m_event.formerWords;
+    }
+
+    /// The title, with %1 for the member, and the remedy.
+    [[nodiscard]] std::pair<QString, QString> problem() const
+    {
+        if (m_event.words == u"member-removed")
+            return {tr("%1 was removed from its cluster"),
+                    tr("It cannot rejoin with its old data. Add it again with etcdctl member add, and start "
+                       "it with an empty data directory and --initial-cluster-state=existing.")};
+        if (m_event.words == u"cluster-mismatch")
+            return {tr("A peer of %1 belongs to another cluster"),
+                    tr("Their cluster IDs differ. Check the peer URLs and --initial-cluster-token. If a "
+                       "member was started as a new cluster by mistake, remove it and add it again with an "
+                       "empty data directory.")};
+        if (m_event.words == u"peer-certificate")
+            return {tr("%1 reports a peer certificate that is not valid"),
+                    tr("On both members, check the certificate's expiry date, host names and addresses, the "
+                       "CA in --peer-trusted-ca-file, and the clock.")};
+        if (m_event.words == u"clock-drift")
+            return {tr("%1 reports clock drift against a peer"),
+                    tr("Synchronize the members' clocks, for example with NTP. An overloaded member or "
+                       "network can cause the same warning.")};
+        if (m_event.words == u"data-locked")
+            return {tr("%1 waited for the lock on its database"),
+                    tr("Stop any other process that uses the data directory. A large database that opens "
+                       "slowly can cause the same message.")};
+        return {tr("%1 did not start because of its configuration"),
+                tr("Correct the flag, the ETCD_ variable or the configuration file. etcd --help lists the "
+                   "flags of the installed version.")};
     }
 
     [[nodiscard]] int plural() const { return int(std::clamp<qint64>(m_event.count, 0, INT_MAX)); }
@@ -363,6 +408,19 @@ EventText EventText::of(const TimelineEvent &event)
         break;
     }
     return text;
+}
+
+QString EventText::damagedLinesOf(const QString &name, qint64 cut, qint64 wrapped)
+{
+    QStringList sentences;
+    if (cut > 0)
+        sentences += tr("Lines of %1 that are cut off and were skipped: %2. Save the log to a file instead "
+                        "of copying it from a terminal.")
+                         .arg(name, formatNumber(cut));
+    if (wrapped > 0)
+        sentences +=
+            tr("Lines of %1 that were wrapped and have been rejoined: %2.").arg(name, formatNumber(wrapped));
+    return sentences.join(u' ');
 }
 
 QString EventText::titleOf(TimelineChart::Kind kind)

@@ -11,7 +11,7 @@
 namespace etcdscope {
 
 /// The words for an event, in the window and in a report. All are plain text. They say what came after what,
-/// never why.
+/// and why only where a log says so.
 struct EventText
 {
     Q_DECLARE_TR_FUNCTIONS(etcdscope::EventText)
@@ -19,6 +19,9 @@ struct EventText
 public:
     /// Names the event's key as it is. A report cuts the key first; an empty one is left out.
     [[nodiscard]] static EventText of(const TimelineEvent &event);
+
+    /// Says how many lines of the log `name` a terminal has cut off or wrapped; empty if none.
+    [[nodiscard]] static QString damagedLinesOf(const QString &name, qint64 cut, qint64 wrapped);
 
     [[nodiscard]] static QString titleOf(TimelineChart::Kind kind);
     /// With its unit.

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/logs/logframe.h"
+
+#include <array>
+#include <string>
+#include <string_view>
+
+namespace etcdscope::logscan {
+
+/// Finds etcd's record in a line whose frame is unknown: after any prefix, and inside quoted strings.
+class RecordFinder final
+{
+public:
+    /// Narrows `frame.text` to the record, which may be cut off, and takes the writer's names from the text
+    /// around it. False if there is none. The views are valid until the next call.
+    [[nodiscard]] bool find(Frame &frame);
+
+private:
+    [[nodiscard]] bool findIn(std::string_view text, size_t depth, Frame &found);
+
+    std::array<std::string, 5> m_unquoted; ///< one for each level of quoting
+};
+
+/// Fills an empty `origin` and `program` from the fields of a log collector, such as `"pod":"etcd-0"`.
+void readCollectorFields(std::string_view text, Frame &frame);
+
+/// Whether `text` begins with a line of zap's console format: time, level, caller, message and JSON fields.
+[[nodiscard]] bool isConsoleLine(std::string_view text);
+/// Rewrites a line in the console format or in PD's format as zap's JSON, into `buffer`. The JSON of a line
+/// that is cut off has no end. Any other text is returned as it is.
+[[nodiscard]] std::string_view asJsonRecord(std::string_view text, std::string &buffer);
+
+} // namespace etcdscope::logscan

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/logs/logwarning.h"
+
+#include "core/logs/logscan.h"
+
+#include <algorithm>
+#include <memory>
+
+namespace etcdscope::logscan {
+namespace {
+
+// Errors can quote anything, so only these fixed phrases of the system, Go and etcd are taken from them.
+constexpr std::string_view certificateCauses =
+    "certificate has expired or is not yet valid|certificate signed by unknown authority|bad certificate|"
+    "unknown certificate authority|expired certificate|certificate specifies an incompatible key usage|"
+    "doesn't contain any IP SANs|does not match any of DNSNames|certificate is valid for|"
+    "certificate is not valid for any names|certificate relies on legacy Common Name field";
+constexpr std::string_view otherCauses =
+    "permission denied|operation not permitted|address already in use|cannot assign requested address|"
+    "no such file or directory|not a directory|is a directory|read-only file system|input/output error|"
+    "no space left on device|disk quota exceeded|too many open files|cannot allocate memory|out of memory|"
+    "connection refused|connection reset by peer|no route to host|network is unreachable|no such host|"
+    "broken pipe|i/o timeout|use of closed network connection|context deadline exceeded|context canceled|"
+    "private key does not match public key|failed to find any PEM data|didn't provide a certificate|"
+    "first record does not look like a TLS handshake|server gave HTTP response to HTTPS client|"
+    "crc mismatch|unexpected EOF|file already locked|snapshot not found|file not found|invalid database|"
+    "has already been bootstrapped|member count is unequal|database space exceeded|request timed out|"
+    "leader changed|no leader|too many requests|request is too large|required revision has been compacted|"
+    "requested lease not found|invalid auth token|authentication failed|cluster cannot be downgraded";
+
+/// The first of the phrases, which "|" separates, that `text` has.
+std::string_view phraseIn(std::string_view text, std::string_view phrases)
+{
+    for (; !phrases.empty(); phrases = after(phrases, "|")) {
+        if (const std::string_view phrase = before(phrases, "|"); contains(text, phrase))
+            return phrase;
+    }
+    return {};
+}
+
+/// Keeps plain words and the names of flags. Any other word becomes "…", and so does everything from where
+/// the text may begin to quote data.
+QByteArray maskedMessage(std::string_view text)
+{
+    const auto isFlagByte = [](char c) { return (c >= 'a' && c <= 'z') || isDigit(c) || c == '-'; };
+    const auto isWordByte = [](char c) { return isLetter(c) || c == '-' || c == '\''; };
+    std::string masked;
+    std::string previous;
+    bool isAtData = false;
+    for (std::string_view word; !isAtData && masked.size() < 200 && !(word = takeWord(text)).empty();) {
+        std::string_view rest = word.substr(word.starts_with('(') ? 1 : 0);
+        const bool isFlag = rest.size() > 1 && rest[0] == '-' && !isDigit(rest[1]);
+        const std::string_view name = isFlag ? takeWhile(rest, isFlagByte) : takeWhile(rest, isWordByte);
+        std::string_view label = std::string_view(previous).substr(0, previous.find_last_not_of(":=s") + 1);
+        label.remove_prefix(label.find_last_of("-_(") + 1);
+        // "simple token is not signed" is a sentence, but "bad token abc" has a secret.
+        const bool continuesSentence =
+            !previous.ends_with(':') && isOneOf(name, {"is", "was", "has", "does", "to", "for", "from", "in",
+                                                       "on", "and", "file", "sent"});
+        isAtData = isOneOf(label, {"password", "secret"}) ||
+                   (isOneOf(label, {"key", "value", "token", "request", "user"}) && !continuesSentence) ||
+                   word.find_first_of("\"`{<\\\n") != std::string_view::npos || name.starts_with('\'') ||
+                   contains(word, "='") || contains(word, ":'") ||
+                   (contains(word, "[") && !contains(word, "]"));
+        const bool isPlain = !name.empty() && rest.find_first_not_of(".,:;!?)") == std::string_view::npos;
+        if (!isAtData && (isFlag || (isPlain && name.size() <= 24)))
+            masked.append(isPlain ? word : name).append(isPlain ? " " : "… ");
+        else if (!masked.ends_with("… "))
+            masked += "… ";
+        previous = lowerCase(word);
+    }
+    return wordsOf(masked).trimmed();
+}
+
+/// The error with the name of its flag or variable, but without the value.
+QByteArray causeOfFlagError(std::string_view error)
+{
+    if (contains(error, " is not a valid flag"))
+        return "… is not a valid flag";
+    std::string_view name = after(error, "\" for ");
+    take(name, "flag ");
+    if (!name.starts_with('-'))
+        name = error.substr(std::min(error.find("ETCD_"), error.size()));
+    const QByteArray cause = maskedMessage(before(before(error, " is shadowed"), ". See 'etcd"));
+    return QByteArray(cause + ' ' + wordsOf(takeWhile(name, isNameByte))).trimmed();
+}
+
+LogWarning warningOf(LogLevel level, std::string_view message, std::string_view error)
+{
+    const std::string whole = std::string(message).append(": ").append(error);
+    const std::string_view certificateCause = phraseIn(whole, certificateCauses);
+    LogWarning warning{
+        .level = level,
+        .message = maskedMessage(message),
+        .cause = bytesOf(certificateCause.empty() ? phraseIn(whole, otherCauses) : certificateCause)};
+    // A quoted key or value must not pass for etcd's own words.
+    const auto says = [own = before(whole, "\"")](std::string_view phrases) {
+        return !phraseIn(own, phrases).empty();
+    };
+    std::string_view detail = error.empty() ? message : error;
+    if (says("the member has been permanently removed from the cluster")) {
+        warning.problem = "member-removed";
+    } else if (says("cluster ID mismatch")) {
+        warning.problem = "cluster-mismatch";
+    } else if (says("prober found high clock drift|the clock difference against peer")) {
+        warning.problem = "clock-drift";
+    } else if (says("db file is flocked by another process|another etcd process is using")) {
+        warning.problem = "data-locked";
+    } else if (!certificateCause.empty() && says("peer|prober|cluster response")) {
+        warning.problem = "peer-certificate";
+    } else if (take(detail, "error verifying flags, ") || isFlagError(message) ||
+               says("failed to verify flags|couldn't find local name") ||
+               (level == LogLevel::Critical && detail.starts_with("--"))) {
+        warning.problem = "bad-flags";
+        warning.cause = causeOfFlagError(detail);
+    } else if (says("conflicting environment variable")) {
+        warning.problem = "bad-flags";
+        warning.cause = causeOfFlagError(whole);
+    }
+    return warning;
+}
+
+} // namespace
+
+void readWarning(LogLevel level, std::string_view message, std::string_view error, Buffers &buffers,
+                 LogLine &line)
+{
+    constexpr size_t maxText = 2'000;
+    constexpr size_t maxCached = 1'000;
+    message = message.substr(0, maxText);
+    error = error.substr(0, maxText);
+    // A member in trouble repeats a few lines millions of times.
+    buffers.warning.assign(1, char(level)).append(message).append(1, '\0').append(error);
+    if (buffers.warnings.size() > maxCached)
+        buffers.warnings.clear();
+    std::shared_ptr<const LogWarning> &cached = buffers.warnings[buffers.warning];
+    if (!cached)
+        cached = std::make_shared<const LogWarning>(warningOf(level, message, error));
+    line.warning = cached;
+}
+
+bool isFlagError(std::string_view text)
+{
+    if (take(text, "invalid value ") || take(text, "invalid boolean value "))
+        return takeQuoted(text) && (text.starts_with(" for flag -") || text.starts_with(" for -"));
+    return text.starts_with("flag provided but not defined: -") ||
+           text.starts_with("flag needs an argument: -") || text.starts_with("bad flag syntax: -");
+}
+
+} // namespace etcdscope::logscan

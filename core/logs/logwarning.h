@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/logs/logmessage.h"
+
+#include <string_view>
+
+namespace etcdscope::logscan {
+
+/// Sets `line.warning` from a message and the error that it has apart, if any. Both are unescaped.
+void readWarning(LogLevel level, std::string_view message, std::string_view error, Buffers &buffers,
+                 LogLine &line);
+/// Whether Go's flag parser wrote `text`. It prints plain text before etcd has a logger.
+[[nodiscard]] bool isFlagError(std::string_view text);
+
+} // namespace etcdscope::logscan
