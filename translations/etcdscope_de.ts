@@ -1117,6 +1117,51 @@
     </message>
 </context>
 <context>
+    <name>Check</name>
+    <message>
+        <source>Keys checked: %1</source>
+        <translation>Geprüfte Schlüssel: %1</translation>
+    </message>
+    <message>
+        <source>%1: only %2 of %3 are listed.</source>
+        <translation>%1: Nur %2 von %3 werden aufgeführt.</translation>
+    </message>
+    <message>
+        <source>Namespaces could not be read, so the check for missing namespaces was skipped.</source>
+        <translation>Die Namespaces waren nicht lesbar, daher wurde nicht auf fehlende Namespaces geprüft.</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>Zeile %1: %2</translation>
+    </message>
+    <message>
+        <source>To check encrypted values, add --encryption-config.</source>
+        <translation>Geben Sie --encryption-config an, um verschlüsselte Werte zu prüfen.</translation>
+    </message>
+    <message>
+        <source>There are no keys to check.</source>
+        <translation>Es gibt keine Schlüssel zu prüfen.</translation>
+    </message>
+    <message>
+        <source>Give either one file or folder, or the options of a source.</source>
+        <translation>Geben Sie entweder eine Datei oder einen Ordner an, oder die Optionen einer Quelle.</translation>
+    </message>
+    <message>
+        <source>Prints one JSON object per line.</source>
+        <translation>Gibt ein JSON-Objekt pro Zeile aus.</translation>
+    </message>
+    <message>
+        <source>Prints the problems of values and Kubernetes objects.</source>
+        <translation>Gibt die Probleme von Werten und Kubernetes-Objekten aus.</translation>
+    </message>
+    <message>
+        <source>PATH is a folder of files or an export, which is checked instead of a cluster.
+Exit status: 0 if there is no problem, 1 if there are some, 2 after an error.</source>
+        <translation>PATH ist ein Ordner mit Dateien oder ein Export, der statt eines Clusters geprüft wird.
+Exit-Status: 0 ohne Probleme, 1 bei Problemen, 2 nach einem Fehler.</translation>
+    </message>
+</context>
+<context>
     <name>ChosenShell</name>
     <message>
         <source>These commands are for a POSIX shell, not for PowerShell.</source>
@@ -2063,6 +2108,17 @@ Hilfe: &apos;%1 --help&apos;
         <source>The estimate cannot explain %1. That may be deleted keys, or space that a compaction has just freed.</source>
         <translation>Die Schätzung erklärt %1 nicht. Das können gelöschte Schlüssel sein oder Platz, den eine Kompaktierung gerade freigegeben hat.</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln lease(s) fill %1. They remain until they expire or are revoked.</source>
+        <translation>
+            <numerusform>%Ln Lease belegt %1. Sie bleibt, bis sie abläuft oder widerrufen wird.</numerusform>
+            <numerusform>%Ln Leases belegen %1. Sie bleiben, bis sie ablaufen oder widerrufen werden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The estimate cannot explain %1. That may be deleted keys, space that a compaction has just freed, or leases, which could not be counted.</source>
+        <translation>Die Schätzung kann %1 nicht erklären. Das können gelöschte Schlüssel sein, gerade durch eine Kompaktierung frei gewordener Platz oder Leases, die sich nicht zählen ließen.</translation>
+    </message>
 </context>
 <context>
     <name>DecodingText</name>
@@ -2293,6 +2349,57 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>This %1 value is not decoded: it has too many repeated references.</source>
         <translation>Dieser %1-Wert wird nicht dekodiert: zu viele wiederholte Referenzen.</translation>
+    </message>
+</context>
+<context>
+    <name>Diff</name>
+    <message>
+        <source>Comparing…</source>
+        <translation>Vergleicht…</translation>
+    </message>
+    <message>
+        <source>Binary values differ.</source>
+        <translation>Die binären Werte unterscheiden sich.</translation>
+    </message>
+    <message>
+        <source>The bytes differ, but the decoded text is the same.</source>
+        <translation>Die Bytes unterscheiden sich, aber der dekodierte Text ist gleich.</translation>
+    </message>
+    <message>
+        <source>The source shows only some of the keys. Choose those with --prefix.</source>
+        <translation>Die Quelle zeigt nur einen Teil der Schlüssel. Wählen Sie diese mit --prefix.</translation>
+    </message>
+    <message>
+        <source>The v2 API does not list names that begin with “_”.</source>
+        <translation>Die v2-API listet keine Namen auf, die mit „_“ beginnen.</translation>
+    </message>
+    <message>
+        <source>Not all keys were compared.</source>
+        <translation>Nicht alle Schlüssel wurden verglichen.</translation>
+    </message>
+    <message>
+        <source>Give one snapshot, export or folder with --against.</source>
+        <translation>Geben Sie mit --against einen Snapshot, Export oder Ordner an.</translation>
+    </message>
+    <message>
+        <source>The old side: a snapshot, an export or a folder of files.</source>
+        <translation>Die alte Seite: ein Snapshot, ein Export oder ein Ordner mit Dateien.</translation>
+    </message>
+    <message>
+        <source>Prints secrets instead of masks.</source>
+        <translation>Gibt Secrets unmaskiert aus.</translation>
+    </message>
+    <message>
+        <source>Prints one JSON object per line.</source>
+        <translation>Gibt ein JSON-Objekt pro Zeile aus.</translation>
+    </message>
+    <message>
+        <source>Compares the keys with a snapshot, an export or a folder.</source>
+        <translation>Vergleicht die Schlüssel mit einem Snapshot, Export oder Ordner.</translation>
+    </message>
+    <message>
+        <source>Exit status: 0 if all keys are the same, 1 if some differ, 2 after an error or if some could not be read.</source>
+        <translation>Exit-Status: 0, wenn alle Schlüssel gleich sind, 1 bei Unterschieden, 2 nach einem Fehler oder wenn einige nicht lesbar waren.</translation>
     </message>
 </context>
 <context>
@@ -3426,6 +3533,54 @@ Hilfe: &apos;%1 --help&apos;
         <source>%1 leader changed</source>
         <translation>%1-Leader gewechselt</translation>
     </message>
+    <message>
+        <source>%1 was removed from its cluster</source>
+        <translation>%1 wurde aus seinem Cluster entfernt</translation>
+    </message>
+    <message>
+        <source>It cannot rejoin with its old data. Add it again with etcdctl member add, and start it with an empty data directory and --initial-cluster-state=existing.</source>
+        <translation>Mit seinen alten Daten kann der Member nicht wieder beitreten. Fügen Sie ihn mit etcdctl member add erneut hinzu, und starten Sie ihn mit leerem Datenverzeichnis und --initial-cluster-state=existing.</translation>
+    </message>
+    <message>
+        <source>A peer of %1 belongs to another cluster</source>
+        <translation>Ein Peer von %1 gehört zu einem anderen Cluster</translation>
+    </message>
+    <message>
+        <source>Their cluster IDs differ. Check the peer URLs and --initial-cluster-token. If a member was started as a new cluster by mistake, remove it and add it again with an empty data directory.</source>
+        <translation>Die Cluster-IDs unterscheiden sich. Prüfen Sie die Peer-URLs und --initial-cluster-token. Wurde ein Member versehentlich als neuer Cluster gestartet, entfernen Sie ihn und fügen Sie ihn mit leerem Datenverzeichnis erneut hinzu.</translation>
+    </message>
+    <message>
+        <source>%1 reports a peer certificate that is not valid</source>
+        <translation>%1 meldet ein ungültiges Peer-Zertifikat</translation>
+    </message>
+    <message>
+        <source>On both members, check the certificate&apos;s expiry date, host names and addresses, the CA in --peer-trusted-ca-file, and the clock.</source>
+        <translation>Prüfen Sie auf beiden Membern Ablaufdatum, Hostnamen und Adressen des Zertifikats, die CA in --peer-trusted-ca-file und die Uhr.</translation>
+    </message>
+    <message>
+        <source>%1 reports clock drift against a peer</source>
+        <translation>%1 meldet eine Uhrabweichung zu einem Peer</translation>
+    </message>
+    <message>
+        <source>Synchronize the members&apos; clocks, for example with NTP. An overloaded member or network can cause the same warning.</source>
+        <translation>Synchronisieren Sie die Uhren der Member, etwa mit NTP. Ein überlasteter Member oder ein überlastetes Netz kann dieselbe Warnung auslösen.</translation>
+    </message>
+    <message>
+        <source>%1 waited for the lock on its database</source>
+        <translation>%1 hat auf die Sperre seiner Datenbank gewartet</translation>
+    </message>
+    <message>
+        <source>Stop any other process that uses the data directory. A large database that opens slowly can cause the same message.</source>
+        <translation>Beenden Sie andere Prozesse, die das Datenverzeichnis nutzen. Eine große Datenbank, die sich langsam öffnet, kann dieselbe Meldung auslösen.</translation>
+    </message>
+    <message>
+        <source>%1 did not start because of its configuration</source>
+        <translation>%1 ist wegen seiner Konfiguration nicht gestartet</translation>
+    </message>
+    <message>
+        <source>Correct the flag, the ETCD_ variable or the configuration file. etcd --help lists the flags of the installed version.</source>
+        <translation>Korrigieren Sie das Flag, die ETCD_-Variable oder die Konfigurationsdatei. etcd --help listet die Flags der installierten Version auf.</translation>
+    </message>
 </context>
 <context>
     <name>FaultTopic</name>
@@ -3898,6 +4053,36 @@ Hilfe: &apos;%1 --help&apos;
 Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>Ohne Quelle gelten die ETCDCTL_-Variablen, sonst 127.0.0.1:2379.
 Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem Fehler.</translation>
+    </message>
+    <message>
+        <source>Prints these fields after each key, separated by tabs: a,b,@modified</source>
+        <translation>Gibt nach jedem Schlüssel diese Felder aus, durch Tabulatoren getrennt: a,b,@modified</translation>
+    </message>
+</context>
+<context>
+    <name>FindFields</name>
+    <message>
+        <source>--fields: %1 is not a metadata field. The metadata fields are %2.</source>
+        <translation>--fields: %1 ist kein Metadatenfeld. Die Metadatenfelder sind %2.</translation>
+    </message>
+    <message>
+        <source>--fields: “%1” is not a field name. Write names as in a query, with commas between them: %2</source>
+        <translation>--fields: „%1“ ist kein Feldname. Schreiben Sie die Namen wie in einer Abfrage, durch Kommas getrennt: %2</translation>
+    </message>
+    <message>
+        <source>No value that was found has the field %1.</source>
+        <translation>Kein gefundener Wert hat das Feld %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln cell(s) are unknown and printed as “?”. A value may be encrypted or damaged, or the source lacks that metadata.</source>
+        <translation>
+            <numerusform>%Ln Zelle ist unbekannt und wird als „?“ ausgegeben. Ein Wert kann verschlüsselt oder beschädigt sein, oder der Quelle fehlen diese Metadaten.</numerusform>
+            <numerusform>%Ln Zellen sind unbekannt und werden als „?“ ausgegeben. Ein Wert kann verschlüsselt oder beschädigt sein, oder der Quelle fehlen diese Metadaten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Secrets are masked. For the exact values, use --json instead of --fields.</source>
+        <translation>Secrets sind maskiert. Für die genauen Werte verwenden Sie --json statt --fields.</translation>
     </message>
 </context>
 <context>
@@ -4878,6 +5063,75 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     </message>
 </context>
 <context>
+    <name>Get</name>
+    <message>
+        <source>The v2 API keeps no older revisions, so --history cannot be used.</source>
+        <translation>Die v2-API speichert keine älteren Revisionen, daher ist --history nicht möglich.</translation>
+    </message>
+    <message>
+        <source>Revision %1: deleted</source>
+        <translation>Revision %1: gelöscht</translation>
+    </message>
+    <message>
+        <source>Revision %1</source>
+        <translation>Revision %1</translation>
+    </message>
+    <message>
+        <source>The value is encrypted. To decrypt it, add --encryption-config.</source>
+        <translation>Der Wert ist verschlüsselt. Geben Sie zum Entschlüsseln --encryption-config an.</translation>
+    </message>
+    <message>
+        <source>The text is very long and may be cut. For the exact bytes, use --raw.</source>
+        <translation>Der Text ist sehr lang und eventuell gekürzt. Die exakten Bytes liefert --raw.</translation>
+    </message>
+    <message>
+        <source>The key %1 was not found.</source>
+        <translation>Der Schlüssel %1 wurde nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>Only the newest %1 or so versions are read.</source>
+        <translation>Es werden nur etwa die neuesten %1 Versionen gelesen.</translation>
+    </message>
+    <message>
+        <source>The history before revision %1 has been compacted.</source>
+        <translation>Der Verlauf vor Revision %1 wurde kompaktiert.</translation>
+    </message>
+    <message>
+        <source>The key may also have existed briefly at revisions that were not sampled.</source>
+        <translation>Der Schlüssel kann auch kurz bei Revisionen existiert haben, die nicht abgefragt wurden.</translation>
+    </message>
+    <message>
+        <source>Give exactly one key. For the keys with a prefix, use find.</source>
+        <translation>Geben Sie genau einen Schlüssel an. Die Schlüssel mit einem Präfix liefert find.</translation>
+    </message>
+    <message>
+        <source>--raw cannot be used together with --json or --history.</source>
+        <translation>--raw kann nicht zusammen mit --json oder --history verwendet werden.</translation>
+    </message>
+    <message>
+        <source>Prints the exact bytes and nothing else.</source>
+        <translation>Gibt nur die exakten Bytes aus.</translation>
+    </message>
+    <message>
+        <source>Prints all versions that are not compacted, newest first.</source>
+        <translation>Gibt alle nicht kompaktierten Versionen aus, die neueste zuerst.</translation>
+    </message>
+    <message>
+        <source>Prints one JSON object per line.</source>
+        <translation>Gibt ein JSON-Objekt pro Zeile aus.</translation>
+    </message>
+    <message>
+        <source>Prints the decoded value of a key.</source>
+        <translation>Gibt den dekodierten Wert eines Schlüssels aus.</translation>
+    </message>
+    <message>
+        <source>Secrets are not masked.
+Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
+        <translation>Secrets werden nicht maskiert.
+Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler.</translation>
+    </message>
+</context>
+<context>
     <name>HashText</name>
     <message>
         <source>The hashes cannot be compared, because the members have compacted to different revisions. Try again in a moment.</source>
@@ -5387,6 +5641,10 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <source>The folder exceeds the limit of %1 files and folders. Choose a subfolder.</source>
         <translation>Der Ordner überschreitet die Grenze von %1 Dateien und Ordnern. Wählen Sie einen Unterordner.</translation>
     </message>
+    <message>
+        <source>Line %1 has a TTL above etcd’s limit of %2 seconds.</source>
+        <translation>Zeile %1 hat eine TTL über etcds Limit von %2 Sekunden.</translation>
+    </message>
 </context>
 <context>
     <name>ImportText</name>
@@ -5504,6 +5762,29 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <source>The values were decoded from Base64, and some are binary. If jq already decoded them, import etcdctl’s own output instead.</source>
         <translation>Die Werte wurden aus Base64 dekodiert, und manche ergeben keinen Text. Hat jq sie schon dekodiert, importieren Sie die Ausgabe von etcdctl selbst.</translation>
     </message>
+    <message numerus="yes">
+        <source>Replaced %Ln value(s) with a later one for the same key.</source>
+        <translation>
+            <numerusform>%Ln Wert durch einen späteren desselben Schlüssels ersetzt.</numerusform>
+            <numerusform>%Ln Werte durch spätere derselben Schlüssel ersetzt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The list has fewer items than its total. Some pages may be missing.</source>
+        <translation>Die Liste hat weniger Einträge, als „total“ angibt. Vielleicht fehlen Seiten.</translation>
+    </message>
+    <message>
+        <source>In line %1, a comment ends the value or the next line continues it. Programs differ here, so check that value.</source>
+        <translation>In Zeile %1 beendet ein Kommentar den Wert, oder die nächste Zeile setzt ihn fort. Programme lesen das verschieden; prüfen Sie diesen Wert.</translation>
+    </message>
+    <message>
+        <source>Line %1 has backticks, which are kept in the value. Programs differ here: some read them as quotes, and a shell runs a command.</source>
+        <translation>Zeile %1 hat Backticks, die im Wert bleiben. Programme lesen das verschieden: manche als Anführungszeichen, eine Shell als Befehl.</translation>
+    </message>
+    <message>
+        <source>Columns not imported: %1.</source>
+        <translation>Nicht importierte Spalten: %1.</translation>
+    </message>
 </context>
 <context>
     <name>JobText</name>
@@ -5562,6 +5843,49 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>Comparing members</source>
         <translation>Member werden verglichen</translation>
+    </message>
+</context>
+<context>
+    <name>KeyInput</name>
+    <message>
+        <source>The output cannot be written: %1</source>
+        <translation>Die Ausgabe lässt sich nicht schreiben: %1</translation>
+    </message>
+    <message>
+        <source>The prefix that a folder of files stands for. The default is --prefix.</source>
+        <translation>Das Präfix, für das ein Ordner mit Dateien steht. Standard ist --prefix.</translation>
+    </message>
+    <message>
+        <source>--folder-prefix needs a folder of files, and must overlap with --prefix.</source>
+        <translation>--folder-prefix braucht einen Ordner mit Dateien und muss sich mit --prefix überschneiden.</translation>
+    </message>
+    <message>
+        <source>%1 has only a part of the keys, as after etcdctl get --limit.</source>
+        <translation>%1 enthält nur einen Teil der Schlüssel, wie nach etcdctl get --limit.</translation>
+    </message>
+    <message>
+        <source>%1 is not a regular file, and was not read.</source>
+        <translation>%1 ist keine reguläre Datei und wurde nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>More files were not read.</source>
+        <translation>Weitere Dateien wurden nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>%1 has no values, as after etcdctl get --keys-only.</source>
+        <translation>%1 enthält keine Werte, wie nach etcdctl get --keys-only.</translation>
+    </message>
+    <message>
+        <source>The key %1 appears twice, with different values or TTLs.</source>
+        <translation>Der Schlüssel %1 kommt zweimal vor, mit verschiedenen Werten oder TTLs.</translation>
+    </message>
+    <message>
+        <source>It has changed while it was being read.</source>
+        <translation>Der Inhalt hat sich während des Lesens geändert.</translation>
+    </message>
+    <message>
+        <source>This is neither a snapshot nor a file of keys.</source>
+        <translation>Das ist weder ein Snapshot noch eine Datei mit Schlüsseln.</translation>
     </message>
 </context>
 <context>
@@ -9001,6 +9325,20 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>Some may count twice, because logs overlap.</source>
         <translation>Manche zählen womöglich doppelt, weil sich Logs überschneiden.</translation>
     </message>
+    <message>
+        <source>%1.</source>
+        <comment>a sentence</comment>
+        <translation>%1.</translation>
+    </message>
+    <message>
+        <source>%1 (%2).</source>
+        <comment>an event, its detail</comment>
+        <translation>%1 (%2).</translation>
+    </message>
+    <message>
+        <source>Last logged: %1.</source>
+        <translation>Zuletzt im Log: %1.</translation>
+    </message>
 </context>
 <context>
     <name>ReportHtmlText</name>
@@ -9101,10 +9439,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>%1 wurde nicht bis zum Ende gelesen.</translation>
     </message>
     <message>
-        <source>Logs are searched only for starts, stop signals, elections, changes of leader, alarms, compactions, defragmentations, slow syncs to disk, slow requests, panics and fatal errors. Anything else, such as timeouts and network errors, is not reported.</source>
-        <translation>Logs werden nur nach Starts, Stoppsignalen, Wahlen, Leader-Wechseln, Alarmen, Kompaktierungen, Defragmentierungen, langsamen Syncs auf die Platte, langsamen Anfragen, Panics und fatalen Fehlern durchsucht. Alles andere, etwa Timeouts und Netzwerkfehler, wird nicht gemeldet.</translation>
-    </message>
-    <message>
         <source>The logs have too many slow requests to keep them all. Those of at most %1 are not counted here.</source>
         <translation>Die Logs enthalten zu viele langsame Anfragen, um alle zu behalten. Solche bis %1 sind hier nicht gezählt.</translation>
     </message>
@@ -9143,6 +9477,38 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>The parsed lines contain no slow request in this time range.</source>
         <translation>Die verstandenen Zeilen nennen in dieser Zeit keine langsame Anfrage.</translation>
+    </message>
+    <message>
+        <source>Level</source>
+        <translation>Stufe</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>Meldung</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>Ursache</translation>
+    </message>
+    <message>
+        <source>Last logged</source>
+        <translation>Zuletzt im Log</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>Member</translation>
+    </message>
+    <message>
+        <source>Other warnings and errors</source>
+        <translation>Weitere Warnungen und Fehler</translation>
+    </message>
+    <message>
+        <source>These are counted over the whole logs. Details are masked, except for well-known causes. A healthy member also logs some warnings.</source>
+        <translation>Gezählt wird über die ganzen Logs. Details sind maskiert, außer bekannten Ursachen. Auch ein gesunder Member schreibt einige Warnungen.</translation>
+    </message>
+    <message>
+        <source>Lines with other messages: %1.</source>
+        <translation>Zeilen mit anderen Meldungen: %1.</translation>
     </message>
 </context>
 <context>
@@ -9771,16 +10137,20 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>--key-levels braucht eine Zahl ab 0.</translation>
     </message>
     <message>
-        <source>Adds this etcd log, which may be compressed. Can be repeated.</source>
-        <translation>Fügt dieses etcd-Log hinzu, auch komprimiert. Mehrfach möglich.</translation>
-    </message>
-    <message>
         <source>The report is Markdown, and has no values or secrets.
 The default source is the ETCDCTL_ variables, then 127.0.0.1:2379. With --log and neither, no cluster is queried.
 Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no report could be made.</source>
         <translation>Der Bericht ist Markdown und enthält keine Werte oder Geheimnisse.
 Ohne Quelle gelten die ETCDCTL_-Variablen, dann 127.0.0.1:2379. Mit --log und ohne beides wird kein Cluster gefragt.
 Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schlimmerem, 2, wenn kein Bericht möglich war.</translation>
+    </message>
+    <message>
+        <source>--log and --snapshot cannot both read standard input.</source>
+        <translation>--log und --snapshot können nicht beide die Standardeingabe lesen.</translation>
+    </message>
+    <message>
+        <source>Adds this etcd log, which may be compressed or a pipe; - is standard input. Can be repeated.</source>
+        <translation>Fügt dieses etcd-Log hinzu, auch komprimiert oder als Pipe; - ist die Standardeingabe. Kann wiederholt werden.</translation>
     </message>
 </context>
 <context>
@@ -11520,10 +11890,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>--apply muss agreed oder all sein.</translation>
     </message>
     <message>
-        <source>Reads this snapshot or data directory, also in an archive.</source>
-        <translation>Liest diesen Snapshot oder dieses Datenverzeichnis, auch in einem Archiv.</translation>
-    </message>
-    <message>
         <source>Reads the keys of a damaged database: certain (the default) or uncertain.</source>
         <translation>Liest die Schlüssel einer beschädigten Datenbank: certain (Standard) oder uncertain.</translation>
     </message>
@@ -11554,6 +11920,10 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>Replays the WAL in memory: agreed (committed entries) or all.</source>
         <translation>Spielt das WAL im Speicher ab: agreed (committete Einträge) oder all.</translation>
+    </message>
+    <message>
+        <source>Reads this snapshot or data directory, also in an archive or a pipe. - is stdin.</source>
+        <translation>Liest diesen Snapshot oder dieses Datenverzeichnis, auch aus einem Archiv oder einer Pipe. - ist stdin.</translation>
     </message>
 </context>
 <context>
@@ -12864,6 +13234,13 @@ Listen maskieren das Passwort in /config/mail/smtp.ini.</translation>
             <numerusform>%Ln nach der Vorschau geänderte Schlüssel übersprungen.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln key(s) exceed etcd’s default request limit of %1 bytes, and may be refused. The first is %2, with %3 bytes.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel überschreitet etcds Standardlimit von %1 Bytes je Anfrage und wird eventuell abgelehnt: %2 mit %3 Bytes.</numerusform>
+            <numerusform>%Ln Schlüssel überschreiten etcds Standardlimit von %1 Bytes je Anfrage und werden eventuell abgelehnt. Der erste ist %2 mit %3 Bytes.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>TunnelText</name>
@@ -13640,6 +14017,10 @@ Listen maskieren das Passwort in /config/mail/smtp.ini.</translation>
         <source>RPC/s: %1</source>
         <translation>RPC/s: %1</translation>
     </message>
+    <message>
+        <source>leases: %1</source>
+        <translation>Leases: %1</translation>
+    </message>
 </context>
 <context>
     <name>UsageOutput</name>
@@ -13917,6 +14298,20 @@ Listen maskieren das Passwort in /config/mail/smtp.ini.</translation>
         <source>Free some space, or set TMPDIR to a folder on a larger disk.</source>
         <translation>Schaffen Sie Platz, oder setzen Sie TMPDIR auf einen Ordner auf einem größeren Datenträger.</translation>
     </message>
+    <message numerus="yes">
+        <source>The overhead includes %1 for %Ln lease(s).</source>
+        <translation>
+            <numerusform>Der Overhead enthält %1 für %Ln Lease.</numerusform>
+            <numerusform>Der Overhead enthält %1 für %Ln Leases.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The overhead includes an estimated %1 for %Ln lease(s).</source>
+        <translation>
+            <numerusform>Der Overhead enthält geschätzt %1 für %Ln Lease.</numerusform>
+            <numerusform>Der Overhead enthält geschätzt %1 für %Ln Leases.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>UsageVerb</name>
@@ -14015,25 +14410,37 @@ Exit-Status: 0, oder 2 nach einem Fehler.</translation>
         <translation>Zeigt diese Hilfe.</translation>
     </message>
     <message>
-        <source>Usage: etcdscope %1 [options] %2</source>
-        <comment>a verb, its arguments</comment>
-        <translation>Aufruf: etcdscope %1 [Optionen] %2</translation>
-    </message>
-    <message>
         <source>Unknown option “%1”.</source>
         <translation>Unbekannte Option „%1“.</translation>
-    </message>
-    <message>
-        <source>Try &apos;etcdscope %1 --help&apos;.</source>
-        <translation>Versuchen Sie „etcdscope %1 --help“.</translation>
     </message>
     <message>
         <source>For JSON, use --json.</source>
         <translation>Für JSON gibt es --json.</translation>
     </message>
     <message>
-        <source>Subcommands, which need no display (see etcdscope SUBCOMMAND --help):</source>
-        <translation>Unterbefehle, die kein Display brauchen (siehe etcdscope SUBCOMMAND --help):</translation>
+        <source>Usage: %1 %2 [options] %3</source>
+        <comment>the program, a subcommand, its arguments</comment>
+        <translation>Aufruf: %1 %2 [Optionen] %3</translation>
+    </message>
+    <message>
+        <source>Shows the version.</source>
+        <translation>Zeigt die Version.</translation>
+    </message>
+    <message>
+        <source>Unknown subcommand “%1”.</source>
+        <translation>Unbekannter Unterbefehl „%1“.</translation>
+    </message>
+    <message>
+        <source>Give one of the subcommands below.</source>
+        <translation>Geben Sie einen der folgenden Unterbefehle an.</translation>
+    </message>
+    <message>
+        <source>Subcommands, which need no display (see %1 help SUBCOMMAND):</source>
+        <translation>Unterbefehle, die kein Display brauchen (siehe %1 help SUBCOMMAND):</translation>
+    </message>
+    <message>
+        <source>Try &apos;%1 %2 --help&apos;.</source>
+        <translation>Versuchen Sie „%1 %2 --help“.</translation>
     </message>
 </context>
 <context>
@@ -14068,10 +14475,6 @@ Exit-Status: 0, oder 2 nach einem Fehler.</translation>
         <translation>Fügen Sie --encryption-config hinzu, um verschlüsselte Werte zu durchsuchen.</translation>
     </message>
     <message>
-        <source>--snapshot needs the name of one data directory.</source>
-        <translation>--snapshot braucht den Namen genau eines Datenverzeichnisses.</translation>
-    </message>
-    <message>
         <source>Only one query can be given. Put it in quotes: &apos;kind = Pod&apos;</source>
         <translation>Nur eine Abfrage ist möglich. Setzen Sie sie in Anführungszeichen: &apos;kind = Pod&apos;</translation>
     </message>
@@ -14097,10 +14500,6 @@ Exit-Status: 0, oder 2 nach einem Fehler.</translation>
 Exit status: 0 if a request was found, 1 if none was, 2 after an error.</source>
         <translation>Passwörter, ihre Hashes und Tokens werden nie ausgegeben.
 Exit-Status: 0, wenn eine Anfrage gefunden wurde, 1, wenn keine, 2 nach einem Fehler.</translation>
-    </message>
-    <message>
-        <source>Reads this data directory, or an archive of it.</source>
-        <translation>Liest dieses Datenverzeichnis oder ein Archiv davon.</translation>
     </message>
     <message>
         <source>Only prints deletes, writes, leases, members or access.</source>
@@ -14145,6 +14544,30 @@ Exit-Status: 0, wenn eine Anfrage gefunden wurde, 1, wenn keine, 2 nach einem Fe
     <message>
         <source>Prints one JSON object per line, with the values.</source>
         <translation>Gibt je Zeile ein JSON-Objekt aus, mit den Werten.</translation>
+    </message>
+    <message>
+        <source>The WAL has only the entries %1 to %2.</source>
+        <translation>Das WAL hat nur die Einträge %1 bis %2.</translation>
+    </message>
+    <message>
+        <source>Name one data directory, as the first argument or with --snapshot.</source>
+        <translation>Geben Sie ein Datenverzeichnis an, als erstes Argument oder mit --snapshot.</translation>
+    </message>
+    <message>
+        <source>--from-index and --to-index need entry indexes, the lower one first.</source>
+        <translation>--from-index und --to-index brauchen Indizes von Einträgen, den kleineren zuerst.</translation>
+    </message>
+    <message>
+        <source>Another way to give FOLDER: a data directory, or an archive of it.</source>
+        <translation>Eine andere Art, FOLDER anzugeben: ein Datenverzeichnis oder ein Archiv davon.</translation>
+    </message>
+    <message>
+        <source>Only prints entries with this index or a higher one.</source>
+        <translation>Gibt nur Einträge ab diesem Index aus.</translation>
+    </message>
+    <message>
+        <source>Only prints entries with this index or a lower one.</source>
+        <translation>Gibt nur Einträge bis zu diesem Index aus.</translation>
     </message>
 </context>
 <context>
@@ -17864,6 +18287,10 @@ Nicht verfügbar: %2</translation>
         <source>Abort</source>
         <translation>Abbrechen</translation>
     </message>
+    <message>
+        <source>Last One Wins</source>
+        <translation>Letzter Wert gilt</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CredentialView</name>
@@ -19147,6 +19574,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Bytes written/s</source>
         <translation>Geschriebene Bytes/s</translation>
+    </message>
+    <message>
+        <source>Lines of %1 that are cut off and were skipped: %2. Save the log to a file instead of copying it from a terminal.</source>
+        <translation>Abgeschnittene und übersprungene Zeilen in %1: %2. Speichern Sie das Log in eine Datei, statt es aus einem Terminal zu kopieren.</translation>
+    </message>
+    <message>
+        <source>Lines of %1 that were wrapped and have been rejoined: %2.</source>
+        <translation>Umbrochene und wieder zusammengefügte Zeilen in %1: %2.</translation>
     </message>
 </context>
 <context>
@@ -20847,6 +21282,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>not recognized</source>
         <translation>nicht erkannt</translation>
+    </message>
+    <message>
+        <source>Use the TTL column</source>
+        <translation>TTL-Spalte verwenden</translation>
+    </message>
+    <message>
+        <source>Each key expires after the seconds in its row. An empty cell or 0 means never.</source>
+        <translation>Jeder Schlüssel läuft nach den Sekunden in seiner Zeile ab. Eine leere Zelle oder 0 bedeutet nie.</translation>
+    </message>
+    <message>
+        <source>Last one wins</source>
+        <translation>Letzter Wert gilt</translation>
+    </message>
+    <message>
+        <source>A key that appears more than once gets its last value.</source>
+        <translation>Ein Schlüssel, der mehrmals vorkommt, erhält seinen letzten Wert.</translation>
     </message>
 </context>
 <context>
@@ -29461,6 +29912,22 @@ Nicht verfügbar: %2</translation>
         <source>Alarms are omitted, so that the restored cluster accepts requests.</source>
         <translation>Die Alarme sind weggelassen, damit der wiederhergestellte Cluster Anfragen annimmt.</translation>
     </message>
+    <message>
+        <source>--save-snapshot needs one --snapshot, and goes only with --salvage, --unused-pages and --apply.</source>
+        <translation>--save-snapshot braucht genau ein --snapshot und geht nur mit --salvage, --unused-pages und --apply.</translation>
+    </message>
+    <message>
+        <source>--save-snapshot needs the name of a new file.</source>
+        <translation>--save-snapshot braucht den Namen einer neuen Datei.</translation>
+    </message>
+    <message>
+        <source>%1 already exists. Choose a new name.</source>
+        <translation>%1 existiert bereits. Wählen Sie einen neuen Namen.</translation>
+    </message>
+    <message>
+        <source>Saves what --snapshot reads as a new snapshot, in place of the report. With --salvage=uncertain, it has the certain and the uncertain keys.</source>
+        <translation>Speichert statt des Berichts, was --snapshot liest, als neuen Snapshot. Mit --salvage=uncertain enthält er die sicheren und die unsicheren Schlüssel.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SearchBar</name>
@@ -34075,10 +34542,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>To rebuild the keys from the WAL, add --apply agreed.</source>
         <translation>Um die Schlüssel aus dem WAL aufzubauen, fügen Sie --apply agreed hinzu.</translation>
     </message>
-    <message>
-        <source>etcdscope wal prints the requests in the WAL.</source>
-        <translation>etcdscope wal gibt die Anfragen im WAL aus.</translation>
-    </message>
     <message numerus="yes">
         <source>The WAL has %Ln committed request(s) that the database lacks.</source>
         <translation>
@@ -34112,6 +34575,26 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>%1 is a WAL segment. Give the data directory instead, which has all segments in member/wal.</source>
         <translation>%1 ist ein WAL-Segment. Geben Sie stattdessen das Datenverzeichnis an, das alle Segmente in member/wal enthält.</translation>
+    </message>
+    <message>
+        <source>%1 is empty. The command that writes to it may have failed.</source>
+        <translation>%1 ist leer. Der Befehl, der hineinschreibt, ist vielleicht fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Standard input is a terminal. Pipe a snapshot into it, or name a file.</source>
+        <translation>Die Standardeingabe ist ein Terminal. Leiten Sie einen Snapshot hinein oder geben Sie eine Datei an.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be copied into a temporary file: %2</source>
+        <translation>%1 kann nicht in eine temporäre Datei kopiert werden: %2</translation>
+    </message>
+    <message>
+        <source>%1 needs a temporary file, but only %2 are free in %3, and %4 must stay free. Free up space, or set TMPDIR to a folder on a larger disk.</source>
+        <translation>%1 braucht eine temporäre Datei, aber in %3 sind nur %2 frei, und %4 müssen frei bleiben. Schaffen Sie Platz oder setzen Sie TMPDIR auf einen Ordner auf einem größeren Datenträger.</translation>
+    </message>
+    <message>
+        <source>%1 wal prints the requests in the WAL.</source>
+        <translation>%1 wal gibt die Anfragen im WAL aus.</translation>
     </message>
 </context>
 <context>

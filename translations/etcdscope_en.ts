@@ -99,6 +99,16 @@
     </message>
 </context>
 <context>
+    <name>CulpritText</name>
+    <message numerus="yes">
+        <source>%Ln lease(s) fill %1. They remain until they expire or are revoked.</source>
+        <translation>
+            <numerusform>%Ln lease fills %1. It remains until it expires or is revoked.</numerusform>
+            <numerusform>%Ln leases fill %1. They remain until they expire or are revoked.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>EventWords</name>
     <message numerus="yes">
         <source>%1 slow request(s) on %2</source>
@@ -164,6 +174,16 @@
     </message>
 </context>
 <context>
+    <name>FindFields</name>
+    <message numerus="yes">
+        <source>%Ln cell(s) are unknown and printed as “?”. A value may be encrypted or damaged, or the source lacks that metadata.</source>
+        <translation>
+            <numerusform>%Ln cell is unknown and printed as “?”. A value may be encrypted or damaged, or the source lacks that metadata.</numerusform>
+            <numerusform>%Ln cells are unknown and printed as “?”. A value may be encrypted or damaged, or the source lacks that metadata.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>FindText</name>
     <message numerus="yes">
         <source>Nothing found in %Ln key(s) at revision %1. The query means: %2.</source>
@@ -204,6 +224,13 @@
         <translation>
             <numerusform>Skipped %Ln exact duplicate.</numerusform>
             <numerusform>Skipped %Ln exact duplicates.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Replaced %Ln value(s) with a later one for the same key.</source>
+        <translation>
+            <numerusform>Replaced %Ln value with a later one for the same key.</numerusform>
+            <numerusform>Replaced %Ln values with later ones for the same keys.</numerusform>
         </translation>
     </message>
 </context>
@@ -910,6 +937,13 @@
             <numerusform>Skipped %Ln keys modified after the preview.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln key(s) exceed etcd’s default request limit of %1 bytes, and may be refused. The first is %2, with %3 bytes.</source>
+        <translation>
+            <numerusform>%Ln key exceeds etcd’s default request limit of %1 bytes, and may be refused: %2, with %3 bytes.</numerusform>
+            <numerusform>%Ln keys exceed etcd’s default request limit of %1 bytes, and may be refused. The first is %2, with %3 bytes.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>UsageCells</name>
@@ -956,6 +990,20 @@
         <translation>
             <numerusform>%Ln more group</numerusform>
             <numerusform>%Ln more groups</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The overhead includes %1 for %Ln lease(s).</source>
+        <translation>
+            <numerusform>The overhead includes %1 for %Ln lease.</numerusform>
+            <numerusform>The overhead includes %1 for %Ln leases.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The overhead includes an estimated %1 for %Ln lease(s).</source>
+        <translation>
+            <numerusform>The overhead includes an estimated %1 for %Ln lease.</numerusform>
+            <numerusform>The overhead includes an estimated %1 for %Ln leases.</numerusform>
         </translation>
     </message>
 </context>

@@ -1109,6 +1109,51 @@
     </message>
 </context>
 <context>
+    <name>Check</name>
+    <message>
+        <source>Keys checked: %1</source>
+        <translation>已检查的键：%1</translation>
+    </message>
+    <message>
+        <source>%1: only %2 of %3 are listed.</source>
+        <translation>%1：只列出了 %3 个中的 %2 个。</translation>
+    </message>
+    <message>
+        <source>Namespaces could not be read, so the check for missing namespaces was skipped.</source>
+        <translation>无法读取命名空间，因此跳过了对缺失命名空间的检查。</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>第 %1 行：%2</translation>
+    </message>
+    <message>
+        <source>To check encrypted values, add --encryption-config.</source>
+        <translation>要检查加密的值，请添加 --encryption-config。</translation>
+    </message>
+    <message>
+        <source>There are no keys to check.</source>
+        <translation>没有可检查的键。</translation>
+    </message>
+    <message>
+        <source>Give either one file or folder, or the options of a source.</source>
+        <translation>请指定一个文件或文件夹，或者指定来源的选项，二者选其一。</translation>
+    </message>
+    <message>
+        <source>Prints one JSON object per line.</source>
+        <translation>每行输出一个 JSON 对象。</translation>
+    </message>
+    <message>
+        <source>Prints the problems of values and Kubernetes objects.</source>
+        <translation>输出值和 Kubernetes 对象的问题。</translation>
+    </message>
+    <message>
+        <source>PATH is a folder of files or an export, which is checked instead of a cluster.
+Exit status: 0 if there is no problem, 1 if there are some, 2 after an error.</source>
+        <translation>PATH 是文件夹或导出文件，将代替集群接受检查。
+退出状态：没有问题为 0，有问题为 1，出错为 2。</translation>
+    </message>
+</context>
+<context>
     <name>ChosenShell</name>
     <message>
         <source>These commands are for a POSIX shell, not for PowerShell.</source>
@@ -2051,6 +2096,16 @@ Try &apos;%1 --help&apos;.
         <source>The estimate cannot explain %1. That may be deleted keys, or space that a compaction has just freed.</source>
         <translation>估算无法解释%1。这可能是已删除的键，或压缩刚刚释放的空间。</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln lease(s) fill %1. They remain until they expire or are revoked.</source>
+        <translation>
+            <numerusform>%Ln 个租约占用了%1。它们在过期或被吊销前会一直保留。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The estimate cannot explain %1. That may be deleted keys, space that a compaction has just freed, or leases, which could not be counted.</source>
+        <translation>估算无法解释%1。这可能是已删除的键、压缩刚释放的空间，或未能统计的租约。</translation>
+    </message>
 </context>
 <context>
     <name>DecodingText</name>
@@ -2281,6 +2336,57 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>This %1 value is not decoded: it has too many repeated references.</source>
         <translation>此 %1 值重复引用过多，未解码。</translation>
+    </message>
+</context>
+<context>
+    <name>Diff</name>
+    <message>
+        <source>Comparing…</source>
+        <translation>正在比较…</translation>
+    </message>
+    <message>
+        <source>Binary values differ.</source>
+        <translation>二进制值不同。</translation>
+    </message>
+    <message>
+        <source>The bytes differ, but the decoded text is the same.</source>
+        <translation>字节不同，但解码后的文本相同。</translation>
+    </message>
+    <message>
+        <source>The source shows only some of the keys. Choose those with --prefix.</source>
+        <translation>来源只显示部分键。请用 --prefix 选择这些键。</translation>
+    </message>
+    <message>
+        <source>The v2 API does not list names that begin with “_”.</source>
+        <translation>v2 API 不会列出以“_”开头的名称。</translation>
+    </message>
+    <message>
+        <source>Not all keys were compared.</source>
+        <translation>并非所有键都已比较。</translation>
+    </message>
+    <message>
+        <source>Give one snapshot, export or folder with --against.</source>
+        <translation>请用 --against 指定一个快照、导出文件或文件夹。</translation>
+    </message>
+    <message>
+        <source>The old side: a snapshot, an export or a folder of files.</source>
+        <translation>旧的一方：快照、导出文件或文件夹。</translation>
+    </message>
+    <message>
+        <source>Prints secrets instead of masks.</source>
+        <translation>输出机密信息而不遮盖。</translation>
+    </message>
+    <message>
+        <source>Prints one JSON object per line.</source>
+        <translation>每行输出一个 JSON 对象。</translation>
+    </message>
+    <message>
+        <source>Compares the keys with a snapshot, an export or a folder.</source>
+        <translation>将键与快照、导出文件或文件夹进行比较。</translation>
+    </message>
+    <message>
+        <source>Exit status: 0 if all keys are the same, 1 if some differ, 2 after an error or if some could not be read.</source>
+        <translation>退出状态：所有键相同为 0，有差异为 1，出错或有键无法读取为 2。</translation>
     </message>
 </context>
 <context>
@@ -3409,6 +3515,54 @@ Try &apos;%1 --help&apos;.
         <source>%1 leader changed</source>
         <translation>%1 的 Leader 已变更</translation>
     </message>
+    <message>
+        <source>%1 was removed from its cluster</source>
+        <translation>%1 已从其集群中移除</translation>
+    </message>
+    <message>
+        <source>It cannot rejoin with its old data. Add it again with etcdctl member add, and start it with an empty data directory and --initial-cluster-state=existing.</source>
+        <translation>该成员无法用旧数据重新加入。请用 etcdctl member add 重新添加，并使用空的数据目录和 --initial-cluster-state=existing 启动。</translation>
+    </message>
+    <message>
+        <source>A peer of %1 belongs to another cluster</source>
+        <translation>%1 的一个 Peer 属于另一个集群</translation>
+    </message>
+    <message>
+        <source>Their cluster IDs differ. Check the peer URLs and --initial-cluster-token. If a member was started as a new cluster by mistake, remove it and add it again with an empty data directory.</source>
+        <translation>两者的集群 ID 不同。请检查 Peer URL 和 --initial-cluster-token。如果某个成员被误启动为新集群，请将其移除，再用空的数据目录重新添加。</translation>
+    </message>
+    <message>
+        <source>%1 reports a peer certificate that is not valid</source>
+        <translation>%1 报告 Peer 证书无效</translation>
+    </message>
+    <message>
+        <source>On both members, check the certificate&apos;s expiry date, host names and addresses, the CA in --peer-trusted-ca-file, and the clock.</source>
+        <translation>请在两个成员上检查证书的到期日期、主机名和地址，--peer-trusted-ca-file 中的 CA，以及时钟。</translation>
+    </message>
+    <message>
+        <source>%1 reports clock drift against a peer</source>
+        <translation>%1 报告与 Peer 存在时钟偏差</translation>
+    </message>
+    <message>
+        <source>Synchronize the members&apos; clocks, for example with NTP. An overloaded member or network can cause the same warning.</source>
+        <translation>请同步各成员的时钟，例如使用 NTP。成员或网络过载也可能导致同样的警告。</translation>
+    </message>
+    <message>
+        <source>%1 waited for the lock on its database</source>
+        <translation>%1 曾等待其数据库的锁</translation>
+    </message>
+    <message>
+        <source>Stop any other process that uses the data directory. A large database that opens slowly can cause the same message.</source>
+        <translation>请停止使用该数据目录的其他进程。大型数据库打开缓慢也可能导致同样的消息。</translation>
+    </message>
+    <message>
+        <source>%1 did not start because of its configuration</source>
+        <translation>%1 因配置问题未能启动</translation>
+    </message>
+    <message>
+        <source>Correct the flag, the ETCD_ variable or the configuration file. etcd --help lists the flags of the installed version.</source>
+        <translation>请更正参数、ETCD_ 变量或配置文件。etcd --help 会列出已安装版本的参数。</translation>
+    </message>
 </context>
 <context>
     <name>FaultTopic</name>
@@ -3878,6 +4032,35 @@ Try &apos;%1 --help&apos;.
 Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>未指定来源时，先使用 ETCDCTL_ 环境变量，其次是 127.0.0.1:2379。
 退出状态：找到键为 0，未找到为 1，出错为 2。</translation>
+    </message>
+    <message>
+        <source>Prints these fields after each key, separated by tabs: a,b,@modified</source>
+        <translation>在每个键之后输出这些字段，以制表符分隔：a,b,@modified</translation>
+    </message>
+</context>
+<context>
+    <name>FindFields</name>
+    <message>
+        <source>--fields: %1 is not a metadata field. The metadata fields are %2.</source>
+        <translation>--fields：%1 不是元数据字段。可用的元数据字段有 %2。</translation>
+    </message>
+    <message>
+        <source>--fields: “%1” is not a field name. Write names as in a query, with commas between them: %2</source>
+        <translation>--fields：“%1”不是字段名。请按查询中的写法书写名称，并以逗号分隔：%2</translation>
+    </message>
+    <message>
+        <source>No value that was found has the field %1.</source>
+        <translation>找到的值都没有字段 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln cell(s) are unknown and printed as “?”. A value may be encrypted or damaged, or the source lacks that metadata.</source>
+        <translation>
+            <numerusform>%Ln 个单元格未知，已输出为“?”。值可能已加密或损坏，或数据源缺少该元数据。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Secrets are masked. For the exact values, use --json instead of --fields.</source>
+        <translation>机密信息已遮盖。如需确切的值，请用 --json 代替 --fields。</translation>
     </message>
 </context>
 <context>
@@ -4857,6 +5040,75 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     </message>
 </context>
 <context>
+    <name>Get</name>
+    <message>
+        <source>The v2 API keeps no older revisions, so --history cannot be used.</source>
+        <translation>v2 API 不保留较早的修订版本，因此无法使用 --history。</translation>
+    </message>
+    <message>
+        <source>Revision %1: deleted</source>
+        <translation>修订版本 %1：已删除</translation>
+    </message>
+    <message>
+        <source>Revision %1</source>
+        <translation>修订版本 %1</translation>
+    </message>
+    <message>
+        <source>The value is encrypted. To decrypt it, add --encryption-config.</source>
+        <translation>该值已加密。要解密，请添加 --encryption-config。</translation>
+    </message>
+    <message>
+        <source>The text is very long and may be cut. For the exact bytes, use --raw.</source>
+        <translation>文本很长，可能已被截断。要获取原始字节，请使用 --raw。</translation>
+    </message>
+    <message>
+        <source>The key %1 was not found.</source>
+        <translation>未找到键 %1。</translation>
+    </message>
+    <message>
+        <source>Only the newest %1 or so versions are read.</source>
+        <translation>只读取最新的约 %1 个版本。</translation>
+    </message>
+    <message>
+        <source>The history before revision %1 has been compacted.</source>
+        <translation>修订版本 %1 之前的历史已被压缩。</translation>
+    </message>
+    <message>
+        <source>The key may also have existed briefly at revisions that were not sampled.</source>
+        <translation>该键也可能在未抽查的修订版本中短暂存在过。</translation>
+    </message>
+    <message>
+        <source>Give exactly one key. For the keys with a prefix, use find.</source>
+        <translation>请只指定一个键。要列出某个前缀下的键，请使用 find。</translation>
+    </message>
+    <message>
+        <source>--raw cannot be used together with --json or --history.</source>
+        <translation>--raw 不能与 --json 或 --history 一起使用。</translation>
+    </message>
+    <message>
+        <source>Prints the exact bytes and nothing else.</source>
+        <translation>只输出原始字节。</translation>
+    </message>
+    <message>
+        <source>Prints all versions that are not compacted, newest first.</source>
+        <translation>输出所有未被压缩的版本，最新的在前。</translation>
+    </message>
+    <message>
+        <source>Prints one JSON object per line.</source>
+        <translation>每行输出一个 JSON 对象。</translation>
+    </message>
+    <message>
+        <source>Prints the decoded value of a key.</source>
+        <translation>输出一个键解码后的值。</translation>
+    </message>
+    <message>
+        <source>Secrets are not masked.
+Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
+        <translation>机密信息不会被遮盖。
+退出状态：找到键为 0，未找到为 1，出错为 2。</translation>
+    </message>
+</context>
+<context>
     <name>HashText</name>
     <message>
         <source>The hashes cannot be compared, because the members have compacted to different revisions. Try again in a moment.</source>
@@ -5365,6 +5617,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <source>The folder exceeds the limit of %1 files and folders. Choose a subfolder.</source>
         <translation>该文件夹中的文件和文件夹超过了 %1 个的上限。请选择其中的子文件夹。</translation>
     </message>
+    <message>
+        <source>Line %1 has a TTL above etcd’s limit of %2 seconds.</source>
+        <translation>第 %1 行的 TTL 超过了 etcd 的上限 %2 秒。</translation>
+    </message>
 </context>
 <context>
     <name>ImportText</name>
@@ -5479,6 +5735,28 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <source>The values were decoded from Base64, and some are binary. If jq already decoded them, import etcdctl’s own output instead.</source>
         <translation>这些值已从 Base64 解码，其中一些不是文本。如果 jq 已经解码过它们，请改为导入 etcdctl 的原始输出。</translation>
     </message>
+    <message numerus="yes">
+        <source>Replaced %Ln value(s) with a later one for the same key.</source>
+        <translation>
+            <numerusform>已用同一键后出现的值替换 %Ln 个值。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The list has fewer items than its total. Some pages may be missing.</source>
+        <translation>列表的条目少于其 total 值，可能缺少某些分页。</translation>
+    </message>
+    <message>
+        <source>In line %1, a comment ends the value or the next line continues it. Programs differ here, so check that value.</source>
+        <translation>第 %1 行的值被注释截断或延续到下一行。不同程序对此处理不同，请检查该值。</translation>
+    </message>
+    <message>
+        <source>Line %1 has backticks, which are kept in the value. Programs differ here: some read them as quotes, and a shell runs a command.</source>
+        <translation>第 %1 行含有反引号，它们会保留在值中。不同程序对此处理不同：有些视为引号，shell 则会执行命令。</translation>
+    </message>
+    <message>
+        <source>Columns not imported: %1.</source>
+        <translation>未导入的列：%1。</translation>
+    </message>
 </context>
 <context>
     <name>JobText</name>
@@ -5537,6 +5815,49 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>Comparing members</source>
         <translation>正在比较成员</translation>
+    </message>
+</context>
+<context>
+    <name>KeyInput</name>
+    <message>
+        <source>The output cannot be written: %1</source>
+        <translation>无法写入输出：%1</translation>
+    </message>
+    <message>
+        <source>The prefix that a folder of files stands for. The default is --prefix.</source>
+        <translation>文件夹所代表的前缀。默认为 --prefix。</translation>
+    </message>
+    <message>
+        <source>--folder-prefix needs a folder of files, and must overlap with --prefix.</source>
+        <translation>--folder-prefix 需要一个文件夹，并且必须与 --prefix 有重叠。</translation>
+    </message>
+    <message>
+        <source>%1 has only a part of the keys, as after etcdctl get --limit.</source>
+        <translation>%1 只包含部分键，如同 etcdctl get --limit 的输出。</translation>
+    </message>
+    <message>
+        <source>%1 is not a regular file, and was not read.</source>
+        <translation>%1 不是普通文件，未被读取。</translation>
+    </message>
+    <message>
+        <source>More files were not read.</source>
+        <translation>还有更多文件未被读取。</translation>
+    </message>
+    <message>
+        <source>%1 has no values, as after etcdctl get --keys-only.</source>
+        <translation>%1 不包含值，如同 etcdctl get --keys-only 的输出。</translation>
+    </message>
+    <message>
+        <source>The key %1 appears twice, with different values or TTLs.</source>
+        <translation>键 %1 出现了两次，且值或 TTL 不同。</translation>
+    </message>
+    <message>
+        <source>It has changed while it was being read.</source>
+        <translation>内容在读取期间发生了变化。</translation>
+    </message>
+    <message>
+        <source>This is neither a snapshot nor a file of keys.</source>
+        <translation>这既不是快照，也不是包含键的文件。</translation>
     </message>
 </context>
 <context>
@@ -8937,6 +9258,20 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Some may count twice, because logs overlap.</source>
         <translation>由于日志重叠，部分可能被计算两次。</translation>
     </message>
+    <message>
+        <source>%1.</source>
+        <comment>a sentence</comment>
+        <translation>%1。</translation>
+    </message>
+    <message>
+        <source>%1 (%2).</source>
+        <comment>an event, its detail</comment>
+        <translation>%1（%2）。</translation>
+    </message>
+    <message>
+        <source>Last logged: %1.</source>
+        <translation>最后记录：%1。</translation>
+    </message>
 </context>
 <context>
     <name>ReportHtmlText</name>
@@ -9037,10 +9372,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>%1 未读取到末尾。</translation>
     </message>
     <message>
-        <source>Logs are searched only for starts, stop signals, elections, changes of leader, alarms, compactions, defragmentations, slow syncs to disk, slow requests, panics and fatal errors. Anything else, such as timeouts and network errors, is not reported.</source>
-        <translation>仅在日志中查找启动、停止信号、选举、Leader 变更、告警、压缩、碎片整理、慢速磁盘同步、慢请求、panic 和致命错误。超时和网络错误等其他内容不会报告。</translation>
-    </message>
-    <message>
         <source>The logs have too many slow requests to keep them all. Those of at most %1 are not counted here.</source>
         <translation>日志中的慢请求太多，无法全部保留。耗时不超过 %1 的请求未计入。</translation>
     </message>
@@ -9079,6 +9410,38 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>The parsed lines contain no slow request in this time range.</source>
         <translation>已识别的行中没有这段时间的慢请求。</translation>
+    </message>
+    <message>
+        <source>Level</source>
+        <translation>级别</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Cause</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>Last logged</source>
+        <translation>最后记录</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>成员</translation>
+    </message>
+    <message>
+        <source>Other warnings and errors</source>
+        <translation>其他警告和错误</translation>
+    </message>
+    <message>
+        <source>These are counted over the whole logs. Details are masked, except for well-known causes. A healthy member also logs some warnings.</source>
+        <translation>按完整日志计数。除常见原因外，细节均已遮盖。健康的成员也会记录一些警告。</translation>
+    </message>
+    <message>
+        <source>Lines with other messages: %1.</source>
+        <translation>含其他消息的行：%1。</translation>
     </message>
 </context>
 <context>
@@ -9706,16 +10069,20 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>--key-levels 需要一个不小于 0 的数字。</translation>
     </message>
     <message>
-        <source>Adds this etcd log, which may be compressed. Can be repeated.</source>
-        <translation>添加此 etcd 日志，可以是压缩文件。可重复指定。</translation>
-    </message>
-    <message>
         <source>The report is Markdown, and has no values or secrets.
 The default source is the ETCDCTL_ variables, then 127.0.0.1:2379. With --log and neither, no cluster is queried.
 Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no report could be made.</source>
         <translation>报告为 Markdown 格式，不含值或机密。
 未指定来源时，先使用 ETCDCTL_ 变量，再使用 127.0.0.1:2379。若指定了 --log 且没有来源和变量，则不询问集群。
 退出状态：未发现问题为 0，有警告或更严重的问题为 1，无法生成报告为 2。</translation>
+    </message>
+    <message>
+        <source>--log and --snapshot cannot both read standard input.</source>
+        <translation>--log 和 --snapshot 不能同时读取标准输入。</translation>
+    </message>
+    <message>
+        <source>Adds this etcd log, which may be compressed or a pipe; - is standard input. Can be repeated.</source>
+        <translation>添加此 etcd 日志，可以是压缩文件或管道；- 表示标准输入。可重复使用。</translation>
     </message>
 </context>
 <context>
@@ -11436,10 +11803,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>--apply 必须是 agreed 或 all。</translation>
     </message>
     <message>
-        <source>Reads this snapshot or data directory, also in an archive.</source>
-        <translation>读取此快照或数据目录，也可以位于归档中。</translation>
-    </message>
-    <message>
         <source>Reads the keys of a damaged database: certain (the default) or uncertain.</source>
         <translation>读取已损坏数据库的键：certain（默认）或 uncertain。</translation>
     </message>
@@ -11470,6 +11833,10 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Replays the WAL in memory: agreed (committed entries) or all.</source>
         <translation>在内存中回放 WAL：agreed（已提交的条目）或 all。</translation>
+    </message>
+    <message>
+        <source>Reads this snapshot or data directory, also in an archive or a pipe. - is stdin.</source>
+        <translation>读取此快照或数据目录，也可以来自归档或管道。- 表示 stdin。</translation>
     </message>
 </context>
 <context>
@@ -12745,6 +13112,12 @@ Lists mask the password in /config/mail/smtp.ini.</source>
             <numerusform>已跳过 %Ln 个在预览后被修改的键。</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln key(s) exceed etcd’s default request limit of %1 bytes, and may be refused. The first is %2, with %3 bytes.</source>
+        <translation>
+            <numerusform>%Ln 个键超过了 etcd 默认的请求上限 %1 字节，可能被拒绝。第一个是 %2，共 %3 字节。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>TunnelText</name>
@@ -13518,6 +13891,10 @@ Lists mask the password in /config/mail/smtp.ini.</source>
         <source>RPC/s: %1</source>
         <translation>RPC/秒：%1</translation>
     </message>
+    <message>
+        <source>leases: %1</source>
+        <translation>租约：%1</translation>
+    </message>
 </context>
 <context>
     <name>UsageOutput</name>
@@ -13792,6 +14169,18 @@ Lists mask the password in /config/mail/smtp.ini.</source>
         <source>Free some space, or set TMPDIR to a folder on a larger disk.</source>
         <translation>请腾出空间，或将 TMPDIR 设为更大磁盘上的文件夹。</translation>
     </message>
+    <message numerus="yes">
+        <source>The overhead includes %1 for %Ln lease(s).</source>
+        <translation>
+            <numerusform>开销中有 %1 用于 %Ln 个租约。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The overhead includes an estimated %1 for %Ln lease(s).</source>
+        <translation>
+            <numerusform>开销中估计有 %1 用于 %Ln 个租约。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>UsageVerb</name>
@@ -13890,25 +14279,37 @@ Exit status: 0, or 2 after an error.</source>
         <translation>显示此帮助。</translation>
     </message>
     <message>
-        <source>Usage: etcdscope %1 [options] %2</source>
-        <comment>a verb, its arguments</comment>
-        <translation>用法：etcdscope %1 [选项] %2</translation>
-    </message>
-    <message>
         <source>Unknown option “%1”.</source>
         <translation>未知选项“%1”。</translation>
-    </message>
-    <message>
-        <source>Try &apos;etcdscope %1 --help&apos;.</source>
-        <translation>请尝试“etcdscope %1 --help”。</translation>
     </message>
     <message>
         <source>For JSON, use --json.</source>
         <translation>如需 JSON，请使用 --json。</translation>
     </message>
     <message>
-        <source>Subcommands, which need no display (see etcdscope SUBCOMMAND --help):</source>
-        <translation>子命令，无需图形界面（参见 etcdscope SUBCOMMAND --help）：</translation>
+        <source>Usage: %1 %2 [options] %3</source>
+        <comment>the program, a subcommand, its arguments</comment>
+        <translation>用法：%1 %2 [选项] %3</translation>
+    </message>
+    <message>
+        <source>Shows the version.</source>
+        <translation>显示版本。</translation>
+    </message>
+    <message>
+        <source>Unknown subcommand “%1”.</source>
+        <translation>未知子命令“%1”。</translation>
+    </message>
+    <message>
+        <source>Give one of the subcommands below.</source>
+        <translation>请指定以下子命令之一。</translation>
+    </message>
+    <message>
+        <source>Subcommands, which need no display (see %1 help SUBCOMMAND):</source>
+        <translation>子命令，无需图形界面（参见 %1 help SUBCOMMAND）：</translation>
+    </message>
+    <message>
+        <source>Try &apos;%1 %2 --help&apos;.</source>
+        <translation>请尝试“%1 %2 --help”。</translation>
     </message>
 </context>
 <context>
@@ -13943,10 +14344,6 @@ Exit status: 0, or 2 after an error.</source>
         <translation>要搜索加密的值，请添加 --encryption-config。</translation>
     </message>
     <message>
-        <source>--snapshot needs the name of one data directory.</source>
-        <translation>--snapshot 需要一个数据目录的名称。</translation>
-    </message>
-    <message>
         <source>Only one query can be given. Put it in quotes: &apos;kind = Pod&apos;</source>
         <translation>只能给出一个查询。请用引号括起来：&apos;kind = Pod&apos;</translation>
     </message>
@@ -13972,10 +14369,6 @@ Exit status: 0, or 2 after an error.</source>
 Exit status: 0 if a request was found, 1 if none was, 2 after an error.</source>
         <translation>绝不输出密码、其哈希和令牌。
 退出状态：找到请求时为 0，未找到时为 1，出错时为 2。</translation>
-    </message>
-    <message>
-        <source>Reads this data directory, or an archive of it.</source>
-        <translation>读取此数据目录或其归档。</translation>
     </message>
     <message>
         <source>Only prints deletes, writes, leases, members or access.</source>
@@ -14020,6 +14413,30 @@ Exit status: 0 if a request was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>Prints one JSON object per line, with the values.</source>
         <translation>每行输出一个 JSON 对象，包含值。</translation>
+    </message>
+    <message>
+        <source>The WAL has only the entries %1 to %2.</source>
+        <translation>WAL 中只有条目 %1 至 %2。</translation>
+    </message>
+    <message>
+        <source>Name one data directory, as the first argument or with --snapshot.</source>
+        <translation>请指定一个数据目录，作为第一个参数或通过 --snapshot 给出。</translation>
+    </message>
+    <message>
+        <source>--from-index and --to-index need entry indexes, the lower one first.</source>
+        <translation>--from-index 和 --to-index 需要条目索引，较小的在前。</translation>
+    </message>
+    <message>
+        <source>Another way to give FOLDER: a data directory, or an archive of it.</source>
+        <translation>指定 FOLDER 的另一种方式：数据目录或其归档。</translation>
+    </message>
+    <message>
+        <source>Only prints entries with this index or a higher one.</source>
+        <translation>只输出索引不小于此值的条目。</translation>
+    </message>
+    <message>
+        <source>Only prints entries with this index or a lower one.</source>
+        <translation>只输出索引不大于此值的条目。</translation>
     </message>
 </context>
 <context>
@@ -17700,6 +18117,10 @@ Not available: %2</source>
         <source>Abort</source>
         <translation>中止</translation>
     </message>
+    <message>
+        <source>Last One Wins</source>
+        <translation>以最后的值为准</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CredentialView</name>
@@ -18978,6 +19399,14 @@ Not available: %2</source>
     <message>
         <source>Bytes written/s</source>
         <translation>每秒写入量</translation>
+    </message>
+    <message>
+        <source>Lines of %1 that are cut off and were skipped: %2. Save the log to a file instead of copying it from a terminal.</source>
+        <translation>%1 中被截断而跳过的行：%2。请将日志保存到文件，而不要从终端复制。</translation>
+    </message>
+    <message>
+        <source>Lines of %1 that were wrapped and have been rejoined: %2.</source>
+        <translation>%1 中被折行并已重新拼接的行：%2。</translation>
     </message>
 </context>
 <context>
@@ -20664,6 +21093,22 @@ Not available: %2</source>
     <message>
         <source>not recognized</source>
         <translation>未识别</translation>
+    </message>
+    <message>
+        <source>Use the TTL column</source>
+        <translation>使用 TTL 列</translation>
+    </message>
+    <message>
+        <source>Each key expires after the seconds in its row. An empty cell or 0 means never.</source>
+        <translation>每个键在其所在行给出的秒数后过期。空单元格或 0 表示永不过期。</translation>
+    </message>
+    <message>
+        <source>Last one wins</source>
+        <translation>以最后的值为准</translation>
+    </message>
+    <message>
+        <source>A key that appears more than once gets its last value.</source>
+        <translation>多次出现的键取其最后一个值。</translation>
     </message>
 </context>
 <context>
@@ -29216,6 +29661,22 @@ Not available: %2</source>
         <source>Alarms are omitted, so that the restored cluster accepts requests.</source>
         <translation>已略去告警，以便恢复后的集群接受请求。</translation>
     </message>
+    <message>
+        <source>--save-snapshot needs one --snapshot, and goes only with --salvage, --unused-pages and --apply.</source>
+        <translation>--save-snapshot 需要一个 --snapshot，且只能与 --salvage、--unused-pages 和 --apply 一起使用。</translation>
+    </message>
+    <message>
+        <source>--save-snapshot needs the name of a new file.</source>
+        <translation>--save-snapshot 需要一个新文件的名称。</translation>
+    </message>
+    <message>
+        <source>%1 already exists. Choose a new name.</source>
+        <translation>%1 已存在。请选择新的名称。</translation>
+    </message>
+    <message>
+        <source>Saves what --snapshot reads as a new snapshot, in place of the report. With --salvage=uncertain, it has the certain and the uncertain keys.</source>
+        <translation>将 --snapshot 读取的内容保存为新快照，不输出报告。使用 --salvage=uncertain 时，快照包含确定的键和不确定的键。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SearchBar</name>
@@ -33807,10 +34268,6 @@ The certificate claims, without proof: %3</source>
         <source>To rebuild the keys from the WAL, add --apply agreed.</source>
         <translation>要从 WAL 重建键，请加上 --apply agreed。</translation>
     </message>
-    <message>
-        <source>etcdscope wal prints the requests in the WAL.</source>
-        <translation>etcdscope wal 可输出 WAL 中的请求。</translation>
-    </message>
     <message numerus="yes">
         <source>The WAL has %Ln committed request(s) that the database lacks.</source>
         <translation>
@@ -33842,6 +34299,26 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>%1 is a WAL segment. Give the data directory instead, which has all segments in member/wal.</source>
         <translation>%1 是 WAL 段文件。请改为指定数据目录，所有段文件都在其 member/wal 中。</translation>
+    </message>
+    <message>
+        <source>%1 is empty. The command that writes to it may have failed.</source>
+        <translation>%1 为空。向其写入的命令可能已失败。</translation>
+    </message>
+    <message>
+        <source>Standard input is a terminal. Pipe a snapshot into it, or name a file.</source>
+        <translation>标准输入是终端。请通过管道传入快照，或指定文件。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be copied into a temporary file: %2</source>
+        <translation>无法将 %1 复制到临时文件：%2</translation>
+    </message>
+    <message>
+        <source>%1 needs a temporary file, but only %2 are free in %3, and %4 must stay free. Free up space, or set TMPDIR to a folder on a larger disk.</source>
+        <translation>%1 需要临时文件，但 %3 中只有 %2 可用，且必须保留 %4。请释放空间，或将 TMPDIR 设为更大磁盘上的文件夹。</translation>
+    </message>
+    <message>
+        <source>%1 wal prints the requests in the WAL.</source>
+        <translation>%1 wal 可输出 WAL 中的请求。</translation>
     </message>
 </context>
 <context>
