@@ -47,7 +47,7 @@ _etcdscope() {
         _etcdscope_offer "$current" <<<"${choices// /$'\n'}"
     elif [[ $previous == --profile ]]; then
         _etcdscope_offer "$current" < <("$program" find --list-profiles 2>/dev/null)
-    elif [[ $previous == --* && ($help == *" $previous <FILE>"* || $help == *" $previous <FOLDER>"*) ]]; then
+    elif [[ $previous == --against || $previous == --* && ($help == *" $previous <FILE>"* || $help == *" $previous <FOLDER>"*) ]]; then
         compopt -o default 2>/dev/null
     elif [[ $previous == --* && ($help == *" $previous <"* || $help == *" $previous, --"*) ]]; then
         return # a value that only the user knows
@@ -55,6 +55,8 @@ _etcdscope() {
         _etcdscope_offer "$current" < <(sed -n 's/^  \(-[^ ]*\( -[^ ]*\)*\).*/\1/p' <<<"$help" | grep -o -- '--[a-z-]*')
     elif [[ -z $verb && ($program == *-cli || $previous == help) ]]; then
         _etcdscope_offer "$current" <<<"$verbs"$'\nhelp'
+    elif [[ $verb == check || $verb == wal ]]; then
+        compopt -o default 2>/dev/null
     elif [[ -z $verb ]]; then
         [[ -n $current ]] && _etcdscope_offer "$current" <<<"$verbs"$'\nhelp'
         compopt -o default 2>/dev/null

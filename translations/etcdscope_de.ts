@@ -34596,6 +34596,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>%1 wal prints the requests in the WAL.</source>
         <translation>%1 wal gibt die Anfragen im WAL aus.</translation>
     </message>
+    <message>
+        <source>To read what is left of it, give it with --snapshot and add --salvage.</source>
+        <translation>Um zu lesen, was davon übrig ist, geben Sie die Datei mit --snapshot an und fügen Sie --salvage hinzu.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::VersionSlider</name>

@@ -34320,6 +34320,10 @@ The certificate claims, without proof: %3</source>
         <source>%1 wal prints the requests in the WAL.</source>
         <translation>%1 wal 可输出 WAL 中的请求。</translation>
     </message>
+    <message>
+        <source>To read what is left of it, give it with --snapshot and add --salvage.</source>
+        <translation>要读取剩余内容，请用 --snapshot 指定它并加上 --salvage。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::VersionSlider</name>

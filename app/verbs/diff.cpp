@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/verbs/keyverbs.h"
-#include "core/apps/apprules.h"
 #include "core/base/onworker.h"
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
@@ -39,15 +38,7 @@ private:
     {
         if (++m_opened < 2)
             return;
-        m_rules = m_new.rules();
-        // No app is recognized here, so any folder may be an app's.
-        SecretPatterns patterns = m_new.keySpace()->preferences().secretPatterns();
-        for (const SharedDefinition &definition : m_rules.apps()) {
-            const AppSecrets secrets = secretsOfApp(*definition, {"*/"});
-            for (const auto &[key, fields] : secrets.asKeyValueRange())
-                patterns.apps[key] += fields;
-        }
-        m_rules.setSecrets(std::make_shared<const SecretRules>(patterns, m_reveals));
+        m_rules = withSecrets(m_new.rules(), m_new.keySpace()->preferences().secretPatterns(), m_reveals);
         m_keys = {m_old.open(compared()), m_new.open(compared())};
         m_console.showProgress([] { return tr("Comparing…"); });
         readNext();

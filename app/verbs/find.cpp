@@ -4,10 +4,10 @@
 #include "app/verbs/console.h"
 #include "app/verbs/findfields.h"
 #include "app/verbs/findtext.h"
+#include "app/verbs/keyverbs.h"
 #include "app/verbs/sourceoptions.h"
 #include "app/verbs/terminaltext.h"
 #include "app/verbs/verbsource.h"
-#include "core/apps/definitionfiles.h"
 #include "core/base/call.h"
 #include "core/base/error.h"
 #include "core/base/printable.h"
@@ -17,8 +17,6 @@
 #include "core/session/link.h"
 #include "core/transfer/exportlines.h"
 #include "core/transfer/keysource.h"
-#include "core/values/secretrules.h"
-#include "ui/text/apptexts.h"
 #include "ui/text/format.h"
 #include "ui/text/query/keptqueries.h"
 #include "ui/text/query/querysentences.h"
@@ -29,7 +27,6 @@
 #include <QCoreApplication>
 #include <QObject>
 #include <QProcessEnvironment>
-#include <QStandardPaths>
 
 #include <algorithm>
 #include <functional>
@@ -98,13 +95,8 @@ private:
         KeySpace &keys = m_source.link().keys();
         FormatRules rules = keys.preferences().rules();
         const bool showsProblems = m_columns.contains(QuerySubject{QuerySubject::Kind::Problem});
-        if (showsProblems || m_query.uses(QuerySubject::Kind::Problem)) {
-            const DefinitionFiles files = readDefinitionFiles(
-                QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation) + u"/apps"_s);
-            for (const DefinitionError &error : files.errors)
-                m_console.say(skippedDefinitionText(error));
-            rules.setApps(files.definitions);
-        }
+        if (!m_columns.isEmpty() || m_query.uses(QuerySubject::Kind::Problem))
+            rules = withUserDefinitions(rules, m_console);
         m_keys = KeySource::open(
             {.ranges = m_source.ranges(),
              .at = m_source.at(),
@@ -114,7 +106,7 @@ private:
              .findsAppProblems = showsProblems},
             &keys);
         if (!m_columns.isEmpty()) {
-            rules.setSecrets(std::make_shared<const SecretRules>(keys.preferences().secretPatterns()));
+            rules = withSecrets(rules, keys.preferences().secretPatterns());
             // Leases only know the present.
             m_fields.emplace(m_columns, rules, m_source.at().isValid() ? nullptr : keys.leases());
         }

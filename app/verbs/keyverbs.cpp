@@ -3,6 +3,7 @@
 
 #include "app/common/filekind.h"
 #include "app/verbs/terminaltext.h"
+#include "core/apps/apprules.h"
 #include "core/apps/definitionfiles.h"
 #include "core/base/filepaths.h"
 #include "core/base/printable.h"
@@ -59,6 +60,17 @@ FormatRules withUserDefinitions(FormatRules rules, Console &console)
     return rules;
 }
 
+FormatRules withSecrets(FormatRules rules, SecretPatterns patterns, bool reveals)
+{
+    for (const SharedDefinition &definition : rules.apps()) {
+        const AppSecrets secrets = secretsOfApp(*definition, {"*/"});
+        for (const auto &[key, fields] : secrets.asKeyValueRange())
+            patterns.apps[key] += fields;
+    }
+    rules.setSecrets(std::make_shared<const SecretRules>(patterns, reveals));
+    return rules;
+}
+
 QCommandLineOption KeyInput::folderPrefixOption()
 {
     return {u"folder-prefix"_s, tr("The prefix that a folder of files stands for. The default is --prefix."),
@@ -73,7 +85,8 @@ Result<KeyInput::Request> KeyInput::requestFor(const QString &argument, const QC
     const RecognisedFile::Kind kind = recogniseFile(path).kind;
     const bool hasKeys = kind == KeyFolder || (QFileInfo(path).isFile() && kind != Snapshot &&
                                                kind != DataDirectory && kind != WriteAheadLog);
-    Request request{{.prefixes = options.prefixes, .encryptionKeys = options.encryptionKeys}};
+    Request request{
+        {.prefixes = options.prefixes, .encryptionKeys = options.encryptionKeys, .isChoiceFixed = true}};
     (hasKeys ? request.file : request.source.snapshot) = path;
     if (parser.isSet(folderPrefixOption())) {
         request.folderPrefix = fromPrintable(parser.value(folderPrefixOption()));

@@ -5,6 +5,7 @@
 #include "app/verbs/verbs.h"
 #include "app/verbs/verbsource.h"
 #include "core/transfer/keysource.h"
+#include "core/values/secretrules.h"
 
 #include <QCoreApplication>
 
@@ -23,6 +24,9 @@ namespace etcdscope {
 [[nodiscard]] QByteArray safeLines(const Console &console, const QByteArray &text);
 /// Adds the user's app definitions, and says which files are skipped.
 [[nodiscard]] FormatRules withUserDefinitions(FormatRules rules, Console &console);
+/// Adds the secrets of `patterns`, and those of the rules' apps. A subcommand recognizes no app, so any
+/// folder may be an app's.
+[[nodiscard]] FormatRules withSecrets(FormatRules rules, SecretPatterns patterns, bool reveals = false);
 
 /// The keys of a cluster, a snapshot, a file or a folder, in byte order. A failure ends the subcommand.
 class KeyInput final : public QObject

@@ -37,6 +37,7 @@ struct SourceRequest
     std::shared_ptr<const EncryptionKeys> encryptionKeys = {};       ///< see encryptionOption()
     QStringList warnings = {};                                       ///< sentences
     RecoveryChoice choice = {.keys = RecoveryChoice::Keys::Certain}; ///< how `snapshot` is read
+    bool isChoiceFixed = false;  ///< the file is not that of --snapshot, so no option changes `choice`
     bool tellsOfRecovery = true; ///< standard error says what was salvaged, applied, or left in the log
     /// If set, it gets the reason why `snapshot` cannot be opened, and the subcommand does not end.
     std::function<void(const QString &)> onUnreadable = {};

@@ -152,7 +152,9 @@ void VerbSource::takeSnapshot()
     const std::optional<DatabaseLoss> &loss = m_session->snapshot()->facts().loss;
     if (loss && !m_request.choice.salvages) {
         QString sentences = LossText::headline(*loss, member);
-        if (!member || !member->databaseName.isEmpty())
+        if (m_request.isChoiceFixed)
+            sentences += u' ' + tr("To read what is left of it, give it with --snapshot and add --salvage.");
+        else if (!member || !member->databaseName.isEmpty())
             sentences += u' ' + tr("Details: %1.").arg(loss->detail) + u' ' +
                          tr("To read what is left of it, add --salvage.");
         else if (member->replay->reachOf(RecoveryChoice::Apply::Agreed).requests > 0)
