@@ -2401,6 +2401,10 @@ Hilfe: &apos;%1 --help&apos;
         <source>Exit status: 0 if all keys are the same, 1 if some differ, 2 after an error or if some could not be read.</source>
         <translation>Exit-Status: 0, wenn alle Schlüssel gleich sind, 1 bei Unterschieden, 2 nach einem Fehler oder wenn einige nicht lesbar waren.</translation>
     </message>
+    <message>
+        <source>Neither side has any keys to compare.</source>
+        <translation>Keine der beiden Seiten hat Schlüssel zum Vergleichen.</translation>
+    </message>
 </context>
 <context>
     <name>DiffRows</name>
@@ -4274,10 +4278,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Von der Quota von %2 sind nur %1 belegt, daher muss nichts kompaktiert oder gelöscht werden.</translation>
     </message>
     <message>
-        <source>If that frees too little, the current keys take the space: delete some, or raise --quota-backend-bytes.</source>
-        <translation>Wird dadurch zu wenig frei, belegen die aktuellen Schlüssel den Platz: Löschen Sie einige, oder erhöhen Sie --quota-backend-bytes.</translation>
-    </message>
-    <message>
         <source>At the quota, etcd refuses new data. Defragment this member.</source>
         <translation>Ist die Quota erreicht, lehnt etcd neue Daten ab. Defragmentieren Sie diesen Member.</translation>
     </message>
@@ -4894,6 +4894,10 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>One key receives most of the written data.</source>
         <translation>Der Großteil des Geschriebenen entfällt auf einen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>If that frees too little, current keys or leases take the space. Remove some, or raise --quota-backend-bytes.</source>
+        <translation>Wird dadurch zu wenig frei, belegen aktuelle Schlüssel oder Leases den Platz. Entfernen Sie einige, oder erhöhen Sie --quota-backend-bytes.</translation>
     </message>
 </context>
 <context>
@@ -34599,6 +34603,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>To read what is left of it, give it with --snapshot and add --salvage.</source>
         <translation>Um zu lesen, was davon übrig ist, geben Sie die Datei mit --snapshot an und fügen Sie --salvage hinzu.</translation>
+    </message>
+    <message>
+        <source>%1 is not an etcd 3 snapshot. Anything else, such as an export, cannot be read from a pipe.</source>
+        <translation>%1 ist kein Snapshot von etcd 3. Alles andere, etwa ein Export, lässt sich nicht aus einer Pipe lesen.</translation>
     </message>
 </context>
 <context>

@@ -2388,6 +2388,10 @@ Try &apos;%1 --help&apos;.
         <source>Exit status: 0 if all keys are the same, 1 if some differ, 2 after an error or if some could not be read.</source>
         <translation>退出状态：所有键相同为 0，有差异为 1，出错或有键无法读取为 2。</translation>
     </message>
+    <message>
+        <source>Neither side has any keys to compare.</source>
+        <translation>两侧都没有可比较的键。</translation>
+    </message>
 </context>
 <context>
     <name>DiffRows</name>
@@ -4251,10 +4255,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>%2 的配额中仅使用了 %1，因此无需压缩或删除任何内容。</translation>
     </message>
     <message>
-        <source>If that frees too little, the current keys take the space: delete some, or raise --quota-backend-bytes.</source>
-        <translation>如果释放的空间太少，说明空间被现有的键占用：请删除一些键，或调高 --quota-backend-bytes。</translation>
-    </message>
-    <message>
         <source>At the quota, etcd refuses new data. Defragment this member.</source>
         <translation>达到配额后 etcd 会拒绝新数据。请对此成员做碎片整理。</translation>
     </message>
@@ -4871,6 +4871,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>One key receives most of the written data.</source>
         <translation>大部分写入集中在一个键。</translation>
+    </message>
+    <message>
+        <source>If that frees too little, current keys or leases take the space. Remove some, or raise --quota-backend-bytes.</source>
+        <translation>如果释放的空间太少，说明空间被现有的键或租约占用。请删除一些，或调高 --quota-backend-bytes。</translation>
     </message>
 </context>
 <context>
@@ -34323,6 +34327,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>To read what is left of it, give it with --snapshot and add --salvage.</source>
         <translation>要读取剩余内容，请用 --snapshot 指定它并加上 --salvage。</translation>
+    </message>
+    <message>
+        <source>%1 is not an etcd 3 snapshot. Anything else, such as an export, cannot be read from a pipe.</source>
+        <translation>%1 不是 etcd 3 快照。其他内容（例如导出文件）无法从管道读取。</translation>
     </message>
 </context>
 <context>

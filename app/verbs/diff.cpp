@@ -50,6 +50,7 @@ private:
         if (!side)
             return conclude();
         (*side == 0 ? m_old : m_new).read(*m_keys[*side], [this, side = *side](const SharedPart &part) {
+            m_hasKeys = m_hasKeys || (part && !part->keys.isEmpty());
             std::vector<UnequalKey> keys = m_diff.add(side, part);
             if (keys.empty())
                 return readNext();
@@ -116,6 +117,8 @@ private:
             m_console.say(gap);
         if (m_new.keySpace()->store().features().hiddenKeys)
             m_console.say(tr("The v2 API does not list names that begin with “_”."));
+        if (!m_hasKeys)
+            m_console.say(tr("Neither side has any keys to compare."));
         if (!gaps.isEmpty())
             m_console.say(tr("Not all keys were compared."));
         m_console.finish(!gaps.isEmpty() ? ExitStatus::Error
@@ -127,6 +130,7 @@ private:
     const bool m_reveals;
     Console &m_console;
     int m_opened = 0;
+    bool m_hasKeys = false;
     bool m_differs = false;
     KeyInput m_old;
     KeyInput m_new;

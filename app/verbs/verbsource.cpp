@@ -77,6 +77,10 @@ QString pipeFaultSentence(const SnapshotFault &fault, const QString &name)
         return VerbSource::tr("%1 needs a temporary file, but only %2 are free in %3, and %4 must stay free. "
                               "Free up space, or set TMPDIR to a folder on a larger disk.")
             .arg(name, formatSize(fault.freeBytes), fault.detail, formatSize(ScratchFile::usualReserve));
+    if (fault.kind == SnapshotFault::Kind::NoDatabase && fault.content == SnapshotFault::Content::Unknown)
+        return VerbSource::
+            tr("%1 is not an etcd 3 snapshot. Anything else, such as an export, cannot be read from a pipe.")
+                .arg(name);
     return faultSentence(fault, name);
 }
 

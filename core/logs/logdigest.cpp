@@ -96,10 +96,12 @@ public:
             [&] {
                 handOn();
                 summing.get();
+                addCutPanic(facts);
                 m_requests.endFile();
             });
         handOn();
         summing.get();
+        addCutPanic(facts);
         facts.fault = fault;
         facts.isZoneAssumed = facts.isZoneAssumed && !source.utcOffset;
         m_requests.endFile();
@@ -171,10 +173,26 @@ private:
         facts.wrappedLines += wrapped;
         facts.cutLines += (line.isCut ? 1 : 0) - wrapped;
         m_followsCut = line.isCut || (m_followsCut && line.kind == LogLine::Kind::NotUnderstood);
-        if (line.kind == LogLine::Kind::NotUnderstood) {
+        if (line.joinedLines > 0)
+            m_cutPanic.reset();
+        if (line.isCut || line.kind != LogLine::Kind::NotUnderstood)
+            addCutPanic(facts);
+        if (line.cutPanic)
+            m_cutPanic = line.cutPanic;
+        if (line.kind == LogLine::Kind::NotUnderstood)
             ++facts.notUnderstood;
-            return;
-        }
+        else
+            addRecord(line, facts);
+    }
+
+    void addCutPanic(LogFileFacts &facts)
+    {
+        if (m_cutPanic)
+            addRecord(*std::exchange(m_cutPanic, nullptr), facts);
+    }
+
+    void addRecord(const LogLine &line, LogFileFacts &facts)
+    {
         const qint64 time = line.time.value_or(0);
         if (time != 0) {
             facts.begin = facts.begin == 0 ? time : std::min(facts.begin, time);
@@ -217,6 +235,7 @@ private:
     std::array<std::map<std::pair<QByteArray, QByteArray>, CountedWarning>, 4> m_warnings; // by level
     qint64 m_otherWarnings = 0;
     bool m_followsCut = false;
+    std::shared_ptr<const LogLine> m_cutPanic; // the next lines may still complete it
 };
 
 } // namespace

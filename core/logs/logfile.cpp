@@ -10,6 +10,7 @@
 #include <cstring>
 #include <future>
 #include <optional>
+#include <string_view>
 #include <utility>
 
 namespace etcdscope {
@@ -133,10 +134,34 @@ private:
         while (!line.isEmpty()) {
             const qsizetype length = offsetOf('\r', line);
             if (length > 0)
-                m_take(line.first(length));
+                takeRecords({line.data(), size_t(length)});
             line = line.sliced(std::min(length + 1, line.size()));
         }
         m_begun.clear();
+    }
+
+    /// A JSON array, or one string with a whole log, has many records in a line. What a record quotes is
+    /// escaped once more than the record, so it never has the same mark.
+    void takeRecords(std::string_view line)
+    {
+        constexpr std::string_view plain = R"({"level":)";
+        constexpr std::string_view quoted = R"({\"level\":)";
+        constexpr size_t timedStart = 64; // a collector may keep a second copy of its one record
+        const auto take = [this](std::string_view part) {
+            m_take(QByteArrayView(part.data(), std::ssize(part)));
+        };
+        if (line.starts_with(plain))
+            return take(line);
+        const std::string_view mark = line.find(plain) < line.find(quoted) ? plain : quoted;
+        for (size_t at = line.find(mark), next = at; next != line.npos;) {
+            next = line.find(mark, next + 1);
+            if (next != line.npos && line.substr(next, timedStart) != line.substr(at, timedStart)) {
+                take(line.substr(at, next - at));
+                line.remove_prefix(next);
+                at = next = 0;
+            }
+        }
+        take(line);
     }
 
     const std::function<void(std::optional<QByteArrayView>)> &m_take;

@@ -71,6 +71,23 @@ bool isRecordOfServer(const LogLine &line, std::string_view text)
                    {"etcdmain", "etcdserver", "embed", "rafthttp", "mvcc", "wal"});
 }
 
+/// A fatal record that is cut off, with only its whole members; empty for any other record.
+std::string closedFatalRecord(std::string_view cut)
+{
+    using namespace logscan;
+    std::string json = "{";
+    bool hasMessage = false;
+    for (JsonMembers members(cut); members.next();) {
+        if (members.name() == "level" && !isOneOf(members.value(), {"fatal", "panic"}))
+            return {};
+        const char *const quote = members.isString() ? "\"" : "";
+        json.append("\"").append(members.name()).append("\":");
+        json.append(quote).append(members.value()).append(quote).append(",");
+        hasMessage = hasMessage || members.name() == "msg";
+    }
+    return json + (hasMessage ? R"("cut":true})" : R"("msg":"…"})");
+}
+
 } // namespace
 
 struct LogLineReader::State
@@ -91,6 +108,7 @@ struct LogLineReader::State
     size_t indentation = 0; // of `wrapped`
 
     LogLine read(std::string_view line);
+    std::shared_ptr<const LogLine> readCutPanic(const logscan::Frame &frame);
     bool isOfServer(const logscan::Frame &frame, const LogLine &line, bool hasOwnTime);
     void setTime(std::optional<logscan::Time> time, const logscan::Frame &frame, LogLine &line);
 };
@@ -137,6 +155,17 @@ bool LogLineReader::State::isOfServer(const logscan::Frame &frame, const LogLine
     return isServer;
 }
 
+std::shared_ptr<const LogLine> LogLineReader::State::readCutPanic(const logscan::Frame &frame)
+{
+    LogLine line;
+    const std::optional<logscan::Time> time = logscan::readJsonLine(closedFatalRecord(text), buffers, line);
+    if (line.kind != LogLine::Kind::Panic || !time || !isOfServer(frame, line, true))
+        return nullptr;
+    setTime(time, frame, line);
+    line.origin = logscan::wordsOf(frame.origin);
+    return std::make_shared<const LogLine>(std::move(line));
+}
+
 LogLine LogLineReader::State::read(std::string_view line)
 {
     LogLine result;
@@ -149,6 +178,8 @@ LogLine LogLineReader::State::read(std::string_view line)
         result.kind = LogLine::Kind::Blank;
         return result;
     }
+    if (frame.text.starts_with('{') && frame.text.ends_with("},")) // an element of an array
+        frame.text.remove_suffix(1);
     const auto parse = [&] {
         text = frame.text = logscan::asJsonRecord(frame.text, json);
         return text.starts_with('{') ? logscan::readJsonLine(text, buffers, result)
@@ -159,6 +190,7 @@ LogLine LogLineReader::State::read(std::string_view line)
         time = parse();
     if (result.kind == LogLine::Kind::NotUnderstood) {
         result.isCut = logscan::isCutRecord(text);
+        result.cutPanic = result.isCut ? readCutPanic(frame) : nullptr;
     } else if (!isOfServer(frame, result, time.has_value()) && result.warning) {
         result = {};
     } else {
@@ -185,6 +217,7 @@ LogLine LogLineReader::read(QByteArrayView line)
         state.wrapped += bytes.substr(std::min(state.indentation, bytes.find_first_not_of(' ')));
         result = bytes.find_first_of("}]") == std::string_view::npos ? LogLine() : state.read(state.wrapped);
         result.isCut = false;
+        result.cutPanic = nullptr;
         result.joinedLines = result.kind == NotUnderstood ? 0 : state.wrappedLines;
         state.wrappedLines = result.kind == NotUnderstood ? state.wrappedLines + 1 : 0;
         state.text = result.kind == NotUnderstood ? bytes : state.text;

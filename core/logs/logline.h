@@ -70,6 +70,8 @@ struct LogLine
     bool isQuoted = false; ///< it was found inside a quoted string of an unknown format
     bool isCut = false;    ///< NotUnderstood because its end is missing, or is in the next lines
     int joinedLines = 0;   ///< so many lines before it, which were NotUnderstood, are its first parts
+    /// With `isCut`: the Panic, if the line's start shows one. It counts unless the line is rejoined.
+    std::shared_ptr<const LogLine> cutPanic = {};
 };
 
 /// Reads the lines of one file in their order: etcd's JSON, console and older text formats, and PD's. A

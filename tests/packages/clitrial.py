@@ -59,7 +59,8 @@ def run_subcommands(system, server, home):
         server.etcdctl(*trust, *identity, *words)
 
     etcdctl("put", "/registry/namespaces/shop",
-            json.dumps({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop", "uid": "1"}}))
+            json.dumps({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop", "uid": "1"}},
+                       separators=(",", ":")) + "\n")
     etcdctl("put", "/app/limit", "seven")
     etcdctl("snapshot", "save", f"{home}/before.db")
     etcdctl("put", "/app/broken.json", '{"a": 1,}')

@@ -267,8 +267,8 @@ FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterSta
     const QString little =
         tr("Only %1 of the quota of %2 is in use, so nothing has to be compacted or deleted.")
             .arg(MemberText::figure(Figure::DatabaseInUse, inUse), MemberText::figure(Figure::Quota, quota));
-    const QString ifKeysFill = tr("If that frees too little, the current keys take the space: delete some, "
-                                  "or raise --quota-backend-bytes.");
+    const QString ifKeysFill = tr("If that frees too little, current keys or leases take the space. Remove "
+                                  "some, or raise --quota-backend-bytes.");
     if (finding.kind == Unused) {
         text.headline = tr("%1 is fragmented, with %2 unused.")
                             .arg(name, MemberText::figure(Figure::DatabaseSize, finding.figure));
