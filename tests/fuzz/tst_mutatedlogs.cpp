@@ -81,7 +81,8 @@ private slots:
               "[pod/a/etcd] 2020-01-02T15:04:05.1+01:00 2020-01-02 15:04:05.1 W | wal: sync duration of "
               "1m2.5s,",
               "2020-01-02T15:04:05Z stderr P raft2020/01/02 \n2020-01-02T15:04:05Z stderr F 15:04:05 INFO: x",
-              "{\"log\":\"I | \\u00e4\",\"stream\":\"stderr\"}\n{\"log\":\"x\\n\",\"stream\":\"stderr\"}",
+              "{\"log\":\"I | "
+              "\\u00e4\",\"stream\":\"stderr\",\"_p\":\"P\"}\n{\"log\":\"x\\n\",\"stream\":\"stderr\"}",
               "{\"__REALTIME_TIMESTAMP\":\"1577977445123456\",\"MESSAGE\":[73,32,124,32,255],\"_HOSTNAME\":"
               "\"h\"}",
               "\x1b[36ma_1  |\x1b[0m 2020-01-02T15:04:05+0100 h etcd[1]: I | x"})
