@@ -138,7 +138,7 @@ void ClusterStream::attempt()
     m_token = m_channel->authenticator().credentials().token();
     const std::unique_ptr<google::protobuf::Message> again(m_original ? nullptr : m_emptyRequest->New());
     if (again)
-        again->ParseFromString(m_requestBytes);
+        (void)again->ParseFromString(m_requestBytes);
     m_attempt = m_channel->channelTo(m_endpoint).open(m_method, again ? *again : *m_original, *this, options);
     if (again && !isAuthenticated()) {
         std::string &password = *static_cast<etcdserverpb::AuthenticateRequest &>(*again).mutable_password();

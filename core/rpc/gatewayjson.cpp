@@ -64,11 +64,11 @@ std::optional<QByteArray> wireFromGatewayJson(const Method &method, QByteArrayVi
     const std::unique_ptr<google::protobuf::Message> message(method.reply().New());
     json::JsonParseOptions options;
     options.ignore_unknown_fields = true;
-    const google::protobuf::StringPiece input(text.data(), size_t(text.size()));
-    if (!json::JsonStringToMessage(input, message.get(), options).ok())
+    // The parameter is a StringPiece up to protobuf 3.21, and a string_view in later versions.
+    if (!json::JsonStringToMessage({text.data(), size_t(text.size())}, message.get(), options).ok())
         return std::nullopt;
     QByteArray bytes(qsizetype(message->ByteSizeLong()), Qt::Uninitialized);
-    message->SerializeWithCachedSizesToArray(reinterpret_cast<uint8_t *>(bytes.data()));
+    (void)message->SerializeWithCachedSizesToArray(reinterpret_cast<uint8_t *>(bytes.data()));
     return bytes;
 }
 

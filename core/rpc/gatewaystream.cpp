@@ -259,10 +259,10 @@ bool GatewayStream::handOver(const Converted &converted)
     if (!message && converted.endsInside && !isLineByLine() && !isKnownToBeWhole())
         return end(cutOff());
     if (!message) {
-        return end(
-            errorFromHttpStatus(httpStatus(*m_reply),
-                                QStringLiteral("the answer is not the JSON of a %1")
-                                    .arg(QString::fromStdString(m_method.reply().GetDescriptor()->name()))));
+        return end(errorFromHttpStatus(
+            httpStatus(*m_reply),
+            QStringLiteral("the answer is not the JSON of a %1")
+                .arg(QString::fromStdString(std::string(m_method.reply().GetDescriptor()->name())))));
     }
     if (message->size() > m_maxMessageSize) {
         return end(Error{.kind = ErrorKind::TooLarge,

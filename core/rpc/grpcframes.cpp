@@ -16,7 +16,7 @@ QByteArray grpcFrame(const google::protobuf::Message &message)
     QByteArray frame(qsizetype(size) + 5, Qt::Uninitialized);
     frame[0] = '\0';
     qToBigEndian(quint32(size), frame.data() + 1);
-    message.SerializeWithCachedSizesToArray(reinterpret_cast<uint8_t *>(frame.data() + 5));
+    (void)message.SerializeWithCachedSizesToArray(reinterpret_cast<uint8_t *>(frame.data() + 5));
     return frame;
 }
 

@@ -20,3 +20,6 @@ etcdscope_room(
   base
   LIBRARIES
   PkgConfig::Formats)
+if(NOT WIN32)
+  target_link_libraries(etcdscope_text PRIVATE Iconv::Iconv)
+endif()

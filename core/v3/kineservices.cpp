@@ -293,7 +293,7 @@ private:
         holdBack();
     }
 
-    void event(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous) override
+    void keyEvent(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous) override
     {
         if (m_isSatisfied)
             return;

@@ -80,7 +80,7 @@ public:
 
 private:
     std::unique_ptr<google::protobuf::Arena> m_arena = std::make_unique<google::protobuf::Arena>();
-    Message *m_message = google::protobuf::Arena::CreateMessage<Message>(m_arena.get());
+    Message *m_message = Message::default_instance().New(m_arena.get());
 };
 
 using TxnAnswer = InArena<etcdserverpb::TxnResponse>;

@@ -101,7 +101,7 @@ void V3ChangeStream::requestProgress()
         m_watch->requestProgress();
 }
 
-void V3ChangeStream::event(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous)
+void V3ChangeStream::keyEvent(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous)
 {
     if (m_tooLarge || !m_range.contains(keyValue.key))
         return; // servers before 3.5.33 can deliver keys beyond the range

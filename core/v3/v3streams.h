@@ -74,7 +74,7 @@ public:
     void requestProgress() override;
 
 private:
-    void event(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous) override;
+    void keyEvent(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous) override;
     void responseEnded(qint64 revision, qint64 events) override;
     void burstEnded();
     void watchFinished(const std::optional<Error> &error);

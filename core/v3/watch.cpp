@@ -46,7 +46,7 @@ protected:
             return;
         m_last = keyValue.modRevision;
         ++m_events;
-        m_sink.event(isDelete, keyValue, previous);
+        m_sink.keyEvent(isDelete, keyValue, previous);
     }
 
     void responseEnded(const Response &response) override

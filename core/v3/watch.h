@@ -38,7 +38,7 @@ public:
     /// Takes one event, in the order of mod_revision. The views are valid only during the call. `previous` is
     /// null when the server does not have the previous value (also for an update, if the older revision was
     /// compacted).
-    virtual void event(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous) = 0;
+    virtual void keyEvent(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous) = 0;
 
     /// A response is complete, in however many parts it came. So all events of one revision come before this
     /// call, or all after it. `events` is the number of events; 0 means a progress notification. `revision`

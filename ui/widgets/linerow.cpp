@@ -50,7 +50,7 @@ QString signOf(QChar c)
 {
     if (c == u'\r')
         return QStringLiteral("‹CR›");
-    return QStringLiteral("‹%1›").arg(c.unicode(), c.unicode() < 0x100 ? 2 : 4, 16, QLatin1Char('0'));
+    return QStringLiteral("‹%1›").arg(uint(c.unicode()), c.unicode() < 0x100 ? 2 : 4, 16, QLatin1Char('0'));
 }
 
 /// Marks tabs, invisible characters, spaces at the end, and a change that consists of whitespace.

@@ -70,7 +70,7 @@ class TestLogWindow final : public QObject
         for (const QString &path : paths)
             urls += QUrl::fromLocalFile(path);
         data.setUrls(urls);
-        QDragEnterEvent enters({5, 5}, Qt::CopyAction, &data, Qt::LeftButton, {});
+        QDragEnterEvent enters(QPoint(5, 5), Qt::CopyAction, &data, Qt::LeftButton, {});
         QDropEvent drops(QPointF(5, 5), Qt::CopyAction, &data, Qt::LeftButton, {});
         QCoreApplication::sendEvent(window, &enters);
         QCoreApplication::sendEvent(window, &drops);

@@ -33,7 +33,7 @@ private slots:
         for (const Method *method : methods::all) {
             const QByteArray name(method->name);
             const QByteArray package = name.first(name.lastIndexOf('.'));
-            const std::string &full = method->reply().GetDescriptor()->full_name();
+            const std::string full(method->reply().GetDescriptor()->full_name());
             QVERIFY2(QByteArray::fromStdString(full).startsWith(package + '.'), method->name);
         }
         QCOMPARE(methods::watch.reply().GetDescriptor()->name(), std::string("WatchResponse"));

@@ -48,7 +48,7 @@ public:
     QList<Event> events;
     int responses = 0;
 
-    void event(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous) override
+    void keyEvent(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous) override
     {
         events.append({isDelete, keyValue.key.toByteArray(), keyValue.value.size(), keyValue.modRevision,
                        previous != nullptr});

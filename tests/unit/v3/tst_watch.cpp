@@ -16,7 +16,7 @@ class Sink final : public v3::WatchSink
 public:
     QStringList seen;
 
-    void event(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous) override
+    void keyEvent(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous) override
     {
         seen.append(QStringLiteral("%1 %2@%3%4")
                         .arg(QLatin1String(isDelete ? "delete" : "put"),
