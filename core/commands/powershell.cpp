@@ -85,6 +85,21 @@ QString powerShellInput(const QString &lines)
     return text + QLatin1String(" | ");
 }
 
+// PowerShell 5.1 has two sources of the mark: the global $OutputEncoding, and a console with the code page
+// 65001. The console keeps that code page here.
+QString powerShellPipeSetup()
+{
+    return QStringLiteral("$encoding = $global:OutputEncoding; "
+                          "$OutputEncoding = $global:OutputEncoding = [Text.Encoding]::ASCII; "
+                          "if ([Console]::InputEncoding.GetPreamble().Length -eq 3) "
+                          "{ [Console]::InputEncoding = [Text.UTF8Encoding]::new($false) }");
+}
+
+QString powerShellPipeReset()
+{
+    return QStringLiteral("$global:OutputEncoding = $encoding");
+}
+
 QString powerShellBytePipe(const QString &pipeline)
 {
 #ifdef Q_OS_WIN

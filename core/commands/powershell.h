@@ -22,6 +22,10 @@ namespace etcdscope {
 /// Returns the beginning of a pipe, up to its "|", that feeds these lines to a program. Each byte outside of
 /// ASCII becomes `\xNN`, as in a literal of Go. The program gets LF or CR LF after each line.
 [[nodiscard]] QString powerShellInput(const QString &lines);
+/// The statements before and after commands with powerShellInput(), without a line end. Between them, a pipe
+/// sends ASCII without a byte order mark.
+[[nodiscard]] QString powerShellPipeSetup();
+[[nodiscard]] QString powerShellPipeReset();
 /// Returns a command that runs `pipeline`, which has no quotes, in the system's own shell. That shell passes
 /// the bytes on as they are.
 [[nodiscard]] QString powerShellBytePipe(const QString &pipeline);

@@ -16,7 +16,6 @@ namespace {
 QByteArray powerShellFunctions()
 {
     return "$ErrorActionPreference = 'Stop'\n"
-           "$OutputEncoding = [Text.Encoding]::ASCII\n"
            "$api, $password, $lease = $env:ETCDCTL_API, $env:ETCDCTL_PASSWORD, ''\n"
            "$null = etcdctl version; if ($LASTEXITCODE) { $api = 3 } # before 3.4\n"
            "if (!$password -and $env:ETCDCTL_USER -match '^[^:]+$') { $password = " +
@@ -24,11 +23,15 @@ QByteArray powerShellFunctions()
            " }\n"
            "function ctl($lines) {\n"
            "  $kept = $env:ETCDCTL_API, $env:ETCDCTL_PASSWORD, $env:ETCDCTL_WRITE_OUT\n"
-           "  try {\n"
+           "  try {\n    " +
+           powerShellPipeSetup().toUtf8() +
+           "\n"
            "    $env:ETCDCTL_API, $env:ETCDCTL_PASSWORD, $env:ETCDCTL_WRITE_OUT = $api, $password, $null\n"
            "    $lines | etcdctl @args\n"
            "    if ($LASTEXITCODE) { throw 'etcdctl has failed' }\n"
-           "  } finally { $env:ETCDCTL_API, $env:ETCDCTL_PASSWORD, $env:ETCDCTL_WRITE_OUT = $kept }\n"
+           "  } finally { $env:ETCDCTL_API, $env:ETCDCTL_PASSWORD, $env:ETCDCTL_WRITE_OUT = $kept; " +
+           powerShellPipeReset().toUtf8() +
+           " }\n"
            "}\n"
            "function grant($seconds) { '--lease=' + (-split (ctl @() lease grant $seconds))[1] }\n"
            "function put($words) { $null = ctl @('', \"put $lease -- $words\", '', '') txn }\n";

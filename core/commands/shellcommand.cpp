@@ -106,8 +106,7 @@ class PowerShellBlock
 {
 public:
     explicit PowerShellBlock(const EtcdctlAccess &access)
-        : m_head(QStringLiteral(
-              "& { $kept = @(Get-Item Env:ETCDCTL_*); $OutputEncoding = [Text.Encoding]::ASCII; try {\n"))
+        : m_head(QStringLiteral("& { $kept = @(Get-Item Env:ETCDCTL_*); try {\n"))
     {
         if (!access.endpoint.isEmpty())
             m_head += QStringLiteral("$kept | Where-Object Name -match '^ETCDCTL_(%1)$' | Remove-Item\n")
@@ -141,6 +140,12 @@ private:
                                     "$kept | ForEach-Object { Set-Item Env:$($_.Name) $_.Value } } }");
 };
 
+QString powerShellPipe(const QString &input, const QString &command)
+{
+    return QStringLiteral("& { try { %1\n%2\n} finally { %3 } }")
+        .arg(powerShellPipeSetup(), powerShellInput(input) + command, powerShellPipeReset());
+}
+
 /// `verb` is one or more plain words. `input` is for standard input. `suffix` is appended as it is.
 QString powerShellCommand(const EtcdctlAccess &access, const QByteArray &verb,
                           const QByteArrayList &arguments = {}, const QString &input = {},
@@ -161,9 +166,10 @@ QString powerShellCommand(const EtcdctlAccess &access, const QByteArray &verb,
         rest += "--";
     for (const QByteArray &word : rest + arguments)
         words += powerShellWord(wholeText(word));
+    const QString command = words.join(u' ') + suffix;
     return PowerShellBlock(access).around(
         QLatin1String(setsTimeout(verb.constData()) ? "$env:ETCDCTL_COMMAND_TIMEOUT = $null; " : "") +
-        (input.isEmpty() ? QString() : powerShellInput(input)) + words.join(u' ') + suffix);
+        (input.isEmpty() ? command : powerShellPipe(input, command)));
 }
 
 /// `step` does the same as the verb with its arguments.
@@ -404,10 +410,10 @@ QString curlWithBody(const QString &curl, const QString &url, const QString &bod
 {
     if (shell == Shell::Posix)
         return QStringLiteral("printf %s %1 | %2 --url %3 -d @-").arg(shellWord(body), curl, shellWord(url));
-    // curl drops the line end. But PowerShell 5.1 may send a byte order mark first: that must not become part
-    // of the name "value", because etcd would then store an empty value.
-    return powerShellInput(QLatin1String(body.startsWith(u'{') ? "" : "&") + body) +
-           QStringLiteral("%1 --url %2 -d '@-'").arg(curl, powerShellWord(url));
+    // curl drops the line end. Should a byte order mark still come first, it must not become part of the name
+    // "value", because etcd would then store an empty value.
+    return powerShellPipe(QLatin1String(body.startsWith(u'{') ? "" : "&") + body,
+                          QStringLiteral("%1 --url %2 -d '@-'").arg(curl, powerShellWord(url)));
 }
 
 } // namespace etcdscope

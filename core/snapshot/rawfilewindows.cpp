@@ -49,11 +49,17 @@ std::optional<SnapshotFault> RawFile::open(const QString &path, IfLocked ifLocke
     if (const QFileInfo info(path); info.exists() && !info.isFile())
         return SnapshotFault{NotAFile};
     const std::wstring wide = widePath(path);
-    const HANDLE file =
-        ::CreateFileW(wide.c_str(), GENERIC_READ, FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE,
-                      nullptr, OPEN_EXISTING, FILE_ATTRIBUTE_NORMAL, nullptr);
+    HANDLE file = INVALID_HANDLE_VALUE;
+    DWORD code = ERROR_SUCCESS;
+    // A saved snapshot is read again at once to check it, while a virus scanner may have it.
+    (void)retryWhileInUse([&] {
+        file =
+            ::CreateFileW(wide.c_str(), GENERIC_READ, FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE,
+                          nullptr, OPEN_EXISTING, FILE_ATTRIBUTE_NORMAL, nullptr);
+        code = ::GetLastError();
+        return file != INVALID_HANDLE_VALUE || code != ERROR_SHARING_VIOLATION;
+    });
     if (file == INVALID_HANDLE_VALUE) {
-        const DWORD code = ::GetLastError();
         const bool isMissing = code == ERROR_FILE_NOT_FOUND || code == ERROR_PATH_NOT_FOUND;
         return SnapshotFault{isMissing ? Missing : Unreadable, qt_error_string(int(code))};
     }

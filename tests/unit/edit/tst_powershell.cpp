@@ -26,7 +26,20 @@ class TestPowerShell : public QObject
     static EtcdctlAccess access() { return {.endpoint = u"http://a:1"_s, .shell = Shell::PowerShell}; }
 
     /// A command without the two lines above it and the one below it that handle the variables.
-    static QString inner(const std::optional<QString> &block) { return block->section(u'\n', 2, -2); }
+    static QString inner(const std::optional<QString> &block)
+    {
+        return unwrapped(block->section(u'\n', 2, -2));
+    }
+
+    /// A pipe without the lines that choose its encoding. It fails the comparison if it lacks them.
+    static QString unwrapped(const QString &command)
+    {
+        const QString before = u"& { try { "_s + powerShellPipeSetup() + u'\n';
+        const QString after = u"\n} finally { $global:OutputEncoding = $encoding } }"_s;
+        if (command.startsWith(before) && command.endsWith(after))
+            return command.sliced(before.size()).chopped(after.size());
+        return command.startsWith(u"etcdctl") ? command : QString();
+    }
 
     /// The strings that PowerShell reads in a line. A sign that it would act on ends the list with "?".
     static QStringList wordsOf(const QString &line)
@@ -114,7 +127,7 @@ private slots:
     {
         QCOMPARE(
             *etcdctlGet("/a", access()),
-            u"& { $kept = @(Get-Item Env:ETCDCTL_*); $OutputEncoding = [Text.Encoding]::ASCII; try {\n"
+            u"& { $kept = @(Get-Item Env:ETCDCTL_*); try {\n"
             "$kept | Where-Object Name -match "
             "'^ETCDCTL_(API|ENDPOINTS|DISCOVERY_SRV|USER|AUTH_JWT_TOKEN|CERT|KEY|CACERT)$' | Remove-Item\n"
             "etcdctl --endpoints 'http://a:1' get /a\n"
@@ -148,7 +161,7 @@ private slots:
 
     void givesCurlItsBodyInAPipe()
     {
-        QCOMPARE(curlPut({.key = "/k", .value = "a\""}, Api::V2, u"http://a:1/v2"_s, access()),
+        QCOMPARE(unwrapped(curlPut({.key = "/k", .value = "a\""}, Api::V2, u"http://a:1/v2"_s, access())),
                  u"'&value=a%22' | "_s + powerShellCurl() +
                      u" -X PUT --url 'http://a:1/v2/keys/k' -d '@-'"_s);
     }
