@@ -19670,6 +19670,10 @@ Nicht verfügbar: %2</translation>
         <source>Change TTL Anyway</source>
         <translation>TTL trotzdem ändern</translation>
     </message>
+    <message>
+        <source>The TTL of the previous key was not changed, because it was still being checked.</source>
+        <translation>Die TTL des vorigen Schlüssels wurde nicht geändert, weil die Prüfung noch lief.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ExportPage</name>

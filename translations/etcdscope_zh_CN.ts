@@ -19495,6 +19495,10 @@ Not available: %2</source>
         <source>Change TTL Anyway</source>
         <translation>仍然更改 TTL</translation>
     </message>
+    <message>
+        <source>The TTL of the previous key was not changed, because it was still being checked.</source>
+        <translation>上一个键的 TTL 未更改，因为检查尚未完成。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ExportPage</name>

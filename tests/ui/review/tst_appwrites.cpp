@@ -5,6 +5,7 @@
 #include "tests/support/shareddata.h"
 #include "tests/ui/window/transferfixture.h"
 #include "ui/changes/undoer.h"
+#include "ui/keys/key/leasepanel.h"
 #include "ui/keys/keypanel.h"
 #include "ui/keys/keyspaceview.h"
 #include "ui/keys/tree/keytreeview.h"
@@ -227,6 +228,18 @@ private slots:
         QCOMPARE(reportOf("traefik/").uncheckedKeys, 1);
         QVERIFY(!reportOf("traefik/").interrupts());
         QVERIFY(reportOf("/plain/").rows.isEmpty());
+    }
+
+    void aTtlChangeThatIsDroppedSaysSo()
+    {
+        const qint64 lease = field(m_leader, "Lease");
+        QVERIFY(goTo(m_leader) && w->trigger("keys.setTimeToLive"));
+        qobject_cast<QAbstractButton *>(w->part("timeToLiveRemove"))->click();
+        for (LeasePanel *const panel : w->view->findChildren<LeasePanel *>())
+            panel->setEntry("/another", std::nullopt); // before the event loop can finish the check
+        QVERIFY(tells("timeToLiveMessage", "was not changed"));
+        QCOMPARE(field(m_leader, "Lease"), lease);
+        QVERIFY(goTo("/apisix/upstreams/1"));
     }
 
     void theLeadersLeaseWarns()

@@ -174,9 +174,14 @@ void ExpiryPanel::sendChecked(KeySpace &keys, const std::vector<Write> &writes,
 
 void ExpiryPanel::reset()
 {
+    const bool wasChecking = m_checking.isActive();
     m_checking.cancel();
     m_popover->dismiss();
     m_message->dismiss();
+    if (wasChecking)
+        m_message->showMessage(
+            Severity::Warning,
+            tr("The TTL of the previous key was not changed, because it was still being checked."));
     say({});
 }
 
