@@ -5,6 +5,7 @@ import contextlib
 import json
 import os
 import shutil
+import signal
 import socket
 import subprocess
 import threading
@@ -75,6 +76,13 @@ class Cluster:
         yield
         self.stop()
         self.start()
+
+    @contextlib.contextmanager
+    def frozen(self):
+        """The server keeps its connections open, and does not answer."""
+        self._process.send_signal(signal.SIGSTOP)
+        yield
+        self._process.send_signal(signal.SIGCONT)
 
     def save_backup(self):
         self.etcdctl("snapshot", "save", os.path.join(self.folder, "backup"))
