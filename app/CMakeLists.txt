@@ -238,6 +238,14 @@ else()
   set_target_properties(etcdscope PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")
   target_link_libraries(etcdscope PRIVATE etcdscope_options etcdscope_app Qt6::Core Qt6::Gui Qt6::Network Qt6::Widgets)
   etcdscope_quick_build(etcdscope)
+  if(APPLE AND ETCDSCOPE_BUNDLE)
+    set(icon "${CMAKE_SOURCE_DIR}/resources/icons/etcdscope.icns")
+    target_sources(etcdscope PRIVATE "${icon}")
+    set_source_files_properties("${icon}" PROPERTIES MACOSX_PACKAGE_LOCATION Resources)
+    set_target_properties(etcdscope PROPERTIES MACOSX_BUNDLE ON OUTPUT_NAME Etcdscope
+                                               MACOSX_BUNDLE_SHORT_VERSION_STRING "${PROJECT_VERSION}"
+                                               MACOSX_BUNDLE_INFO_PLIST "${CMAKE_SOURCE_DIR}/packaging/Info.plist.in")
+  endif()
 
   add_executable(etcdscope-cli main.cpp)
   set_target_properties(etcdscope-cli PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}" AUTOMOC OFF AUTORCC OFF)

@@ -1,6 +1,6 @@
 # What `cmake --install` puts into a prefix. packaging/make builds every package from that.
 include(GNUInstallDirs)
-install(TARGETS etcdscope etcdscope-cli)
+install(TARGETS etcdscope etcdscope-cli BUNDLE DESTINATION .)
 if(WIN32)
   install(TARGETS etcdscope_console etcdscope_library RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}")
 endif()

@@ -46,6 +46,7 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
+#include <QFileOpenEvent>
 #include <QSettings>
 #include <QThreadPool>
 
@@ -163,8 +164,22 @@ Application::~Application()
     m_window.reset(); // with its sessions, before the playground they use
 }
 
+/// macOS passes files and links as events, not as arguments.
+bool Application::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() != QEvent::FileOpen || watched != qApp)
+        return false;
+    const QUrl url = static_cast<QFileOpenEvent *>(event)->url();
+    if (url.isLocalFile())
+        m_files->open(url.toLocalFile());
+    else
+        askLink(url.toString(QUrl::FullyEncoded));
+    return true;
+}
+
 void Application::start()
 {
+    qApp->installEventFilter(this);
     QThreadPool::globalInstance()->start([] { PlaygroundFolder::removeStale(); }); // left by a crash
     if (!m_commandLine.screenshot.isEmpty()) {
         QTimer::singleShot(screenshotPatience + std::chrono::seconds(m_commandLine.screenshotDelay), this,

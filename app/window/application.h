@@ -63,6 +63,7 @@ signals:
     void arriving(etcdscope::SessionView &view, etcdscope::Arrival &arrival);
 
 private:
+    bool eventFilter(QObject *watched, QEvent *event) override;
     void openEndpoints(const EndpointSet &endpoints, const QList<QUrl> &older);
     void openRemembered(const RememberedTab &tab);
     void openUnsaved(const Profile &way, const std::optional<QString> &password);

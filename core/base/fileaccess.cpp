@@ -33,8 +33,13 @@ bool retryFileAccess(const std::function<bool()> &attempt)
     return attempt();
 }
 
-Result<void> synchronizeFile(QFile &file)
+Result<void> synchronizeFile(QFileDevice &file)
 {
+#ifdef Q_OS_DARWIN
+    // There, fsync() leaves the data in the drive's cache. Some file systems have only that.
+    if (::fcntl(file.handle(), F_FULLFSYNC) == 0)
+        return {};
+#endif
     if (::fsync(file.handle()) != 0 && errno != EINVAL && errno != ENOSYS) // not every file system can
         return Error::local(qt_error_string(errno));
     return {};

@@ -9,6 +9,7 @@
 #include <functional>
 
 class QFile;
+class QFileDevice;
 
 // Windows refuses to remove, rename and sometimes to open a file while another program has it open, as virus
 // scanners and the search index do with every new file. There these functions wait for up to two seconds
@@ -31,7 +32,7 @@ bool removeFile(const QString &path);
 bool retryFileAccess(const std::function<bool()> &attempt);
 
 /// Waits until all that was written to an unbuffered file is on the disk.
-[[nodiscard]] Result<void> synchronizeFile(QFile &file);
+[[nodiscard]] Result<void> synchronizeFile(QFileDevice &file);
 
 /// Waits until the name of a file that was created or replaced is on the disk.
 void synchronizeFolderOf(const QString &path);

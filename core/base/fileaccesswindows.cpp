@@ -112,7 +112,7 @@ bool retryFileAccess(const std::function<bool()> &attempt)
     return repeatUntilTrue(500, attempt);
 }
 
-Result<void> synchronizeFile(QFile &file)
+Result<void> synchronizeFile(QFileDevice &file)
 {
     return flushToDisk(reinterpret_cast<HANDLE>(::_get_osfhandle(file.handle())));
 }

@@ -7,10 +7,8 @@
 #include <QFileInfo>
 #include <QSaveFile>
 
-#ifdef Q_OS_UNIX
-#include <cerrno>
+#ifdef Q_OS_LINUX
 #include <fcntl.h>
-#include <unistd.h>
 #endif
 
 namespace etcdscope {
@@ -57,15 +55,15 @@ Result<void> WholeFile::Writer::replaceStart(QByteArrayView bytes)
 
 Result<void> WholeFile::Writer::synchronize()
 {
-#ifdef Q_OS_UNIX
-    if (::fsync(m_file->handle()) != 0 && errno != EINVAL && errno != ENOSYS) // not every file system can
-        return Error::local(qt_error_string(errno));
-#endif
-    return {};
+    return synchronizeFile(*m_file);
 }
 
 Result<void> WholeFile::Writer::commit()
 {
+#ifdef Q_OS_DARWIN
+    if (const Result<void> written = m_isOpen ? synchronize() : Result<void>(); !written)
+        return written; // QSaveFile only calls fsync()
+#endif
     return m_file->commit() ? Result<void>() : Error::local(m_file->errorString());
 }
 

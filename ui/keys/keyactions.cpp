@@ -3,6 +3,7 @@
 
 #include "ui/values/valueviewer.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/systemkeys.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/menusection.h"
 
@@ -50,7 +51,7 @@ KeyActions::KeyActions(QWidget *workspace, QWidget *lists, const KeyStore &store
     openExternally = add(workspace, "keys.openExternally", tr("Open in Externa&l Editor"), Effect::Local,
                          {Qt::CTRL | Qt::SHIFT | Qt::Key_E});
     section = MenuSection::Time;
-    history = add(workspace, "keys.history", tr("History"), Effect::Reads, {ctrl(Qt::Key_H)});
+    history = add(workspace, "keys.history", tr("History"), Effect::Reads, {systemkeys::history});
     history->setIcon(glyphIcon(Glyph::History));
     travel = add(workspace, "keys.travel", tr("Ti&me Travel"), Effect::Reads,
                  {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_H)});

@@ -11,6 +11,7 @@
 #include "ui/text/query/querysentences.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/palette.h"
+#include "ui/widgets/systemkeys.h"
 
 #include <QEvent>
 #include <QFont>
@@ -304,7 +305,7 @@ bool QueryField::event(QEvent *event)
     const QEvent::Type type = event->type();
     if (type == QEvent::KeyPress || type == QEvent::KeyRelease || type == QEvent::ShortcutOverride) {
         const auto &key = *static_cast<QKeyEvent *>(event);
-        const bool asks = key.keyCombination() == (Qt::CTRL | Qt::Key_Space);
+        const bool asks = key.keyCombination() == systemkeys::complete;
         const bool opensStar =
             key.key() == Qt::Key_Down && key.modifiers().testFlag(Qt::AltModifier) && m_star;
         if ((asks || opensStar) && type != QEvent::KeyRelease) {

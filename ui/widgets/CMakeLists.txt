@@ -116,6 +116,7 @@ etcdscope_room(
   statusdot.h
   syntaxcolours.cpp
   syntaxcolours.h
+  systemkeys.h
   tabcapture.cpp
   tabcapture.h
   taborder.cpp

@@ -2,6 +2,7 @@
 #include "ui/widgets/tabcapture.h"
 
 #include "ui/widgets/announce.h"
+#include "ui/widgets/systemkeys.h"
 
 #include <QCoreApplication>
 #include <QKeyEvent>
@@ -46,13 +47,13 @@ public:
 private:
     bool handle(QKeyEvent &event)
     {
-        if (event.keyCombination() == (Qt::CTRL | Qt::Key_M)) {
+        if (event.keyCombination() == systemkeys::releaseTab) {
             m_isReleased = !m_isReleased;
             announce(m_field, m_isReleased ? tr("Tab moves the focus.") : tr("Tab stays in the editor."));
             return true;
         }
-        if (event.key() == Qt::Key_Shift || event.key() == Qt::Key_Control ||
-            event.modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier))
+        if (event.key() == Qt::Key_Shift || event.key() == Qt::Key_Control || event.key() == Qt::Key_Meta ||
+            event.modifiers().testAnyFlags(Qt::ControlModifier | Qt::MetaModifier | Qt::AltModifier))
             return false;
         const bool wasReleased = std::exchange(m_isReleased, false);
         switch (event.key()) {

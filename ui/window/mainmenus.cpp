@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The menus of the main window.
+#include "ui/widgets/systemkeys.h"
 #include "ui/window/editoractions.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessiontabs.h"
@@ -190,8 +191,8 @@ void MainWindow::addViewActions()
     const auto add = [this](const char *id, const QString &text, const QKeySequence &keys) {
         return addWindowAction(id, text, tr("View"), MenuSection::OtherTab, keys);
     };
-    QAction *next = add("view.nextTab", tr("&Next Tab"), Qt::CTRL | Qt::Key_Tab);
-    QAction *previous = add("view.previousTab", tr("&Previous Tab"), Qt::CTRL | Qt::SHIFT | Qt::Key_Tab);
+    QAction *next = add("view.nextTab", tr("&Next Tab"), systemkeys::nextTab);
+    QAction *previous = add("view.previousTab", tr("&Previous Tab"), systemkeys::previousTab);
     connect(next, &QAction::triggered, this, [this] { stepTab(1); });
     connect(previous, &QAction::triggered, this, [this] { stepTab(-1); });
 

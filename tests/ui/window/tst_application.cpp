@@ -53,6 +53,7 @@ private slots:
     void problemsAreSaidWhereOneIs();
     void aRememberedAddressThatCannotBeReadIsSaid();
     void aLinkThatCannotBeReadIsASentence();
+    void theSystemCanPassFilesAndLinksAsEvents();
     void closedFoldersAreRemembered();
     void whatAnotherProgramWritesIsShown();
     void tabsThatCannotBeKeptAreSaid();
@@ -120,6 +121,17 @@ void TestApplication::aRememberedAddressThatCannotBeReadIsSaid()
     QTRY_VERIFY2(run.said().contains(QStringLiteral("laptop")), qPrintable(run.said()));
     QVERIFY2(!run.said().contains(QStringLiteral("endpoint \"")), qPrintable(run.said()));
     QCOMPARE(run.window->tabs().size(), 2); // what is remembered is not thrown away for that
+}
+
+void TestApplication::theSystemCanPassFilesAndLinksAsEvents()
+{
+    ProgramRun run(*m_folder, {});
+    QFileOpenEvent link(QUrl(QStringLiteral("etcd://root:hunter2@h/key")));
+    QCoreApplication::sendEvent(qApp, &link);
+    QTRY_VERIFY2(run.said().contains(QStringLiteral("password")), qPrintable(run.said()));
+    QFileOpenEvent file(m_folder->filePath(QStringLiteral("absent.db")));
+    QCoreApplication::sendEvent(qApp, &file);
+    QTRY_VERIFY2(run.said().contains(QStringLiteral("absent.db")), qPrintable(run.said()));
 }
 
 void TestApplication::aLinkThatCannotBeReadIsASentence()

@@ -5,6 +5,7 @@
 #include "core/apps/apps.h"
 #include "core/values/textsearch.h"
 #include "ui/widgets/codeeditor.h"
+#include "ui/widgets/systemkeys.h"
 
 #include <QAbstractItemView>
 #include <QKeyEvent>
@@ -30,7 +31,7 @@ bool AppCompleter::eventFilter(QObject *watched, QEvent *event)
     const QKeyCombination key = event->type() == QEvent::KeyPress
                                     ? static_cast<QKeyEvent *>(event)->keyCombination()
                                     : QKeyCombination();
-    if (watched == parent() && key == (Qt::CTRL | Qt::Key_Space)) {
+    if (watched == parent() && key == systemkeys::complete) {
         start(static_cast<QWidget *>(watched)->focusWidget());
         return true;
     }
