@@ -167,7 +167,7 @@ private slots:
         open(settingsAt(server.port()));
         ETCDSCOPE_SOON(tabWord() == u"Full" && state().members[0].now[Figure::Quota] > 0);
         QVERIFY(w->click("status.alert"));
-        ETCDSCOPE_SOON(w->says("findings", "delete some, or raise --quota-backend-bytes"));
+        ETCDSCOPE_SOON(w->says("findings", "Remove some, or raise --quota-backend-bytes"));
         QVERIFY(!w->says("findings", "nothing has to be compacted"));
     }
 
