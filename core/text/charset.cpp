@@ -22,7 +22,7 @@ struct KnownCharset
 {
     Charset charset;
     const char *name;
-    const char *iconvName;
+    const char *iconvName; // that of the code page, because iconv libraries differ more under the other names
 };
 
 constexpr std::array<KnownCharset, 12> knownCharsets{{
@@ -33,9 +33,9 @@ constexpr std::array<KnownCharset, 12> knownCharsets{{
     {Charset::Latin1, "Latin-1", "ISO-8859-1"},
     {Charset::Windows1250, "Windows-1250", "CP1250"},
     {Charset::Windows1251, "Windows-1251", "CP1251"},
-    {Charset::Gbk, "GBK", "GBK"},
+    {Charset::Gbk, "GBK", "CP936"},
     {Charset::Gb18030, "GB 18030", "GB18030"},
-    {Charset::Big5, "Big5", "BIG5"},
+    {Charset::Big5, "Big5", "CP950"},
     {Charset::ShiftJis, "Shift-JIS", "CP932"},
     {Charset::EucKr, "EUC-KR", "CP949"},
 }};

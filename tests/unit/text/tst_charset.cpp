@@ -34,15 +34,14 @@ private slots:
         row(Gbk, "d6d0d6", "中", 2, true);
         row(Gbk, "61d620", "a", 1);
         row(Gbk, "61ff", "a", 1);
-        row(Gbk, "aaa1", "", 0);
         row(Gb18030, "61813084", "a", 1, true);
         row(ShiftJis, "5cb1955c", "\\ｱ表");
         row(ShiftJis, "f040", "\xee\x80\x80");
         row(ShiftJis, "6180", "a", 1);
         row(ShiftJis, "61a0", "a", 1);
         row(ShiftJis, "6195", "a", 1, true);
-        row(Big5, "a4a4fa40", "中", 2);
-        row(EucKr, "c7d1c9a1", "한", 2);
+        row(Big5, "a4a4a420", "中", 2);
+        row(EucKr, "c7d1c920", "한", 2);
         row(Utf16Le, "fffe3dd800de", "\xef\xbb\xbf😀");
         row(Utf16Le, "61003dd8", "a", 2, true);
         row(Utf16Be, "006100", "a", 2, true);
@@ -59,6 +58,22 @@ private slots:
         QTEST(decoded.isCutOff, "isCutOff");
         QCOMPARE(recodeFromUtf8(decoded.bytes, charset).bytes,
                  decoded.ok() ? bytes : bytes.left(decoded.failedAt));
+    }
+
+    /// glibc refuses these codes, and GNU libiconv reads them as characters for private use.
+    void userDefinedCodesAreRefusedOrKept()
+    {
+        using enum Charset;
+        for (const auto &[charset, hex] : {std::pair(Gbk, "aaa1"), {Big5, "fa40"}, {EucKr, "c9a1"}}) {
+            const QByteArray bytes = QByteArray::fromHex(hex);
+            const Recoded decoded = recodeToUtf8(bytes, charset);
+            if (decoded.ok()) {
+                QCOMPARE(QString::fromUtf8(decoded.bytes).front().category(), QChar::Other_PrivateUse);
+                QCOMPARE(recodeFromUtf8(decoded.bytes, charset).bytes, bytes);
+            } else {
+                QCOMPARE(decoded.failedAt, 0);
+            }
+        }
     }
 
     void encodingTakesNoLookAlike()
