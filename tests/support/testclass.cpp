@@ -2,6 +2,7 @@
 #include "tests/support/testclass.h"
 
 #include <QByteArray>
+#include <QCoreApplication>
 #include <QFileInfo>
 
 #include <cstdio>
@@ -32,8 +33,8 @@ RegisteredTest::RegisteredTest(const char *file, Run run)
 
 } // namespace etcdscope
 
-/// Runs the class that the first argument names. The rest of the arguments go to it, with its name in place
-/// of the program's, so that each class has settings and temporary files of its own.
+/// Runs the class that the first argument names. The rest of the arguments go to it. The application takes
+/// its name, so that each class has settings and temporary files of its own.
 int main(int argc, char **argv)
 {
 #ifndef Q_OS_WIN
@@ -45,6 +46,8 @@ int main(int argc, char **argv)
     const auto &tests = etcdscope::registeredTests();
     const auto chosen = argc > 1 ? tests.find(argv[1]) : tests.end();
     if (chosen != tests.end()) {
+        QCoreApplication::setApplicationName(QString::fromUtf8(chosen->first));
+        argv[1] = argv[0]; // newer versions of Qt find the program's file through it
         const int status = chosen->second(argc - 1, argv + 1);
 #ifdef Q_OS_WIN
         // As the program ends: unloading the DLLs can wait for ever for a lock that an ended thread holds.

@@ -189,7 +189,8 @@ void TestKeyMatcher::aFaultIsToldWithItsPlace()
     QVERIFY(!open.fault()->detail.isEmpty());
     const KeyMatcher early({QStringLiteral("*x"), Kind::RegularExpression});
     QVERIFY(early.fault());
-    QCOMPARE(early.fault()->position, 0);
+    // Newer versions of PCRE2 point behind the character.
+    QVERIFY(early.fault()->position == 0 || early.fault()->position == 1);
     QVERIFY(!KeyMatcher({QStringLiteral("app(x"), Kind::Substring}).fault());
 }
 

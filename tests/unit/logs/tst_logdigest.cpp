@@ -711,7 +711,7 @@ private Q_SLOTS:
         QTest::newRow("not UTF-8, zstd") << bad << 1 << u"zstd"_s;
         QTest::newRow("UTF-16") << wide + wide << 0 << QString();
         QTest::newRow("half a UTF-16 pair")
-            << "\xff\xfe" + wide + QByteArray("\x00\xd8\n\x00", 4) + wide << 1 << QString();
+            << "\xff\xfe" + wide + QByteArray("x\x00\x00\xd8\n\x00", 6) + wide << 1 << QString();
         QTest::newRow("NULs") << half + QByteArray(200'001, '\0') + half << 1 << QString();
         QTest::newRow("NULs first") << QByteArray(200'001, '\0') + half + half << 1 << QString();
         QTest::newRow("few NULs first") << QByteArray(33, '\0') + half + half << 1 << QString();
