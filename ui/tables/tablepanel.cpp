@@ -84,7 +84,7 @@ TablePanel::TablePanel(KeySpace &keys, WriteTarget &target, ActionRegistry &regi
 /// The parts borrow m_table.
 TablePanel::~TablePanel()
 {
-    m_model->disconnect();
+    m_model->blockSignals(true);
     delete m_sheets;
 }
 

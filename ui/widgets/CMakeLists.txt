@@ -75,6 +75,7 @@ etcdscope_room(
   hexview.h
   indentation.cpp
   indentation.h
+  interfacefont.h
   jobbar.cpp
   jobbar.h
   keyhint.cpp

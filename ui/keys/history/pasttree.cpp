@@ -74,7 +74,7 @@ PastTree::PastTree(KeySpace &present, Position at, const RestoreModel &marks, Pl
 
 PastTree::~PastTree()
 {
-    m_browser->disconnect();
+    m_browser->blockSignals(true);
     delete m_browser; // before the key space
 }
 

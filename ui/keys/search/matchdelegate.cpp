@@ -4,6 +4,7 @@
 #include "core/models/valuematches.h"
 #include "ui/text/format.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/interfacefont.h"
 #include "ui/widgets/palette.h"
 
 #include <QApplication>
@@ -131,7 +132,7 @@ void ValueMatchDelegate::initStyleOption(QStyleOptionViewItem *option, const QMo
     option->textElideMode = index.column() == ValueMatches::KeyColumn ? Qt::ElideMiddle : Qt::ElideRight;
     if (index.column() == ValueMatches::SizeColumn && index.data().isValid()) {
         option->text = formatSize(index.data().toLongLong());
-        option->font = QApplication::font(option->widget); // the view's own is for keys and values
+        option->font = interfaceFont(option->widget); // the view's own is for keys and values
     }
     if (index.column() != ValueMatches::KeyColumn)
         option->palette.setColor(QPalette::Text, toneText(option->palette, Tone::Muted));

@@ -5,6 +5,7 @@
 #include "core/models/keytreemodel.h"
 #include "ui/keys/tree/keytreedelegate.h"
 #include "ui/keys/tree/keytreeview.h"
+#include "ui/widgets/interfacefont.h"
 
 #include <QAction>
 #include <QApplication>
@@ -51,7 +52,7 @@ void nameColumns(QAbstractItemModel &model, const StoreFeatures &features, const
 
 void sizeColumns(const QAbstractItemView &view, QHeaderView *header, const StoreFeatures &features)
 {
-    header->setFont(QApplication::font(header)); // the view's own is for keys
+    header->setFont(interfaceFont(header)); // the view's own is for keys
     header->setStretchLastSection(false);
     header->setSectionsMovable(false);
     header->setMinimumSectionSize(40);
@@ -149,7 +150,7 @@ void KeyColumns::update()
 void KeyColumns::measure()
 {
     const QFontMetrics names = m_tree.fontMetrics();
-    const QFontMetrics words(QApplication::font(&m_tree));
+    const QFontMetrics words(interfaceFont(&m_tree));
     const int padding = 3 * digit(m_tree);
     for (QModelIndex row = m_tree.indexAt({0, 0}).siblingAtColumn(KeyTreeModel::NameColumn);
          row.isValid() && m_tree.visualRect(row).top() < m_tree.viewport()->height();

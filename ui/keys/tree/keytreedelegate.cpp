@@ -12,6 +12,7 @@
 #include "ui/text/storetext.h"
 #include "ui/values/linetext.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/interfacefont.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/textdirection.h"
@@ -139,7 +140,7 @@ void KeyTreeDelegate::initStyleOption(QStyleOptionViewItem *option, const QModel
     if (index.column() != KeyTreeModel::NameColumn) {
         option->text = cellText(index);
         if (index.column() != KeyTreeModel::ValueColumn && index.column() != KeyTreeModel::LeaseColumn)
-            option->font = QApplication::font(option->widget); // the view's own is for keys and values
+            option->font = interfaceFont(option->widget); // the view's own is for keys and values
         // A time that lost its first digits would look like a shorter one.
         const bool keepsStart =
             index.column() == KeyTreeModel::ValueColumn || index.column() == KeyTreeModel::ExpiresColumn;
@@ -245,7 +246,7 @@ void KeyTreeDelegate::paintName(QPainter &painter, QStyleOptionViewItem &item, c
 {
     const QStyle *const style = item.widget ? item.widget->style() : QApplication::style();
     const int margin = style->pixelMetric(QStyle::PM_FocusFrameHMargin, &item, item.widget) + 1;
-    QFont small = QApplication::font(item.widget);
+    QFont small = interfaceFont(item.widget);
     small.setPointSizeF(item.font.pointSizeF() * 8 / 9);
     const QFontMetrics metrics(item.font);
     const QString name = item.text;
