@@ -196,9 +196,8 @@ SecretPatterns Preferences::secretPatterns() const
 
 void Preferences::setSecretPatterns(const SecretPatterns &patterns)
 {
-    const SecretPatterns former = secretPatterns();
     for (const auto &[name, list] : secretEntries) {
-        if (patterns.*list == former.*list)
+        if (patterns.*list == m_entries.value(entryName(name)).toStringList())
             continue;
         const QVariant value = (patterns.*list).isEmpty() ? QVariant() : QVariant(patterns.*list);
         m_entries[entryName(name)] = value;
