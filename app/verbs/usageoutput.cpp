@@ -181,6 +181,7 @@ QByteArray usageAsJson(const UsageReport &report, const UsageOutput &output)
         integerMember("quotaBytes", unlessZero(output.quota)),
         report.isExact ? R"("exact":true)" : R"("exact":false)",
         report.isPartial ? R"("partial":true)" : R"("partial":false)",
+        report.isDamaged ? R"("damaged":true)" : R"("damaged":false)",
         textMember("member", output.memberName),
         textMember("memberId", memberId),
         integerMember("revision", report.at.value),

@@ -52,6 +52,7 @@ public:
             report->memberId = choice.memberId;
             UsageCollector collector(choice.request, choice.separator, choice.rules, isCancelled);
             fault = measureFile(*contents, collector, *report, measuring);
+            report->isDamaged = contents->facts.completeness() != Completeness::Complete;
         }
 
         Choice choice;

@@ -110,6 +110,7 @@ struct UsageReport
     bool isExact = false;
     bool isPartial = false;    ///< only `ranges` are counted: the user's rights, or the connection's prefixes
     bool isNamespaced = false; ///< isPartial, because a gRPC proxy may show only one namespace of the file
+    bool isDamaged = false;    ///< of a salvaged database, in which keys are missing or uncertain
     KeyRanges ranges = {};
     Position at = {};
     Position oldest = {}; ///< that can be read; 1 = never compacted
