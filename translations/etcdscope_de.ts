@@ -1273,10 +1273,6 @@ Exit-Status: 0 ohne Probleme, 1 bei Problemen, 2 nach einem Fehler.</translation
         <translation>Ersetzt /v2 in den Pfaden der v2-API.</translation>
     </message>
     <message>
-        <source>Starts a local etcd with sample data. Closing the window deletes it.</source>
-        <translation>Startet ein lokales etcd mit Beispieldaten. Beim Schließen des Fensters wird es gelöscht.</translation>
-    </message>
-    <message>
         <source>Theme: system, light or dark.</source>
         <translation>Design: system, light oder dark.</translation>
     </message>
@@ -1395,10 +1391,6 @@ Exit-Status: 0 ohne Probleme, 1 bei Problemen, 2 nach einem Fehler.</translation
         <translation>--screenshot geht nicht zusammen mit --measure.</translation>
     </message>
     <message>
-        <source>--%1 needs --endpoint or --playground.</source>
-        <translation>--%1 braucht --endpoint oder --playground.</translation>
-    </message>
-    <message>
         <source>must be a number from 0 to 86400</source>
         <translation>muss eine Zahl von 0 bis 86400 sein</translation>
     </message>
@@ -1466,6 +1458,14 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>A snapshot, a data directory, a file or folder of keys, a recording, a connections file, or etcd logs.</source>
         <translation>Ein Snapshot, ein Datenverzeichnis, eine Datei oder ein Ordner mit Schlüsseln, eine Aufzeichnung, eine Verbindungsdatei oder etcd-Logs.</translation>
+    </message>
+    <message>
+        <source>Starts a local etcd with sample data. Closing its tab deletes it.</source>
+        <translation>Startet ein lokales etcd mit Beispieldaten. Beim Schließen seines Tabs wird es gelöscht.</translation>
+    </message>
+    <message>
+        <source>--%1 needs --endpoint, --profile, --snapshot or --playground.</source>
+        <translation>--%1 braucht --endpoint, --profile, --snapshot oder --playground.</translation>
     </message>
 </context>
 <context>
@@ -2118,6 +2118,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>The estimate cannot explain %1. That may be deleted keys, space that a compaction has just freed, or leases, which could not be counted.</source>
         <translation>Die Schätzung kann %1 nicht erklären. Das können gelöschte Schlüssel sein, gerade durch eine Kompaktierung frei gewordener Platz oder Leases, die sich nicht zählen ließen.</translation>
+    </message>
+    <message>
+        <source>The database is damaged. Only the keys that could be read are counted.</source>
+        <translation>Die Datenbank ist beschädigt. Nur die lesbaren Schlüssel werden gezählt.</translation>
     </message>
 </context>
 <context>
@@ -19580,12 +19584,12 @@ Nicht verfügbar: %2</translation>
         <translation>Geschriebene Bytes/s</translation>
     </message>
     <message>
-        <source>Lines of %1 that are cut off and were skipped: %2. Save the log to a file instead of copying it from a terminal.</source>
-        <translation>Abgeschnittene und übersprungene Zeilen in %1: %2. Speichern Sie das Log in eine Datei, statt es aus einem Terminal zu kopieren.</translation>
-    </message>
-    <message>
         <source>Lines of %1 that were wrapped and have been rejoined: %2.</source>
         <translation>Umbrochene und wieder zusammengefügte Zeilen in %1: %2.</translation>
+    </message>
+    <message>
+        <source>Lines of %1 that are cut off, so that events may be missing: %2. Save the log to a file instead of copying it from a terminal.</source>
+        <translation>Abgeschnittene Zeilen in %1, durch die Ereignisse fehlen können: %2. Speichern Sie das Log in einer Datei, statt es aus einem Terminal zu kopieren.</translation>
     </message>
 </context>
 <context>
@@ -19671,8 +19675,8 @@ Nicht verfügbar: %2</translation>
         <translation>TTL trotzdem ändern</translation>
     </message>
     <message>
-        <source>The TTL of the previous key was not changed, because it was still being checked.</source>
-        <translation>Die TTL des vorigen Schlüssels wurde nicht geändert, weil die Prüfung noch lief.</translation>
+        <source>The TTL of %1 was not changed, because you left the key during the check. Set it again.</source>
+        <translation>Die TTL von %1 wurde nicht geändert, weil Sie den Schlüssel während der Prüfung verlassen haben. Setzen Sie sie erneut.</translation>
     </message>
 </context>
 <context>
@@ -24655,12 +24659,12 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Datei öffnen…</translation>
     </message>
     <message>
-        <source>&amp;Restore Sessions on Startup</source>
-        <translation>Sitzungen beim Start &amp;wiederherstellen</translation>
-    </message>
-    <message>
         <source>&amp;System Colors</source>
         <translation>&amp;Systemfarben</translation>
+    </message>
+    <message>
+        <source>&amp;Restore Tabs at Startup</source>
+        <translation>Tabs beim Start &amp;wiederherstellen</translation>
     </message>
 </context>
 <context>

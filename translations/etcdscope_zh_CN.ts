@@ -1265,10 +1265,6 @@ Exit status: 0 if there is no problem, 1 if there are some, 2 after an error.</s
         <translation>替换 v2 API 路径中的 /v2。</translation>
     </message>
     <message>
-        <source>Starts a local etcd with sample data. Closing the window deletes it.</source>
-        <translation>启动带示例数据的本地 etcd，关闭窗口即删除。</translation>
-    </message>
-    <message>
         <source>Theme: system, light or dark.</source>
         <translation>主题：system、light 或 dark。</translation>
     </message>
@@ -1387,10 +1383,6 @@ Exit status: 0 if there is no problem, 1 if there are some, 2 after an error.</s
         <translation>--screenshot 不能与 --measure 同时使用。</translation>
     </message>
     <message>
-        <source>--%1 needs --endpoint or --playground.</source>
-        <translation>--%1 需要 --endpoint 或 --playground。</translation>
-    </message>
-    <message>
         <source>must be a number from 0 to 86400</source>
         <translation>必须是 0 到 86400 的数字</translation>
     </message>
@@ -1458,6 +1450,14 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>A snapshot, a data directory, a file or folder of keys, a recording, a connections file, or etcd logs.</source>
         <translation>快照、数据目录、包含键的文件或文件夹、录制文件、连接文件或 etcd 日志。</translation>
+    </message>
+    <message>
+        <source>Starts a local etcd with sample data. Closing its tab deletes it.</source>
+        <translation>启动带示例数据的本地 etcd，关闭其标签页即删除。</translation>
+    </message>
+    <message>
+        <source>--%1 needs --endpoint, --profile, --snapshot or --playground.</source>
+        <translation>--%1 需要 --endpoint、--profile、--snapshot 或 --playground。</translation>
     </message>
 </context>
 <context>
@@ -2105,6 +2105,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>The estimate cannot explain %1. That may be deleted keys, space that a compaction has just freed, or leases, which could not be counted.</source>
         <translation>估算无法解释%1。这可能是已删除的键、压缩刚释放的空间，或未能统计的租约。</translation>
+    </message>
+    <message>
+        <source>The database is damaged. Only the keys that could be read are counted.</source>
+        <translation>数据库已损坏，仅统计能够读取的键。</translation>
     </message>
 </context>
 <context>
@@ -19405,12 +19409,12 @@ Not available: %2</source>
         <translation>每秒写入量</translation>
     </message>
     <message>
-        <source>Lines of %1 that are cut off and were skipped: %2. Save the log to a file instead of copying it from a terminal.</source>
-        <translation>%1 中被截断而跳过的行：%2。请将日志保存到文件，而不要从终端复制。</translation>
-    </message>
-    <message>
         <source>Lines of %1 that were wrapped and have been rejoined: %2.</source>
         <translation>%1 中被折行并已重新拼接的行：%2。</translation>
+    </message>
+    <message>
+        <source>Lines of %1 that are cut off, so that events may be missing: %2. Save the log to a file instead of copying it from a terminal.</source>
+        <translation>%1 中被截断的行（可能因此缺少事件）：%2。请将日志保存为文件，而不要从终端复制。</translation>
     </message>
 </context>
 <context>
@@ -19496,8 +19500,8 @@ Not available: %2</source>
         <translation>仍然更改 TTL</translation>
     </message>
     <message>
-        <source>The TTL of the previous key was not changed, because it was still being checked.</source>
-        <translation>上一个键的 TTL 未更改，因为检查尚未完成。</translation>
+        <source>The TTL of %1 was not changed, because you left the key during the check. Set it again.</source>
+        <translation>%1 的 TTL 未更改，因为你在检查期间离开了该键。请重新设置。</translation>
     </message>
 </context>
 <context>
@@ -24452,12 +24456,12 @@ Not available: %2</source>
         <translation>打开文件(&amp;F)…</translation>
     </message>
     <message>
-        <source>&amp;Restore Sessions on Startup</source>
-        <translation>启动时恢复会话(&amp;R)</translation>
-    </message>
-    <message>
         <source>&amp;System Colors</source>
         <translation>系统配色(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Restore Tabs at Startup</source>
+        <translation>启动时恢复标签页(&amp;R)</translation>
     </message>
 </context>
 <context>

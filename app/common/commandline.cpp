@@ -62,7 +62,7 @@ struct Options
                                      QStringLiteral("PATH")};
     QCommandLineOption playground{
         QStringLiteral("playground"),
-        CommandLineText::tr("Starts a local etcd with sample data. Closing the window deletes it.")};
+        CommandLineText::tr("Starts a local etcd with sample data. Closing its tab deletes it.")};
     QCommandLineOption snapshot{
         QStringLiteral("snapshot"),
         CommandLineText::tr("Opens this snapshot or data directory without a server."),
@@ -337,7 +337,7 @@ void readMeasuring(const QCommandLineParser &parser, const Options &options, Com
         refusal.add(CommandLineText::tr("--screenshot cannot be used together with --measure."));
 
     if (parser.isSet(options.measure) && !line.opensSession())
-        refusal.add(CommandLineText::tr("--%1 needs --endpoint or --playground.")
+        refusal.add(CommandLineText::tr("--%1 needs --endpoint, --profile, --snapshot or --playground.")
                         .arg(options.measure.names().constLast()));
     const QString seconds = parser.value(options.measureSeconds);
     bool isNumber = false;
@@ -379,7 +379,7 @@ void checkTogether(const QCommandLineParser &parser, const Options &options, con
          {&options.prefix, &options.key, &options.expand, &options.expandChildren, &options.workspace,
           &options.transport, &options.load, &options.api, &options.basePath, &options.versionPrefix}) {
         if (parser.isSet(*option))
-            refusal.add(CommandLineText::tr("--%1 needs --endpoint or --playground.")
+            refusal.add(CommandLineText::tr("--%1 needs --endpoint, --profile, --snapshot or --playground.")
                             .arg(option->names().constLast()));
     }
 }

@@ -101,7 +101,7 @@ void MainWindow::addFileActions()
 #ifdef Q_OS_WIN
     closeTab->setShortcuts({closeTab->shortcut(), Qt::CTRL | Qt::Key_F4});
 #endif
-    m_restores = add("file.restoreSessions", tr("&Restore Sessions on Startup"), MenuSection::Tabs);
+    m_restores = add("file.restoreSessions", tr("&Restore Tabs at Startup"), MenuSection::Tabs);
     m_restores->setCheckable(true);
     m_restores->setChecked(m_settings.value(restoreSetting, true).toBool());
     connect(m_restores, &QAction::toggled, this,

@@ -192,7 +192,7 @@ void TestMainWindow::menusFollowTheTab()
         return found.join(u'|');
     };
     QCOMPARE(entries(0), QStringLiteral("Open Connection…|Open File…|Open Playground|-|Close Tab|"
-                                        "Restore Sessions on Startup|-|Quit"));
+                                        "Restore Tabs at Startup|-|Quit"));
     QVERIFY(!menus[4]->isEnabled()); // there is no cluster
     addSession();
     QCOMPARE(entries(4), QStringLiteral("Reload|Decrypt Kubernetes Objects…|Stop Decrypting|-|"
@@ -289,7 +289,7 @@ void TestMainWindow::paletteHasEachActionOnce()
     for (int row = 0; row < model->rowCount(); ++row)
         texts += model->index(row, 1).data().toString() + u'/' + model->index(row, 0).data().toString();
     QVERIFY(texts.size() > 10);
-    QVERIFY(texts.contains(QStringLiteral("File/Restore Sessions on Startup (on)")));
+    QVERIFY(texts.contains(QStringLiteral("File/Restore Tabs at Startup (on)")));
     QVERIFY(!texts.filter(QStringLiteral("Read-Only (off)")).isEmpty());
     QCOMPARE(texts.removeDuplicates(), 0);
 }

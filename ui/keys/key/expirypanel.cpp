@@ -5,6 +5,7 @@
 #include "ui/keys/key/keyheader.h"
 #include "ui/keys/key/popover.h"
 #include "ui/text/format.h"
+#include "ui/text/keytext.h"
 #include "ui/text/problemtext.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/formlayout.h"
@@ -158,6 +159,7 @@ void ExpiryPanel::sendChecked(KeySpace &keys, const std::vector<Write> &writes,
     const AppCheck apps = AppCheck::of(changes);
     if (!apps.concerns(keys))
         return send();
+    m_checkedKey = writes.front().key;
     m_checking = validateWrites(keys, {}, apps.run(keys));
     m_checking.then(this, [this, send](const Result<ProblemReport> &report) {
         if (!report->interrupts())
@@ -181,7 +183,8 @@ void ExpiryPanel::reset()
     if (wasChecking)
         m_message->showMessage(
             Severity::Warning,
-            tr("The TTL of the previous key was not changed, because it was still being checked."));
+            tr("The TTL of %1 was not changed, because you left the key during the check. Set it again.")
+                .arg(shortName(m_checkedKey)));
     say({});
 }
 

@@ -95,6 +95,7 @@ private:
 
     WriteTarget &m_target;
     Call<ProblemReport> m_checking;
+    QByteArray m_checkedKey;
     QTimer m_tick;
     QTimer m_typingRest;
     QLabel *m_left;
