@@ -25,6 +25,7 @@ struct DecodingLimits
         {}; ///< once it is true, decoding ends soon with some error
     /// A YAML alias becomes a copy of its anchor, and `<<` merges maps. Such a tree must not be encoded.
     bool followsAliases = false;
+    bool isOnlyForNotation = false; ///< only notationOf() reads the tree; see appendItem()
 };
 
 /// One run of a decoder or an encoder: the stored bytes, the limits, and the first error. All reads are

@@ -29,17 +29,24 @@ void appendQuoted(std::string &out, std::string_view text)
     out += '"';
 }
 
+/// What appendItem() leaves of an item that does not fit on a line: a Null with its text for level 1.
+bool isLaidOut(const Datum &datum)
+{
+    return datum.kind == Datum::Kind::Null && !datum.text.empty();
+}
+
 /// Subtracts about the length of the datum from `room`. False when that is used up.
 bool fitsLine(const Datum &datum, qsizetype &room)
 {
     room -= qsizetype(datum.text.size()) * (datum.kind == Datum::Kind::Bytes ? 2 : 1) + 4;
-    return room >= 0 &&
+    return room >= 0 && !isLaidOut(datum) &&
            std::ranges::all_of(datum.items, [&room](const Datum &item) { return fitsLine(item, room); });
 }
 
 struct NotationWriter
 {
     static constexpr int oneLine = -1;
+    static constexpr qsizetype lineRoom = 80;
 
     size_t most;
     std::string out = {};
@@ -50,7 +57,7 @@ struct NotationWriter
         const std::string_view text = std::string_view(datum.text).substr(0, most + 1);
         switch (datum.kind) {
         case Null:
-            out += "null";
+            writeIndented(isLaidOut(datum) ? text : "null", level);
             break;
         case Text:
             appendQuoted(out, text);
@@ -75,7 +82,7 @@ struct NotationWriter
 
     void writeItems(const Datum &datum, const char *brackets, int level)
     {
-        if (qsizetype room = 80; datum.items.empty() || (level > 0 && fitsLine(datum, room)))
+        if (qsizetype room = lineRoom; datum.items.empty() || (level > 0 && fitsLine(datum, room)))
             level = oneLine;
         const bool breaks = level != oneLine && (datum.kind != Datum::Kind::Tagged || datum.items.size() > 3);
         out += brackets[0];
@@ -93,6 +100,16 @@ struct NotationWriter
         if (breaks)
             breakLine(level);
         out += brackets[1];
+    }
+
+    void writeIndented(std::string_view text, int level)
+    {
+        for (size_t end = 0; level > 1 && (end = text.find('\n')) != std::string_view::npos;) {
+            out += text.substr(0, end);
+            breakLine(level - 1);
+            text.remove_prefix(end + 1);
+        }
+        out += text;
     }
 
     void breakLine(int level) { out.append(1, '\n').append(2 * size_t(level), ' '); }
@@ -251,6 +268,30 @@ QByteArray notationOf(const Datum &datum, qsizetype most)
     writer.out.reserve(std::min<size_t>(2 * size_t(datum.end - datum.begin), writer.most + 4'096));
     writer.write(datum, 0);
     return QByteArray::fromStdString(writer.out);
+}
+
+void appendItem(Datum &container, Datum &&item, int depth, const Coding &coding)
+{
+    // These bound how often a part is laid out again, and how much text a hostile value can cause.
+    constexpr int maxDepth = 4;
+    constexpr size_t maxSize = 4'096;
+    constexpr size_t maxGrowth = 8;
+    constexpr qsizetype largeValue = qsizetype(1024) * 1024;
+
+    const bool isName = container.kind == Datum::Kind::Map && container.items.size() % 2 == 0;
+    Datum &added = container.items.emplace_back(std::move(item));
+    if (added.items.empty() || isName || !coding.limits.isOnlyForNotation ||
+        coding.source.size() < largeValue)
+        return;
+    const size_t size = added.end - added.begin;
+    if (qsizetype room = NotationWriter::lineRoom;
+        !coding.ok() || depth > maxDepth || size > maxSize || fitsLine(added, room))
+        return;
+    NotationWriter writer{maxGrowth * size};
+    writer.out.reserve(3 * size);
+    writer.write(added, 1);
+    if (writer.out.size() <= writer.most)
+        added = {Datum::Kind::Null, std::move(writer.out)};
 }
 
 QByteArray notationLine(const Datum &datum, qsizetype most)

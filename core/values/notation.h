@@ -14,6 +14,10 @@ namespace etcdscope {
 /// Writes a line for each member. Small lists and maps inside stay on one line. Stops soon after `most`
 /// bytes.
 [[nodiscard]] QByteArray notationOf(const Datum &datum, qsizetype most = 64 * 1024 * 1024);
+/// Appends what a decoder has read at `depth` to a list or a map. In a large value that is only for
+/// notationOf(), a record is replaced by its text at once, because the whole tree takes over ten times the
+/// value's memory.
+void appendItem(Datum &container, Datum &&item, int depth, const Coding &coding);
 /// Writes one line. After `most` bytes it is cut and ends with "…".
 [[nodiscard]] QByteArray notationLine(const Datum &datum, qsizetype most = 64 * 1024 * 1024);
 /// Reads `coding.source`. An error has line and column.

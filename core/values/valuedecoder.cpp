@@ -85,10 +85,11 @@ bool hasHighControl(const QByteArray &utf8)
                utf8, [](uchar lead, uchar next) { return lead == 0xc2 && next < 0xa0; }) != utf8.end();
 }
 
-void decodeContent(DecodedValue &value, const ValueDecoder &decoder, const DecodingLimits &limits)
+void decodeContent(DecodedValue &value, const ValueDecoder &decoder, DecodingLimits limits)
 {
     value.encoding.format = decoder.id;
-    Coding coding(value.layers.last(), value.encoding, limits);
+    limits.isOnlyForNotation &= decoder.syntax == TextSyntax::Notation;
+    Coding coding(value.layers.last(), value.encoding, std::move(limits));
     value.datum = decoder.decode(coding);
     value.error = errorOfStep(coding, decoder.name);
     if (value.error)

@@ -69,12 +69,14 @@ bool isOneLine(const QByteArray &text)
 ValueText textOfValue(const QByteArray &value, const Encoding &encoding, DecodingLimits limits)
 {
     limits.needsTree = false;
+    limits.isOnlyForNotation = true;
     ValueText shown{decodeValue(value, encoding, limits)};
     Datum datum = std::exchange(shown.value.datum, {});
     const ValueDecoder &decoder = decoderOf(shown.value.encoding.format);
     const QByteArray &content = shown.value.layers.last();
     shown.syntax = decoder.syntax;
     if (shown.value.error) {
+        limits.isOnlyForNotation = false;
         if (decoder.isText && detectValue(content).format != ValueFormat::Binary)
             shown.text = content;
         else if (&decoder == &kubernetesDecoder)

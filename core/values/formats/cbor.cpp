@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/formats/floatwidth.h"
 #include "core/values/formats/formats.h"
+#include "core/values/notation.h"
 #include "core/values/textconversion.h"
 
 #include <QCborError>
@@ -63,7 +64,7 @@ private:
             datum.items.reserve(std::min<quint64>(m_stream.length(), 1'000) * (m_stream.isMap() ? 2 : 1));
         m_stream.enterContainer();
         while (isSound() && m_stream.hasNext())
-            datum.items.push_back(item(depth + 1));
+            appendItem(datum, item(depth + 1), depth + 1, m_coding);
         if (datum.kind == Datum::Kind::Map && datum.items.size() % 2 != 0)
             m_coding.fail(DecodingProblem::ExpectedValue, m_stream.currentOffset());
         if (m_coding.ok())

@@ -2,6 +2,7 @@
 #include "core/values/formats/protobuf.h"
 
 #include "core/values/formats/formats.h"
+#include "core/values/notation.h"
 #include "core/values/textconversion.h"
 
 #include <QByteArrayView>
@@ -116,7 +117,7 @@ private:
                      wireTypeOf(field.type) != WireType::Counted)
                 unpack(all, records[i], field);
             else
-                all.items.push_back(element(records[i], field, depth));
+                appendItem(all, element(records[i], field, depth), depth, m_coding);
         }
         return all;
     }

@@ -6,6 +6,7 @@ etcdscope_test_classes(
   CLASSES
   charsetvalues
   difference
+  earlylayout
   externaltext
   hexdump
   formatconformance
