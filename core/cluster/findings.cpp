@@ -172,7 +172,7 @@ private:
         QStringList versions;
         QHash<QString, quint64> owners; // of addresses
         for (const MemberState &one : m_state.members) {
-            if (one.answers() && one.status && !one.status->version.isEmpty())
+            if (one.answers() && !one.status->version.isEmpty())
                 versions += QString::fromUtf8(one.status->version);
             for (const QString &url : one.member.peerUrls + one.member.clientUrls) {
                 add(owners.value(url, one.member.id) != one.member.id,

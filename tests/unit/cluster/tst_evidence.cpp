@@ -26,6 +26,7 @@ private slots:
             MemberState &one = m_state.members.emplace_back();
             one.member.id = id;
             one.reach = MemberState::Reach::Answers;
+            one.status.emplace();
         }
     }
 
