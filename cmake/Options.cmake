@@ -37,6 +37,8 @@ if(ETCDSCOPE_FORCE_ASSERTS)
 endif()
 if(ETCDSCOPE_WERROR)
   target_compile_options(etcdscope_options INTERFACE -Werror)
+  # At -O2, GCC 12 gives this warning falsely for a moved std::optional.
+  target_compile_options(etcdscope_options INTERFACE "$<$<AND:$<CONFIG:Release>,$<CXX_COMPILER_ID:GNU>>:-Wno-error=maybe-uninitialized>")
 endif()
 if(ETCDSCOPE_SANITIZE)
   add_compile_options(-fsanitize=${ETCDSCOPE_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=undefined)
