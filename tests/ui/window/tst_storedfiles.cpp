@@ -312,6 +312,23 @@ private slots:
         QVERIFY(job->source.picks && job->source.picks->count(true) == 1 && job->source.picks->testBit(42));
     }
 
+    void copyJobOfVersion4()
+    {
+        const QByteArray bytes = bytesOf(storedPath(u"1.1.0/copy.job"_s));
+        const auto job = CopyJob::fromBytes(bytes);
+        QVERIFY(bytes.startsWith("etcdscope copy 4\n") && job);
+        QVERIFY(job->source.import.takesTtl && job->source.import.lastWins && job->passed == 50);
+        QCOMPARE(job->source.query.pattern.text, u"status = active"_s);
+    }
+
+    void timelineOfVersion5()
+    {
+        const QByteArray bytes = bytesOf(storedPath(u"1.1.0/cluster.timeline"_s));
+        const auto timeline = SavedTimeline::fromBytes(bytes);
+        QVERIFY(bytes.contains("timeline 5\n") && timeline && !timeline->contents.series.empty());
+        QCOMPARE(timeline->cluster.members.at(0).version, "3.4.23");
+    }
+
     void otherFilesOfTheThirdRelease()
     {
         QList<UnreadField> unread;

@@ -93,7 +93,7 @@ private slots:
         QTest::addColumn<QByteArray>("log");
         for (const quint32 version : {1U, 2U, 3U, 4U, 5U, 6U, 7U})
             QTest::addRow("version %u", version) << fileOfVersion(version) << QByteArray();
-        for (const char *release : {"d69abc0", "1e44c42", "af243ec"}) {
+        for (const char *release : {"d69abc0", "1e44c42", "af243ec", "1.1.0"}) {
             const QString folder = dataPath(u"stored/%1/data/work"_s.arg(QLatin1String(release)));
             QTest::newRow(release) << bytesOf(WorkKeeper::filesIn(folder, u"*.work"_s).value(0))
                                    << QByteArray();
@@ -126,6 +126,22 @@ private slots:
             QVERIFY(after.key && (isOpened || after.isOfOlderFormat == before.isOfOlderFormat));
             QCOMPARE(comparable(after), comparable(before));
         }
+    }
+
+    void theEncryptedFilesOfRelease110Open()
+    {
+        const QString stored = dataPath(u"../stored/1.1.0/encrypted.work"_s);
+        put(path(), bytesOf(stored));
+        put(path() + u".wal"_s, bytesOf(stored + u".wal"_s));
+        const auto key = WorkKey::fromText(QString::fromUtf8(bytesOf(stored + u".key"_s)));
+        QVERIFY(key && WorkKeeper::peek(path()).value_or(SavedWork()).isEmpty());
+        WorkKeys keys;
+        keys.add(*key);
+        const SavedWork work = WorkKeeper::peek(path(), &keys).value_or(SavedWork());
+        QVERIFY(work.drafts.size() == 1 && work.staged.size() == 1 && work.runs.size() == 1);
+        QCOMPARE(work.drafts[0].value, "hunter3");
+        QCOMPARE(work.staged[0]->write.value, "ordinary");
+        QCOMPARE(work.runs[0].at(0).before.value_or(Entry()).value, "hunter2"); // only the log has it
     }
 
     void whatCannotBeReadBackReplacesNothing()
