@@ -39,9 +39,9 @@ def free_port():
 
 
 class Cluster:
-    def __init__(self, folder, log):
+    def __init__(self, folder, log, ports=None):
         self.folder, self.log, self.user = folder, log, None
-        self._port, self._peer_port = free_port(), free_port()
+        self._port, self._peer_port = ports or (free_port(), free_port())
         self.start()
 
     # --- its life ---
