@@ -34,8 +34,11 @@ if(ETCDSCOPE_FREEDESKTOP)
 endif()
 find_package(Qt6Keychain REQUIRED)
 find_package(OpenSSL REQUIRED COMPONENTS Crypto)
-# Since version 22, protobuf needs abseil, which only its own package file knows. Debian's has no such file.
-find_package(Protobuf CONFIG QUIET)
+# Since version 22, protobuf needs abseil, which only its own package file knows. Debian's has no such file,
+# and that of a cross build has no protoc.
+if(NOT CMAKE_CROSSCOMPILING)
+  find_package(Protobuf CONFIG QUIET)
+endif()
 if(NOT Protobuf_FOUND)
   find_package(Protobuf REQUIRED)
 endif()

@@ -186,7 +186,7 @@ void WorkKeeper::stop()
     m_turn.stop();
     m_keyWait.stop();
     m_keyCall.cancel();
-    m_missingKey = {};
+    m_missingKey = QUuid();
     m_isWaitingForKey = false;
     suspendLog();
     for (const Promise<void> &save : std::exchange(m_deferredSaves, {}))

@@ -55,7 +55,7 @@ LIBRARIES = (
     Library("libzstd", off("ZSTD_", "BUILD_PROGRAMS BUILD_SHARED BUILD_TESTS LEGACY_SUPPORT"), top="build/cmake"),
     Library("lz4", "BUILD_SHARED_LIBS=OFF" + off("LZ4_BUILD_", "CLI LEGACY_LZ4C"), top="build/cmake"),
     Library("snappy", "BUILD_SHARED_LIBS=ON" + off("SNAPPY_BUILD_", "TESTS BENCHMARKS")),
-    Library("tomlplusplus", "CMAKE_INSTALL_LIBDIR=lib"),  # only headers
+    Library("tomlplusplus", "CMAKE_INSTALL_LIBDIR=lib", from_newer_suite=True),  # only headers
     Library("libyaml", "BUILD_TESTING=OFF"),
     Library("flatbuffers", off("FLATBUFFERS_BUILD_", "TESTS FLATC FLATHASH")),
     # The first two answer a question for which CMake would have to run a program for Windows.
