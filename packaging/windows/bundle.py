@@ -36,7 +36,7 @@ def fill(tree: Path, build: Path, cache: Cache) -> None:
 
     for library in LIBRARIES:
         source = cache.sources.unpacked(library.package, library.from_newer_suite)
-        text = source / ("COPYING" if library.from_newer_suite else "debian/copyright")
+        text = next(source / name for name in ("debian/copyright", "COPYING", "LICENSE") if (source / name).exists())
         add_licence_text(tree, library.package, cache.sources.version(library.package), text.read_bytes())
     of_this_system = {owner_of(file) for file in copies.values() if file.is_relative_to("/usr/lib")
                       or file.is_relative_to("/usr/share") or file.is_relative_to(f"/usr/{TARGET}")}

@@ -58,6 +58,7 @@ class Installed:
         self.etcd = GuardedEtcd(self.files, wine.desk.folder, wine.desk.log)
         self.etcd.etcdctl("put", KEY, "8080")
         self.etcd.etcdctl("put", "/shop/lines", "one\ntwo\r\n")
+        self.etcd.etcdctl("put", "/db.json", '{"password":"hunter2"}')
         self.etcd.etcdctl("snapshot", "save", "备份 1.db")
         self.before = wine.files()
 
@@ -102,12 +103,25 @@ class Installed:
         assert list(self.home.glob("licenses/qt6-base_*")) and (self.home / "licenses/common/LGPL-3").exists()
         assert any("Uninstall" in key for key in self.wine.registry())
 
+    def source(self):
+        return ["--endpoints", self.etcd.endpoint, "--cacert", self.file("ca.crt"), "--cert", self.file("client.crt"),
+                "--key", self.file("client.key")]
+
     def a_verb_prints(self):
-        find = [self.home / "etcdscope.com", "find", "--endpoints", self.etcd.endpoint, "--cacert", self.file("ca.crt"),
-                "--cert", self.file("client.crt"), "--key", self.file("client.key"), "--user"]
+        find = [self.home / "etcdscope.com", "find", *self.source(), "--user"]
         assert self.wine.run(*find, f"root:{PASSWORD}", "shop") == f"{KEY}\n/shop/lines\n".encode()
         assert self.wine.run(*find, f"root:{PASSWORD}", "nowhere", status=1) == b""
         assert self.wine.run(*find, "root:wrong", "shop", status=2) == b""
+
+    def the_cli_gets_compares_and_checks(self):
+        cli, source = self.home / "etcdscope-cli.exe", [*self.source(), "--user", f"root:{PASSWORD}"]
+        assert self.wine.run(cli, "get", *source, "--raw", "/shop/lines") == b"one\ntwo\r\n"
+        assert self.wine.run(cli, "diff", *source, "--against", self.file("备份 1.db")) == b""
+        self.etcd.etcdctl("put", "/broken.json", '{"a":1,}')
+        assert b"/broken.json" in self.wine.run(cli, "diff", *source, "--against", self.file("备份 1.db"), status=1)
+        assert b"/broken.json" in self.wine.run(cli, "check", *source, status=1)
+        piped = self.wine.run(cli, "get", "--snapshot", "-", "--raw", KEY, given=(self.files / "备份 1.db").read_bytes())
+        assert piped == b"8080"
 
     def a_digit_is_changed_saved_and_undone(self):
         self.state.mkdir(exist_ok=True)
@@ -148,6 +162,41 @@ class Installed:
         for file in filter(Path.is_file, self.state.rglob("*")):
             assert not any(PASSWORD.encode(code) in file.read_bytes() for code in ("utf-8", "utf-16-le", "utf-16-be")), file
 
+    def a_broken_edit_is_held_back_and_kept_encrypted(self):
+        self.opens("--profile", "Zürich", "--key", "/db.json")
+        self.wine.sees_window("Zürich - Etcdscope")
+        self.wine.presses("ctrl+l", "Return")
+        self.wine.presses("ctrl+a")
+        self.wine.pastes('{"password":"hunter3",}')
+        self.wine.presses("ctrl+s")
+        self.picture("problem")
+        self.wine.presses("Return")  # not Save Anyway
+        self.quits()
+        self.etcd.has("/db.json", '{"password":"hunter2"}')
+        for file in filter(Path.is_file, self.state.rglob("*")):
+            assert b"hunter" not in file.read_bytes().replace(b"\0", b""), file
+
+        self.opens("--profile", "Zürich", "--key", "/db.json")
+        self.wine.sees_window("Zürich - Etcdscope")
+        self.wine.presses("ctrl+l", "Return")
+        self.wine.presses("ctrl+End", "Left", "BackSpace", "ctrl+s")
+        self.wine.presses("Return")
+        self.etcd.has("/db.json", '{"password":"hunter3"}')
+
+    def notepad_edits_a_value(self):
+        self.wine.presses("ctrl+l", "ctrl+a")
+        self.wine.enters(KEY)
+        self.wine.presses("ctrl+shift+e")
+        self.wine.sees_window("Notepad")
+        self.wine.presses("End", "7", "ctrl+s")
+        self.wine.presses("alt+F4")
+        self.wine.sees_window("Zürich - Etcdscope")
+        self.picture("notepad")
+        self.wine.presses("ctrl+s")
+        self.wine.presses("Return")
+        self.etcd.has(KEY, "808027")
+        self.quits()
+
     def a_snapshot_opens(self):
         self.opens(self.file("备份 1.db"), "--key", KEY)
         self.wine.sees_window("备份 1.db")
@@ -171,6 +220,8 @@ class Installed:
             self.wine.run(self.home / "etcdscope.com", "--playground", "--workspace", workspace, "--size", "1300x700",
                           "--key", "/config/payments/limits.json", "--screenshot", windows_path(picture))
             assert picture.exists()
+        self.wine.run(self.home / "etcdscope.com", "--playground", "--key", "/traefik/http/routers/admin/middlewares/0",
+                      "--screenshot-delay", "3", "--screenshot", windows_path(self.pictures / "app.png"))
 
     def the_playground_ends_with_a_killed_program(self):
         self.opens("--playground")
@@ -189,6 +240,7 @@ class Installed:
         assert left == mine, left ^ mine
 
     STEPS = (the_installer_overwrites_nothing, it_installs_into_the_named_folder_or_nowhere, it_installs_silently,
-             a_verb_prints, a_digit_is_changed_saved_and_undone, setup_leaves_a_running_program_alone,
-             the_password_is_kept_but_in_no_file, a_snapshot_opens, a_link_opens,
+             a_verb_prints, the_cli_gets_compares_and_checks, a_digit_is_changed_saved_and_undone,
+             setup_leaves_a_running_program_alone, the_password_is_kept_but_in_no_file,
+             a_broken_edit_is_held_back_and_kept_encrypted, notepad_edits_a_value, a_snapshot_opens, a_link_opens,
              every_workspace_is_shown, the_playground_ends_with_a_killed_program, the_uninstaller_leaves_only_the_users_files)

@@ -42,9 +42,9 @@ class Wine:
     def start(self, *command):
         return start(["wine", *command], self.desk.log)
 
-    def run(self, *command, status=0):
+    def run(self, *command, status=0, given=b""):
         """Returns the bytes of standard output."""
-        done = subprocess.run(["wine", *map(str, command)], stdin=subprocess.DEVNULL, capture_output=True, timeout=300)
+        done = subprocess.run(["wine", *map(str, command)], input=given, capture_output=True, timeout=300)
         assert done.returncode == status, f"{command} ended with {done.returncode}: {done.stderr.decode(errors='replace')}"
         return done.stdout
 
@@ -88,9 +88,12 @@ class Wine:
         self.desk.press(*keys)
         self.settles()
 
-    def enters(self, text):
-        """Pastes, because Wine loses a typed character that the keyboard does not have."""
+    def pastes(self, text):
+        """Wine loses a typed character that the keyboard does not have."""
         self.desk.put_on_clipboard(text)
         time.sleep(2)  # Wine looks at the clipboard only now and then
         self.presses("ctrl+v")
+
+    def enters(self, text):
+        self.pastes(text)
         self.presses("Return")
