@@ -43,6 +43,23 @@ class TestRawFile : public QObject
     QTemporaryDir m_folder;
 
 private slots:
+#ifdef Q_OS_WIN
+    /// A saved snapshot is opened at once for its check, when a virus scanner may still have it.
+    void openingOutlastsAProgramThatSharesNothing()
+    {
+        const QString path = m_folder.filePath(u"scanned.db"_s);
+        const HANDLE other = ::CreateFileW(QDir::toNativeSeparators(path).toStdWString().c_str(),
+                                           GENERIC_WRITE, 0, nullptr, CREATE_NEW, 0, nullptr);
+        QVERIFY(other != INVALID_HANDLE_VALUE);
+        const std::jthread closer([other] {
+            ::Sleep(150);
+            ::CloseHandle(other);
+        });
+        RawFile file;
+        QVERIFY(!file.open(path));
+    }
+#endif
+
     void threadsReadAtTheirOwnOffsets()
     {
         QByteArray bytes(1 << 20, '\0');
