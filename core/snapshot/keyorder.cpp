@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <array>
-#include <future>
 #include <numeric>
 #include <string_view>
 
@@ -90,58 +89,6 @@ void sortByDigit(std::span<Sortable> items, std::vector<Sortable> &spare)
         std::ranges::copy(from, items.begin());
 }
 
-/// Sorts a group by its next digit, and adds the groups that need more digits to `waiting`.
-void sortGroup(const VersionLog &log, Group group, std::vector<Sortable> &spare, std::vector<Group> &waiting)
-{
-    const auto [items, depth] = group;
-    readDigits(log, items, depth);
-    sortByDigit(items, spare);
-    for (size_t begin = 0, end = 0; begin < items.size(); begin = end) {
-        while (end < items.size() && items[end].digit == items[begin].digit)
-            ++end;
-        if (uchar(items[begin].digit) != goesOn) {
-            for (Sortable &item : items.subspan(begin, end - begin - 1))
-                item.hasLaterVersion = true;
-        } else if (end - begin > 1) {
-            waiting.push_back({items.subspan(begin, end - begin), depth + digitBytes});
-        }
-    }
-}
-
-/// Groups of more than a quarter of the items are split first. Two threads then share the others. Returns
-/// false if it was cancelled.
-bool sortOnTwoThreads(const VersionLog &log, std::span<Sortable> all, const std::atomic<bool> &isCancelled)
-{
-    constexpr size_t itemsForThread = 50'000;
-    std::vector<Group> shared;
-    std::vector<Sortable> spare;
-    for (std::vector<Group> waiting{{all, 0}}; !waiting.empty() && !isCancelled;) {
-        const Group group = waiting.back();
-        waiting.pop_back();
-        if (group.items.size() > all.size() / 4)
-            sortGroup(log, group, spare, waiting);
-        else
-            shared.push_back(group);
-    }
-    std::atomic<size_t> next = 0;
-    const auto work = [&](std::vector<Sortable> room) {
-        std::vector<Group> waiting;
-        for (size_t i = next++; i < shared.size() && !isCancelled; i = next++) {
-            for (waiting = {shared[i]}; !waiting.empty() && !isCancelled;) {
-                const Group group = waiting.back();
-                waiting.pop_back();
-                sortGroup(log, group, room, waiting);
-            }
-        }
-    };
-    // Not the pool: the caller is one of its threads, and would wait for others that may all be taken.
-    const auto launch = all.size() < itemsForThread ? std::launch::deferred : std::launch::async;
-    const std::future<void> other = std::async(launch, work, std::vector<Sortable>());
-    work(std::move(spare));
-    other.wait();
-    return !isCancelled;
-}
-
 } // namespace
 
 /// Comparing whole keys would fetch two of them from memory for each comparison. Sorting by digits fetches a
@@ -152,8 +99,27 @@ bool KeyOrder::build(const std::atomic<bool> &isCancelled)
     std::vector<Sortable> all(m_log.size());
     for (VersionNumber number = 0; number < m_log.size(); ++number)
         all[number].number = number;
-    if (!sortOnTwoThreads(m_log, all, isCancelled))
-        return false;
+    std::vector<Sortable> spare;
+    std::vector<Group> waiting{{all, 0}};
+    while (!waiting.empty()) {
+        if (isCancelled)
+            return false;
+        const auto [items, depth] = waiting.back();
+        waiting.pop_back();
+        readDigits(m_log, items, depth);
+        sortByDigit(items, spare);
+        for (size_t begin = 0, end = 0; begin < items.size(); begin = end) {
+            while (end < items.size() && items[end].digit == items[begin].digit)
+                ++end;
+            if (uchar(items[begin].digit) != goesOn) {
+                for (Sortable &item : items.subspan(begin, end - begin - 1))
+                    item.hasLaterVersion = true;
+            } else if (end - begin > 1) {
+                waiting.push_back({items.subspan(begin, end - begin), depth + digitBytes});
+            }
+        }
+    }
+    spare = std::vector<Sortable>();
     m_lives.reserve(all.size());
     for (size_t i = 0; i < all.size(); ++i) {
         const VersionNumber number = all[i].number;

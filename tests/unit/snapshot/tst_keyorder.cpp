@@ -30,7 +30,7 @@ private slots:
         std::map<std::string, VersionNumber> keys;
         std::vector<std::optional<VersionNumber>> formers;
         std::map<VersionNumber, std::map<std::string, VersionNumber>> states;
-        while (log.size() < 60'000) { // enough for a second thread
+        while (log.size() < 20'000) {
             const QByteArray key = someKey(random);
             const auto former = keys.find(key.toStdString());
             const bool deletes = former != keys.end() && random.bounded(3) == 0;
@@ -40,7 +40,7 @@ private slots:
             else
                 keys[key.toStdString()] = log.size();
             log.append({.key = key, .modRevision = log.size() + 2, .version = deletes ? 0 : 1, .lease = -1});
-            if (log.size() % 3'000 == 0)
+            if (log.size() % 500 == 0)
                 states[log.size()] = keys;
         }
         KeyOrder order(log);
