@@ -415,8 +415,7 @@ QString EventText::damagedLinesOf(const QString &name, qint64 cut, qint64 wrappe
     QStringList sentences;
     if (cut > 0)
         sentences += tr("Lines of %1 that are cut off, so that events may be missing: %2. Save the log to a "
-                        "file instead "
-                        "of copying it from a terminal.")
+                        "file instead of copying it from a terminal.")
                          .arg(name, formatNumber(cut));
     if (wrapped > 0)
         sentences +=

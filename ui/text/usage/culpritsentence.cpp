@@ -87,10 +87,10 @@ QString culpritShare(const UsageReport &report, const UsageCulprit &culprit)
 
 CulpritSentence culpritSentence(const UsageReport &report, const UsageCulprit &culprit, qint64 quota)
 {
-    if (report.isDamaged)
-        return {.before = CulpritText::tr(
-                    "The database is damaged. Only the keys that could be read are counted.")};
     if (culprit.kind == UsageCulprit::Kind::Nothing) {
+        if (report.isDamaged) // something may stand out among the keys that are missing
+            return {.before = CulpritText::tr(
+                        "The database is damaged. Only the keys that could be read are counted.")};
         if (quota <= 0 || report.fileBytes == 0)
             return {.before = CulpritText::tr("Nothing stands out.")};
         return {.before = CulpritText::tr("Nothing stands out. The database uses %1 of its quota.")
