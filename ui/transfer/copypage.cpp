@@ -270,7 +270,8 @@ void CopyPage::refresh()
                                  : problem());
     // In a low window the card scrolls, rather than leaving no room for the result.
     const bool hasPath = (m_source->isFile() || m_source->isFolder()) && m_source->problemOfPlace().isEmpty();
-    const bool isBegun = hasPath || m_awaitsSnapshot || !m_source->choice().query.isEmpty();
+    const bool isBegun =
+        hasPath || m_awaitsSnapshot || m_source->hasSelection() || !m_source->choice().query.isEmpty();
     const int lines = !found ? 0 : found->rows().isEmpty() ? 5 : 7;
     m_list->setMinimumHeight(std::max(lines * fontMetrics().height(), isBegun ? 1 : 0));
     if (m_run || isWorking() || (isBegun && !found)) // the card or the message says what is going on
