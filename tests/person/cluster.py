@@ -2,6 +2,7 @@
 """A real etcd, and the two judges of what it has: etcdctl for the v3 keys, python-etcd for those of v2."""
 import base64
 import contextlib
+import functools
 import json
 import os
 import shutil
@@ -32,6 +33,12 @@ def text_of(key):
     return key
 
 
+@functools.cache
+def has_v2():
+    """etcd 3.6 has removed the v2 API."""
+    return b"--enable-v2" in subprocess.run(["etcd", "--help"], stdout=subprocess.PIPE, stderr=subprocess.STDOUT).stdout
+
+
 def free_port():
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
@@ -52,7 +59,8 @@ class Cluster:
         self.endpoint = f"127.0.0.1:{port}"
         self.v2 = etcd.Client(host="127.0.0.1", port=port)
         client, peer = "http://" + self.endpoint, f"http://127.0.0.1:{self._peer_port}"
-        self._process = start(["etcd", "--enable-v2", "--heartbeat-interval=50", "--election-timeout=250", "--bcrypt-cost=4",
+        self._process = start(["etcd", *(["--enable-v2"] if has_v2() else []),
+                               "--heartbeat-interval=50", "--election-timeout=250", "--bcrypt-cost=4",
                                "--data-dir=" + os.path.join(self.folder, "data"),
                                "--listen-client-urls=" + client, "--advertise-client-urls=" + client,
                                "--listen-peer-urls=" + peer, "--initial-advertise-peer-urls=" + peer,
@@ -92,9 +100,10 @@ class Cluster:
         peer = f"http://127.0.0.1:{self._peer_port}"
         self.stop()
         shutil.rmtree(os.path.join(self.folder, "data"))
-        self.etcdctl("snapshot", "restore", os.path.join(self.folder, "backup"), "--data-dir",
-                     os.path.join(self.folder, "data"), "--initial-cluster=default=" + peer,
-                     "--initial-advertise-peer-urls=" + peer)
+        program = "etcdctl" if has_v2() else "etcdutl"  # 3.6 has also removed this command from etcdctl
+        subprocess.run([program, "snapshot", "restore", "backup", "--data-dir=data", "--initial-cluster=default=" + peer,
+                        "--initial-advertise-peer-urls=" + peer], cwd=self.folder, stdout=self.log, stderr=self.log,
+                       env=os.environ | {"ETCDCTL_API": "3"}, timeout=60, check=True)
 
     def copy_folder(self, source, target):
         """Stops the server and copies its folder "data", or a copy back. A snapshot has no v2 keys."""
@@ -167,7 +176,8 @@ class Cluster:
         if api == "v2":
             return {node.key: Key(node.modifiedIndex) for node in self.v2.read("/", recursive=True).leaves
                     if not node.dir}
-        listing = json.loads(self.etcdctl("get", "--prefix", "--keys-only", "-w", "json", "--", ""))
+        # With values, because etcd 3.7 leaves the leases out of a keys-only answer.
+        listing = json.loads(self.etcdctl("get", "--prefix", "-w", "json", "--", ""))
         return {base64.b64decode(item["key"]).decode(): Key(item["mod_revision"], item["version"], item.get("lease", 0))
                 for item in listing.get("kvs", [])}
 
@@ -175,7 +185,7 @@ class Cluster:
         """Deletes what is below this directory in both APIs; everything of v3 when it is empty."""
         self.etcdctl("del", "--prefix", "--", directory)
         with contextlib.suppress(etcd.EtcdKeyNotFound):
-            if directory:
+            if directory and has_v2():
                 self.v2.delete(directory, recursive=True, dir=True)
 
     @contextlib.contextmanager

@@ -10,7 +10,7 @@ import os
 import re
 import subprocess
 
-from cluster import text_of
+from cluster import has_v2, text_of
 from desk import start, wait_until
 from keyboard import Keyboard
 from window import Menus, Window, fits
@@ -24,6 +24,10 @@ def each(**cases):
         act.cases = [dict(zip(cases, words)) for words in itertools.product(*cases.values())]
         return act
     return mark
+
+
+class Skipped(Exception):
+    """The act cannot be done with this etcd."""
 
 
 class Person:
@@ -95,7 +99,7 @@ class Person:
 
     def is_live(self):
         """Waits until the keys of both trees are said to be up to date."""
-        self.sees("v3: live at *")
+        self.sees("v3: live at *" if has_v2() else "live at *")
 
     @contextlib.contextmanager
     def at_another_window(self):
@@ -257,6 +261,8 @@ class Person:
         """There is such a key in the tree in front, and another of the same name, not to be touched, in the
         tree that is not."""
         self.has(key, value)
+        if not has_v2():
+            return
         other = "v2" if self.api == "v3" else "v3"
         self.cluster.put(other, self.name(key), "not in front")
         self._twins[other, self.name(key)] = "not in front"
@@ -273,6 +279,10 @@ class Person:
 
     def turns_to(self, api):
         """Opens the tree of this API."""
+        if not has_v2():
+            if api == "v2":
+                raise Skipped("this etcd has no v2 API")
+            return
         button = f"{api} API", "check box"
         if not self.sees(*button).checked:
             if self.desk.has_mouse:

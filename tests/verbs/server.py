@@ -36,6 +36,11 @@ def free_port():
         return probe.getsockname()[1]
 
 
+def has_v2():
+    """etcd 3.6 has removed the v2 API."""
+    return b"--enable-v2" in subprocess.run(["etcd", "--help"], stdout=subprocess.PIPE, stderr=subprocess.STDOUT).stdout
+
+
 def encoded(text):
     return base64.b64encode(text.encode() if isinstance(text, str) else text).decode()
 
