@@ -35,7 +35,7 @@ def mismatch(observation, oracle, events, load, hashes):
         return None if sound else "false Healthy"
     if observation.health == "incomplete":
         unchecked = {member.get("name") for check in observation.checks for member in check["members"]
-                     if member["status"] != "passed"}
+                     if member["status"] != "passed" and (hashes or check["name"] != "hashes")}
         if sound and unchecked == {"learner"}:
             return None
         return "wrongly incomplete" if sound or failed or provably_slow else None

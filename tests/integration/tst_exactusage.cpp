@@ -163,7 +163,8 @@ private slots:
         QCOMPARE(usage.progress(), usage.total());
         QCOMPARE(live->memberId, status.memberId);
         QCOMPARE(live->at.value, status.position.value);
-        QCOMPARE(live->fileBytes, status.databaseSize);
+        // A snapshot starts with a commit, which can add a page.
+        QVERIFY(live->fileBytes >= status.databaseSize && live->fileBytes <= statusOf(client).databaseSize);
         QTEST(int(live->total.currentBytes), "current");
         QTEST(int(live->total.oldBytes), "old");
         QTEST(int(live->total.deletedBytes), "deleted");

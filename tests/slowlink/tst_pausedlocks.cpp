@@ -44,11 +44,15 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(observer.isRead() && lockOf(LockRecipe::LeaderKey), patience);
         const ObservedLock &leader = *lockOf(LockRecipe::LeaderKey);
 
+        const QByteArray contender = QByteArray::number(lease.toLongLong(nullptr, 16), 16);
         observer.setPaused(true);
-        server.etcdctl({"put", "--lease", lease, "/service/db/leader", "bob"});
-        server.etcdctl(
-            {"put", "--lease", lease, "/job/" + QByteArray::number(lease.toLongLong(nullptr, 16), 16), "x"});
+        // A reading that was due before the pause is over when this lock shows.
+        server.etcdctl({"put", "--lease", lease, "/first/" + contender, "x"});
         QTRY_VERIFY_WITH_TIMEOUT(lockOf(LockRecipe::Etcd), patience);
+        const size_t known = observer.locks().size();
+        server.etcdctl({"put", "--lease", lease, "/service/db/leader", "bob"});
+        server.etcdctl({"put", "--lease", lease, "/second/" + contender, "x"});
+        QTRY_COMPARE_WITH_TIMEOUT(observer.locks().size(), known + 1, patience);
         QCOMPARE(leader.queue.front().contender.token, "ann");
 
         observer.setPaused(false);

@@ -178,7 +178,8 @@ private slots:
         ETCDSCOPE_SOON(w->says("alarmsTitle", "3 alarm"));
         QVERIFY(w->select("alarmsList", "NOSPACE|" + second) && w->trigger("maintenance.disarm") &&
                 w->confirm("alarm"));
-        const QByteArray left = cluster.at(0).etcdctl({"alarm", "list"});
+        // Go's protobuf library prints one or two spaces between fields, depending on the build.
+        const QByteArray left = cluster.at(0).etcdctl({"alarm", "list"}).simplified();
         QCOMPARE(left.count("alarm:"), 2);
         QVERIFY(left.contains(QByteArray::number(state().members[0].member.id) + " alarm:NOSPACE") &&
                 left.contains("CORRUPT"));
