@@ -32,7 +32,8 @@ bool isPlainLine(std::string_view bytes)
     const bool mayBeZlib = bytes.size() > 1 && bytes[0] == 'x' && (0x7800 + uchar(bytes[1])) % 31 == 0;
     return bytes[0] != '{' && bytes[0] != '[' && bytes[0] != ' ' && !mayBeZlib && !isEncrypted(bytes) &&
            std::ranges::all_of(bytes, [](char c) { return c >= ' ' && c < 0x7f; }) &&
-           (bytes.size() < 12 || !std::ranges::all_of(bytes, isBase64));
+           (bytes.size() < 12 || !std::ranges::all_of(bytes, isBase64) ||
+            isBase64ByChance(QByteArray(bytes.data(), qsizetype(bytes.size()))));
 }
 
 bool beginsLikeJson(std::string_view bytes)

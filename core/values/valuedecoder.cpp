@@ -121,6 +121,12 @@ DecodedValue detectFormat(DecodedValue value, const DecodingLimits &limits)
     return value;
 }
 
+/// Many words and ids are valid Base64, and what they hold fits one of these formats.
+bool fitsByChance(const ValueDecoder &decoder)
+{
+    return &decoder == &textDecoder || &decoder == &binaryDecoder || &decoder == &protobufDecoder;
+}
+
 DecodedValue detectLayers(DecodedValue value, const DecodingLimits &limits)
 {
     const QByteArray bytes = value.layers.last();
@@ -144,10 +150,7 @@ DecodedValue detectLayers(DecodedValue value, const DecodingLimits &limits)
             continue;
         if (!inner.error)
             inner = detectLayers(std::move(inner), limits);
-        // Many words and ids are valid Base64 by chance.
-        const bool isChance = inner.encoding.wrappers.last() == "base64" &&
-                              QByteArrayList{"text", "binary", "protobuf"}.contains(inner.encoding.format);
-        if (!isChance)
+        if (inner.encoding.wrappers.last() != "base64" || !fitsByChance(decoderOf(inner.encoding.format)))
             return inner;
     }
     return detectFormat(std::move(value), limits);
@@ -276,6 +279,25 @@ DecodedValue decodeValue(const QByteArray &value, const Encoding &encoding, cons
     // Also for a value in the clear: its encoding is used for other versions, which may be encrypted.
     decoded.encoding = decoded.encoding.withKeysOf(encoding);
     return decoded;
+}
+
+bool isBase64ByChance(const QByteArray &line)
+{
+    static const ValueWrapper &base64 = *wrapperOf("base64");
+    Coding coding(line);
+    const QByteArray content = base64.unwrap(coding);
+    if (!coding.ok())
+        return true;
+    const bool isText = detectValue(content).format != ValueFormat::Binary;
+    const auto mayWrap = [&content](const ValueWrapper &wrapper) {
+        return wrapper.recognises(content) != Guess::No;
+    };
+    const auto mayDecode = [&content, isText](const ValueDecoder *decoder) {
+        return decoder->recognises && !fitsByChance(*decoder) &&
+               decoder->recognises(content, isText) != Guess::No;
+    };
+    return !markedCharset(content) && std::ranges::none_of(valueWrappers(), mayWrap) &&
+           std::ranges::none_of(valueDecoders(), mayDecode);
 }
 
 EncodedValue encodeValue(const DecodedValue &former, const Datum &wanted)

@@ -96,6 +96,9 @@ struct EncodedValue
 /// encrypt it again with the same key and a new nonce, so they never return its clear text.
 [[nodiscard]] DecodedValue decodeValue(const QByteArray &value, const Encoding &encoding = {},
                                        const DecodingLimits &limits = {});
+/// For a line of Base64 characters, such as an id or a token: true if decodeValue() would find no format
+/// inside it. Much quicker than that function, and false when in doubt.
+[[nodiscard]] bool isBase64ByChance(const QByteArray &line);
 /// Returns the value that holds `wanted` instead of `former.datum`. For a new value, `former` has only an
 /// encoding.
 [[nodiscard]] EncodedValue encodeValue(const DecodedValue &former, const Datum &wanted);

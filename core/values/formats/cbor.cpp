@@ -205,12 +205,42 @@ QByteArray encodeCbor(Coding &coding, const Datum &wanted, const Datum *former)
     return tag && count == 1 ? cborHead(QCborStreamReader::Tag, *tag) + items : coding.refuse(wanted);
 }
 
+/// Whether the first item can end where the bytes end. Reads only the heads.
+bool mayBeOneCborItem(const QByteArray &bytes)
+{
+    const auto size = quint64(bytes.size());
+    quint64 at = 0;
+    for (quint64 pending = 1; pending > 0; --pending) {
+        if (at >= size)
+            return false;
+        const int head = uchar(bytes[qsizetype(at++)]);
+        const int type = head & 0xe0;
+        quint64 number = head & 31;
+        if (number > 27)
+            return number == 31; // of indefinite length, which is left to the decoder
+        if (number >= 24) {
+            const quint64 end = at + (1U << (number - 24));
+            for (number = 0; at < end; ++at)
+                number = number << 8 | (at < size ? uchar(bytes[qsizetype(at)]) : 0U);
+        }
+        number = std::min(number, size);
+        if (type == QCborStreamReader::ByteArray || type == QCborStreamReader::String)
+            at += number;
+        else if (type == QCborStreamReader::Array || type == QCborStreamReader::Map)
+            pending += type == QCborStreamReader::Map ? 2 * number : number;
+        else if (type == QCborStreamReader::Tag)
+            ++pending;
+    }
+    return at == size;
+}
+
 /// Only lists, maps and tags: too many short values are a valid number or string.
 ValueDecoder::Guess recogniseCbor(const QByteArray &bytes, bool isText)
 {
     return bytes.startsWith("\xd9\xd9\xf7")
                ? surelyIf(true)
-               : maybeIf(!isText && bytes.size() > 2 && uchar(bytes[0]) >= 0x80 && uchar(bytes[0]) < 0xdc);
+               : maybeIf(!isText && bytes.size() > 2 && uchar(bytes[0]) >= 0x80 && uchar(bytes[0]) < 0xdc &&
+                         (bytes.size() > longestWalkedValue || mayBeOneCborItem(bytes)));
 }
 
 } // namespace

@@ -6,6 +6,7 @@
 
 #include <QByteArrayView>
 #include <QList>
+#include <QtEndian>
 
 #include <bit>
 #include <map>
@@ -261,14 +262,20 @@ Datum decodeFlatBuffer(Coding &coding)
     return FlatBufferReader(coding, schema.get()).read();
 }
 
+/// A buffer begins with the offset of its root table.
+ValueDecoder::Guess recogniseFlatBuffer(const QByteArray &bytes, bool isText)
+{
+    return maybeIf(!isText && bytes.size() >= 16 &&
+                   qFromLittleEndian<quint32>(bytes.constData()) < bytes.size());
+}
+
 } // namespace
 
-const ValueDecoder flatBuffersDecoder{
-    .id = "flatbuffers",
-    .name = "FlatBuffers",
-    .recognises = [](const QByteArray &bytes, bool isText) { return maybeIf(!isText && bytes.size() >= 16); },
-    .decode = decodeFlatBuffer,
-    .encode = encodeFlatBuffer,
-    .normalises = true};
+const ValueDecoder flatBuffersDecoder{.id = "flatbuffers",
+                                      .name = "FlatBuffers",
+                                      .recognises = recogniseFlatBuffer,
+                                      .decode = decodeFlatBuffer,
+                                      .encode = encodeFlatBuffer,
+                                      .normalises = true};
 
 } // namespace etcdscope

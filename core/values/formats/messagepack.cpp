@@ -176,10 +176,56 @@ QByteArray encodeMessagePack(Coding &coding, const Datum &wanted, const Datum *f
     return bytes;
 }
 
+/// What follows the first byte of an item.
+struct PackedShape
+{
+    int countSize = 0; ///< the bytes of a count that comes first; 0 if the type itself has it
+    quint64 count = 0;
+    int itemsPerCount = 0; ///< 0 if bytes are counted
+    int moreBytes = 0;
+};
+
+PackedShape packedShape(int type)
+{
+    if (type < 0x80 || type >= 0xe0 || (type >= 0xc0 && type < 0xc4))
+        return {};
+    if (type < 0xa0)
+        return {.count = quint64(type & 15), .itemsPerCount = type < 0x90 ? 2 : 1};
+    if (type < 0xc0)
+        return {.count = quint64(type & 31)};
+    if (type < 0xca) // bytes, and then extensions
+        return {.countSize = 1 << (type - 0xc4) % 3, .moreBytes = type < 0xc7 ? 0 : 1};
+    if (type < 0xd4) // numbers
+        return {.moreBytes = 1 << (type & 3)};
+    if (type < 0xd9)
+        return {.moreBytes = 1 + (1 << (type - 0xd4))};
+    if (type < 0xdc)
+        return {.countSize = 1 << (type - 0xd9)};
+    return {.countSize = 2 << type % 2, .itemsPerCount = type < 0xde ? 1 : 2};
+}
+
+/// Whether the first item ends where the bytes end. Reads only the heads.
+bool isOnePackedItem(const QByteArray &bytes)
+{
+    const auto size = quint64(bytes.size());
+    quint64 at = 0;
+    for (quint64 pending = 1; pending > 0; --pending) {
+        if (at >= size)
+            return false;
+        PackedShape shape = packedShape(uchar(bytes[qsizetype(at++)]));
+        for (const quint64 end = at + shape.countSize; at < end; ++at)
+            shape.count = shape.count << 8 | (at < size ? uchar(bytes[qsizetype(at)]) : 0U);
+        at += shape.moreBytes + (shape.itemsPerCount == 0 ? shape.count : 0);
+        pending += shape.itemsPerCount * shape.count;
+    }
+    return at == size;
+}
+
 /// Only lists and maps.
 ValueDecoder::Guess recogniseMessagePack(const QByteArray &bytes, bool isText)
 {
-    return maybeIf(!isText && bytes.size() > 2 && ((bytes[0] & 0xe0) == 0x80 || (bytes[0] & 0xfc) == 0xdc));
+    return maybeIf(!isText && bytes.size() > 2 && ((bytes[0] & 0xe0) == 0x80 || (bytes[0] & 0xfc) == 0xdc) &&
+                   (bytes.size() > longestWalkedValue || isOnePackedItem(bytes)));
 }
 
 } // namespace

@@ -167,6 +167,14 @@ QByteArray snappyBlock(Coding &coding, QByteArrayView block, qsizetype offset)
     return content;
 }
 
+ValueDecoder::Guess recogniseSnappy(const QByteArray &bytes)
+{
+    if (bytes.startsWith(snappyMagic))
+        return surelyIf(true);
+    return maybeIf(bytes.size() > 3 && (bytes.size() > longestWalkedValue ||
+                                        snappy::IsValidCompressedBuffer(bytes.constData(), bytes.size())));
+}
+
 QByteArray unwrapSnappy(Coding &coding)
 {
     if (!coding.source.startsWith(snappyMagic))
@@ -218,6 +226,8 @@ qsizetype firstOutsideBase64(const QByteArray &text)
 
 QByteArray withoutLineEnds(QByteArray text)
 {
+    if (!text.contains('\n') && !text.contains('\r')) // replace() is slow even if it finds nothing
+        return text;
     return text.replace('\r', "").replace('\n', "");
 }
 
@@ -264,11 +274,7 @@ std::span<const ValueWrapper> valueWrappers()
          wrapZstd},
         {"lz4", "LZ4", [](const QByteArray &bytes) { return surelyIf(bytes.startsWith("\x04\x22\x4d\x18")); },
          unwrapLz4, wrapLz4},
-        {"snappy", "Snappy",
-         [](const QByteArray &bytes) {
-             return bytes.startsWith(snappyMagic) ? surelyIf(true) : maybeIf(bytes.size() > 3);
-         },
-         unwrapSnappy, wrapSnappy},
+        {"snappy", "Snappy", recogniseSnappy, unwrapSnappy, wrapSnappy},
         {"base64", "Base64",
          [](const QByteArray &bytes) {
              return maybeIf(bytes.size() >= 12 && firstOutsideBase64(bytes) == bytes.size());

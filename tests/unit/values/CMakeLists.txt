@@ -19,6 +19,7 @@ etcdscope_test_classes(
   kubernetesobject
   merge
   numbertypes
+  recognition
   resolution
   richcontent
   safefilename
