@@ -5,6 +5,7 @@
 #include "ui/widgets/plaintext.h"
 
 #include <QBoxLayout>
+#include <QEvent>
 #include <QPainter>
 #include <QStyle>
 
@@ -64,6 +65,20 @@ void StatusPanel::arrange()
     update();
 }
 
+/// The layout has handled these events already. Measuring a label with a link makes it repaint, so doing this
+/// in paintEvent() would paint without end.
+bool StatusPanel::event(QEvent *event)
+{
+    const QEvent::Type type = event->type();
+    if (type == QEvent::Resize || type == QEvent::LayoutRequest || type == QEvent::Show) {
+        const QLabel *const first = m_form == Form::Card ? m_title : m_text;
+        const int spare = first->height() - first->heightForWidth(first->width()); // its text is centred
+        m_glyphTop = first->y() + (spare + fontMetrics().height() - 16) / 2;
+        update();
+    }
+    return QWidget::event(event);
+}
+
 void StatusPanel::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
@@ -72,9 +87,7 @@ void StatusPanel::paintEvent(QPaintEvent *)
                      isTinted ? toneBackground(palette(), m_content.tone) : palette().color(QPalette::Base));
     painter.fillRect(0, height() - 1, width(), 1, palette().midlight());
 
-    const QLabel *const first = m_form == Form::Card ? m_title : m_text;
-    const int spare = first->height() - first->heightForWidth(first->width()); // its text is centred
-    const QRect place(16, first->y() + (spare + fontMetrics().height() - 16) / 2, 16, 16);
+    const QRect place(16, m_glyphTop, 16, 16);
     paintGlyph(painter, QStyle::visualRect(layoutDirection(), rect(), place), m_content.glyph,
                toneText(palette(), m_content.tone));
 }

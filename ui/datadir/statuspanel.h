@@ -49,6 +49,7 @@ signals:
     void linkClicked();
 
 protected:
+    bool event(QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 
 private:
@@ -60,6 +61,7 @@ private:
     QLabel *m_title;
     LinkLabel *m_text;
     QLabel *m_note;
+    int m_glyphTop = 0;
 };
 
 } // namespace etcdscope

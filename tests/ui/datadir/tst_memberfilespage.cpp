@@ -26,6 +26,23 @@ using namespace etcdscope;
 using namespace etcdscope::testing;
 using namespace Qt::StringLiterals;
 
+namespace {
+
+class PaintCounter final : public QObject
+{
+public:
+    int paints = 0;
+
+protected:
+    bool eventFilter(QObject *, QEvent *event) override
+    {
+        paints += event->type() == QEvent::Paint ? 1 : 0;
+        return false;
+    }
+};
+
+} // namespace
+
 /// Cluster in the tab of a real member that was killed while its database was behind its log.
 class TestMemberFilesPage : public QObject
 {
@@ -88,6 +105,22 @@ private slots:
         m_intact = std::make_unique<CopiedMember>(m_server);
         m_damaged = std::make_unique<CopiedMember>(m_server);
         flipByteOf(m_damaged->segments().last(), "to-be-damaged");
+    }
+
+    void aCardWithALinkStopsPainting()
+    {
+        const FilesPageRun run(m_intact->path());
+        ETCDSCOPE_SOON(run.rowWith("|r 8|alice|Delete|/app/dir/") >= 0);
+        auto *const card = run.part<StatusPanel>("databaseCard");
+        QVERIFY(card && !card->content().link.isEmpty());
+        card->setForm(StatusPanel::Form::Line); // the glyph then stands beside the link
+        PaintCounter counter;
+        card->installEventFilter(&counter);
+        card->update();
+        ETCDSCOPE_SOON(counter.paints > 0);
+        for (int turn = 0; turn < 100; ++turn)
+            QApplication::processEvents();
+        QVERIFY2(counter.paints < 20, qPrintable(QString::number(counter.paints)));
     }
 
     void listsTheRequestsAndLeavesTheFolderAlone()
