@@ -130,12 +130,10 @@ void TestKeyWriter::lostAnswerIsSettledByReading()
     QVERIFY(fixture.open(QUrl(QStringLiteral("http://127.0.0.1:%1").arg(relay.port()))));
     Journal journal;
     KeyWriter writer(fixture.store(), journal);
-    // The request passes; its answer ends the connection instead of arriving. (The first byte towards us on
-    // the connection that the probe left open is that answer.)
-    relay.dropAfterBytesToClient(1);
-    auto call = written(writer, Write::create("lost", "v"));
-    QTRY_COMPARE_WITH_TIMEOUT(read("lost").value, "v", 10'000);
-    relay.dropAfterBytesToClient(-1);
+    const QByteArray value = "only in the write";
+    relay.loseAnswersTo(value);
+    auto call = written(writer, Write::create("lost", value));
+    QTRY_COMPARE_WITH_TIMEOUT(read("lost").value, value, 10'000);
     const auto outcome = fixture.wait(std::move(call), 20'000);
     QVERIFY(outcome && outcome->ok());
     QCOMPARE(outcome->value().kind, Kind::Done);
