@@ -30,7 +30,7 @@ extern const ValueDecoder uuidSetDecoder;
 extern const ValueDecoder stringSetDecoder;
 
 /// Up to this size, recognising a format may walk through all bytes. A search meets millions of short values,
-/// and a decoder that fails costs ten times as much as the walk.
+/// and a decoder that fails costs much more than the walk.
 constexpr qsizetype longestWalkedValue = 1'024;
 
 [[nodiscard]] inline ValueDecoder::Guess maybeIf(bool fits)
