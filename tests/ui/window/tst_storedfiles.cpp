@@ -3,6 +3,8 @@
 #include "app/tabs/rememberedtabs.h"
 #include "core/edit/openkey.h"
 #include "core/edit/savedwork.h"
+#include "core/edit/workkeeper.h"
+#include "core/edit/workkey.h"
 #include "core/keys/indexfile.h"
 #include "core/models/keytreemodel.h"
 #include "core/preferences/preferences.h"
@@ -21,6 +23,7 @@
 
 #include <QCryptographicHash>
 #include <QHeaderView>
+#include <QJsonDocument>
 #include <QTemporaryFile>
 
 using namespace etcdscope;
@@ -106,6 +109,33 @@ private slots:
         const Profile &kept = built->entries.first().profile;
         QVERIFY(kept.name == u"kept-cluster" && kept.endpoints.value(0).endsWith(u"127.0.0.1:25220") &&
                 kept.keepWork && !kept.readOnly && !kept.tunnel.isSet());
+    }
+
+    void theFoldersOfRelease110Open()
+    {
+        const QString encrypted = dataPath(u"stored/1.1.0-encrypted"_s);
+        const auto key = WorkKey::fromText(
+            QJsonDocument::fromJson(bytesOf(encrypted + u"/key.json"_s))[u"secret"].toString());
+        QVERIFY(key);
+        for (const QString &folder : {dataPath(u"stored/1.1.0"_s), encrypted}) {
+            QList<UnreadField> unread;
+            const auto saved =
+                ProfileDocument::fromBytes(bytesOf(folder + u"/config/profiles.json"_s), &unread);
+            QVERIFY(saved && unread.isEmpty() && saved->entries.size() == 1);
+            QCOMPARE(saved->entries.first().profile.name, u"kept-cluster"_s);
+            QVERIFY(SavedTimeline::fromBytes(
+                bytesOf(folder + u"/data/timelines/address-41c27cf48c552461aa2e13fb.timeline"_s)));
+
+            const QString path = WorkKeeper::filesIn(folder + u"/data/work"_s, u"*.work"_s).value(0);
+            QCOMPARE(WorkKeeper::peek(path).value_or(SavedWork()).isEmpty(), folder == encrypted);
+            WorkKeys keys;
+            keys.add(*key);
+            const SavedWork work = WorkKeeper::peek(path, &keys).value_or(SavedWork());
+            QVERIFY(work.drafts.size() == 1 && work.staged.size() == 1 && work.runs.size() == 1);
+            QCOMPARE(work.drafts[0].value, "draft-after");
+            QCOMPARE(work.staged[0]->write.value, "staged-after");
+            QCOMPARE(work.runs[0].at(0).before.value_or(Entry()).value, "saved-before");
+        }
     }
 
     void tabsAndLayout_data()
