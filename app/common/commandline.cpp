@@ -60,6 +60,9 @@ struct Options
     QCommandLineOption versionPrefix{QStringLiteral("version-prefix"),
                                      CommandLineText::tr("Replaces /v2 in the paths of the v2 API."),
                                      QStringLiteral("PATH")};
+    QCommandLineOption quorum{
+        QStringLiteral("quorum"),
+        CommandLineText::tr("Reads v2 keys through the quorum. Each read adds a raft entry.")};
     QCommandLineOption playground{
         QStringLiteral("playground"),
         CommandLineText::tr("Starts a local etcd with sample data. Closing its tab deletes it.")};
@@ -123,10 +126,27 @@ struct Options
 
     void addTo(QCommandLineParser &parser) const
     {
-        parser.addOptions({endpoint,       profile,   prefix,          key,  api,
-                           transport,      basePath,  versionPrefix,   load, playground,
-                           snapshot,       theme,     screenshot,      size, expand,
-                           expandChildren, workspace, screenshotDelay, help, version});
+        parser.addOptions({endpoint,
+                           profile,
+                           prefix,
+                           key,
+                           api,
+                           transport,
+                           basePath,
+                           versionPrefix,
+                           quorum,
+                           load,
+                           playground,
+                           snapshot,
+                           theme,
+                           screenshot,
+                           size,
+                           expand,
+                           expandChildren,
+                           workspace,
+                           screenshotDelay,
+                           help,
+                           version});
         parser.addOptions({measure, measureSeconds, measureSearch, measureFolder, measureState});
     }
 };
@@ -200,6 +220,7 @@ void readApi(const QCommandLineParser &parser, const Options &options, CommandLi
     line.versionPrefix = pathOf(parser, options.versionPrefix, refusal);
     if (line.api == Profile::ApiChoice::V3 && parser.isSet(options.versionPrefix))
         refusal.add(CommandLineText::tr("--version-prefix only works with the v2 API."));
+    line.quorumReads = parser.isSet(options.quorum);
     if (line.api != Profile::ApiChoice::V3)
         line.olderEndpoints = olderEndpoints(parser.values(options.endpoint));
 }
@@ -253,7 +274,7 @@ QString firstOptionOfClusters(const QCommandLineParser &parser, const Options &o
 {
     for (const QCommandLineOption *option :
          {&options.endpoint, &options.profile, &options.playground, &options.prefix, &options.load,
-          &options.api, &options.transport, &options.basePath, &options.versionPrefix}) {
+          &options.api, &options.transport, &options.basePath, &options.versionPrefix, &options.quorum}) {
         if (parser.isSet(*option))
             return option->names().constLast();
     }
@@ -377,7 +398,8 @@ void checkTogether(const QCommandLineParser &parser, const Options &options, con
         return;
     for (const QCommandLineOption *option :
          {&options.prefix, &options.key, &options.expand, &options.expandChildren, &options.workspace,
-          &options.transport, &options.load, &options.api, &options.basePath, &options.versionPrefix}) {
+          &options.transport, &options.load, &options.api, &options.basePath, &options.versionPrefix,
+          &options.quorum}) {
         if (parser.isSet(*option))
             refusal.add(CommandLineText::tr("--%1 needs --endpoint, --profile, --snapshot or --playground.")
                             .arg(option->names().constLast()));

@@ -24,6 +24,7 @@ struct CommandLine
     Profile::ApiChoice api = Profile::ApiChoice::Auto;
     QString basePath;
     QString versionPrefix;
+    bool quorumReads = false;
     QList<QByteArray> prefixes;
     std::optional<QByteArray> key;
     QString profile; ///< name of a saved connection; empty = not given

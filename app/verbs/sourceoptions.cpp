@@ -267,6 +267,7 @@ QList<QCommandLineOption> sourceOptions()
          u"PREFIX"_s},
         {u"rev"_s, OptionText::tr("Reads the keys as they were at this revision."), u"N"_s},
         {u"api"_s, OptionText::tr("API: v3, v2 or auto."), u"API"_s},
+        {u"quorum"_s, OptionText::tr("Reads v2 keys through the quorum. Each read adds a raft entry.")},
         {u"profile"_s, OptionText::tr("Reads the saved connection with this name."), u"NAME"_s},
         {u"snapshot"_s,
          OptionText::tr("Reads this snapshot or data directory, also in an archive or a pipe. - is stdin."),
@@ -312,6 +313,7 @@ Result<SourceRequest> readSourceOptions(const QCommandLineParser &parser,
             return Error::local(OptionText::tr("--api must be auto, v3 or v2."));
         request.profile.api = api == u"v3" ? V3 : api == u"v2" ? V2 : Auto;
     }
+    request.quorumReads = parser.isSet(u"quorum"_s);
     for (const QString &prefix : parser.values(u"prefix"_s))
         request.prefixes += fromPrintable(prefix);
     if (parser.isSet(u"rev"_s)) {

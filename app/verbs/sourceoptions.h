@@ -33,7 +33,8 @@ struct SourceRequest
     Position at = {};                     ///< invalid = now
     bool isOneKey = false; ///< the only prefix is a whole key, so the user's rights are not looked up
     bool needsV3 = false;
-    bool readsKeys = true; ///< false = the verb only asks the members about themselves
+    bool quorumReads = false; ///< see Session::setQuorumReads()
+    bool readsKeys = true;    ///< false = the verb only asks the members about themselves
     std::shared_ptr<const EncryptionKeys> encryptionKeys = {};       ///< see encryptionOption()
     QStringList warnings = {};                                       ///< sentences
     RecoveryChoice choice = {.keys = RecoveryChoice::Keys::Certain}; ///< how `snapshot` is read

@@ -191,7 +191,7 @@ QStringList VerbSource::recoveryNotes() const
     }
     if (!member)
         return notes;
-    notes += MemberFilesText::inUse(*member);
+    notes << MemberFilesText::inUse(*member) << MemberFilesText::v2Keys(*member);
     const LogReplay::Reach agreed = member->replay->reachOf(Apply::Agreed);
     const LogReplay::Reach all = member->replay->reachOf(Apply::All);
     if (facts.choice.apply == Apply::None && agreed.revision > facts.position.value)
@@ -233,6 +233,7 @@ void VerbSource::makeSettings()
         return m_console.fail(tr("The connection is not valid: %1").arg(settings.error().detail));
     m_settings = std::move(*settings);
     m_settings.readOnly = true;
+    m_settings.quorumReads = m_request.quorumReads;
     m_settings.keepWork = false;
     m_settings.loadsKeys = false;
     m_secrets = std::make_shared<TerminalSecrets>(profile, m_console);
@@ -345,8 +346,8 @@ void VerbSource::chooseRanges()
             return m_console.fail(limit);
         m_console.say(limit);
     }
-    if (link().access() && !m_session->user().isEmpty() && !m_request.isOneKey)
-        m_rights = link().access()->rightsOf(m_session->user());
+    if (!m_request.isOneKey)
+        m_rights = link().askRights();
     if (!m_rights.isActive())
         return checkRevision();
     m_rights.then(this, [this](const Result<AccessRights> &rights) {

@@ -566,6 +566,7 @@ SessionView *Application::showSession(std::unique_ptr<Session> session, SessionV
             [this, view] { m_tabs->treatAsProduction(view); });
     connect(view, &SessionView::snapshotRequested, m_files.get(), &FileOpener::openSnapshot);
     if (!m_firstShown && m_commandLine.opensSession()) {
+        view->session().setQuorumReads(m_commandLine.quorumReads);
         auto *arrival = new Arrival(*view, m_commandLine);
         emit arriving(*view, *arrival);
         if (!m_commandLine.screenshot.isEmpty())

@@ -11,21 +11,11 @@ AccountBook::AccountBook(Access &access, std::function<QByteArray()> user)
     : m_access(access)
     , m_user(std::move(user))
 {
-    m_again.setSingleShot(true);
-    connect(&m_again, &QTimer::timeout, this, &AccountBook::reload);
-}
-
-void AccountBook::setWatched(bool isWatched)
-{
-    m_isWatched = isWatched;
-    reload();
 }
 
 void AccountBook::reload()
 {
-    m_again.stop();
-    if (m_isWatched)
-        m_reading = m_access.read(m_user()).then(this, std::bind_front(&AccountBook::take, this));
+    m_reading = m_access.read(m_user()).then(this, std::bind_front(&AccountBook::take, this));
 }
 
 void AccountBook::take(Result<Accounts> read)
@@ -40,7 +30,6 @@ void AccountBook::take(Result<Accounts> read)
         m_readAt = steadyNow();
     if (differs)
         m_accounts = std::move(*read);
-    m_again.start(5'000 + 100 * int(m_accounts.users.size() + m_accounts.roles.size()));
     emit wasRead(differs);
 }
 

@@ -4,15 +4,14 @@
 #include "core/store/access.h"
 
 #include <QObject>
-#include <QTimer>
 
 #include <functional>
 #include <optional>
 
 namespace etcdscope {
 
-/// Keeps the users and roles of one API, and changes them. etcd cannot watch them, so they are read again
-/// while somebody looks: every five seconds, and less often where there are many.
+/// Keeps the users and roles of one API, and changes them. etcd cannot watch them, and each read adds raft
+/// entries. So they are read only when the user opens or reloads them, and around a change.
 class AccountBook final : public QObject
 {
     Q_OBJECT
@@ -30,7 +29,6 @@ public:
     /// `access` is borrowed. `user` returns the user that the cluster sees.
     AccountBook(Access &access, std::function<QByteArray()> user);
 
-    void setWatched(bool isWatched);
     void reload();
 
     [[nodiscard]] const Accounts &accounts() const { return m_accounts; }
@@ -62,8 +60,6 @@ private:
     qint64 m_readAt = 0;
     std::optional<Error> m_error;
     Call<Accounts> m_reading;
-    QTimer m_again;
-    bool m_isWatched = false;
 };
 
 } // namespace etcdscope

@@ -48,6 +48,20 @@ void ClusterMonitor::confirm()
     QTimer::singleShot(timeToAnswer, this, &ClusterMonitor::conclude);
 }
 
+void ClusterMonitor::listAlarms()
+{
+    if (lacksAlarms())
+        takeAlarms(m_sources.maintenance.alarms());
+}
+
+/// The status of etcd 3.3 has no alarms.
+bool ClusterMonitor::lacksAlarms() const
+{
+    return std::ranges::any_of(m_state.members, [](const MemberState &one) {
+        return one.answers() && one.status->databaseSize > 0 && one.status->databaseInUse == 0;
+    });
+}
+
 void ClusterMonitor::tick()
 {
     const qint64 number = m_ticks++;
@@ -67,16 +81,11 @@ void ClusterMonitor::tick()
     if (records || (!m_isWatched && isInDoubt()))
         scrapeAll();
 
-    // The status of etcd 3.3 has no alarms. Asking for them adds to the raft log.
-    const auto isOld = [](const MemberState &one) {
-        return one.answers() && one.status->databaseSize > 0 && one.status->databaseInUse == 0;
-    };
-    if (!needsHealth() && (!m_isWatched || std::ranges::none_of(m_state.members, isOld))) {
+    if (!needsHealth() && (!m_isWatched || !lacksAlarms())) {
         m_askedAlarms.clear();
         m_state.alarmsAskedAt = 0;
-    } else if (records && m_isWatched) {
-        takeAlarms(needsHealth() ? m_sources.fetchAlarms(m_sources.endpoints().value(0))
-                                 : m_sources.maintenance.alarms());
+    } else if (records && m_isWatched && needsHealth()) {
+        takeAlarms(m_sources.fetchAlarms(m_sources.endpoints().value(0)));
     }
 
     QTimer::singleShot(timeToAnswer, this, [this, records] {

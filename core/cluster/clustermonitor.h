@@ -37,7 +37,7 @@ struct ClusterSources
     /// `address` is an endpoint, or a whole URL with a path. The call does not fail; MetricsPage::metrics
     /// may.
     std::function<Call<MetricsPage>(const QUrl &address)> fetchMetrics;
-    /// Reads the alarm that /health names. That needs no login.
+    /// Reads the alarm that /health names. That needs no login. Fails where it would add to the raft log.
     std::function<Call<std::vector<Alarm>>(const QUrl &endpoint)> fetchAlarms;
     /// The endpoints that the user has given.
     QList<QUrl> configured;
@@ -65,7 +65,7 @@ struct ClusterSources
 ///
 /// While somebody looks, or a symptom has to be confirmed, the status is polled each second, and otherwise
 /// every five seconds. Each voter gets a linearizable read every five seconds. Metrics are large, so see
-/// metricsInterval(). With the v3 API, none of this adds to the raft log.
+/// metricsInterval(). None of this adds to the raft log.
 ///
 /// On a remote link, a silent member counts as being asked until the link is ruled out as the cause.
 class ClusterMonitor final : public QObject
@@ -88,6 +88,8 @@ public:
     void refresh();
     /// Like refresh(), and changed() follows even if no answer has news.
     void confirm();
+    /// Lists the alarms where no status has them. That adds a raft entry, so only the user may cause it.
+    void listAlarms();
     [[nodiscard]] const ClusterState &state() const { return m_state; }
     /// Each member that is listed has been checked as far as it can be, and nothing waits to be confirmed. A
     /// disk that seems slow does not count, because that takes a minute.
@@ -199,6 +201,7 @@ private:
     [[nodiscard]] bool isInDoubt() const;
     [[nodiscard]] double membershipMark() const;
     [[nodiscard]] bool needsHealth() const;
+    [[nodiscard]] bool lacksAlarms() const;
     void takeAlarms(Call<std::vector<Alarm>> call);
     void list();
     void takeList(std::vector<Member> members);

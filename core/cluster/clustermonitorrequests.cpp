@@ -126,6 +126,8 @@ Call<void> ClusterMonitor::setAlarm(const Alarm &alarm, bool isRaised)
                          [this](const Result<void> &result) {
                              if (!result && !result.error().mayHaveHappened())
                                  emit requestRefused();
+                             else
+                                 listAlarms();
                              return answered<void>(result);
                          });
 }

@@ -82,6 +82,9 @@ public:
             add({.kind = Kind::NoDatabase});
         if (m_isRemoved)
             addStop({.kind = Kind::Removed}, "the member has been permanently removed from the cluster");
+        const std::vector<RaftLog::SnapshotMark> marks = agreedSnapshotsOf(*m_files.log);
+        if (isAtLeast(5) && m_files.lastV2Entry > (marks.empty() ? 0 : marks.front().index))
+            add({.kind = Kind::V2Entries, .effect = Effect::Starts, .index = m_files.lastV2Entry});
         std::set<QByteArray> kinds;
         for (const Alarm &alarm : m_alarms) {
             if ((alarm.kind == "NOSPACE" || alarm.kind == "CORRUPT") &&

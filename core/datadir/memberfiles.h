@@ -34,6 +34,7 @@ struct MemberFault
         MissingSnapshotFile, ///< or a damaged one; `words` names it
         Alarm,               ///< `words` names it
         Removed,
+        V2Entries,      ///< of etcd 3.5: 3.6 would replay v2 entries up to `index`, and panic
         ArchiveDamaged, ///< so the files in it prove no other fault
     };
     /// What etcd of this version does with it, as far as that is known.
@@ -59,8 +60,9 @@ struct MemberFiles
     quint64 clusterId = 0;
     QByteArray version = {};
     std::vector<Member> members = {};
-    /// The .snap file has v2 keys, the WAL writes one, or the files are too incomplete to tell.
-    bool mayHaveV2Keys = false;
+    bool hasV2Keys = false;     ///< the .snap file has some, or the WAL writes one
+    bool mayHaveV2Keys = false; ///< that, or the files are too incomplete to tell
+    qint64 lastV2Entry = 0;     ///< the index of the newest v2 request after the .snap file; 0 = none
 
     std::vector<MemberFault> faults = {}; ///< worst first
 

@@ -7,6 +7,7 @@
 #include "core/snapshot/snapshotcontents.h"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 
 namespace etcdscope {
@@ -17,7 +18,8 @@ namespace {
 bool mayBeV2Request(QByteArrayView data)
 {
     const QByteArrayView head = data.first(std::min<qsizetype>(data.size(), 48));
-    return head.contains("/0/") || head.contains("/1/");
+    return std::ranges::any_of(std::array{"PUT", "POST", "DELETE", "QGET", "SYNC"},
+                               [head](const char *method) { return head.contains(QByteArrayView(method)); });
 }
 
 bool hasAllEntriesAfter(const MemberFiles &files, qint64 index)
@@ -36,7 +38,7 @@ void readV2State(MemberFiles &files, const SnappedStore &snapped, qint64 index,
                  const std::atomic<bool> &isCancelled)
 {
     const bool isComplete = hasAllEntriesAfter(files, index);
-    files.mayHaveV2Keys = snapped.hasKeys || !isComplete;
+    files.hasV2Keys = snapped.hasKeys;
     BucketRecords records{{"members", snapped.members}};
     for (const auto &[bucket, items] : files.contents->records) {
         if (!isComplete && bucket.startsWith("members"))
@@ -58,13 +60,16 @@ void readV2State(MemberFiles &files, const SnappedStore &snapped, qint64 index,
             continue;
         const LoggedRequest request = decodeRequest(*data, entry.isConfChange);
         if ((request.name == "v2-put" || request.name == "v2-post") && request.subject.startsWith("/1/"))
-            files.mayHaveV2Keys = true;
+            files.hasV2Keys = true;
+        if (request.kind == LoggedRequest::Kind::V2)
+            files.lastV2Entry = entry.index;
         if (request.kind == LoggedRequest::Kind::Member && files.statusOf(entry) != RequestStatus::NotKnown) {
             (void)cluster.applyToMembers(request);
             readsAll =
                 readsAll || entry.isConfChange; // a replayed addition may reset the member's attributes
         }
     }
+    files.mayHaveV2Keys = files.hasV2Keys || !isComplete;
     if (const std::vector<Member> members = cluster.members(); !members.empty())
         files.members = members;
 }

@@ -9,7 +9,7 @@ namespace etcdscope {
 
 struct MemberFiles;
 
-/// Sets `members` and `mayHaveV2Keys` from the v2 store, which is the source of both before etcd 3.6. The
+/// Sets `members` and the fields about v2 from the v2 store, which is their source before etcd 3.6. The
 /// database has only a copy of the members, and that can be stale.
 ///
 /// The store is `snapped`, which is its state at `index`, and the WAL entries after that. Without a .snap

@@ -49,6 +49,7 @@ EndpointTest::EndpointTest(const SessionSettings &settings, const TlsIdentity &i
     , m_identity(identity)
     , m_result(blank)
 {
+    m_policy.setReadOnly(true);
     m_limit.setSingleShot(true);
     m_tell.setSingleShot(true);
     connect(&m_tell, &QTimer::timeout, this, &EndpointTest::changed);
@@ -416,6 +417,7 @@ void EndpointTest::get(const QString &path, Next next)
 void EndpointTest::prepareNetwork()
 {
     for (NetworkAccess *network : {&m_network, &m_polls}) {
+        network->setCallPolicy(&m_policy);
         network->setProxy(proxy());
         network->setConnectionTiming({.connect = m_settings.connectTimeout});
         network->setTlsIdentity(m_identity);

@@ -8,6 +8,7 @@
 #include "core/net/tlsidentity.h"
 #include "core/rpc/channelprobe.h"
 #include "core/rpc/clusterchannel.h"
+#include "core/session/sessionpolicy.h"
 #include "core/session/socketgate.h"
 #include "core/session/v2finder.h"
 #include "core/v3/v3keystore.h"
@@ -60,6 +61,7 @@ private:
     void authenticated();
     void authenticateByV2();
     void readOneByV2();
+    void findLeaderByV2();
     void readOne();
     void listOne();
     void readFailed(const Error &error);
@@ -95,6 +97,7 @@ private:
     const TlsIdentity &m_identity;
     ConnectionTest::EndpointResult m_result;
     std::unique_ptr<SocketGate> m_gate; // null unless the endpoint is a socket
+    SessionPolicy m_policy;             // declared before the networks, which use it to the end
     NetworkAccess m_network;
     std::unique_ptr<HostConnector> m_connector;
     std::shared_ptr<QSslSocket> m_socket; // may be released in its own slots

@@ -69,7 +69,7 @@ void EndpointTest::lookForEtcd(const Error &error)
 {
     get(QStringLiteral("/version"), [this, error](const QByteArray &version) {
         const bool isEtcd = QJsonDocument::fromJson(version).object().contains(QLatin1String("etcdserver"));
-        const QString path = isEtcd ? QStringLiteral("/members") : QStringLiteral("/health");
+        const QString path = isEtcd ? QStringLiteral("/members") : QStringLiteral("/metrics");
         get(path, [this, error, isEtcd, version](const QByteArray &answer) {
             const QJsonDocument json = QJsonDocument::fromJson(answer);
             Cause cause = causeOfError(error);
@@ -81,7 +81,7 @@ void EndpointTest::lookForEtcd(const Error &error)
                 cause = Cause::NoGrpc;
             else if (isEtcd && m_settings.transport == Transport::Gateway)
                 cause = Cause::NoGateway;
-            else if (isEtcd || json.object().contains(QLatin1String("health")))
+            else if (isEtcd || answer.contains("# TYPE etcd_"))
                 cause = Cause::MetricsPort;
             else if (isForeignAnswer(error) && error.kind == ErrorKind::Unavailable)
                 cause = Cause::Other; // a proxy, and its page says nothing about the server behind it

@@ -78,10 +78,8 @@ void EndpointTest::readOneByV2()
     if (!decidesLogin)
         begin(Stage::Read);
     const QByteArray prefix = V2Finder::rooted(m_settings.prefixes).value(0, "/");
-    v2::Request request =
-        requestOf("/keys" + (prefix + "_etcdscope").toPercentEncoding("/"), m_settings.callTimeout);
-    request.query = "quorum=true";
-    m_v2Call = m_v2->client()->send(request);
+    m_v2Call = m_v2->client()->send(
+        requestOf("/keys" + (prefix + "_etcdscope").toPercentEncoding("/"), m_settings.callTimeout));
     m_v2Call.then(this, [this, decidesLogin](const Result<v2::Response> &answer) {
         const bool hasRead = answer || answer.error().v2Code == keyNotFound;
         if (!hasRead && answer.error().kind == ErrorKind::Unauthenticated) {
@@ -96,6 +94,20 @@ void EndpointTest::readOneByV2()
         }
         if (!hasRead) {
             fail(Stage::Read, causeOfError(answer.error()), answer.error());
+            return;
+        }
+        findLeaderByV2();
+    });
+}
+
+/// A plain read works without a leader, and a quorum read would add to the raft log.
+void EndpointTest::findLeaderByV2()
+{
+    constexpr int noLeaderStatus = 503;
+    m_v2Call = m_v2->client()->send(requestOf("/members/leader", m_settings.callTimeout));
+    m_v2Call.then(this, [this](const Result<v2::Response> &answer) {
+        if (!answer && answer.error().httpStatus == noLeaderStatus) {
+            fail(Stage::Read, Cause::NoLeader, answer.error());
             return;
         }
         pass(Stage::Read);

@@ -125,7 +125,8 @@ void RangeScan::pump()
         const std::optional<QByteArray> missing = firstMissing();
         std::erase_if(m_ahead, [&missing](const QByteArray &key) { return !missing || key < *missing; });
     }
-    const bool isSerial = m_wantsOnePosition && (!m_at.isValid() || m_ahead.size() > maxPartsAhead);
+    const bool isSerial = (m_wantsOnePosition && (!m_at.isValid() || m_ahead.size() > maxPartsAhead)) ||
+                          (m_isGentle && !m_store.linkSpeed().isRemote);
     const bool isWide = m_knowsSizes && m_store.linkSpeed().isRemote;
     const size_t most = isSerial ? 1 : isWide ? remotePartsAtOnce : partsAtOnce;
     while (m_isActive && !m_isPaused && m_parts.size() < most) {

@@ -45,6 +45,9 @@ public:
     /// The parts have no values, see ListQuery::keysOnly. Call it before start().
     void setKeysOnly(bool keysOnly) { m_keysOnly = keysOnly; }
 
+    /// Reads one part at a time from a nearby server, so that other clients' requests hardly wait.
+    void setGentle(bool isGentle) { m_isGentle = isGentle; }
+
     [[nodiscard]] bool isActive() const { return m_isActive; }
     [[nodiscard]] Position position() const { return m_at; } ///< only with OnePosition
     /// All keys before this one were received; std::nullopt = all keys were.
@@ -85,6 +88,7 @@ private:
     bool m_isActive = false;
     bool m_isPaused = false;
     bool m_keysOnly = false;
+    bool m_isGentle = false;
 };
 
 } // namespace etcdscope

@@ -2,6 +2,7 @@ etcdscope_room(
   net
   SOURCES
   callinfo.cpp
+  callorigin.h
   callpermit.h
   callpolicy.h
   clusteridentity.cpp
@@ -77,6 +78,7 @@ etcdscope_room(
   txnnote.h
   unixendpoint.cpp
   unixendpoint.h
+  v2hazard.h
   USES
   base
   text

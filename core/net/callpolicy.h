@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/net/callorigin.h"
 #include "core/net/callpermit.h"
 #include "core/net/connectiontiming.h"
 #include "core/net/txnnote.h"
@@ -34,6 +35,10 @@ struct CallInfo
     std::shared_ptr<PinnedConnection> pinned = {}; ///< usually null
     /// A harmless read that may be sent before the peer has shown that it speaks HTTP/2.
     bool isProbe = false;
+    CallOrigin origin = CallOrigin::Unrequested;
+    bool isQuorumRead = false; ///< of the v2 API
+    /// The member has just shown that its /health is not that of the v2 API, which makes a quorum read.
+    bool hasV3Health = false;
 
     /// Stores this in a request, or reads it from one. A request without CallInfo counts as mutating and has
     /// no method.

@@ -3,6 +3,7 @@
 
 #include "core/base/call.h"
 #include "core/base/linkspeed.h"
+#include "core/net/callorigin.h"
 #include "core/net/connectiontiming.h"
 #include "core/net/txnnote.h"
 #include "core/rpc/method.h"
@@ -31,6 +32,7 @@ struct CallOptions
     bool readOnly = false; ///< for a Txn that only reads; ignored for methods that never mutate
     // These go to the policy and the log, see CallInfo.
     bool isAutomatic = false;
+    CallOrigin origin = CallOrigin::Unrequested; ///< only for reads: a store writes only for the user
     std::shared_ptr<const CallPermit> permit = {};
     qint64 lease = 0;
     bool onlyRemovesKey = false;

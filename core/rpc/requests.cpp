@@ -9,8 +9,9 @@ namespace etcdscope {
 
 CallInfo callInfo(const Method &method, const CallOptions &options)
 {
+    const bool mutates = method.mutates && !options.readOnly;
     return {.method = QByteArray(method.name),
-            .mutates = method.mutates && !options.readOnly,
+            .mutates = mutates,
             .key = options.key,
             .deadline = options.deadline,
             .isAutomatic = options.isAutomatic,
@@ -20,7 +21,8 @@ CallInfo callInfo(const Method &method, const CallOptions &options)
             .txn = options.txn,
             .connection = options.connection,
             .pinned = options.pinned,
-            .isProbe = &method == &methods::status};
+            .isProbe = &method == &methods::status,
+            .origin = mutates ? CallOrigin::User : options.origin};
 }
 
 bool tellsDeadline(const Method &method, const CallOptions &options, const LinkSpeed &link)

@@ -9,6 +9,8 @@ etcdscope_room(
   clustersources.h
   link.cpp
   link.h
+  memberversions.cpp
+  memberversions.h
   profilesettings.cpp
   profilesettings.h
   relock.cpp

@@ -44,7 +44,7 @@ void ClockProbe::followPulse()
 
 void ClockProbe::askIfDue()
 {
-    const qint64 pause = m_store.api() == Api::V2 ? 29'000 : 3'000; // milliseconds; the next beat asks
+    const qint64 pause = 3'000; // milliseconds; the next beat asks
     const std::optional<MemberStatus> &status = m_pulse.status();
     const bool lacksLeader = status && status->memberId != 0 && status->leaderId == 0;
     if (!m_store.features().changes || m_read.isActive() || m_isRefused || lacksLeader ||

@@ -17,7 +17,7 @@ class StorePulse;
 ///
 /// A watch or a status only proves that a revision exists: a member may lag or be cut off, and still name a
 /// leader. So while the feed is live, every second beat of the pulse is followed by a read that a quorum
-/// confirms. In the v2 API such a read adds an entry to the raft log, so it is made twice a minute.
+/// confirms. In the v2 API that would add a raft entry, so a member that has a leader answers alone.
 class ClockProbe final : public QObject
 {
     Q_OBJECT

@@ -2,12 +2,14 @@
 #include "core/session/clustersources.h"
 
 #include "core/base/background.h"
+#include "core/base/chained.h"
 #include "core/net/clusteridentity.h"
 #include "core/net/tlschain.h"
 #include "core/net/transporterror.h"
 #include "core/net/unixendpoint.h"
 #include "core/session/clientendpoints.h"
 #include "core/session/session.h"
+#include "core/v2/serverapi.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -17,6 +19,7 @@
 #include <QSslCertificate>
 #include <QSslConfiguration>
 #include <QUrl>
+#include <QVersionNumber>
 
 #include <functional>
 #include <memory>
@@ -104,13 +107,24 @@ void readHealth(QNetworkReply &reply, const Promise<std::vector<Alarm>> &promise
     promise.finish(alarms);
 }
 
+void readText(QNetworkReply &reply, const Promise<QByteArray> &promise)
+{
+    constexpr qint64 largestText = 4'096; // bytes
+    if (reply.error() == QNetworkReply::NoError)
+        promise.finish(reply.read(largestText));
+    else
+        promise.finish(transportError(reply));
+}
+
 template<class T>
-Call<T> fetchPage(NetworkAccess &network, const QUrl &url, const QByteArray &method,
+Call<T> fetchPage(NetworkAccess &network, const QUrl &url, CallInfo call,
                   void (*read)(QNetworkReply &, const Promise<T> &))
 {
     QNetworkRequest request(url);
-    CallInfo{.method = method, .mutates = false, .key = {}, .deadline = 4'500, .isAutomatic = true}.attachTo(
-        request);
+    call.mutates = false;
+    call.deadline = 4'500;
+    call.isAutomatic = true;
+    call.attachTo(request);
     QNetworkReply *const reply = network.get(request);
     const Promise<T> promise;
     promise.onCancel([running = QPointer(reply)] {
@@ -126,6 +140,37 @@ Call<T> fetchPage(NetworkAccess &network, const QUrl &url, const QByteArray &met
         read(*reply, promise);
     });
     return promise.call();
+}
+
+/// /health is a v2 entry in the raft log before etcd 3.5, and on 3.5 with --enable-v2, which has no /livez.
+/// A cluster in the middle of its upgrade is not asked, because a load balancer may lead to either version.
+Call<std::vector<Alarm>> fetchAlarms(Session &session, const QUrl &endpoint)
+{
+    const auto urlOf = [&session, endpoint](const char *path) {
+        QUrl url = endpoint;
+        url.setPath(session.settings().basePath + QLatin1String(path));
+        return url;
+    };
+    const auto proveHarmless = [&session, urlOf](const Result<QByteArray> &text) {
+        const v2::ServerVersion version = v2::ServerApi::versionOf(text ? *text : QByteArray());
+        if (QVersionNumber::fromString(version.cluster) >= QVersionNumber(3, 6))
+            return answered(text);
+        if (!version.isAtLeast(3, 5) || version.isAtLeast(3, 6) || session.linkOf(Api::V2))
+            return answered<QByteArray>(Error{.kind = ErrorKind::Unsupported});
+        return fetchPage(session.network(), urlOf("/livez"), {.method = "GET /livez", .key = {}}, readText);
+    };
+    auto version =
+        fetchPage(session.network(), urlOf("/version"), {.method = "GET /version", .key = {}}, readText);
+    return chained<std::vector<Alarm>>(
+        chained<QByteArray>(std::move(version), &session, proveHarmless), &session,
+        [&session, urlOf](const Result<QByteArray> &proof) {
+            if (!proof)
+                return answered<std::vector<Alarm>>(proof.error());
+            QUrl url = urlOf("/health");
+            url.setQuery(QStringLiteral("serializable=true")); // asks no other member
+            return fetchPage(session.network(), url,
+                             {.method = "GET /health", .key = {}, .hasV3Health = true}, readHealth);
+        });
 }
 
 /// Returns a function that tells whether a write awaits its answer on a remote link. Later requests
@@ -168,14 +213,9 @@ ClusterSources clusterSourcesOf(Session &session)
                     url.setPath(
                         (link.endpoints()->urls().contains(url) ? session.settings().basePath : QString()) +
                         QLatin1String("/metrics"));
-                return fetchPage(session.network(), url, "GET /metrics", readMetrics);
+                return fetchPage(session.network(), url, {.method = "GET /metrics", .key = {}}, readMetrics);
             },
-        .fetchAlarms =
-            [&session](QUrl url) {
-                url.setPath(session.settings().basePath + QLatin1String("/health"));
-                url.setQuery(QStringLiteral("serializable=true")); // asks no other member
-                return fetchPage(session.network(), url, "GET /health", readHealth);
-            },
+        .fetchAlarms = [&session](const QUrl &endpoint) { return fetchAlarms(session, endpoint); },
         .configured = session.settings().endpoints.urls(),
         .clusterId = [&session] { return session.identity().id(); },
         .splitOff = session.identity().splitOff(),

@@ -42,14 +42,11 @@ void tryDeniedKey(Link &link, const KeyRanges &wanted)
 Link::Link(Services services, const Scope &scope, QObject *parent)
     : QObject(parent)
     , m_services(std::move(services))
+    , m_scope(scope)
     , m_keys(std::move(m_services.keys), scope.separator)
     , m_api(m_keys.store().api())
     , m_pulse(m_services.maintenance.get())
-    , m_rights(m_keys.feed(), scope.prefixes, [this, user = scope.user] {
-        const QByteArray name = user ? user() : QByteArray();
-        return m_services.access && !name.isEmpty() ? m_services.access->rightsOf(name)
-                                                    : Call<AccessRights>();
-    })
+    , m_rights(m_keys.feed(), scope.prefixes, [this](bool wasRefused) { return askRights(wasRefused); })
 {
     m_keys.useLeases(leases());
     connect(&m_pulse, &StorePulse::changed, this, [this] {
@@ -74,6 +71,21 @@ Link::Link(Services services, const Scope &scope, QObject *parent)
 }
 
 Link::~Link() = default;
+
+Call<AccessRights> Link::askRights(bool wasRefused)
+{
+    const QByteArray name = m_scope.user ? m_scope.user() : QByteArray();
+    if (!access() || name.isEmpty())
+        return {};
+    if (wasRefused || m_api == Api::V2 || !m_scope.hasLogin || m_scope.hasLogin())
+        return access()->rightsOf(name);
+    return chained<AccessRights>(access()->isRequired(), this, [this, name](const Result<bool> &isRequired) {
+        if (isRequired && *isRequired)
+            return access()->rightsOf(name);
+        return answered<AccessRights>(isRequired ? Error{.kind = ErrorKind::Unsupported}
+                                                 : isRequired.error());
+    });
+}
 
 Call<QList<QUrl>> Link::learnEndpoints()
 {

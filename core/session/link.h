@@ -37,6 +37,7 @@ public:
         char separator = '/';
         std::function<QByteArray()> user = {}; ///< the user that the cluster sees; empty = nobody
         ClusterIdentity *identity = nullptr;   ///< borrowed; null = any cluster may answer
+        std::function<bool()> hasLogin = {};   ///< by password or token; otherwise `user` is of a certificate
     };
 
     Link(Services services, const Scope &scope, QObject *parent = nullptr);
@@ -47,6 +48,10 @@ public:
     [[nodiscard]] StorePulse &pulse() { return m_pulse; }
     /// What the user may do with keys, as far as the cluster says.
     [[nodiscard]] SessionRights &rights() { return m_rights; }
+    /// Asks the cluster what the user may do. That adds raft entries, so it is part of a login, and is never
+    /// polled. The name in a certificate counts as a login only where the cluster checks it: if `wasRefused`,
+    /// or if a test read is refused. Inactive when there is nobody to ask about.
+    [[nodiscard]] Call<AccessRights> askRights(bool wasRefused = false);
     // Owned by the link. Null when the API does not have this service.
     [[nodiscard]] Maintenance *maintenance() const { return m_services.maintenance.get(); }
     [[nodiscard]] Members *members() const { return m_services.members.get(); }
@@ -112,6 +117,7 @@ private:
     void learnNames();
 
     Services m_services; // without the keys, which m_keys owns
+    const Scope m_scope;
     KeySpace m_keys;
     const Api m_api;
     StorePulse m_pulse;

@@ -167,6 +167,14 @@ void Session::setReadOnly(bool readOnly)
     emit readOnlyChanged();
 }
 
+void Session::setQuorumReads(bool isChosen)
+{
+    m_settings.quorumReads = isChosen;
+    if (m_memberVersions)
+        m_v2->client()->setQuorumReads(isChosen);
+    emit statusChanged();
+}
+
 SnapshotInfo *Session::snapshot() const
 {
     return m_links.empty() ? nullptr : m_links.front()->snapshot();

@@ -21,6 +21,7 @@
 namespace etcdscope {
 
 class ClusterMonitor;
+class MemberVersions;
 class SshAnswerer;
 class Tunnel;
 class V2Finder;
@@ -94,6 +95,13 @@ public:
     /// kept alive stays so.
     void setReadOnly(bool readOnly);
     [[nodiscard]] bool isReadOnly() const { return m_policy.isReadOnly(); }
+    /// Chooses whether v2 keys are read through the quorum, which adds a raft entry for each read. Polls
+    /// never are. The choice is not stored.
+    void setQuorumReads(bool isChosen);
+    /// While this is not None, v2 writes and quorum reads are refused with ErrorKind::ReadOnly.
+    [[nodiscard]] V2Hazard v2Hazard() const { return m_policy.v2Hazard(); }
+    /// Null unless the session has a link to the v2 API.
+    [[nodiscard]] MemberVersions *memberVersions() const { return m_memberVersions; }
     /// Null unless the session shows a snapshot file. Such a session is read-only for good, whatever its
     /// settings and setReadOnly() say, and it keeps no work on disk.
     [[nodiscard]] SnapshotInfo *snapshot() const;
@@ -117,6 +125,8 @@ public:
     [[nodiscard]] Link *firstLink() const;
     /// The link that `keys` belong to; null when they belong to another session.
     [[nodiscard]] Link *linkOf(const KeySpace &keys) const;
+    /// Null when the session has not found this API.
+    [[nodiscard]] Link *linkOf(Api api) const;
     /// The endpoint in use, which is that of firstLink(). Before the session is open, the endpoint that it
     /// tries to connect to. Other links may use other endpoints, see Link::endpoint().
     [[nodiscard]] QUrl endpointInUse() const;
@@ -155,6 +165,7 @@ signals:
     /// comes once. The session tries no login again before setLogin() or refresh().
     void loginRefused(const etcdscope::Error &error);
     void readOnlyChanged();
+    void v2HazardChanged();
     /// Emitted at most once, by stopKeepingWork().
     void keepingWorkStopped();
     /// refresh() or setLogin() was called while the session was open. Whatever was read should be read again.
@@ -175,7 +186,6 @@ private:
     [[nodiscard]] bool wants(Profile::ApiChoice api) const;
     [[nodiscard]] V2Finder &v2();
     [[nodiscard]] Link::Scope scopeOf(Api api) const;
-    [[nodiscard]] Link *linkOf(Api api) const;
     void addV2();
     void addLink(std::unique_ptr<Link> link);
     void enterOpen();
@@ -196,7 +206,8 @@ private:
     std::unique_ptr<IndexCache> m_cache; // outlives the links, which leave their keys in it
     JobList m_jobs;
     std::vector<std::unique_ptr<Link>> m_links;
-    std::unique_ptr<ClusterMonitor> m_monitor; // borrows from the first link
+    std::unique_ptr<ClusterMonitor> m_monitor;  // borrows from the first link
+    MemberVersions *m_memberVersions = nullptr; // owned by the v2 link
     Call<void> m_proxyLookup;
     QTimer m_retry;
     QTimer m_renewal;

@@ -182,12 +182,20 @@ Link::Scope Session::scopeOf(Api api) const
     return {.prefixes = isV2 ? V2Finder::rooted(m_settings.prefixes) : m_settings.prefixes,
             .separator = isV2 ? '/' : m_settings.separator,
             .user = [this] { return user(); },
-            .identity = m_identity.get()};
+            .identity = m_identity.get(),
+            .hasLogin = [this] { return m_settings.login.isSet(); }};
 }
 
 void Session::addV2()
 {
-    addLink(std::make_unique<V2Link>(m_v2->client(), scopeOf(Api::V2)));
+    m_v2->client()->setQuorumReads(m_settings.quorumReads);
+    auto link = std::make_unique<V2Link>(m_v2->client(), scopeOf(Api::V2));
+    m_memberVersions = &link->versions();
+    connect(m_memberVersions, &MemberVersions::hazardChanged, this, [this] {
+        m_policy.setV2Hazard(m_memberVersions->hazard());
+        emit v2HazardChanged();
+    });
+    addLink(std::move(link));
 }
 
 void Session::failed(const Error &error)

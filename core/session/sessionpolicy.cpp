@@ -10,6 +10,7 @@ namespace {
 
 using Effect = SessionPolicy::Effect;
 using Rule = SessionPolicy::Rule;
+using Trace = SessionPolicy::Trace;
 
 // This list is written by hand and not derived from Method::mutates. The list is the safeguard; the flag is
 // only a hint.
@@ -31,7 +32,7 @@ const std::array rules = std::to_array<Rule>({
     {"etcdserverpb.Cluster/MemberUpdate", Effect::Writes},
     {"etcdserverpb.Cluster/MemberList", Effect::Reads},
     {"etcdserverpb.Cluster/MemberPromote", Effect::Writes},
-    {"etcdserverpb.Maintenance/Alarm", Effect::AsCallSays},
+    {"etcdserverpb.Maintenance/Alarm", Effect::AsCallSays, Trace::Entry},
     {"etcdserverpb.Maintenance/Status", Effect::Reads},
     {"etcdserverpb.Maintenance/Defragment", Effect::Writes},
     {"etcdserverpb.Maintenance/Hash", Effect::Reads},
@@ -41,18 +42,18 @@ const std::array rules = std::to_array<Rule>({
     {"etcdserverpb.Maintenance/Downgrade", Effect::AsCallSays},
     {"etcdserverpb.Auth/AuthEnable", Effect::Writes},
     {"etcdserverpb.Auth/AuthDisable", Effect::Writes},
-    {"etcdserverpb.Auth/AuthStatus", Effect::Reads},
-    {"etcdserverpb.Auth/Authenticate", Effect::Reads},
+    {"etcdserverpb.Auth/AuthStatus", Effect::Reads, Trace::Entry},
+    {"etcdserverpb.Auth/Authenticate", Effect::Reads}, // an entry, but nothing works without it
     {"etcdserverpb.Auth/UserAdd", Effect::Writes},
-    {"etcdserverpb.Auth/UserGet", Effect::Reads},
-    {"etcdserverpb.Auth/UserList", Effect::Reads},
+    {"etcdserverpb.Auth/UserGet", Effect::Reads, Trace::Entry},
+    {"etcdserverpb.Auth/UserList", Effect::Reads, Trace::Entry},
     {"etcdserverpb.Auth/UserDelete", Effect::Writes},
     {"etcdserverpb.Auth/UserChangePassword", Effect::Writes},
     {"etcdserverpb.Auth/UserGrantRole", Effect::Writes},
     {"etcdserverpb.Auth/UserRevokeRole", Effect::Writes},
     {"etcdserverpb.Auth/RoleAdd", Effect::Writes},
-    {"etcdserverpb.Auth/RoleGet", Effect::Reads},
-    {"etcdserverpb.Auth/RoleList", Effect::Reads},
+    {"etcdserverpb.Auth/RoleGet", Effect::Reads, Trace::Entry},
+    {"etcdserverpb.Auth/RoleList", Effect::Reads, Trace::Entry},
     {"etcdserverpb.Auth/RoleDelete", Effect::Writes},
     {"etcdserverpb.Auth/RoleGrantPermission", Effect::Writes},
     {"etcdserverpb.Auth/RoleRevokePermission", Effect::Writes},
@@ -67,12 +68,14 @@ const std::array rules = std::to_array<Rule>({
     {"grpc.health.v1.Health/Watch", Effect::Reads},
     {"GET /version", Effect::Reads},
     {"GET /metrics", Effect::Reads},
-    {"GET /health", Effect::Reads},
+    {"GET /livez", Effect::Reads},
+    {"GET /members", Effect::Reads}, // of a peer port
+    {"GET /health", Effect::Reads, Trace::Health},
 
-    {"v2 GET /v2/keys", Effect::Reads},
-    {"v2 PUT /v2/keys", Effect::GoesOn},
-    {"v2 POST /v2/keys", Effect::Writes},
-    {"v2 DELETE /v2/keys", Effect::GoesOn},
+    {"v2 GET /v2/keys", Effect::Reads, Trace::V2Entry},
+    {"v2 PUT /v2/keys", Effect::GoesOn, Trace::V2Entry},
+    {"v2 POST /v2/keys", Effect::Writes, Trace::V2Entry},
+    {"v2 DELETE /v2/keys", Effect::GoesOn, Trace::V2Entry},
     {"v2 GET /v2/machines", Effect::Reads},
     {"v2 GET /v2/leader", Effect::Reads}, // etcd before 2.0
     {"v2 GET /v2/members", Effect::Reads},
@@ -84,18 +87,18 @@ const std::array rules = std::to_array<Rule>({
     {"v2 GET /v2/stats/leader", Effect::Reads},
     {"v2 GET /v2/stats/store", Effect::Reads},
     {"v2 GET /v2/auth/enable", Effect::Reads},
-    {"v2 PUT /v2/auth/enable", Effect::Writes},
-    {"v2 DELETE /v2/auth/enable", Effect::Writes},
+    {"v2 PUT /v2/auth/enable", Effect::Writes, Trace::V2Entry},
+    {"v2 DELETE /v2/auth/enable", Effect::Writes, Trace::V2Entry},
     {"v2 GET /v2/auth/users", Effect::Reads},
     {"v2 GET /v2/auth/users/*", Effect::Reads},
-    {"v2 PUT /v2/auth/users/*", Effect::Writes},
-    {"v2 DELETE /v2/auth/users/*", Effect::Writes},
+    {"v2 PUT /v2/auth/users/*", Effect::Writes, Trace::V2Entry},
+    {"v2 DELETE /v2/auth/users/*", Effect::Writes, Trace::V2Entry},
     {"v2 GET /v2/auth/roles", Effect::Reads},
     {"v2 GET /v2/auth/roles/*", Effect::Reads},
-    {"v2 PUT /v2/auth/roles/*", Effect::Writes},
-    {"v2 DELETE /v2/auth/roles/*", Effect::Writes},
+    {"v2 PUT /v2/auth/roles/*", Effect::Writes, Trace::V2Entry},
+    {"v2 DELETE /v2/auth/roles/*", Effect::Writes, Trace::V2Entry},
     {"v2 GET /version", Effect::Reads},
-    {"v2 GET /health", Effect::Reads},
+    {"v2 GET /health", Effect::Reads, Trace::Health},
 });
 
 /// Compares a method with a pattern. A '*' at the end of the pattern matches one path segment.
@@ -109,11 +112,19 @@ bool matches(const char *pattern, const QByteArray &method)
            !method.mid(begin.size()).contains('/');
 }
 
-std::optional<Effect> effectOf(const CallInfo &call)
+Rule ruleOf(const CallInfo &call)
 {
     const auto rule =
         std::ranges::find_if(rules, [&](const Rule &one) { return matches(one.method, call.method); });
-    return rule == rules.end() ? std::nullopt : std::optional(rule->effect);
+    if (rule != rules.end())
+        return *rule;
+    return {"", Effect::Writes, call.method.startsWith("v2 ") ? Trace::V2Entry : Trace::Entry};
+}
+
+bool isV2Entry(const CallInfo &call, Trace trace)
+{
+    return (trace == Trace::V2Entry && (call.mutates || call.isQuorumRead)) ||
+           (trace == Trace::Health && !call.hasV3Health);
 }
 
 } // namespace
@@ -125,7 +136,7 @@ std::span<const Rule> SessionPolicy::table()
 
 bool SessionPolicy::isRead(const CallInfo &call)
 {
-    const auto effect = effectOf(call);
+    const Effect effect = ruleOf(call).effect;
     return !call.mutates && (effect == Effect::Reads || effect == Effect::AsCallSays);
 }
 
@@ -133,7 +144,7 @@ bool SessionPolicy::goesOn(const CallInfo &call) const
 {
     if (!call.permit || call.permit->issuer() != this)
         return false;
-    const auto effect = effectOf(call);
+    const Effect effect = ruleOf(call).effect;
     if (effect == Effect::LeaseGoesOn)
         return call.lease != 0 && call.permit->lease() == call.lease;
     const bool isRemoval = call.onlyRemovesKey && call.method == "etcdserverpb.KV/Txn";
@@ -152,11 +163,21 @@ bool SessionPolicy::isWritingStream(const CallInfo &call)
 
 std::optional<QString> SessionPolicy::refusal(const CallInfo &call) const
 {
-    if (!m_readOnly || isRead(call) || goesOn(call))
-        return std::nullopt;
-    if (call.method.isEmpty())
-        return QStringLiteral("a call without a name is not sent by a read-only session");
-    return QStringLiteral("%1 is not sent by a read-only session").arg(QString::fromLatin1(call.method));
+    const auto name = [&call] {
+        return call.method.isEmpty() ? QStringLiteral("a call without a name")
+                                     : QString::fromLatin1(call.method);
+    };
+    const bool reads = isRead(call);
+    if (m_readOnly && !reads && !goesOn(call))
+        return QStringLiteral("%1 is not sent by a read-only session").arg(name());
+    const Trace trace = ruleOf(call).trace;
+    if (call.origin == CallOrigin::Unrequested && (!reads || trace == Trace::Entry || isV2Entry(call, trace)))
+        return QStringLiteral("%1 would leave a trace in the cluster, and was not requested").arg(name());
+    const V2Hazard tolerated =
+        call.origin == CallOrigin::FollowUp ? V2Hazard::UnknownVersion : V2Hazard::None;
+    if (isV2Entry(call, trace) && m_v2Hazard > tolerated)
+        return v2RefusalOf(m_v2Hazard);
+    return std::nullopt;
 }
 
 } // namespace etcdscope

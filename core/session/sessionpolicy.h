@@ -2,14 +2,19 @@
 #pragma once
 
 #include "core/net/callpolicy.h"
+#include "core/net/v2hazard.h"
 
 #include <span>
 
 namespace etcdscope {
 
-/// Decides which calls a session may send. A read-only session may send only calls that certainly change
-/// nothing, and calls with a permit from before (so that a lock can still be renewed and released). The
-/// policy is a list of allowed calls: an unknown call counts as a write.
+/// Decides which calls a session may send. The policy is a list of allowed calls: an unknown call counts as a
+/// write.
+/// - A read-only session may send only calls that certainly change nothing, and calls with a permit from
+///   before (so that a lock can still be renewed and released).
+/// - An unrequested call may not write, and may not add an entry to the raft log. Only a login is exempt.
+/// - No v2 entry is sent while it could stop a member, see V2Hazard. While a version is only unknown, a
+///   CallOrigin::FollowUp passes.
 class SessionPolicy final : public CallPolicy
 {
 public:
@@ -21,10 +26,19 @@ public:
         LeaseGoesOn, ///< writes, but may pass with a permit of this policy for the same lease
     };
 
+    /// What a call adds to the raft log besides the changes that its Effect stands for.
+    enum class Trace {
+        None,
+        Entry,   ///< also when it only reads
+        V2Entry, ///< when it writes, or is a quorum read
+        Health,  ///< a v2 entry, unless CallInfo::hasV3Health
+    };
+
     struct Rule
     {
         const char *method; ///< as CallInfo::method; a '*' at the end matches one path segment
         Effect effect;
+        Trace trace = Trace::None;
     };
 
     /// Every method that the policy knows: those of etcd's v3 API (core/rpc/methods.h), plain HTTP requests,
@@ -39,6 +53,8 @@ public:
 
     void setReadOnly(bool readOnly) { m_readOnly = readOnly; }
     [[nodiscard]] bool isReadOnly() const { return m_readOnly; }
+    void setV2Hazard(V2Hazard hazard) { m_v2Hazard = hazard; }
+    [[nodiscard]] V2Hazard v2Hazard() const { return m_v2Hazard; }
 
     [[nodiscard]] std::optional<QString> refusal(const CallInfo &call) const override;
     /// Null while the session is read-only.
@@ -48,6 +64,7 @@ private:
     [[nodiscard]] bool goesOn(const CallInfo &call) const;
 
     bool m_readOnly = false;
+    V2Hazard m_v2Hazard = V2Hazard::None;
 };
 
 } // namespace etcdscope

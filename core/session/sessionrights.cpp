@@ -51,15 +51,18 @@ void SessionRights::ask()
 {
     if (m_inquiry.isActive())
         return;
-    m_inquiry = m_ask();
+    m_inquiry = m_ask(m_wasRefused);
     if (!m_inquiry.isActive())
         return;
-    m_inquiry.then(this, [this](Result<AccessRights> rights) {
+    m_inquiry.then(this, [this, wasRefused = m_wasRefused](Result<AccessRights> rights) {
         if (rights) {
             m_rights = std::move(*rights);
             m_error.reset();
             m_rightsAreNew = true;
             use();
+        } else if (!wasRefused && rights.error().kind == ErrorKind::Unsupported) {
+            if (m_wasRefused) // meanwhile, so there is reason to ask after all
+                ask();
         } else {
             m_error = rights.error();
             emit changed();

@@ -23,8 +23,9 @@ class SessionRights final : public QObject
     Q_DISABLE_COPY_MOVE(SessionRights)
 
 public:
-    /// Asks for the user's rights. Returns an inactive call when there is nobody to ask.
-    using Ask = std::function<Call<AccessRights>()>;
+    /// Asks for the user's rights. Returns an inactive call when there is nobody to ask. `wasRefused`: the
+    /// server has refused keys.
+    using Ask = std::function<Call<AccessRights>(bool wasRefused)>;
 
     /// `feed` is borrowed and must outlive this object.
     SessionRights(LiveFeed &feed, const QByteArrayList &prefixes, Ask ask, QObject *parent = nullptr);

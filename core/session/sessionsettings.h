@@ -38,6 +38,7 @@ struct SessionSettings
     bool compression = true;     ///< as Profile::compression
     Environment environment = {};
     bool readOnly = false;     ///< the initial state; see Session::setReadOnly()
+    bool quorumReads = false;  ///< see Session::setQuorumReads()
     bool keepWork = true;      ///< whether drafts, journal and key names may be saved on disk
     bool keepSecrets = false;  ///< as Profile::keepSecrets
     QUuid profile = {};        ///< null = opened by its address, without a profile

@@ -10,6 +10,7 @@ namespace etcdscope {
 V2Link::V2Link(std::shared_ptr<v2::Client> client, const Scope &scope, QObject *parent)
     : Link(v2Services(client), scope, parent)
     , m_client(std::move(client))
+    , m_versions(*m_client, *members(), pulse())
 {
     m_client->setIdentity(scope.identity);
     connect(m_client.get(), &v2::Client::endpointChanged, this, &Link::endpointChanged, Qt::QueuedConnection);

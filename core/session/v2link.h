@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/session/link.h"
+#include "core/session/memberversions.h"
 
 namespace etcdscope {
 
@@ -22,6 +23,7 @@ public:
     [[nodiscard]] QUrl endpoint() const override;
     [[nodiscard]] QString transportName() const override { return QStringLiteral("HTTP"); }
     void setLogin(const Login &login) override;
+    [[nodiscard]] MemberVersions &versions() { return m_versions; }
 
 protected:
     [[nodiscard]] const EndpointSet *endpoints() const override;
@@ -29,6 +31,7 @@ protected:
 
 private:
     const std::shared_ptr<v2::Client> m_client;
+    MemberVersions m_versions;
 };
 
 } // namespace etcdscope

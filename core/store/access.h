@@ -15,7 +15,7 @@ public:
     virtual ~Access() = default;
 
     /// Returns what `user` may do with keys, by all of its roles. Every user may ask this about itself.
-    /// The call is inactive if the API does not tell.
+    /// The call is inactive if the API does not tell. Adds entries to the raft log, see Link::askRights().
     [[nodiscard]] virtual Call<AccessRights> rightsOf(const QByteArray &user) = 0;
     /// Reads all users and roles, or what `user`, who asks, may know of them. In the v3 API each user and
     /// each role costs an entry in the raft log.

@@ -83,11 +83,12 @@ public:
     /// only to its own endpoints, and to addresses that the user trusts.
     [[nodiscard]] virtual Call<MemberStatus> probe(const QUrl &endpoint) = 0;
     /// Succeeds if the member at this address completes a linearizable read. The login goes where that of
-    /// probe() does. Only the v2 API adds an entry to the raft log for this.
+    /// probe() does. Adds nothing to the raft log, so with the v2 API the member has to reach the index that
+    /// the others have reported instead.
     [[nodiscard]] virtual Call<void> probeRead(const QUrl &) { return unsupported<void>(); }
     /// The user allows the login to go to this address too. The address is not used for failover.
     virtual void trust(const QUrl &) {}
-    /// Needs a quorum, and adds an entry to the raft log.
+    /// Needs a quorum, and adds an entry to the raft log. Call it only when the user asks.
     [[nodiscard]] virtual Call<std::vector<Alarm>> alarms() { return unsupported<std::vector<Alarm>>(); }
     /// The member reads its whole database for this. Needs root. An invalid position is the newest.
     [[nodiscard]] virtual Call<KeysHash> hashKeys(const MemberAddress &, Position)

@@ -117,6 +117,7 @@ private:
         using enum RangeScan::Consistency;
         m_scan = std::make_unique<RangeScan>(m_keys.store(), m_keys.index(),
                                              readsThePast() ? OnePosition : Newest);
+        m_scan->setGentle(true);
         connect(m_scan.get(), &RangeScan::received, this, &Private::take);
         connect(m_scan.get(), &RangeScan::finished, this, [this](const std::optional<Error> &error) {
             m_isScanned = !error;

@@ -77,6 +77,26 @@ quint64 Client::clusterId() const
     return m_state->clusterId;
 }
 
+void Client::setQuorumReads(bool isChosen)
+{
+    m_state->hasQuorumReads = isChosen;
+}
+
+bool Client::hasQuorumReads() const
+{
+    return m_state->hasQuorumReads;
+}
+
+void Client::setPreparation(std::function<Call<void>()> prepare)
+{
+    m_state->prepare = std::move(prepare);
+}
+
+void Client::noteIndex(quint64 clusterId, qint64 index)
+{
+    m_state->noteIndex(clusterId, index);
+}
+
 std::shared_ptr<CallPermit> Client::permit() const
 {
     return m_state->calls.permit();

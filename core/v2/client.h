@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/net/callorigin.h"
 #include "core/net/endpointset.h"
 #include "core/net/redirects.h"
 
@@ -10,6 +11,7 @@
 #include <QObject>
 #include <QUrl>
 
+#include <functional>
 #include <memory>
 
 namespace etcdscope {
@@ -54,6 +56,10 @@ struct Request
     int alsoAnswer = 0;       ///< an HTTP status that is not an error for this request
     bool isAutomatic = false; ///< as CallInfo::isAutomatic
     std::shared_ptr<const CallPermit> permit = {}; ///< as CallInfo::permit
+    CallOrigin origin = CallOrigin::Unrequested;   ///< only for reads: a store writes only for the user
+    bool isMonotonic = false;                      ///< see Consistency::Monotonic
+
+    [[nodiscard]] bool isQuorumRead() const { return query.contains("quorum=true"); }
 };
 
 struct Response
@@ -128,6 +134,15 @@ public:
     void doubtEndpoint();
     /// The id of the cluster that answered last; 0 = unknown.
     [[nodiscard]] quint64 clusterId() const;
+
+    /// Whether the user has chosen quorum reads, see Consistency::Monotonic. The default is false.
+    void setQuorumReads(bool isChosen);
+    [[nodiscard]] bool hasQuorumReads() const;
+    /// Each write and quorum read first waits for the call that `prepare` returns, unless that is inactive.
+    /// The owner uses this to bring the CallPolicy up to date.
+    void setPreparation(std::function<Call<void>()> prepare);
+    /// Tells the client of an index that the user has seen, for example in an event.
+    void noteIndex(quint64 clusterId, qint64 index);
 
     /// Calls CallPolicy::permit() of the policy that these calls are subject to.
     [[nodiscard]] std::shared_ptr<CallPermit> permit() const;

@@ -33,6 +33,13 @@ void ClientState::answered(const QUrl &endpoint, const Headers &headers)
     m_wasLetIn = m_wasLetIn || (headers.etcdIndex > 0 && !route.authorization.isEmpty());
 }
 
+void ClientState::noteIndex(quint64 id, qint64 index)
+{
+    if (id != 0 && std::exchange(m_indexedCluster, id) != id)
+        newestIndex = 0;
+    newestIndex = std::max(newestIndex, index);
+}
+
 Error ClientState::failed(const QUrl &endpoint, const Headers &headers, Error error)
 {
     if (headers.clusterId != 0)

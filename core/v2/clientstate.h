@@ -39,11 +39,17 @@ public:
     /// Looks for an endpoint that answers, see askInTurn(). Ends with chosen().
     void choose();
 
+    /// Raises `newestIndex`. The indexes of another cluster start anew.
+    void noteIndex(quint64 id, qint64 index);
+
     NetworkAccess &calls;
     NetworkAccess &polls;
     Route route;
     quint64 clusterId = 0;
     QPointer<ClusterIdentity> identity;
+    qint64 newestIndex = 0; ///< that this client has written or read
+    bool hasQuorumReads = false;
+    std::function<Call<void>()> prepare; ///< see Client::setPreparation()
 
 signals:
     void endpointChanged();
@@ -55,6 +61,7 @@ private:
     [[nodiscard]] Call<bool> isServing(const QUrl &endpoint);
 
     Call<FirstAnswer<bool>> m_choice;
+    quint64 m_indexedCluster = 0; ///< that `newestIndex` belongs to
     bool m_isInDoubt = false;
     bool m_wasLetIn = false; ///< the server has taken the present login
 };

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v2/delivery.h"
 
+#include "core/base/foreachcall.h"
+
 #include <QCoreApplication>
 #include <QPointer>
 #include <QTimer>
@@ -11,6 +13,9 @@ namespace {
 
 /// What a read gives an endpoint to be connected to while there are others.
 constexpr int connectTime = 3'000;
+/// How long a monotonic read waits for a member that is behind. By then, a member that is cut off has noticed
+/// that it has no leader.
+constexpr int longestLag = 3'000;
 
 } // namespace
 
@@ -21,11 +26,12 @@ Call<Response> Delivery::start(ClientState &state, const Request &request)
         if (!pointer)
             return;
         pointer->m_exchange.reset();
+        pointer->m_step.cancel();
         disconnect(pointer->m_waiting);
         pointer->deleteLater();
     });
     const auto call = delivery->m_promise;
-    delivery->begin();
+    delivery->prepare();
     return call.call();
 }
 
@@ -35,6 +41,7 @@ Delivery::Delivery(ClientState &state, const Request &request)
     , m_request(request)
     , m_deadline(request.deadline > 0 ? QDeadlineTimer(request.deadline)
                                       : QDeadlineTimer(QDeadlineTimer::Forever))
+    , m_minIndex(request.isMonotonic ? state.newestIndex : 0)
 {
 }
 
@@ -51,6 +58,16 @@ Delivery::~Delivery()
                                  .detail = QStringLiteral("the connection was closed")});
         },
         Qt::QueuedConnection);
+}
+
+void Delivery::prepare()
+{
+    if (m_state.prepare && (m_request.verb != Request::Verb::Get || m_request.isQuorumRead()))
+        m_step = m_state.prepare();
+    if (!m_step.isActive())
+        return begin();
+    m_step.then(this,
+                [this](const Result<void> &prepared) { prepared ? begin() : endUnsent(prepared.error()); });
 }
 
 void Delivery::begin()
@@ -98,17 +115,52 @@ void Delivery::attempt()
 
 void Delivery::attemptFinished(const Result<Response> &response)
 {
-    const bool isForeign =
-        m_request.endpoint.isEmpty() && !m_state.verify(m_endpoint, m_exchange->headers().clusterId);
-    if (response && !isForeign) {
-        m_state.answered(m_endpoint, m_exchange->headers());
+    const Headers &headers = m_exchange->headers();
+    if (m_request.endpoint.isEmpty()) {
+        if (!m_state.verify(m_endpoint, headers.clusterId))
+            return attemptFailed(ClusterIdentity::mismatch(RequestFate::MaybeSent));
+        m_state.noteIndex(headers.clusterId, headers.etcdIndex);
+    }
+    if (!response)
+        return attemptFailed(response.error());
+    m_state.answered(m_endpoint, headers);
+    if (headers.etcdIndex > 0 && headers.etcdIndex < std::min(m_minIndex, m_state.newestIndex))
+        awaitIndex(*response);
+    else
         end(response);
+}
+
+/// The member lacks something that this client has seen. If it stays behind although it has a leader, the
+/// cluster was restored, and its answer is the truth now.
+void Delivery::awaitIndex(const Response &stale)
+{
+    if (!m_lag.isValid())
+        m_lag.start();
+    if (!m_lag.hasExpired(longestLag)) {
+        const Promise<void> pause;
+        QTimer::singleShot(int(20 + m_lag.elapsed() / 2), this, [pause] { pause.finish({}); });
+        m_step = pause.call().then(this, [this](const Result<void> &) {
+            --m_attempts;
+            attempt();
+        });
         return;
     }
+    m_lag.invalidate();
+    m_step = withoutValue(start(m_state, {.path = "/members/leader", .endpoint = m_endpoint}));
+    m_step.then(this, [this, stale](const Result<void> &leader) {
+        if (!leader && leader.error().mayPass()) // a proxy that blocks this path says nothing
+            return attemptFailed({.kind = ErrorKind::Unavailable,
+                                  .fate = RequestFate::Answered,
+                                  .detail = QStringLiteral("the member is behind, and has no leader")});
+        m_state.newestIndex = stale.headers.etcdIndex;
+        end(stale);
+    });
+}
+
+void Delivery::attemptFailed(const Error &cause)
+{
     const QPointer<Delivery> self(this);
-    const Error error =
-        m_state.failed(m_endpoint, m_exchange->headers(),
-                       isForeign ? ClusterIdentity::mismatch(RequestFate::MaybeSent) : response.error());
+    const Error error = m_state.failed(m_endpoint, m_exchange->headers(), cause);
     if (!self || m_promise.ended())
         return;
     if (!mayGoElsewhere(error)) {

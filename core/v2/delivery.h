@@ -4,6 +4,7 @@
 #include "core/v2/clientstate.h"
 
 #include <QDeadlineTimer>
+#include <QElapsedTimer>
 
 namespace etcdscope::v2 {
 
@@ -21,10 +22,13 @@ private:
     Delivery(ClientState &state, const Request &request);
     ~Delivery() override;
 
+    void prepare();
     void begin();
     void awaitChoice();
     void attempt();
     void attemptFinished(const Result<Response> &response);
+    void awaitIndex(const Response &stale);
+    void attemptFailed(const Error &cause);
     [[nodiscard]] bool mayGoElsewhere(const Error &error) const;
     void endUnsent(Error error);
     void end(const Result<Response> &response);
@@ -35,6 +39,9 @@ private:
     QDeadlineTimer m_deadline;
     std::unique_ptr<Exchange> m_exchange;
     QMetaObject::Connection m_waiting; // until an endpoint is chosen
+    Call<void> m_step;                 // before the first attempt, or between two
+    qint64 m_minIndex;                 // of the answer to a monotonic read
+    QElapsedTimer m_lag;               // since the endpoint was first found behind that
     QUrl m_endpoint;
     int m_attempts = 0;
 };

@@ -134,12 +134,18 @@ void Exchange::send(const QUrl &url)
                               : QStringLiteral("application/x-www-form-urlencoded"));
     }
     const int left = m_deadline > 0 ? int(qMax(qint64(1), m_deadline - now())) : 0;
+    const bool mutates = m_request.verb != Request::Verb::Get;
+    const bool isRenewal = m_request.isAutomatic || m_request.permit;
     CallInfo{.method = methodOf(m_request),
-             .mutates = m_request.verb != Request::Verb::Get,
+             .mutates = mutates,
              .key = m_request.key,
              .deadline = left,
              .isAutomatic = m_request.isAutomatic,
-             .permit = m_request.permit}
+             .permit = m_request.permit,
+             .origin = !mutates    ? m_request.origin
+                       : isRenewal ? CallOrigin::FollowUp
+                                   : CallOrigin::User,
+             .isQuorumRead = m_request.isQuorumRead()}
         .attachTo(request);
 
     switch (m_request.verb) {

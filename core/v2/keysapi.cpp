@@ -76,9 +76,16 @@ Call<Response> KeysApi::getRaw(const QByteArray &key, const GetOptions &options)
 {
     if (const auto problem = problemOfKey(key))
         return answered<Response>(*problem);
-    Request request = requestFor(Request::Verb::Get, key, queryOf(options), options.deadline);
+    GetOptions chosen = options;
+    if (options.consistency == Consistency::Monotonic && !options.isAutomatic && m_client->hasQuorumReads()) {
+        chosen.consistency = Consistency::Quorum;
+        chosen.origin = CallOrigin::User;
+    }
+    Request request = requestFor(Request::Verb::Get, key, queryOf(chosen), options.deadline);
     request.wantAbsence = options.wantAbsence;
     request.isAutomatic = options.isAutomatic;
+    request.origin = chosen.origin;
+    request.isMonotonic = chosen.consistency == Consistency::Monotonic;
     return m_client->send(request);
 }
 
@@ -110,7 +117,9 @@ Call<KeysAnswer> KeysApi::set(const QByteArray &key, const SetOptions &options) 
             Error{.kind = ErrorKind::Conflict,
                   .detail = QStringLiteral("a key stands in the place of the directory")});
     };
-    return chained<KeysAnswer>(get(key, {.deadline = options.deadline}), lastingContext(), write);
+    const GetOptions read{
+        .consistency = Consistency::Quorum, .deadline = options.deadline, .origin = CallOrigin::User};
+    return chained<KeysAnswer>(get(key, read), lastingContext(), write);
 }
 
 Call<KeysAnswer> KeysApi::createInOrder(const QByteArray &directory, const QByteArray &value,

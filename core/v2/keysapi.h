@@ -39,15 +39,31 @@ struct KeysAnswer
     Headers headers;
 };
 
+enum class Consistency {
+    Local, ///< the member in use answers at once, and its data may be old
+    /// One member answers, but not before it has everything that this client has written or read. If the user
+    /// has chosen quorum reads, a read that is not automatic is one.
+    Monotonic,
+    /// Adds an entry to the raft log, so it is only for a write of the user, see GetOptions::origin.
+    Quorum,
+};
+
 struct GetOptions
 {
     bool recursive = false;
     bool sorted = false;
     bool wantAbsence = false; ///< a missing key sets KeysAnswer::isAbsent; otherwise it is an error
-    bool quorum = true;       ///< false: one member answers alone, and its data may be old
+    Consistency consistency = Consistency::Monotonic;
     int deadline = 10'000;
-    bool isAutomatic = false; ///< as CallInfo::isAutomatic
+    bool isAutomatic = false;                    ///< as CallInfo::isAutomatic
+    CallOrigin origin = CallOrigin::Unrequested; ///< an unrequested quorum read is refused
 };
+
+/// The options of a read that a write of the user depends on, or that finds out how it has ended.
+[[nodiscard]] constexpr GetOptions quorumRead(CallOrigin origin)
+{
+    return {.wantAbsence = true, .consistency = Consistency::Quorum, .origin = origin};
+}
 
 /// Options of a PUT. KeysApi avoids some traps of the API:
 /// - previousIndex is never sent as 0, and a value is never left out by accident.

@@ -143,7 +143,7 @@ QByteArray queryOf(const GetOptions &options)
     Form form;
     form.addIf(options.recursive, "recursive");
     form.addIf(options.sorted, "sorted");
-    form.addIf(options.quorum, "quorum");
+    form.addIf(options.consistency == Consistency::Quorum, "quorum");
     return form.text();
 }
 

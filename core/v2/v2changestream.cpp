@@ -107,9 +107,9 @@ void V2ChangeStream::pollOpened(Poll *poll, const v2::Headers &headers)
     }
     poll->openedAt = headers.etcdIndex;
     poll->age.restart();
-    noteIndex(headers.etcdIndex);
     if (headers.clusterId != 0)
         m_clusterId = headers.clusterId;
+    noteIndex(headers.etcdIndex);
     m_term = std::max(m_term, quint64(headers.raftTerm));
     if (!m_resume.isValid()) {
         m_resume = {headers.etcdIndex};
@@ -243,6 +243,7 @@ void V2ChangeStream::noteIndex(qint64 index)
     if (index <= m_newest)
         return;
     m_newest = index;
+    m_keys.client().noteIndex(m_clusterId, index);
     m_newestAge.start();
 }
 

@@ -140,7 +140,8 @@ void V2Commit::send()
 void V2Commit::read()
 {
     ++m_attempts;
-    m_call = m_keys.get(m_key, {.wantAbsence = true});
+    const bool isRenewal = put() && put()->quiet;
+    m_call = m_keys.get(m_key, v2::quorumRead(isRenewal ? CallOrigin::FollowUp : CallOrigin::User));
     m_call.then(this, [this](const Result<v2::KeysAnswer> &answer) { wasRead(answer); });
 }
 

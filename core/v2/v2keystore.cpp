@@ -20,6 +20,7 @@ V2KeyStore::V2KeyStore(std::shared_ptr<v2::Client> client, QObject *parent)
     : KeyStore(parent)
     , m_keys(std::move(client))
     , m_polls(std::make_shared<int>(0))
+    , m_unsettled(std::make_shared<QSet<QByteArray>>())
 {
 }
 
@@ -49,21 +50,26 @@ Call<ReadResult> V2KeyStore::get(const QByteArray &key, const ReadOptions &optio
             Error{.kind = ErrorKind::Unsupported,
                   .detail = QStringLiteral("the v2 API cannot read at an older index")});
     const bool isDirectory = v2entries::isDirectoryKey(key);
-    return m_keys
-        .get(key, {.wantAbsence = true,
-                   .quorum = !isSerializable(options),
-                   .deadline = options.deadline,
-                   .isAutomatic = options.isAutomatic})
-        .transform([isDirectory](const Result<v2::KeysAnswer> &answer) -> Result<ReadResult> {
-            if (!answer)
-                return answer.error();
-            ReadResult result;
-            result.position = {answer->headers.etcdIndex};
-            result.term = quint64(answer->headers.raftTerm);
-            if (!answer->isAbsent && answer->node.isDirectory == isDirectory)
-                result.entry = v2entries::entry(answer->node);
-            return result;
-        });
+    const bool settles = !isSerializable(options) && !options.isAutomatic && m_unsettled->contains(key);
+    v2::GetOptions read =
+        settles ? v2::quorumRead(CallOrigin::FollowUp) : v2::GetOptions{.wantAbsence = true};
+    if (isSerializable(options))
+        read.consistency = v2::Consistency::Local;
+    read.deadline = options.deadline;
+    read.isAutomatic = options.isAutomatic;
+    return m_keys.get(key, read).transform([isDirectory, settles, key, unsettled = m_unsettled](
+                                               const Result<v2::KeysAnswer> &answer) -> Result<ReadResult> {
+        if (settles && (answer || !answer.error().mayPass()))
+            unsettled->remove(key);
+        if (!answer)
+            return answer.error();
+        ReadResult result;
+        result.position = {answer->headers.etcdIndex};
+        result.term = quint64(answer->headers.raftTerm);
+        if (!answer->isAbsent && answer->node.isDirectory == isDirectory)
+            result.entry = v2entries::entry(answer->node);
+        return result;
+    });
 }
 
 std::unique_ptr<Listing> V2KeyStore::list(const ListQuery &query)
@@ -78,7 +84,15 @@ std::unique_ptr<ChangeStream> V2KeyStore::watch(const WatchQuery &query)
 
 Call<TransactionResult> V2KeyStore::commit(const Transaction &transaction)
 {
-    return V2Commit::run(m_keys, transaction, this);
+    return V2Commit::run(m_keys, transaction, this)
+        .transform([transaction, unsettled = m_unsettled](Result<TransactionResult> result) {
+            if (!result && result.error().mayHaveHappened()) {
+                const Step &step = transaction.success.front();
+                const auto *const put = std::get_if<PutStep>(&step);
+                unsettled->insert(put ? put->key : std::get<RemoveStep>(step).range.begin);
+            }
+            return result;
+        });
 }
 
 Call<Entry> V2KeyStore::createInOrder(const QByteArray &directory, const QByteArray &value,

@@ -4,12 +4,17 @@
 #include "core/store/keystore.h"
 #include "core/v2/keysapi.h"
 
+#include <QSet>
+
 #include <memory>
 
 namespace etcdscope {
 
 /// The keys of etcd's v2 API. Position is the store's index (X-Etcd-Index). A directory is an Entry of its
 /// own, whose key ends in '/'.
+///
+/// A linearizable read would add an entry to the raft log, so v2::Consistency::Monotonic takes its place.
+/// Only after a write with an unknown outcome is that key read through the quorum.
 ///
 /// commit() accepts a single step that changes one key or directory, with conditions on that same key.
 /// Everything else ends with ErrorKind::Unsupported before anything is sent.
@@ -37,7 +42,8 @@ public:
 
 private:
     v2::KeysApi m_keys;
-    std::shared_ptr<int> m_polls; ///< number of running long polls of all watches
+    std::shared_ptr<int> m_polls;                  ///< number of running long polls of all watches
+    std::shared_ptr<QSet<QByteArray>> m_unsettled; ///< keys whose last write may or may not have happened
 };
 
 } // namespace etcdscope

@@ -21,11 +21,12 @@ Call<v2::Response> ask(const v2::KeysApi &keys, const ListQuery &query)
             Error{.kind = ErrorKind::Unsupported,
                   .detail = QStringLiteral("the v2 API has no listings of an older index")});
     const bool isSingle = query.range.extent == KeyRange::Extent::Single;
-    return keys.getRaw(isSingle ? query.range.begin : v2entries::directoryOf(query.range),
-                       {.recursive = !isSingle && !query.oneLevel,
-                        .wantAbsence = true,
-                        .quorum = !query.serializable,
-                        .deadline = query.deadline});
+    return keys.getRaw(
+        isSingle ? query.range.begin : v2entries::directoryOf(query.range),
+        {.recursive = !isSingle && !query.oneLevel,
+         .wantAbsence = true,
+         .consistency = query.serializable ? v2::Consistency::Local : v2::Consistency::Monotonic,
+         .deadline = query.deadline});
 }
 
 } // namespace

@@ -73,7 +73,7 @@ void V2LockClaim::begin()
 /// Looks for a place in the queue with the token: one that was there before, or of the write in doubt.
 void V2LockClaim::find(bool afterWrite)
 {
-    m_step = m_keys.get(m_directory, {.wantAbsence = true});
+    m_step = m_keys.get(m_directory, v2::quorumRead(afterWrite ? CallOrigin::FollowUp : CallOrigin::User));
     const QDeadlineTimer lapse = afterWrite ? m_lapse : QDeadlineTimer(QDeadlineTimer::Forever);
     m_step.then(this, [this, afterWrite, lapse](const Result<v2::KeysAnswer> &answer) {
         if (!answer) {
@@ -167,7 +167,7 @@ void V2LockClaim::look()
         return;
     }
     m_looksAgain = false;
-    m_look = m_keys.get(m_directory, {.wantAbsence = true});
+    m_look = m_keys.get(m_directory, v2::quorumRead(CallOrigin::FollowUp));
     m_look.then(this, [this](const Result<v2::KeysAnswer> &answer) { looked(answer); });
 }
 

@@ -97,7 +97,7 @@ Call<Position> V2Locks::remove(const Contender &contender)
             if (!isWorthALook(removed.error()))
                 return answered<Position>(removed.error());
             // An in-order key is never made twice. If it is gone, this call or somebody else has removed it.
-            return m_keys.get(key, {.wantAbsence = true})
+            return m_keys.get(key, v2::quorumRead(CallOrigin::FollowUp))
                 .transform([error = removed.error()](const Result<v2::KeysAnswer> &read) {
                     return read && read->isAbsent ? Result<Position>(positionOf(*read))
                                                   : Result<Position>(error);

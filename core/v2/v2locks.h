@@ -12,8 +12,8 @@ class V2LockFeed;
 
 /// Locks in the layout of python-etcd and python-aio-etcd. Each contender has an in-order key
 /// `<prefix>/<name>/<20-digit index>`, whose value is its token: 32 hexadecimal digits, unique to the
-/// contender. The lowest key holds the lock. All reads are linearizable. The names "/a" and "a" mean the same
-/// lock.
+/// contender. The lowest key holds the lock. Only a claim makes quorum reads. The names "/a" and "a" mean the
+/// same lock.
 class V2Locks final : public Locks
 {
 public:

@@ -2,6 +2,7 @@
 #include "core/v2/v2maintenance.h"
 
 #include "core/base/chained.h"
+#include "core/base/steadytime.h"
 #include "core/net/clusteridentity.h"
 #include "core/net/unixendpoint.h"
 #include "core/v2/answers.h"
@@ -90,18 +91,30 @@ Call<MemberStatus> V2Maintenance::status(const QUrl &endpoint)
     });
 }
 
-/// The v2 API checks the login first, so a refusal proves nothing.
+/// The v2 API checks the login first, so a refusal proves nothing. A member that is behind keeps its target
+/// until it has reached it, so one that only trails a busy leader passes at the next attempt.
 Call<void> V2Maintenance::probeRead(const QUrl &endpoint)
 {
-    return m_client
-        ->send({.path = "/keys/_",
-                .query = "quorum=true",
-                .wantAbsence = true,
-                .endpoint = endpoint,
-                .isAutomatic = true})
-        .transform([](const Result<v2::Response> &response) {
-            return response ? Result<void>() : response.error();
-        });
+    auto read =
+        m_client->send({.path = "/keys/_", .wantAbsence = true, .endpoint = endpoint, .isAutomatic = true});
+    return std::move(read).transform([members = m_members, endpoint](const Result<v2::Response> &response) {
+        if (!response)
+            return Result<void>(response.error());
+        constexpr qint64 maxAge = 15'000; // milliseconds; the cluster may have been restored since
+        qint64 newest = 0;
+        for (const Progress &one : std::as_const(*members)) {
+            if (one.clusterId == response->headers.clusterId && steadyNow() - one.time < maxAge)
+                newest = std::max(newest, one.index);
+        }
+        qint64 &target = (*members)[endpoint].target;
+        target = target > 0 ? std::min(target, newest) : newest;
+        if (response->headers.etcdIndex < target)
+            return Result<void>(Error{.kind = ErrorKind::Unavailable,
+                                      .fate = RequestFate::Answered,
+                                      .detail = QStringLiteral("the member is behind the others")});
+        target = 0;
+        return Result<void>();
+    });
 }
 
 Call<Position> V2Maintenance::compact(Position, bool)
@@ -112,7 +125,14 @@ Call<Position> V2Maintenance::compact(Position, bool)
 
 Call<MemberStatus> V2Maintenance::probe(const QUrl &endpoint)
 {
-    return V2Status::ask(m_client, endpoint, &m_context);
+    return V2Status::ask(m_client, endpoint, &m_context)
+        .transform([members = m_members, endpoint](Result<MemberStatus> status) {
+            Progress &one = (*members)[endpoint];
+            one.clusterId = status ? status->clusterId : 0;
+            one.index = status ? status->position.value : 0;
+            one.time = steadyNow();
+            return status;
+        });
 }
 
 Call<Statistics> V2Maintenance::statistics(const QUrl &endpoint)

@@ -4,6 +4,7 @@
 #include "core/store/maintenance.h"
 #include "core/v2/client.h"
 
+#include <QHash>
 #include <QObject>
 
 #include <memory>
@@ -28,7 +29,17 @@ public:
     [[nodiscard]] Call<Position> compact(Position position, bool physical) override;
 
 private:
+    /// What an address last said in probe().
+    struct Progress
+    {
+        quint64 clusterId = 0;
+        qint64 index = 0;
+        qint64 time = 0;
+        qint64 target = 0; ///< the index that probeRead() waits for; 0 = none
+    };
+
     std::shared_ptr<v2::Client> m_client;
+    const std::shared_ptr<QHash<QUrl, Progress>> m_members = std::make_shared<QHash<QUrl, Progress>>();
     QObject m_context; // for running calls
 };
 

@@ -70,11 +70,13 @@ QByteArrayList sortedNames(const google::protobuf::RepeatedPtrField<std::string>
     return names;
 }
 
+/// Reads of users and roles go through raft. They are made only for a login and for the Access page.
 template<class Reply>
 Call<Reply> askAuth(Channel &channel, const Method &method, const google::protobuf::Message &request)
 {
     CallOptions options;
     options.isAutomatic = true;
+    options.origin = CallOrigin::User;
     return channel.call<Reply>(method, request, options);
 }
 

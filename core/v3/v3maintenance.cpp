@@ -155,7 +155,7 @@ Call<std::vector<Alarm>> V3Maintenance::alarms()
 {
     CallOptions options;
     options.readOnly = true; // an empty request asks
-    options.isAutomatic = true;
+    options.origin = CallOrigin::User;
     return m_channel->call<etcdserverpb::AlarmResponse>(methods::alarm, etcdserverpb::AlarmRequest(), options)
         .transform([](const Result<etcdserverpb::AlarmResponse> &response) -> Result<std::vector<Alarm>> {
             if (!response)

@@ -71,7 +71,7 @@ void measureLookUps(WorkspaceBench &bench, QJsonObject &figures)
 
     AccountBook book(*bench.link().access(), [] { return QByteArray(); });
     bench.begin();
-    book.setWatched(true);
+    book.reload();
     figures[u"access_ms"] = bench.waitFor([&] { return book.readAt() != 0 || book.error(); });
     require(!book.accounts().users.empty(), "the users are missing");
 }

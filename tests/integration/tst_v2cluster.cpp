@@ -117,7 +117,7 @@ void TestV2Cluster::noLeader()
     QCOMPARE(leader.error().kind, ErrorKind::Unavailable);
     QCOMPARE(leader.error().httpStatus, 503);
     // One member alone still answers what it has.
-    V2_VERIFY_OK(V2ClientFixture::wait(fixture.keys->get("/k", {.quorum = false})));
+    V2_VERIFY_OK(V2ClientFixture::wait(fixture.keys->get("/k", {.consistency = v2::Consistency::Local})));
     const auto write =
         V2ClientFixture::wait(fixture.keys->set("/k", {.value = "3", .deadline = 30'000}), 40'000);
     QVERIFY(!write.ok());

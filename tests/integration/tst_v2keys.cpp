@@ -149,7 +149,8 @@ void TestV2Keys::setAndGet()
     QCOMPARE(updated->action, Action::Update);
     QCOMPARE(updated->node.createdIndex, changed->node.createdIndex);
     for (const bool quorum : {true, false}) {
-        const auto read = get("/a/b", {.quorum = quorum});
+        const auto read =
+            get("/a/b", {.consistency = quorum ? v2::Consistency::Quorum : v2::Consistency::Local});
         V2_VERIFY_OK(read);
         QCOMPARE(read->action, Action::Get);
         QCOMPARE(*read->node.value, QByteArray("3"));

@@ -145,7 +145,7 @@ bool EtcdServer::launch()
     m_process->setStandardInputFile(QProcess::nullDevice());
     m_process->setProcessEnvironment(etcdEnvironment());
     dieWithThisProgram(*m_process);
-    m_process->start(findEtcd(), commandLine());
+    m_process->start(m_options.program.isEmpty() ? findEtcd() : m_options.program, commandLine());
     return m_process->waitForStarted();
 }
 

@@ -23,6 +23,7 @@ struct EtcdOptions
     QStringList arguments = {};            ///< further command line, e.g. "--max-txn-ops=1000"
     const TlsCertificates *tls = nullptr;  ///< serves https with it; borrowed
     bool requireClientCertificate = false; ///< with tls: --client-cert-auth
+    QString program = {};                  ///< empty = the etcd on PATH
 };
 
 [[nodiscard]] inline EtcdOptions v2Options()
@@ -57,6 +58,8 @@ public:
     [[nodiscard]] bool launch();
     /// For the next start.
     void addArguments(const QStringList &arguments) { m_options.arguments += arguments; }
+    /// For the next start, for example of another version.
+    void setOptions(const EtcdOptions &options) { m_options = options; }
     void freeze(); ///< SIGSTOP: connections stay open, nobody answers
     void thaw();   ///< SIGCONT
     /// Writes a snapshot of the data into the temporary folder. False when that failed.
@@ -81,6 +84,7 @@ public:
     [[nodiscard]] quint16 peerPort() const { return m_peerPort; }
     [[nodiscard]] qint64 processId() const { return m_process ? m_process->processId() : 0; }
     [[nodiscard]] const EtcdOptions &options() const { return m_options; }
+    [[nodiscard]] QString dataDirectory() const { return m_directory.filePath(QStringLiteral("data")); }
     /// The member's own database file.
     [[nodiscard]] QString databasePath() const
     {

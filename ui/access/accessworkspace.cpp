@@ -21,7 +21,6 @@
 
 #include <QAction>
 #include <QByteArrayList>
-#include <QHideEvent>
 #include <QKeySequence>
 #include <QLabel>
 #include <QList>
@@ -64,11 +63,11 @@ AccessWorkspace::AccessWorkspace(Session &session, ActionRegistry &registry, QWi
         addRealm(link);
     updateActions();
     connect(&session, &Session::linkAdded, this, &AccessWorkspace::addRealm);
-    connect(&session, &Session::refreshed, this, &AccessWorkspace::watchRealm);
+    connect(&session, &Session::refreshed, this, &AccessWorkspace::reloadRealm);
     connect(&doubt(), &NoteLine::linkClicked, this, &Workspace::signInRequested);
     connect(m_api, &ApiSwitch::currentIndexChanged, this, [this] {
         sheets().closeSheet();
-        watchRealm();
+        reloadRealm();
         rowsChanged();
     });
 }
@@ -109,7 +108,7 @@ void AccessWorkspace::buildActions()
     m_disable = addCommand("disable", tr("Dis&able Authentication…"), Writes,
                            [this] { present(AccountSheet::disabling(realm())); });
     QAction *const refresh = addCommand("refresh", tr("Re&load Users and Roles"), Reads,
-                                        [this] { watchRealm(); }, {QKeySequence(Qt::CTRL | Qt::Key_R)});
+                                        [this] { reloadRealm(); }, {QKeySequence(Qt::CTRL | Qt::Key_R)});
     setHeadActions(m_newUser, {m_newUser, m_newRole, m_enable, m_disable, refresh});
     list().setMenuActions(m_actions.all());
     connect(&list(), &GroupedList::linkClicked, m_newRole, &QAction::trigger);
@@ -159,22 +158,17 @@ Account AccessWorkspace::selected() const
     return accountOfRow(list().current());
 }
 
-void AccessWorkspace::watchRealm()
+void AccessWorkspace::reloadRealm()
 {
-    for (const auto &one : m_realms)
-        one->book.setWatched(isVisible() && one.get() == &realm());
+    if (isVisible())
+        realm().book.reload();
 }
 
 void AccessWorkspace::showEvent(QShowEvent *event)
 {
     ListWorkspace::showEvent(event);
-    watchRealm();
-}
-
-void AccessWorkspace::hideEvent(QHideEvent *event)
-{
-    ListWorkspace::hideEvent(event);
-    realm().book.setWatched(false);
+    if (!event->spontaneous()) // a window that comes back from another desktop is no request
+        reloadRealm();
 }
 
 // --- showing ---

@@ -37,13 +37,12 @@ protected:
     void updateRows() override;
     void updateCells() override;
     void showEvent(QShowEvent *event) override;
-    void hideEvent(QHideEvent *event) override;
 
 private:
     void buildActions();
     void buildHeader();
     void addRealm(Link *link);
-    void watchRealm();
+    void reloadRealm();
     [[nodiscard]] Realm &realm() const;
     [[nodiscard]] Account selected() const;
     void explainList();

@@ -79,7 +79,11 @@ ClusterWorkspace::ClusterWorkspace(Session &session, SessionObservers &observers
     connect(&m_monitor, &ClusterMonitor::hashesCompared, this, &ClusterWorkspace::sayHashes);
     connect(&session, &Session::linkAdded, this,
             [this](Link *link) { link->setWantsLocalReads(m_actions.readLocally->isChecked()); });
-    connect(&session, &Session::refreshed, &m_monitor, &ClusterMonitor::refresh);
+    connect(&session, &Session::refreshed, this, [this] {
+        m_monitor.refresh();
+        if (isVisible())
+            m_monitor.listAlarms();
+    });
     connect(&session, &Session::stateChanged, this, &ClusterWorkspace::followSession);
     followSession();
 }

@@ -6,6 +6,7 @@
 #include "core/edit/guard/writeguard.h"
 #include "core/net/clusteridentity.h"
 #include "core/net/transporterror.h"
+#include "core/net/v2hazard.h"
 #include "core/store/maintenance.h"
 
 #include <QCoreApplication>
@@ -200,6 +201,8 @@ QString errorSentence(const Error &error)
 {
     if (isDeclined(error))
         return ErrorText::tr("The write was canceled.");
+    if (const V2Hazard hazard = v2HazardOf(error); hazard != V2Hazard::None)
+        return v2HazardText(hazard);
     if (ClusterIdentity::isMismatch(error))
         return ErrorText::tr("A different cluster answers at this address.");
     if (MemberAddress::isOtherMember(error))
@@ -220,8 +223,28 @@ QString errorSentence(const Error &error)
     return ErrorText::tr("%1 (%2)", "what happened, the technical words for it").arg(summary, words);
 }
 
+QString v2HazardText(V2Hazard hazard)
+{
+    switch (hazard) {
+    case V2Hazard::None:
+        break;
+    case V2Hazard::UnknownVersion:
+        return ErrorText::tr("v2 writes and quorum reads are blocked, because a member's version is unknown. "
+                             "They would crash etcd 3.6.");
+    case V2Hazard::NewerMember:
+        return ErrorText::tr("v2 writes and quorum reads are blocked, because a member runs etcd 3.6 or "
+                             "later. They would crash it.");
+    }
+    return {};
+}
+
 QString errorRemedy(const Error &error)
 {
+    if (v2HazardOf(error) == V2Hazard::UnknownVersion)
+        return ErrorText::tr(
+            "If no member is being upgraded, choose “Allow v2 Writes…” in the Cluster menu.");
+    if (v2HazardOf(error) == V2Hazard::NewerMember)
+        return ErrorText::tr("Use the v3 API, or read v2 keys without quorum reads.");
     if (ClusterIdentity::isMismatch(error))
         return ErrorText::tr("Check the endpoints of this connection.");
     if (MemberAddress::isOtherMember(error))

@@ -10,12 +10,17 @@
 
 namespace etcdscope {
 
+enum class V2Hazard;
+
 /// Returns one sentence for the user that says what went wrong. It includes the server's own words where they
 /// help. Never empty.
 [[nodiscard]] QString errorSentence(const Error &error);
 
 /// Returns one sentence that says what the user can do; empty when there is no advice.
 [[nodiscard]] QString errorRemedy(const Error &error);
+
+/// Says why v2 entries are refused; empty for V2Hazard::None.
+[[nodiscard]] QString v2HazardText(V2Hazard hazard);
 
 /// Returns errorSentence() and errorRemedy(), with a space between.
 [[nodiscard]] QString errorText(const Error &error);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/transfertext.h"
 
+#include "core/net/v2hazard.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/importfaulttext.h"
@@ -23,7 +24,7 @@ QString TransferText::failure(const TransferFailure &failure)
                       "revision.");
         return tr("The source could not be read. %1").arg(errorText(failure.error));
     case Destination:
-        if (failure.error.kind == ErrorKind::ReadOnly)
+        if (failure.error.kind == ErrorKind::ReadOnly && v2HazardOf(failure.error) == V2Hazard::None)
             return tr("The session was made read-only.");
         if (isDeclined(failure.error))
             return tr("The remaining writes were canceled.");

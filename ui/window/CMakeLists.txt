@@ -67,6 +67,8 @@ etcdscope_room(
   statusline.h
   unsavededits.cpp
   unsavededits.h
+  v2actions.cpp
+  v2actions.h
   workspacerail.cpp
   workspacerail.h
   USES

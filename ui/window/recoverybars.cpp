@@ -73,6 +73,8 @@ RecoveryBars::RecoveryBars(const SnapshotInfo &files, QWidget *parent)
         if (member->isInUse)
             offer(addBar("session.inUse", Severity::Warning, MemberFilesText::inUse(*member)), tr("Reload"),
                   "session.readAgain", facts.choice);
+        if (member->hasV2Keys)
+            addBar("session.v2Keys", Severity::Note, MemberFilesText::v2Keys(*member));
     } else {
         lookForLog(facts.path);
     }

@@ -385,6 +385,11 @@ SessionSummary SessionSummary::of(const Session &session)
         if (error && error->kind == ErrorKind::Unauthenticated)
             summary.user.clear();
     }
+    if (Link *const v2 = session.linkOf(Api::V2);
+        v2 && session.memberVersions() && (v2 == session.firstLink() || v2->keys().feed().loadedKeys() > 0))
+        summary.reads = session.settings().quorumReads && !v2->keys().store().readsLocally()
+                            ? SessionWords::tr("v2 quorum reads")
+                            : SessionWords::tr("v2 reads from one member");
     describeEdits(summary, session);
     if (const std::shared_ptr<const MemberFiles> member = memberFilesOf(session.snapshot()))
         summary.files = memberFilesLine(*member);

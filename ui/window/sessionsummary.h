@@ -27,6 +27,7 @@ struct SessionSummary
     QString endpoint;  ///< "http://10.0.0.4:2379 (leader)"
     QString transport; ///< "gRPC", "gRPC and v2 API"; empty until known
     QString keys;      ///< "31,204 keys", "1,000 of 31,204 keys"; empty until known
+    QString reads;     ///< "v2 reads from one member"; empty without v2 keys
     QString files;     ///< of a data directory: "218 MiB · written by etcd 3.5"
     QString unsaved;   ///< "2 unsaved edits, only in this window"; empty when there are none
     QString unsavedDetail;

@@ -25,6 +25,7 @@
 #include "ui/window/secretactions.h"
 #include "ui/window/statusline.h"
 #include "ui/window/unsavededits.h"
+#include "ui/window/v2actions.h"
 #include "ui/window/workspacerail.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/alertingworkspace.h"
@@ -85,6 +86,7 @@ SessionView::SessionView(std::unique_ptr<Session> session, std::vector<Workspace
     , m_bar(new MessageBar(this))
     , m_messages(new MessageStack(*m_bar, this))
     , m_readOnly(new ReadOnlySwitch(*m_session, *this, *m_messages, actions, settings))
+    , m_v2(new V2Actions(*m_session, *this, actions))
     , m_learning(new EndpointLearning(*m_session, *this, *m_messages, actions))
     , m_rail(new WorkspaceRail(this))
     , m_splitter(new QSplitter(Qt::Vertical, this))
@@ -116,6 +118,7 @@ SessionView::~SessionView()
 {
     // A session that closes says so, and there is less and less of this view to hear it.
     delete m_readOnly;
+    delete m_v2;
     delete m_learning;
     m_session->disconnect(this);
     m_session->jobs().disconnect(this);
@@ -431,7 +434,8 @@ void SessionView::adopt(Entry &entry, Workspace *workspace)
     m_settings.beginGroup(QStringLiteral("layout"));
     restoreLayout(*workspace, m_settings);
     m_settings.endGroup();
-    connect(workspace, &Workspace::unlockRequested, m_readOnly, &ReadOnlySwitch::requestUnlock);
+    connect(workspace, &Workspace::unlockRequested, this,
+            [this] { m_session->isReadOnly() ? m_readOnly->requestUnlock() : m_v2->askToAllowWrites(); });
     connect(workspace, &Workspace::signInRequested, this, &SessionView::loginRequested);
     connect(workspace, &Workspace::snapshotRequested, this, &SessionView::snapshotRequested);
     connect(workspace, &Workspace::messageRequested, m_status, &StatusLine::showNote);

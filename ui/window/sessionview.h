@@ -42,6 +42,7 @@ class ReadOnlySwitch;
 class RecoveryBars;
 class StatusLine;
 class UnsavedEdits;
+class V2Actions;
 class WorkspaceRail;
 
 /// One session in the window: its rail, workspaces, messages and status line. Owns the session, and closes it
@@ -183,6 +184,7 @@ private:
     MessageBar *m_bar;
     MessageStack *m_messages;
     ReadOnlySwitch *m_readOnly;
+    V2Actions *m_v2;
     EndpointLearning *m_learning;
     WorkspaceRail *m_rail;
     QSplitter *m_splitter;

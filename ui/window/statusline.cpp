@@ -67,6 +67,7 @@ StatusLine::StatusLine(QWidget *parent)
     , m_state(new StatusDot(this))
     , m_endpoint(label("status.endpoint", this))
     , m_keys(label("status.keys", this))
+    , m_reads(label("status.reads", this))
     , m_files(label("status.files", this))
     , m_unsaved(new QPushButton(this))
     , m_roundTrip(label("status.roundTrip", this))
@@ -87,7 +88,7 @@ StatusLine::StatusLine(QWidget *parent)
     layout->setSpacing(20);
     layout->addWidget(m_alert);
     layout->addWidget(m_state);
-    for (QLabel *fact : {m_endpoint, m_keys, m_files, m_roundTrip, m_user})
+    for (QLabel *fact : {m_endpoint, m_keys, m_reads, m_files, m_roundTrip, m_user})
         layout->addWidget(fact);
     layout->addWidget(m_note, 1);
     m_unsaved->setObjectName(QStringLiteral("status.unsaved"));
@@ -119,9 +120,9 @@ QSize StatusLine::minimumSizeHint() const
 /// Where not all facts fit, the endpoint leaves, then the user.
 void StatusLine::makeRoom()
 {
-    for (QLabel *label : {m_endpoint, m_user})
+    for (QLabel *label : {m_endpoint, m_reads, m_user})
         label->setVisible(!label->text().isEmpty());
-    for (QLabel *label : {m_endpoint, m_user}) {
+    for (QLabel *label : {m_endpoint, m_reads, m_user}) {
         const int note = label == m_endpoint ? std::min(m_note->sizeHint().width(), width() / 4) : 0;
         if (layout()->sizeHint().width() + note > width())
             label->hide();
@@ -148,6 +149,7 @@ void StatusLine::showSummary(const SessionSummary &summary)
                 ? tr("Endpoint: %1").arg(summary.endpoint)
                 : tr("Endpoint: %1, %2", "endpoint, API").arg(summary.endpoint, summary.transport));
     setText(m_keys, summary.keys, tr("Loaded: %1").arg(summary.keys));
+    setText(m_reads, summary.reads, summary.reads);
     setText(m_files, summary.files, summary.files);
     m_unsaved->setText(summary.unsaved);
     m_unsaved->setToolTip(plainToolTip(summary.unsavedDetail));

@@ -64,6 +64,7 @@ private:
     StatusDot *m_state;
     QLabel *m_endpoint;
     QLabel *m_keys;
+    QLabel *m_reads;
     QLabel *m_files;
     QPushButton *m_unsaved;
     QLabel *m_roundTrip;

@@ -3,6 +3,7 @@
 
 #include "core/session/session.h"
 #include "ui/text/connections/tunneltext.h"
+#include "ui/text/errortext.h"
 #include "ui/text/kinetext.h"
 #include "ui/workspace/environmentlook.h"
 
@@ -18,6 +19,8 @@ WriteTarget::WriteTarget(Session &session, QObject *parent, std::optional<Api> a
     , m_environment(session.settings().environment)
 {
     connect(&session, &Session::readOnlyChanged, this, &WriteTarget::changed);
+    if (api == Api::V2)
+        connect(&session, &Session::v2HazardChanged, this, &WriteTarget::changed);
     connect(&session, &Session::endpointChanged, this, &WriteTarget::textChanged);
     connect(&session, &Session::linkAdded, this, &WriteTarget::textChanged);
 }
@@ -72,14 +75,17 @@ bool WriteTarget::asksToType(qint64 keys) const
 
 bool WriteTarget::canUnlock() const
 {
-    return unwritableText(m_session).isEmpty();
+    return unwritableText(m_session).isEmpty() &&
+           (m_api != Api::V2 || m_session.v2Hazard() != V2Hazard::NewerMember);
 }
 
 QString WriteTarget::refusal() const
 {
-    if (!canUnlock())
-        return unwritableText(m_session);
-    return m_session.isReadOnly() ? tr("This session is read-only.") : QString();
+    if (const QString never = unwritableText(m_session); !never.isEmpty())
+        return never;
+    if (m_session.isReadOnly() && canUnlock())
+        return tr("This session is read-only.");
+    return m_api == Api::V2 ? v2HazardText(m_session.v2Hazard()) : QString();
 }
 
 } // namespace etcdscope

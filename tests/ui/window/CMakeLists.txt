@@ -12,6 +12,7 @@ etcdscope_tests(
   profiles
   keychain
   session
+  diagnosis
   timeline
   commands
   playground
@@ -110,6 +111,7 @@ etcdscope_test_classes(ui_window CLASSES quotawindow LABELS ui integration TIMEO
 etcdscope_test_classes(ui_window CLASSES jumpwindow pastewindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES clusteridentity healthchecks LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES deadmember LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES notrace rollingupgrade v2window LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES snapshotwindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow valueswindow tablewindow historywindow watchwindow transactionwindow stagewindow undowindow exportwindow copywindow LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES clusteralerts clusterupkeep jobswindow keptwork kubernetesguard leasedifferences unlistedleases unsavededits

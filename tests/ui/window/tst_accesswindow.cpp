@@ -147,7 +147,7 @@ private slots:
         QVERIFY(w->view->findChild<QAction *>(u"access.newUser"_s)
                     ->toolTip()
                     .contains(u"requires the root role"));
-        QVERIFY(works("--user=root:pw user grant-role alice root"));
+        QVERIFY(works("--user=root:pw user grant-role alice root") && w->trigger("access.refresh"));
         QVERIFY(w->trigger("access.delete") && w->says("accountDanger", "signed in as alice") &&
                 !w->part("accountConfirm")->isEnabled());
     }

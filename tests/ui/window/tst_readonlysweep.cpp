@@ -73,6 +73,8 @@ const QSet<QByteArray> actionsThatDoNot{"file.open",
                                         "view.log",
                                         "session.refresh",
                                         "session.learnEndpoints",
+                                        "session.quorumReads",
+                                        "session.allowV2Writes",
                                         "session.pinLog",
                                         "session.keep",
                                         "session.signIn",
@@ -486,6 +488,7 @@ void TestReadOnlySweep::noMethodWrites()
             CallOptions options;
             options.deadline = 20'000;
             options.readOnly = saysReads;
+            options.origin = CallOrigin::User;
             AnySink sink;
             std::optional<std::optional<Error>> end;
             // Every request of etcd may be empty.
@@ -532,6 +535,7 @@ void TestReadOnlySweep::noMethodOfV2Writes()
             continue;
         v2::Request request;
         request.verb = verbs.value(words[1]);
+        request.origin = CallOrigin::User;
         request.isBelowVersion = words[2].startsWith("/v2/");
         request.path = request.isBelowVersion ? words[2].sliced(3) : words[2];
         if (request.path == "/keys" && request.verb != Verb::Get)

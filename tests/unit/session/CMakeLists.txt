@@ -5,6 +5,8 @@ etcdscope_tests(
   net
   rpc
   v3
+  v2
+  cluster
   store
   keys
   edit
@@ -18,6 +20,7 @@ etcdscope_test_classes(
   CLASSES
   relock
   clientendpoints
+  memberversions
   sessionpolicy
   sessionstates
   systemproxies

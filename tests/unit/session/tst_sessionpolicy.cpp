@@ -15,7 +15,7 @@ namespace {
 
 CallInfo call(const QByteArray &method, bool mutates)
 {
-    return {.method = method, .mutates = mutates, .key = {}, .deadline = 0};
+    return {.method = method, .mutates = mutates, .key = {}, .origin = CallOrigin::User};
 }
 
 } // namespace
@@ -32,6 +32,8 @@ private slots:
     void onlyReadsPass_data();
     void onlyReadsPass();
     void anUnlockedSessionLetsEverythingOut();
+    void unrequestedCallsLeaveNoTrace();
+    void v2EntriesFollowTheMembersVersions();
     void sessionIsReadOnlyFromTheBeginning();
     void streamsThatWriteAreEnded();
     void aPermitNamesALease();
@@ -46,7 +48,7 @@ void TestSessionPolicy::everyMethodOfEtcdHasItsRule()
         if (!QByteArrayView(rule.method).startsWith("v2 "))
             inTable.insert(rule.method);
     }
-    QSet<QByteArray> known{"GET /version", "GET /health", "GET /metrics"};
+    QSet<QByteArray> known{"GET /version", "GET /health", "GET /metrics", "GET /livez", "GET /members"};
     for (const Method *method : methods::all)
         known.insert(method->name);
     QCOMPARE(inTable - known, QSet<QByteArray>());
@@ -169,7 +171,49 @@ void TestSessionPolicy::anUnlockedSessionLetsEverythingOut()
     const SessionPolicy policy;
     QVERIFY(!policy.isReadOnly());
     QVERIFY(!policy.refusal(call("etcdserverpb.KV/Put", true)));
-    QVERIFY(!policy.refusal(CallInfo()));
+    QVERIFY(!policy.refusal(call({}, true)));
+}
+
+/// The refused reads are those that raise the raft index of etcd 3.4, 3.5 or 3.6.
+void TestSessionPolicy::unrequestedCallsLeaveNoTrace()
+{
+    const SessionPolicy policy;
+    QSet<QByteArray> refusedReads;
+    for (const SessionPolicy::Rule &rule : SessionPolicy::table()) {
+        CallInfo unrequested{.method = QByteArray(rule.method).replace('*', 'x'), .key = {}};
+        QVERIFY2(policy.refusal(unrequested), rule.method);
+        unrequested.mutates = false;
+        if (SessionPolicy::isRead(unrequested) && policy.refusal(unrequested))
+            refusedReads += QByteArray(rule.method).split('/').last();
+    }
+    QCOMPARE(refusedReads, (QSet<QByteArray>{"Alarm", "AuthStatus", "UserGet", "UserList", "RoleGet",
+                                             "RoleList", "health"}));
+    QVERIFY(policy.refusal(CallInfo()));
+    QVERIFY(policy.refusal({.method = "v2 GET /v2/keys", .mutates = false, .key = {}, .isQuorumRead = true}));
+    QVERIFY(!policy.refusal({.method = "GET /health", .mutates = false, .key = {}, .hasV3Health = true}));
+}
+
+void TestSessionPolicy::v2EntriesFollowTheMembersVersions()
+{
+    SessionPolicy policy;
+    CallInfo quorumRead = call("v2 GET /v2/keys", false);
+    quorumRead.isQuorumRead = true;
+    for (const V2Hazard hazard : {V2Hazard::None, V2Hazard::UnknownVersion, V2Hazard::NewerMember}) {
+        policy.setV2Hazard(hazard);
+        const std::optional<QString> reason =
+            hazard == V2Hazard::None ? std::nullopt : std::optional(v2RefusalOf(hazard));
+        for (CallInfo entry : {quorumRead, call("v2 PUT /v2/keys", true), call("v2 POST /v2/keys", true),
+                               call("v2 DELETE /v2/keys", true), call("v2 PUT /v2/auth/users/ann", true),
+                               call("v2 PUT /v2/new", true), call("GET /health", false)}) {
+            QVERIFY2(policy.refusal(entry) == reason, entry.method.constData());
+            entry.origin = CallOrigin::FollowUp;
+            QCOMPARE(policy.refusal(entry).has_value(), hazard == V2Hazard::NewerMember);
+        }
+        // A change of members is no v2 entry, whichever API asks for it.
+        for (const CallInfo &harmless : {call("v2 GET /v2/keys", false), call("etcdserverpb.KV/Put", true),
+                                         call("v2 DELETE /v2/members/1", true)})
+            QVERIFY2(!policy.refusal(harmless), harmless.method.constData());
+    }
 }
 
 void TestSessionPolicy::sessionIsReadOnlyFromTheBeginning()
@@ -233,7 +277,8 @@ void TestSessionPolicy::aPermitNamesALease()
                                  .key = key,
                                  .permit = permit,
                                  .lease = lease,
-                                 .onlyRemovesKey = onlyRemovesKey}))
+                                 .onlyRemovesKey = onlyRemovesKey,
+                                 .origin = CallOrigin::User}))
                 names += QByteArray(method->name).split('/').last();
         }
         return names.join(' ');

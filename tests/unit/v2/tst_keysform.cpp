@@ -101,8 +101,9 @@ void TestKeysForm::keyProblems()
 
 void TestKeysForm::reads()
 {
-    QCOMPARE(v2::queryOf(v2::GetOptions{}), QByteArray("quorum=true"));
-    QCOMPARE(v2::queryOf(v2::GetOptions{.recursive = true, .sorted = true, .quorum = false}),
+    QCOMPARE(v2::queryOf(v2::GetOptions{}), QByteArray());
+    QCOMPARE(v2::queryOf(v2::quorumRead(CallOrigin::User)), QByteArray("quorum=true"));
+    QCOMPARE(v2::queryOf(v2::GetOptions{.recursive = true, .sorted = true}),
              QByteArray("recursive=true&sorted=true"));
     QCOMPARE(v2::queryOf(v2::PollOptions{}), QByteArray("wait=true"));
     QCOMPARE(v2::queryOf(v2::PollOptions{.recursive = true, .waitIndex = 12}),

@@ -95,6 +95,8 @@ private slots:
     void cleaningIsNotFollowed();
     void clusterIdIsRemembered();
     void policyRefusesWrites();
+    void ownWriteIsSeenAfterAFailover_data();
+    void ownWriteIsSeenAfterAFailover();
     void oneEndpointAlone();
     void pollOpensAndFinishes();
     void pollEndsWithoutEvent_data();
@@ -128,7 +130,7 @@ void TestV2Client::requestOnTheWire()
     V2_VERIFY_OK(V2ClientFixture::wait(fixture.keys->remove("/a", {.previousIndex = 3})));
     QVERIFY(server.request(2).head.startsWith("delete /v2/keys/a?previndex=3 "));
     V2_VERIFY_OK(V2ClientFixture::wait(fixture.keys->get("/")));
-    QCOMPARE(server.request(3).path, QByteArray("/v2/keys/?quorum=true"));
+    QCOMPARE(server.request(3).path, QByteArray("/v2/keys/"));
 }
 
 void TestV2Client::pathsBeforeTheApi()
@@ -144,10 +146,10 @@ void TestV2Client::pathsBeforeTheApi()
     fixture.client->setBasePath({});
     fixture.client->setVersionPrefix({});
     V2_VERIFY_OK(V2ClientFixture::wait(fixture.keys->get("/a")));
-    QCOMPARE(server.request(0).path, QByteArray("/etcd/v2/keys/a?quorum=true"));
-    QCOMPARE(server.request(1).path, QByteArray("/etcd/api/v2/keys/a?quorum=true"));
+    QCOMPARE(server.request(0).path, QByteArray("/etcd/v2/keys/a"));
+    QCOMPARE(server.request(1).path, QByteArray("/etcd/api/v2/keys/a"));
     QCOMPARE(server.request(2).path, QByteArray("/etcd/version"));
-    QCOMPARE(server.request(3).path, QByteArray("/keys/a?quorum=true"));
+    QCOMPARE(server.request(3).path, QByteArray("/keys/a"));
 }
 
 void TestV2Client::pathsNeverChangeTheHost()
@@ -585,6 +587,49 @@ void TestV2Client::policyRefusesWrites()
     QCOMPARE(V2ClientFixture::wait(fixture.keys->createInOrder("/a", "v")).error().kind, ErrorKind::ReadOnly);
     QCOMPARE(server.requestCount(), 1);
     fixture.network.setCallPolicy(nullptr);
+}
+
+void TestV2Client::ownWriteIsSeenAfterAFailover_data()
+{
+    QTest::addColumn<int>("staleAnswers");
+    QTest::addColumn<bool>("hasLeader");
+    QTest::addColumn<QByteArray>("seen");
+    QTest::newRow("a follower that catches up") << 3 << true << QByteArray("new");
+    QTest::newRow("a member that is cut off") << 1'000 << false << QByteArray("an error");
+    QTest::newRow("a restored cluster") << 1'000 << true << QByteArray("old");
+}
+
+/// A real follower is behind for too short a time to be met.
+void TestV2Client::ownWriteIsSeenAfterAFailover()
+{
+    QFETCH(int, staleAnswers);
+    QFETCH(const bool, hasLeader);
+    QFETCH(const QByteArray, seen);
+    const auto answer = [](ScriptedHttpServer &server, int request, bool isNew) {
+        const QByteArray body = QByteArray(R"({"action":"get","node":{"key":"/a","value":")") +
+                                (isNew ? "new" : "old") + "\"}}\n";
+        server.write(request, QByteArray("HTTP/1.1 200 OK\r\nX-Etcd-Index: ") + (isNew ? "9" : "8") +
+                                  "\r\nContent-Length: " + QByteArray::number(body.size()) + "\r\n\r\n" +
+                                  body);
+    };
+    ScriptedHttpServer first;
+    ScriptedHttpServer second;
+    first.onRequest = [&](int request) { answer(first, request, true); };
+    second.onRequest = [&](int request) {
+        if (second.request(request).path.startsWith("/v2/keys"))
+            answer(second, request, staleAnswers-- <= 0);
+        else
+            second.answerJson(request, "{}",
+                              second.request(request).path == "/version" || hasLeader ? 200 : 503);
+    };
+    V2ClientFixture fixture({first.url(), second.url()});
+    V2_VERIFY_OK(V2ClientFixture::wait(fixture.keys->set("/a", {.value = "new"})));
+    first.onRequest = [&](int request) { first.close(request); };
+    const auto read = V2ClientFixture::wait(fixture.keys->get("/a", {.deadline = 30'000}), 40'000);
+    QCOMPARE(read ? *read->node.value : QByteArray("an error"), seen);
+    QCOMPARE(countOf(second, "/v2/keys/a?quorum"), 0);
+    // Whoever allows stale reads gets an answer at once.
+    V2_VERIFY_OK(V2ClientFixture::wait(fixture.keys->get("/a", {.consistency = v2::Consistency::Local})));
 }
 
 void TestV2Client::oneEndpointAlone()

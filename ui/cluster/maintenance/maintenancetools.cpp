@@ -222,6 +222,8 @@ void MaintenanceTools::saveSnapshot(const QString &path)
     m_snapshot = new SnapshotPage(
         *m_session.jobs().adopt(std::make_unique<SnapshotSave>(maintenance().snapshot(), path)),
         source.arg(m_target.fullText()), task, m_actions);
+    if (Link *const v2 = m_session.linkOf(Api::V2))
+        m_snapshot->tellOfV2(v2->keys());
     connect(m_snapshot, &SnapshotPage::openRequested, this, &MaintenanceTools::snapshotRequested);
     connect(&m_snapshot->save(), &SnapshotSave::finished, this, [this] {
         m_lastEnded = m_snapshot;
@@ -263,6 +265,7 @@ void MaintenanceTools::showAlarms()
 {
     if (!m_alarms)
         m_alarms = new AlarmsPage(m_monitor, m_actions);
+    m_monitor.listAlarms();
     emit pageRequested(m_alarms);
 }
 

@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/cluster/maintenance/snapshotpage.h"
 
+#include "core/edit/keyspace.h"
 #include "ui/datadir/restorecommandsview.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/widgets/jobbar.h"
+#include "ui/widgets/noteline.h"
 #include "ui/workspace/driverights.h"
+#include "ui/workspace/transferrequest.h"
+#include "ui/workspace/workspace.h"
 
 #include <QDir>
 #include <QPushButton>
@@ -33,6 +37,31 @@ SnapshotPage::SnapshotPage(SnapshotSave &save, const QString &source, const Rest
     connect(progress, &JobBar::ticked, this, &SnapshotPage::refresh);
     connect(&save, &Job::finished, this, &SnapshotPage::refresh);
     refresh();
+}
+
+void SnapshotPage::tellOfV2(KeySpace &keys)
+{
+    auto *const note = new NoteLine(Glyph::Warning, QStringLiteral("snapshotV2"), this);
+    note->setContentsMargins(16, 0, 16, 8);
+    body().insertWidget(0, note);
+    const auto show = [note, &feed = keys.feed()] {
+        const bool isCounted = feed.isComplete() && feed.ranges() == KeyRanges::prefixes({});
+        if (isCounted && feed.loadedKeys() == 0)
+            return note->setText(tr("A snapshot includes no v2 keys. This cluster lists none."));
+        note->setText(isCounted ? tr("The snapshot does not include the %Ln v2 key(s) of this cluster.",
+                                     nullptr, int(feed.loadedKeys()))
+                                : tr("The snapshot does not include the v2 keys of this cluster."),
+                      tr("Export v2 Keys…"));
+    };
+    show();
+    connect(&keys.feed(), &LiveFeed::stateChanged, note, show);
+    connect(note, &NoteLine::linkClicked, this, [this, &keys] {
+        const TransferRequest request{.kind = TransferRequest::Kind::Export, .keys = &keys};
+        Workspace::lead(this, {.workspace = "transfer",
+                               .item = {},
+                               .api = Api::V2,
+                               .transfer = std::make_shared<TransferRequest>(request)});
+    });
 }
 
 void SnapshotPage::refresh()

@@ -11,6 +11,7 @@ class QPushButton;
 
 namespace etcdscope {
 
+class KeySpace;
 class RestoreCommandsView;
 struct RestoreTask;
 
@@ -27,6 +28,9 @@ public:
 
     [[nodiscard]] SnapshotSave &save() const { return *m_save; }
     [[nodiscard]] QString headline() const;
+
+    /// Says that the snapshot lacks these keys of the v2 API, and offers to export them. `keys` is borrowed.
+    void tellOfV2(KeySpace &keys);
 
 signals:
     void openRequested(const QString &path);

@@ -4,6 +4,7 @@
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
+#include "core/net/v2hazard.h"
 #include "ui/text/errortext.h"
 #include "ui/text/storetext.h"
 #include "ui/widgets/messagebar.h"
@@ -156,7 +157,7 @@ void KeyMessages::sayFailed(const WriteOutcome &outcome)
     const Error error = outcome.error.value_or(Error());
     m_bar.showMessage(severityOf(error), notWrittenText(error),
                       isDeclined(error) ? QString() : error.toString());
-    if (error.kind == ErrorKind::ReadOnly)
+    if (error.kind == ErrorKind::ReadOnly && v2HazardOf(error) != V2Hazard::NewerMember)
         offer(tr("Allow Writing…"), "unlockButton", &KeyMessages::unlockRequested);
     else if (m_key.draft())
         offer(tr("Save Again…"), "saveAgainButton", &KeyMessages::saveAgainRequested);

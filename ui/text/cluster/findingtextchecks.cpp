@@ -91,6 +91,10 @@ FindingText FindingText::ofCheck(const ClusterFinding &finding, const ClusterSta
         return say(tr("%1 is cut off from the leader."),
                    tr("Check the network between the members in both directions, and this member's log."));
     case ReadsFail:
+        if (state.isV2)
+            return say(tr("%1 serves stale v2 keys."),
+                       tr("Its index stays behind that of the other members. Check for a stuck disk or a "
+                          "broken link to the leader."));
         return say(tr("%1 does not serve linearizable reads."),
                    tr("It reports its status, but client requests hang. Check for a stuck disk, a running "
                       "defragmentation, or a broken link to the leader."));

@@ -6,6 +6,7 @@
 #include "core/cluster/releases.h"
 #include "ui/text/cluster/findingtext.h"
 #include "ui/text/cluster/membertext.h"
+#include "ui/text/cluster/v2upgradetext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 
@@ -220,9 +221,11 @@ FindingText FindingText::ofUpgrade(const ClusterFinding &finding, const ClusterS
             advice +=
                 tr("Before %1, all members need at least %2.").arg(nextName, line->neededForNext.toString());
         if (line->caveat == ReleaseLine::Caveat::DropsV2)
-            advice += tr("%1 has no v2 API. If --enable-v2 is set, look for v2 data with “etcdutl check "
-                         "v2store”, and migrate it first.")
-                          .arg(nextName);
+            advice << tr("%1 has no v2 API, and panics on v2 entries in the WAL. Each v2 write and quorum "
+                         "read is one, and so is /health with --enable-v2 or on etcd 3.4. “etcdutl check "
+                         "v2store” can miss them. To be safe, do this first:")
+                          .arg(nextName)
+                   << v2UpgradeSteps();
         if (line->caveat == ReleaseLine::Caveat::NoRollingWithAuthentication &&
             state.authentication != AuthenticationState::Off)
             advice += tr("If authentication is on, a rolling upgrade to %1 is not supported.").arg(nextName);

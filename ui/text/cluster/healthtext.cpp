@@ -45,7 +45,8 @@ QString HealthText::purpose(Health::Kind kind)
         tr("Every member and every endpoint of this connection must be reachable."),
         tr("All endpoints must report the same cluster ID and the same members."),
         tr("All members must follow the same leader."),
-        tr("Every voting member must complete a linearizable read."),
+        tr("Every voting member must complete a linearizable read. With the v2 API, it must reach the "
+           "others' index."),
         tr("Every member must apply what the cluster has committed."),
         tr("Members must have the same revision at the same applied index."),
         tr("No alarm may be raised."),
@@ -130,6 +131,8 @@ QString HealthText::whyNotChecked(Health::Kind kind, const MemberState &one, con
         return tr("No metrics");
     if (kind == Reads ? one.evidence.areReadsRefused : one.reach == MemberState::Reach::Refuses)
         return tr("The member refuses the request");
+    if (kind == Alarms && one.answers() && one.status->databaseInUse == 0)
+        return tr("Before etcd 3.4, listing alarms adds a raft entry. Reload the Cluster page to list them.");
     return kind == Leader && state.isLeaderless() ? tr("No leader") : tr("No result yet");
 }
 

@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "core/store/snapshotinfo.h"
+#include "ui/text/cluster/v2upgradetext.h"
 #include "ui/text/datadir/losstext.h"
 #include "ui/text/format.h"
 
@@ -81,6 +82,15 @@ public:
             say(u"member-removed"_s, tr("Removed"),
                 tr("%1 does not start because it was removed from its cluster."));
             m_text.steps += tr("To bring it back, move its data directory away, and add it as a new member.");
+            break;
+        case V2Entries:
+            say(u"wal-v2-entries"_s, tr("v2 entries"),
+                tr("%1 does not start with etcd 3.6, because its WAL has v2 entries."));
+            m_text.detail = tr("etcd 3.5 still starts on these files. 3.6 replays the WAL since the last "
+                               "snapshot, and panics with “detected disallowed v2 WAL”. The last v2 entry is "
+                               "%1.")
+                                .arg(formatNumber(m_fault.index));
+            m_text.steps = m_text.numbered = v2UpgradeSteps();
             break;
         case ArchiveDamaged:
             say(u"archive-damaged"_s, tr("Damaged archive"),

@@ -93,6 +93,13 @@ std::vector<MemberFaultText> MemberFilesText::faults(const MemberFiles &files)
     return texts;
 }
 
+QString MemberFilesText::v2Keys(const MemberFiles &files)
+{
+    return files.hasV2Keys ? tr("This member has been used with the v2 API. Its v2 keys are not included: "
+                                "only a running member can show or export them.")
+                           : QString();
+}
+
 QString MemberFilesText::inUse(const MemberFiles &files)
 {
     return files.isInUse ? tr("A member is running on these files. They are shown as they were when opened.")

@@ -63,6 +63,8 @@ public:
     [[nodiscard]] static std::vector<MemberFaultText> faults(const MemberFiles &files);
     /// That a member runs on the files. Empty if none does.
     [[nodiscard]] static QString inUse(const MemberFiles &files);
+    /// Says that the v2 keys are left out; empty if the files show none.
+    [[nodiscard]] static QString v2Keys(const MemberFiles &files);
 
     [[nodiscard]] static Card databaseCard(const MemberFiles &files);
     [[nodiscard]] static Card logCard(const MemberFiles &files);

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/error.h"
+
+#include <QString>
+
+namespace etcdscope {
+
+/// Whether a v2 entry in the raft log could stop a member. v2 writes and quorum reads are such entries, and
+/// etcd 3.6 panics on each of them, again at every start.
+enum class V2Hazard {
+    None,
+    UnknownVersion, ///< a member of a 3.5 cluster may be running 3.6, or be on its way there
+    NewerMember,    ///< a member runs 3.6 or later
+};
+
+/// The reason that a CallPolicy gives for refusing a v2 entry. Technical and untranslated.
+[[nodiscard]] inline QString v2RefusalOf(V2Hazard hazard)
+{
+    return hazard == V2Hazard::NewerMember
+               ? QStringLiteral("a v2 entry would stop the members that run etcd 3.6 or later")
+               : QStringLiteral("a v2 entry is not sent while a member's version is unknown");
+}
+
+/// The hazard for which a call was refused; None after any other error.
+[[nodiscard]] inline V2Hazard v2HazardOf(const Error &error)
+{
+    for (const V2Hazard hazard : {V2Hazard::UnknownVersion, V2Hazard::NewerMember}) {
+        if (error.kind == ErrorKind::ReadOnly && error.detail == v2RefusalOf(hazard))
+            return hazard;
+    }
+    return V2Hazard::None;
+}
+
+} // namespace etcdscope
