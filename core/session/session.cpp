@@ -201,6 +201,8 @@ void Session::refresh()
         break;
     case State::Retrying:
         m_backoff.reset();
+        if (m_tunnel)
+            m_tunnel->start();
         connectNow();
         break;
     case State::Open:

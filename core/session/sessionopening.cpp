@@ -48,7 +48,7 @@ void Session::connectNow()
 {
     m_retry.stop();
     if (m_tunnel && m_tunnel->state() != Tunnel::State::Up) {
-        m_tunnel->start();
+        m_tunnel->restart();
         setState(State::Connecting);
         return;
     }

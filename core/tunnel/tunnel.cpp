@@ -31,7 +31,7 @@ Tunnel::Tunnel(TunnelSettings settings, QUrl endpoint, int timeout, QObject *par
     connect(&m_look, &QTimer::timeout, this, &Tunnel::lookForSsh);
     m_restart.setSingleShot(true);
     connect(&m_restart, &QTimer::timeout, this, [this] {
-        launch(m_restartMayAsk);
+        launch(false);
         emit stateChanged();
     });
     connect(&m_gate, &TunnelGate::passed, this, [this] {
@@ -56,8 +56,15 @@ void Tunnel::start()
     if (m_state == State::Starting || m_state == State::Up)
         return;
     m_backoff.reset(); // the pauses of an earlier outage say nothing about the next one
-    m_restartMayAsk = true;
     launch(true);
+}
+
+void Tunnel::restart()
+{
+    if (m_state == State::Starting || m_state == State::Up)
+        return;
+    m_backoff.reset();
+    launch(false);
 }
 
 void Tunnel::launch(bool mayAskUser)
@@ -101,10 +108,7 @@ void Tunnel::followQuestions()
     m_conversation->serve(*m_process);
     if (m_exit.carrierTo)
         m_conversation->keepAnswers();
-    connect(m_conversation.get(), &SshConversation::paused, this, [this] {
-        m_restartMayAsk = false;
-        m_limit.stop();
-    });
+    connect(m_conversation.get(), &SshConversation::paused, this, [this] { m_limit.stop(); });
     connect(m_conversation.get(), &SshConversation::resumed, this, [this] {
         if (m_state == State::Starting)
             m_limit.start();
@@ -323,7 +327,6 @@ void Tunnel::takeLogin()
     if (m_state != State::Starting)
         return;
     m_look.stop();
-    m_restartMayAsk = false;
     if (m_conversation)
         m_conversation->finishLogin();
     if (!m_reader)

@@ -38,8 +38,8 @@ public:
     /// milliseconds, for each host on the way.
     Tunnel(TunnelSettings settings, QUrl endpoint, int timeout, QObject *parent = nullptr);
 
-    /// Lets ssh ask questions from its next start on. Without an answerer, a question is a failure. When the
-    /// tunnel starts again by itself after it was up or has asked, the user is not asked.
+    /// Lets ssh ask questions from its next start on. Without an answerer, a question is a failure. Only
+    /// start() lets ssh ask the user, who may be typing elsewhere by the time of a restart.
     void setAnswerer(std::shared_ptr<SshAnswerer> answerer) { m_answerer = std::move(answerer); }
     /// Replaces sshCanUseSockets from the next start on, so that tests can try the way of Windows anywhere.
     void setCanUseSockets(bool canUseSockets) { m_canUseSockets = canUseSockets; }
@@ -50,6 +50,8 @@ public:
     void setFilesToRead(const QStringList &paths, bool usesSudo);
     /// Starts the program now, unless it is running. Emits nothing before it returns.
     void start();
+    /// As start(), if the user has not asked for it: ssh gets only saved answers.
+    void restart();
     /// Ends the program and all connections. Emits nothing.
     void stop();
 
@@ -105,7 +107,6 @@ private:
     std::optional<QTemporaryDir> m_folder; // of the socket of ssh
     std::shared_ptr<SshAnswerer> m_answerer;
     SshConversation::Pointer m_conversation;
-    bool m_restartMayAsk = false;
     TunnelProcess::Pointer m_process;
     State m_state = State::Stopped;
     std::optional<TunnelFailure> m_failure;
